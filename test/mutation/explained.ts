@@ -80,8 +80,7 @@ export const EXPLAINED: readonly Explained[] = [
         ],
       },
       'src/kernel/model/packed-execution.ts': {
-        'if (this.#losses === 0) return sent;': ['if (false) return sent;'],
-        'this.#losses + other.#losses === 0': ['false'],
+        'if (this.#lost.size === 0) return sent;': ['if (false) return sent;'],
         'return mine === its && this.#crashesAlike(other, p) ? loss : Math.min(mine, its,': [
           'return false ? loss : Math.min(mine, its, loss);',
         ],
@@ -153,7 +152,6 @@ export const EXPLAINED: readonly Explained[] = [
           "const key = 2 * this.#messagesOf(process, round) - (kind === 'send' ? 1 : 0);",
           "const key = 2 * this.#messagesOf(process, round) + (kind !== 'send' ? 1 : 0);",
         ],
-        'this.#losses++;': ['this.#losses--;'],
         'return this.model.n * round + sender;': ['return this.model.n * round - sender;'],
       },
       'src/kernel/proof/checker.ts': {
@@ -183,7 +181,6 @@ export const EXPLAINED: readonly Explained[] = [
     why: 'It makes a difference only for what cannot come up here.',
     changes: {
       'src/kernel/model/packed-execution.ts': {
-        'if (!wrong)': ['if (true)'],
         'if (index < 0) return undefined;': ['if (index <= 0) return undefined;'],
       },
       'src/kernel/set-agreement/model.ts': {

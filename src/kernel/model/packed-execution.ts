@@ -32,7 +32,6 @@ export class PackedExecution {
   readonly #reached: Int32Array;
   /** The receivers that omissions take from a sender in a round, by `#messagesOf`. */
   readonly #lost = new Map<number, ProcessSet>();
-  #losses = 0;
   #copiedOmissions: readonly Omission[] = NONE;
   /** For each sender the first round in which an omission loses one of its messages. */
   readonly #firstLoss: Int32Array;
@@ -106,7 +105,7 @@ export class PackedExecution {
         : round === crash
           ? this.#reached[p * this.#words + w]!
           : 0;
-    if (this.#losses === 0) return sent;
+    if (this.#lost.size === 0) return sent;
     const lost = this.#lost.get(this.#messagesOf(p, round));
     return lost === undefined ? sent : sent & ~lost[w]!;
   }
@@ -134,10 +133,7 @@ export class PackedExecution {
    * does.
    */
   firstChange(other: PackedExecution, p: number): number {
-    const loss =
-      this.#losses + other.#losses === 0
-        ? NEVER
-        : Math.min(this.#firstLoss[p]!, other.#firstLoss[p]!);
+    const loss = Math.min(this.#firstLoss[p]!, other.#firstLoss[p]!);
     const mine = this.#crashRound[p]!;
     const its = other.#crashRound[p]!;
     return mine === its && this.#crashesAlike(other, p) ? loss : Math.min(mine, its, loss);
@@ -239,37 +235,34 @@ export class PackedExecution {
   #loadOmissions(omissions: readonly Omission[], crashes: number): ExecutionFault | undefined {
     if (omissions.length === 0 && this.#copiedOmissions.length === 0) return undefined;
     this.#copiedOmissions = omissions.map((it) => ({ ...it, peers: [...it.peers] }));
-    this.#losses = 0;
     this.#lost.clear();
     this.#omissions.clear();
     this.omitted.fill(0);
     this.#firstLoss.fill(NEVER);
     let found = crashes;
-    for (let i = 0; i < omissions.length; i++) {
-      const fault = this.#loadOmission(omissions[i]!, i);
+    for (const [i, omission] of this.#copiedOmissions.entries()) {
+      const fault = this.#loadOmission(omission);
       if (fault) return within('omissions', i, fault);
-      if (insert(this.faulty, omissions[i]!.process) && ++found > this.model.f)
+      if (insert(this.faulty, omission.process) && ++found > this.model.f)
         return { code: 'execution.too-many-faulty', path: ['omissions', i], found };
     }
     return undefined;
   }
 
-  #loadOmission(
-    { process, round, kind, peers }: Omission,
-    index: number,
-  ): ExecutionFault | undefined {
+  #loadOmission({ process, round, kind, peers }: Omission): ExecutionFault | undefined {
     const fault = this.#faultOf(process, round);
     if (fault) return fault;
     if (!OMISSIONS[this.model.failures ?? 'crash'].includes(kind))
       return { code: 'execution.omission-kind', path: ['kind'], process, kind };
     const key = 2 * this.#messagesOf(process, round) + (kind === 'send' ? 1 : 0);
-    if (this.#omissions.add(key).size === index)
+    if (this.#omissions.has(key))
       return { code: 'execution.omits-twice', path: [], process, round };
+    this.#omissions.add(key);
     const wrong = this.#loadPeers(peers, process, 'peers', this.#seen.fill(0), 0);
-    if (!wrong)
-      for (const q of peers)
-        kind === 'send' ? this.#lose(process, q, round) : this.#lose(q, process, round);
-    return wrong;
+    if (wrong) return wrong;
+    for (const q of peers)
+      kind === 'send' ? this.#lose(process, q, round) : this.#lose(q, process, round);
+    return undefined;
   }
 
   #lose(sender: number, receiver: number, round: number): void {
@@ -277,7 +270,6 @@ export class PackedExecution {
     const lost = this.#lost.get(messages) ?? emptySet(this.model.n);
     insert(lost, receiver);
     this.#lost.set(messages, lost);
-    this.#losses++;
     insert(this.omitted, sender);
     this.#firstLoss[sender] = Math.min(this.#firstLoss[sender]!, round);
   }
