@@ -1,3 +1,4 @@
+import { isFault } from '../lower-bound/failures/omissions.js';
 import { fates } from '../run/fates.js';
 import type { Event, Message, Run } from '../run/run.js';
 import { count } from '../words/count.js';
@@ -80,7 +81,7 @@ interface Omission {
 
 function omissionOf({ from, to, omitted: kind, round }: Message): readonly Omission[] {
   if (kind === undefined) return [];
-  const [process, peer] = kind === 'send' ? [from, to] : [to, from];
+  const [process, peer] = kind === 'receive' ? [to, from] : [from, to];
   return [{ process, peer, kind, round }];
 }
 
@@ -91,6 +92,7 @@ function omissionSentence(omissions: readonly Omission[]): string {
     omissions.length > MOST_LISTED
       ? `${omissions.length} others`
       : list(omissions.map(({ peer }) => `p${peer}`));
+  if (!isFault(kind)) return `What p${process} sends to ${peers} in round ${round} is lost.`;
   const direction = kind === 'send' ? 'to' : 'from';
   return `p${process} ${omissionWords([kind])} ${direction} ${peers} in round ${round}.`;
 }

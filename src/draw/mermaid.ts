@@ -1,3 +1,4 @@
+import { isFault } from '../lower-bound/failures/omissions.js';
 import { visible } from '../words/visible.js';
 import type { Arrow, Diagram, Mark, Row } from './diagram.js';
 import type { Column } from './grid.js';
@@ -79,8 +80,7 @@ function arrowSign({ fate }: Arrow): string {
 
 /** A message without any text is not allowed. */
 function arrowWords({ label, fate, omitted, emphasis, changed }: Arrow): string {
-  const loss =
-    omitted === undefined ? 'lost' : `not ${{ send: 'sent', receive: 'received' }[omitted]}`;
+  const loss = isFault(omitted) ? `not ${{ send: 'sent', receive: 'received' }[omitted]}` : 'lost';
   const words = [
     ...(label === undefined ? [] : [escapeMermaid(label)]),
     ...(fate === 'lost' ? [loss] : []),

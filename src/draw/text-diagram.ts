@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import { OMISSION_SIGNS } from '../lower-bound/failures/omissions.js';
+import { isFault, OMISSION_SIGNS } from '../lower-bound/failures/omissions.js';
 import { Canvas } from './canvas.js';
 import { type Arrow, type Diagram, type Mark, type Row, rowName } from './diagram.js';
 import type { Glyphs } from './glyphs.js';
@@ -199,7 +199,7 @@ function valueWidth({ value }: Row, glyphs: Glyphs): number {
 function endOf({ fate, omitted }: Arrow, isDown: boolean, glyphs: Glyphs): string {
   if (fate === 'received') return isDown ? glyphs.down : glyphs.up;
   if (fate === 'unseen') return glyphs.unseen;
-  return omitted === undefined ? glyphs.lost : OMISSION_SIGNS[omitted];
+  return isFault(omitted) ? OMISSION_SIGNS[omitted] : glyphs.lost;
 }
 
 function headerOf(column: Column, width: number, glyphs: Glyphs): string {

@@ -1,4 +1,5 @@
 import stringWidth from 'fast-string-width';
+import { isFault } from '../lower-bound/failures/omissions.js';
 import { flow } from './arrange.js';
 import { Canvas } from './canvas.js';
 import type { Diagram } from './diagram.js';
@@ -111,7 +112,7 @@ function legend({ cells }: Picture, glyphs: Glyphs): readonly string[] {
   const marks = diagrams.flatMap((diagram) => diagram.marks);
   const omissions = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.omits ?? []));
   const signs = [...marks, ...omissions];
-  const isLost = arrows.some((it) => it.fate === 'lost' && it.omitted === undefined);
+  const isLost = arrows.some((it) => it.fate === 'lost' && !isFault(it.omitted));
   return [
     ...(isLost ? [`${glyphs.lost} lost`] : []),
     ...omissionLegend(diagrams),

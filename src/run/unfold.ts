@@ -75,15 +75,14 @@ class Unfolding {
 /** Whether the sender or the receiver omits a message; message `p` to `q` has the key p·n + q. */
 type OmittedMessages = ReadonlyMap<number, OmissionKind>;
 
-/** A receiver cannot omit a message that was not sent: so the senders' omissions come last. */
+/** A receiver cannot omit a message that was not sent: so the sender's omission wins. */
 function omittedIn(omissions: readonly Omission[], round: number, n: number): OmittedMessages {
   const omitted = new Map<number, OmissionKind>();
-  for (const kind of ['receive', 'send'] as const)
-    for (const { process, peers } of omissions.filter(
-      (it) => it.round === round && it.kind === kind,
-    ))
-      for (const peer of peers)
-        omitted.set(kind === 'send' ? process * n + peer : peer * n + process, kind);
+  for (const { process, kind, peers } of omissions.filter((it) => it.round === round))
+    for (const peer of peers) {
+      const key = kind === 'receive' ? peer * n + process : process * n + peer;
+      if (omitted.get(key) !== 'send') omitted.set(key, kind);
+    }
   return omitted;
 }
 

@@ -1,4 +1,5 @@
 import type { Crash, Omission, Value } from '../../kernel/model/execution.js';
+import { lostBy } from '../failures/omissions.js';
 
 /**
  * One thing that a link changes: a process's input becomes another one, or its crash (undefined: it
@@ -159,13 +160,7 @@ function omissionsTitle(from: readonly Omission[], to: readonly Omission[]): str
 
 function lossesOf(omissions: readonly Omission[]): ReadonlySet<string> {
   return new Set(
-    omissions.flatMap(({ process, round, kind, peers }) =>
-      peers.map((q) =>
-        kind === 'send'
-          ? `p${process}→p${q} in round ${round}`
-          : `p${q}→p${process} in round ${round}`,
-      ),
-    ),
+    omissions.flatMap((it) => lostBy(it).map(([p, q]) => `p${p}→p${q} in round ${it.round}`)),
   );
 }
 

@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { OMISSION_KINDS } from '../failures/omissions.js';
+import { FAULT_KINDS } from '../failures/omissions.js';
 import { sideName } from './explain-standing.js';
 
 /**
@@ -21,7 +21,7 @@ export function faultyWords(process: number, first: Execution, second: Execution
  * is nothing.
  */
 export function omittingWords(process: number, { omissions = [] }: Execution): string {
-  const kinds = OMISSION_KINDS.filter((kind) =>
+  const kinds = FAULT_KINDS.filter((kind) =>
     omissions.some((it) => it.process === process && it.kind === kind),
   );
   return kinds.length === 0 ? '' : `omits to ${kinds.join(' and to ')}`;

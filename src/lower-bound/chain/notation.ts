@@ -1,6 +1,6 @@
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import { MAX_PROCESSES, type Path } from '../../kernel/model/model.js';
-import { OMISSION_KINDS, OMISSION_SIGNS } from '../failures/omissions.js';
+import { FAILURE_SIGN, OMISSION_KINDS, OMISSION_SIGNS } from '../failures/omissions.js';
 
 /** Text that is no execution. `column` counts from 1. */
 export type NotationFault =
@@ -49,7 +49,7 @@ function formatOmission({ process, round, kind, peers }: Omission, n: number): s
   return `p${process}${OMISSION_SIGNS[kind]}${round}${formatPeers(reached, peers)}`;
 }
 
-const SIGN = new RegExp(`[@${Object.values(OMISSION_SIGNS).join('')}]`, 'y');
+const SIGN = new RegExp(FAILURE_SIGN, 'y');
 
 function compareOmissions(a: Omission, b: Omission): number {
   return (

@@ -1,8 +1,8 @@
-import type { Execution } from '../../kernel/model/execution.js';
+import type { Execution, Omission } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
 
 /**
- * The signs of the notation. They also stand at the name of a process that omits messages, and in a
+ * The signs of the notation. Those of faults also stand at the name of the faulty process, and in a
  * text picture at the place of a message that is omitted.
  */
 export const OMISSION_SIGNS: Readonly<Record<OmissionKind, string>> = { send: '!', receive: '?' };
@@ -10,7 +10,23 @@ export const OMISSION_SIGNS: Readonly<Record<OmissionKind, string>> = { send: '!
 /** In the order in which they are named. */
 export const OMISSION_KINDS = Object.keys(OMISSION_SIGNS) as readonly OmissionKind[];
 
+/** For regular expressions: the sign of a crash, or of any omission. */
+export const FAILURE_SIGN = `[@${Object.values(OMISSION_SIGNS).join('')}]`;
+
+/** The omissions that make their process faulty. Of any other one we say: a message is lost. */
+export const FAULT_KINDS = ['send', 'receive'] as const;
+
+export function isFault(kind: string | undefined): kind is (typeof FAULT_KINDS)[number] {
+  return FAULT_KINDS.some((it) => it === kind);
+}
+
+/** The messages that an omission loses. Its process sends them, unless it omits to receive. */
+export function lostBy({ process, kind, peers }: Omission): readonly [from: number, to: number][] {
+  return peers.map((peer) => (kind === 'receive' ? [peer, process] : [process, peer]));
+}
+
 /** The processes whose decisions do not count, because they crash or omit. */
 export function faultyIn({ crashes, omissions = [] }: Execution): ReadonlySet<number> {
-  return new Set([...crashes, ...omissions].map(({ process }) => process));
+  const faults = omissions.filter(({ kind }) => isFault(kind));
+  return new Set([...crashes, ...faults].map(({ process }) => process));
 }

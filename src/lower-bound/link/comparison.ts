@@ -4,7 +4,7 @@ import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import { OMISSION_KINDS } from '../failures/omissions.js';
+import { FAULT_KINDS, lostBy } from '../failures/omissions.js';
 
 /** One execution of a comparison, prepared for the questions that its picture asks. */
 export interface ComparedExecution {
@@ -14,8 +14,7 @@ export interface ComparedExecution {
   /** What a process omits: to send, to receive, or both. */
   readonly omitsOf: (process: number) => readonly OmissionKind[];
   /**
-   * Whether a message is lost because its sender omits to send it, or its receiver to receive it;
-   * undefined if it is not lost, or lost by a crash.
+   * The kind of the omission that loses a message; undefined if it is not lost, or lost by a crash.
    */
   readonly omitted: (from: number, to: number, round: number) => OmissionKind | undefined;
 }
@@ -65,7 +64,7 @@ function prepared(model: Model, execution: Execution): ComparedExecution {
     pattern,
     crashOf: (process) => crashes.get(process),
     omitsOf: (process) =>
-      OMISSION_KINDS.filter((kind) =>
+      FAULT_KINDS.filter((kind) =>
         omissions.some((it) => it.process === process && it.kind === kind),
       ),
     omitted: (from, to, round) => {
@@ -84,10 +83,10 @@ function wasSent(crash: Crash | undefined, to: number, round: number): boolean {
 /** By `round sender receiver`. A message that is not sent cannot be omitted by its receiver. */
 function omittedMessages({ omissions = [] }: Execution): ReadonlyMap<string, OmissionKind> {
   const lost = new Map<string, OmissionKind>();
-  for (const { process, round, kind, peers } of omissions)
-    for (const peer of peers) {
-      const ends = kind === 'send' ? `${process} ${peer}` : `${peer} ${process}`;
-      if (lost.get(`${round} ${ends}`) !== 'send') lost.set(`${round} ${ends}`, kind);
+  for (const omission of omissions)
+    for (const [from, to] of lostBy(omission)) {
+      const key = `${omission.round} ${from} ${to}`;
+      if (lost.get(key) !== 'send') lost.set(key, omission.kind);
     }
   return lost;
 }

@@ -31,7 +31,11 @@ function inputWords({ inputs }: Execution): string {
 function failureWords(execution: Execution): string {
   const { inputs, omissions = [] } = execution;
   const count = faultyIn(execution).size;
-  if (count === 0) return 'nobody crashes';
+  const lost = omissions.reduce((sum, { peers }) => sum + peers.length, 0);
+  if (count === 0)
+    return lost === 0
+      ? 'nobody crashes'
+      : `${lost} ${plural(lost, 'message is', 'messages are')} lost`;
   const verb =
     omissions.length === 0
       ? plural(count, 'crashes', 'crash')

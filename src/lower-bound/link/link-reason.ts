@@ -2,6 +2,7 @@ import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Crash, Value } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
 import { NEVER } from '../../kernel/model/packed-execution.js';
+import { isFault } from '../failures/omissions.js';
 import type { ComparedExecution, Comparison } from './comparison.js';
 
 /** One message of an execution. */
@@ -15,7 +16,7 @@ export interface RoundMessage {
  * Something that is different in the second execution. `messages` are those that are received in
  * one execution and lost in the other, although their receiver has not crashed there.
  *
- * - `messages`: all of one round, and lost for one reason. `process` crashes or omits.
+ * - `messages`: all of one round, and lost for one reason. `process` crashes, omits or sends them.
  * - `crash`: the process crashes otherwise, and this changes messages of several rounds.
  * - `fault`: the process is faulty in only one of the executions, but this changes no message.
  */
@@ -59,10 +60,10 @@ export interface Informed {
 
 /**
  * The one reason why a process is not heard after a round, in both executions. `end`: no round is
- * left. `crash`: it crashes in the next round. `omission`: it omits to send. `unheard`: no other
- * process is left.
+ * left. `crash`: it crashes in the next round. `omission`: it omits to send. `lost`: its messages
+ * are lost, though it is correct. `unheard`: no other process is left.
  */
-export type Silence = 'end' | 'crash' | 'omission' | 'unheard';
+export type Silence = 'end' | 'crash' | 'omission' | 'lost' | 'unheard';
 
 /**
  * Why two executions look alike: what changes, which processes notice it, and how far the news
@@ -208,5 +209,6 @@ function lossOf(message: RoundMessage, execution: ComparedExecution): Silence | 
   if (isReceived(execution, message)) return undefined;
   const omission = execution.omitted(message.from, message.to, message.round);
   if (omission === undefined) return 'crash';
+  if (!isFault(omission)) return 'lost';
   return omission === 'send' ? 'omission' : undefined;
 }

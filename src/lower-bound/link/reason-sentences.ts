@@ -1,6 +1,7 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import { plural } from '../../words/count.js';
 import { processNames } from '../../words/process-names.js';
+import { isFault } from '../failures/omissions.js';
 import type { Informed, LinkChange, LinkReason, RoundMessage } from './link-reason.js';
 
 /** The most sentences that are shown. */
@@ -58,7 +59,7 @@ function messageWords({
 }: Extract<LinkChange, { kind: 'messages' }>): string {
   const { round } = messages[0]!;
   const peers = processNames(messages.map((it) => (cause === 'receive' ? it.from : it.to)));
-  if (cause !== 'crash') {
+  if (isFault(cause)) {
     const act = `${cause} ${cause === 'send' ? 'to' : 'from'} ${peers} in round ${round}`;
     return isLost ? `p${process} omits to ${act}` : `p${process} does not omit to ${act} any more`;
   }
@@ -100,6 +101,8 @@ function noticeWords(group: readonly Informed[], isOnly: boolean): readonly stri
       return [`${unheard} ${be('it crashes', 'they crash')} in round ${since + 1}.`];
     case 'omission':
       return [`${unheard} ${be('it omits', 'they omit')} to send.`];
+    case 'lost':
+      return [`${unheard} ${be('its', 'their')} messages are lost.`];
     case 'unheard':
       return [`${who} nobody is left to hear ${them}.`];
   }

@@ -1,6 +1,7 @@
 import type { Crash, Execution, Omission, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { heard } from '../../kernel/model/view.js';
+import { isFault } from '../../lower-bound/failures/omissions.js';
 import { columns } from '../table.js';
 import type { KnownInputs } from './known-inputs.js';
 
@@ -70,6 +71,7 @@ function crashWords({ round, reaches }: Pick<Crash, 'round' | 'reaches'>): strin
 }
 
 function omissionWords({ round, kind, peers }: Omission): string {
+  if (!isFault(kind)) return `what it sends to ${names(peers)} in round ${round} is lost`;
   return `omits to ${kind} ${kind === 'send' ? 'to' : 'from'} ${names(peers)} in round ${round}`;
 }
 

@@ -1,4 +1,5 @@
 import { FAILURES } from '../../failures/failure-kinds.js';
+import { OMISSION_KINDS } from '../../failures/omissions.js';
 
 /**
  * The JSON Schemas (2020-12) of the chain formats. The model checks the numbers, because it can say
@@ -28,7 +29,7 @@ export const modelSchema = {
     ...sizes,
     failures: {
       type: 'string',
-      description: `What faulty processes may do: ${FAILURES.join(', ')}. The default is crash.`,
+      description: `What may fail: ${FAILURES.join(', ')}. The default is crash.`,
     },
     values: {
       type: 'integer',
@@ -59,7 +60,7 @@ const omission = {
   properties: {
     process: { type: 'integer' },
     round: { type: 'integer' },
-    kind: { enum: ['send', 'receive'] },
+    kind: { enum: OMISSION_KINDS },
     peers: { type: 'array', items: { type: 'integer' } },
   },
   required: ['process', 'round', 'kind', 'peers'],
