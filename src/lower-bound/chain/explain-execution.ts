@@ -12,6 +12,7 @@ import { list } from '../../words/list.js';
 import { ordinal } from '../../words/ordinal.js';
 import { range } from '../../words/range.js';
 import { FAILURES, failuresOf } from '../failures/failure-kinds.js';
+import { isFault } from '../failures/omissions.js';
 
 /** The words of a diagnostic. */
 export interface Explanation {
@@ -19,12 +20,12 @@ export interface Explanation {
   readonly hint?: string;
 }
 
-export function explainModelFault({ code, found }: ModelFault, { n }: Model): Explanation {
+export function explainModelFault({ code, found }: ModelFault, model: Model): Explanation {
   switch (code) {
     case 'model.processes':
       return { message: `n=${found}: a model has 1 to ${MAX_PROCESSES} processes` };
     case 'model.faulty':
-      return { message: `f=${found}: of n=${count(n, 'process')}, 0 to ${n} can be faulty` };
+      return { message: `f=${found}: ${failuresOf(model).rangeOfF(model.n)}` };
     case 'model.rounds':
       return { message: `rounds=${found}: a model has 0 to ${MAX_ROUNDS} rounds` };
     case 'model.failures':
@@ -69,7 +70,7 @@ export function explainExecutionFault(
     case 'execution.round-range':
       return {
         message:
-          `p${fault.process} ${isCrash(fault) ? 'crashes' : 'omits messages'} in round ` +
+          `${failureWords(fault, model)} in round ` +
           `${fault.found}, but ${range('round', 1, model?.rounds ?? 0)}`,
       };
     case 'execution.crashed-twice':
@@ -91,9 +92,7 @@ export function explainExecutionFault(
       return crashRoundTaken(fault.process, fault.round);
     case 'execution.omission-kind':
       return {
-        message:
-          `p${fault.process} omits to ${fault.kind}, but in this model a faulty process may ` +
-          `only ${failuresOf(model ?? {}).may}`,
+        message: `${omissionWords(fault)}, but in this model ${failuresOf(model ?? {}).allows}`,
         hint: `the failures must be ${kindsThatOmit(fault.kind).join(' or ')}`,
       };
     case 'execution.omits-twice':
@@ -105,7 +104,7 @@ export function explainExecutionFault(
       return {
         message:
           `${count(fault.found, 'process crashes', 'processes crash')}, ` +
-          `but at most f=${model?.f} may`,
+          `but ${crashLimit(model)}`,
       };
     case 'execution.too-many-faulty':
       return {
@@ -114,6 +113,27 @@ export function explainExecutionFault(
           `but at most f=${model?.f} may be`,
       };
   }
+}
+
+function failureWords(
+  fault: ExecutionFault & { process: number },
+  model: Partial<Model> = {},
+): string {
+  if (isCrash(fault)) return `p${fault.process} crashes`;
+  return failuresOf(model).blamesProcesses
+    ? `p${fault.process} omits messages`
+    : `messages of p${fault.process} are lost`;
+}
+
+function omissionWords({ process, kind }: { process: number; kind: OmissionKind }): string {
+  return isFault(kind)
+    ? `p${process} omits to ${kind}`
+    : `messages of p${process} are lost on the way`;
+}
+
+function crashLimit(model: Partial<Model> = {}): string {
+  const { blamesProcesses, allows } = failuresOf(model);
+  return blamesProcesses ? `at most f=${model.f} may` : `in this model ${allows}`;
 }
 
 function valuesWords({ values = 2 }: Partial<Model> = {}): string {

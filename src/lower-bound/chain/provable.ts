@@ -29,3 +29,15 @@ export function notProvable(model: Model): Diagnostic | undefined {
     hint,
   };
 }
+
+/** Why a strategy builds no chain in a model that has one; undefined if it builds one. */
+export function unbuilt(strategy: 'textbook' | 'short', model: Model): Diagnostic | undefined {
+  const kind = failuresOf(model);
+  const message = kind.unbuilt(strategy, model);
+  if (message === undefined) return undefined;
+  const hint =
+    kind.unbuilt('textbook', model) === undefined
+      ? 'the strategies textbook and shortest build a chain'
+      : 'the strategy shortest searches for a chain';
+  return { code: 'chain.strategy', at: undefined, message, hint };
+}

@@ -1,8 +1,7 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
-import { failuresOf } from '../failures/failure-kinds.js';
 import type { Chain } from './chain.js';
-import { notProvable } from './provable.js';
+import { notProvable, unbuilt } from './provable.js';
 import { short } from './short/short.js';
 import { textbook } from './textbook.js';
 
@@ -21,15 +20,5 @@ export const STRATEGY_NAMES = Object.keys(STRATEGIES) as readonly Strategy[];
 
 /** Why a strategy builds no chain in this model; undefined if it builds one. */
 export function notBuilt(strategy: Strategy | 'shortest', model: Model): Diagnostic | undefined {
-  return notProvable(model) ?? (strategy === 'short' ? tooManyAtOnce(model) : undefined);
-}
-
-/** The short chains use all crashes, also where there are more of them than rounds. */
-function tooManyAtOnce(model: Model): Diagnostic | undefined {
-  if (model.rounds === 0 || model.f <= failuresOf(model).mostAtOnce) return undefined;
-  const message =
-    'the short chain has executions in which several processes crash in the same round; ' +
-    'in this model at most one does';
-  const hint = 'the strategies textbook and shortest build a chain';
-  return { code: 'chain.strategy', at: undefined, message, hint };
+  return notProvable(model) ?? (strategy === 'shortest' ? undefined : unbuilt(strategy, model));
 }

@@ -60,14 +60,18 @@ export interface FailureModel {
 
 /** What may fail in the executions of a kind, and what follows from it. */
 export interface FailureKind extends FailureModel {
-  /** What a faulty process may do, as it stands after "may". */
-  readonly may: string;
+  /** Whether f counts faulty processes. If not, all processes are always correct. */
+  readonly blamesProcesses: boolean;
+  /** All that may fail, as it stands after "in this model". */
+  readonly allows: string;
+  /** What f may be for n processes, as a sentence. */
+  rangeOfF(n: number): string;
   /**
    * What happens in a model, as it stands after "if": `up to f=2 of them may crash`, or
    * `nobody crashes`.
    */
   condition(f: number): string;
-  /** Which messages a faulty process may lose while it goes on. */
+  /** The kinds of omissions that an execution may have. */
   readonly omits: readonly OmissionKind[];
   /** At most this many processes become faulty in one round. */
   readonly mostAtOnce: number;
@@ -78,8 +82,10 @@ export interface FailureKind extends FailureModel {
   /** Where a chain exists, and where simplices do that prove the bound for k-set agreement. */
   readonly consensus: Bound<Model>;
   readonly setAgreement: Bound<SetAgreementModel>;
-  /** The chain from α^0 to α^n, for models in which `consensus` says that there is one. */
+  /** The chain from α^0 to α^n, for models in which there is one and nothing is `unbuilt`. */
   chain(model: Model): Chain;
+  /** Why a strategy builds no chain, although the model has one; undefined if it builds one. */
+  unbuilt(strategy: 'textbook' | 'short', model: Model): string | undefined;
   /** How a model of this kind begins in formal/Model.v; undefined if it has none. */
   readonly coq?: string;
 }

@@ -1,5 +1,6 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import type { Failures, Model, OmissionKind } from '../../kernel/model/model.js';
+import { count } from '../../words/count.js';
 import { crashChain } from '../chain/crash-chain.js';
 import { onePerRound } from '../chain/one-per-round.js';
 import {
@@ -60,7 +61,9 @@ function faultyProcesses(
 ): FailureKind {
   const mayOmit = omits.length > 0;
   return {
-    may,
+    blamesProcesses: true,
+    allows: `a faulty process may only ${may}`,
+    rangeOfF: (n) => `of n=${count(n, 'process')}, 0 to ${n} can be faulty`,
     omits,
     mostAtOnce,
     condition: (f) =>
@@ -68,6 +71,12 @@ function faultyProcesses(
     consensus: mayOmit ? OMISSIONS : CRASHES,
     setAgreement: mayOmit ? OMISSIONS_IN_SET_AGREEMENT : CRASHES_IN_SET_AGREEMENT,
     chain: crashChain,
+    // The short chains use all crashes, also where there are more of them than rounds.
+    unbuilt: (strategy, { f, rounds }) =>
+      strategy === 'short' && rounds > 0 && f > mostAtOnce
+        ? 'the short chain has executions in which several processes crash in the same round; ' +
+          'in this model at most one does'
+        : undefined,
     ways: (situation) => roundOutcomes(omits, mostAtOnce, situation),
     execution: (history) => executionOf(omits, history),
     mostFailing: ({ f }) => f,

@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { notProvable } from '../../lower-bound/chain/provable.js';
+import { notBuilt } from '../../lower-bound/chain/strategy.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
 import type { Sizes, Survey } from '../../lower-bound/similarity-graph/survey.js';
 import { count, groupedCount } from '../../words/count.js';
@@ -50,7 +50,7 @@ function distanceRows({ model, components, own, shortest, eccentricity }: Survey
 }
 
 function textbookWords(model: Model): string {
-  if (notProvable(model)) return '';
+  if (notBuilt('textbook', model)) return '';
   return `; the textbook's chain has ${grouped(length(textbook(model).derivation))}`;
 }
 

@@ -3,7 +3,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import type { Chain } from '../chain.js';
 import type { Change, Lemma, Link } from '../derivation.js';
 import { lemmaName } from '../name.js';
-import { notProvable } from '../provable.js';
+import { notProvable, unbuilt } from '../provable.js';
 import { bestSplit } from './best-split.js';
 import { Recursion } from './recursion.js';
 
@@ -11,10 +11,10 @@ import { Recursion } from './recursion.js';
  * A chain from α^0 to α^n that is much shorter than the textbook's, for any n, f and rounds ≤
  * min(f, n−2); for one round there is none that is shorter. A link changes as much as one correct
  * process does not notice, and all crashes are used (docs: short chains).
- * @throws RangeError where there is no chain: ask `notProvable` first
+ * @throws RangeError where it builds no chain: ask `notBuilt` first
  */
 export function short(model: Model): Chain {
-  const refused = notProvable(model);
+  const refused = notProvable(model) ?? unbuilt('short', model);
   if (refused) throw new RangeError(refused.message);
   const { n, f, rounds } = model;
   const derivation =
