@@ -51,9 +51,15 @@ export interface FailureModel {
   /**
    * Every way for the next round to go. Of those that no correct process can ever tell apart one is
    * enough; more do no harm. In the last round all correct processes have the same choice, itself
-   * left aside.
+   * left aside, unless there are `coupledWays`.
    */
   ways(situation: FailedSoFar): readonly RoundOutcome[];
+  /**
+   * For failures in which what one receiver misses limits what the others may miss: the number of
+   * outcomes of each round, all of which some correct process tells apart. The graph then lists
+   * every execution, and knows beforehand whether they are too many.
+   */
+  coupledWays?(model: Model): number;
   /** The execution with this history, in which the same processes are faulty. */
   execution(history: History): Execution;
 }

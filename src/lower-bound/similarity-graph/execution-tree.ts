@@ -59,9 +59,20 @@ export function* executionTree(
   failures: FailureModel,
   limit?: number,
 ): Work<ExecutionTree> {
+  if (limit !== undefined && (statesInTree(model, failures) ?? 0) > limit) throw new LimitReached();
   const tree = yield* stateTree(model, failures, model.rounds, limit);
   const facets = tree.levels.at(-1)!;
   return { ...tree, levels: tree.levels.slice(0, Math.max(model.rounds, 1)), facets };
+}
+
+/** How many states and facets the tree has, where that is known without building it. */
+export function statesInTree(model: Model, failures: FailureModel): number | undefined {
+  const { n, rounds, values = 2 } = model;
+  const ways = failures.coupledWays?.(model);
+  if (ways === undefined) return undefined;
+  let states = 0;
+  for (let round = 0; round <= rounds; round++) states += values ** n * ways ** round;
+  return states;
 }
 
 /**
@@ -113,6 +124,8 @@ class Round implements Level {
   readonly #view: Int32Array;
   readonly #state: Int32Array;
   readonly #known: Int32Array;
+  /** The places of `#known` that the state at hand has filled. */
+  readonly #filled: number[] = [];
 
   constructor(
     readonly model: Model,
@@ -128,7 +141,7 @@ class Round implements Level {
     this.#state = new Int32Array(n + 1);
     // Per process and set of those that it hears, the number of its view in the state at hand; the
     // sets are few, states are many.
-    this.#known = new Int32Array(n << n);
+    this.#known = new Int32Array(n << n).fill(NONE);
   }
 
   /** `rounds`: with how many of them this is done. */
@@ -136,7 +149,7 @@ class Round implements Level {
     const { before, ways } = this;
     for (let state = 0, entered = 0; state < before.states.size; state++) {
       const deliveries = ways.each(...situationOf(before, state), this.#isLast);
-      this.#known.fill(NONE);
+      while (this.#filled.length > 0) this.#known[this.#filled.pop()!] = NONE;
       for (let i = 0; i < deliveries.length; i++) {
         this.#follow(state, i, deliveries[i]!);
         if (entered++ % PIECE > 0) continue;
@@ -181,6 +194,7 @@ class Round implements Level {
     for (let q = 0; q < n; q++)
       this.#view[q] = (heard >>> q) & 1 ? this.before.states.cell(state, q) : NONE;
     this.#view[n] = process;
+    this.#filled.push(place);
     this.#known[place] = this.views.intern(this.#view);
     return this.#known[place]!;
   }

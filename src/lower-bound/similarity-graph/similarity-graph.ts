@@ -117,10 +117,10 @@ export function shortestPath(
   let facet = end;
   while (distances[facet]! > 0) {
     const back = nearer(graph, distances, facet);
-    hops.unshift({ facet, witness: back.witness });
+    hops.push({ facet, witness: back.witness });
     facet = back.facet;
   }
-  return [{ facet, witness: undefined }, ...hops];
+  return [{ facet, witness: undefined }, ...hops.reverse()];
 }
 
 function nearer(

@@ -4,7 +4,9 @@ import type { Model } from '../../kernel/model/model.js';
 import { LimitReached, scaleProgress, type Work } from '../../work.js';
 import type { Step } from '../chain/chain.js';
 import { isBinaryCrashModel } from '../chain/variant.js';
+import { failuresOf } from '../failures/failure-kinds.js';
 import type { Extent } from './extent.js';
+import { estimateListed, shortestListed, surveyListed } from './listed.js';
 import { estimate as estimatePseudospheres } from './pseudospheres/estimate.js';
 import { shortestByPseudospheres, surveyPseudospheres } from './pseudospheres/survey.js';
 import {
@@ -85,7 +87,7 @@ export function estimate(
   isRenamed: boolean,
 ): { readonly states: number; readonly bytes: number } {
   if (isTrivial(model)) return { states: 0, bytes: 0 };
-  if (!isBinaryCrashModel(model)) return estimatePseudospheres(model);
+  if (!isBinaryCrashModel(model)) return searchFor(model).estimate(model);
   const least = leastOf(model);
   const counts = stateCounts(model, model.rounds - 1).map(
     (count) => Number(count) / (isRenamed ? factorial(model.n) : 1),
@@ -172,7 +174,7 @@ export function* shortest(
   if (isTrivial(binary))
     return model.rounds === 0 && model.n > 1 ? withoutRounds(model) : undefined;
   if (!isBinaryCrashModel(binary))
-    return yield* shortestByPseudospheres(binary, options.limit ?? Number.POSITIVE_INFINITY);
+    return yield* searchFor(binary).shortest(binary, options.limit ?? Number.POSITIVE_INFINITY);
   const states = statesOf(binary, options);
   yield* scaleProgress(states.find(), 0, 0.5);
   const search = new QuotientSearch(states);
@@ -180,11 +182,22 @@ export function* shortest(
   return search.shortest === undefined ? undefined : shortestChain(search);
 }
 
+/** The search for a model that is not that of the slides. */
+function searchFor(model: Model) {
+  return failuresOf(model).coupledWays === undefined
+    ? {
+        estimate: estimatePseudospheres,
+        survey: surveyPseudospheres,
+        shortest: shortestByPseudospheres,
+      }
+    : { estimate: estimateListed, survey: surveyListed, shortest: shortestListed };
+}
+
 function* otherSurvey(
   model: Model,
   { eccentricity = false, limit = Number.POSITIVE_INFINITY }: SurveyOptions,
 ): Work<Survey> {
-  const found = yield* surveyPseudospheres(model, eccentricity, limit);
+  const found = yield* searchFor(model).survey(model, eccentricity, limit);
   const executions = (model.failures ?? 'crash') === 'crash' ? executionCount(model) : undefined;
   return { executions, ...found, model, isRenamed: false };
 }

@@ -1,0 +1,59 @@
+import type { Model } from '../../kernel/model/model.js';
+import { LimitReached, type Work } from '../../work.js';
+import type { Step } from '../chain/chain.js';
+import { failuresOf } from '../failures/failure-kinds.js';
+import { historyOf, NONE, statesInTree } from './execution-tree.js';
+import type { PseudosphereSurvey } from './pseudospheres/survey.js';
+import { componentsOf, distancesFrom, shortestPath, similarityGraph } from './similarity-graph.js';
+
+/*
+ * The search that lists every facet. The quicker ones take the last round as a product of what each
+ * process may hear; this one is for failures where it is no such product.
+ */
+
+/** Measured: per facet, and for each process in it. */
+const [FACET_BYTES, VIEW_BYTES] = [80, 20];
+
+/** One round of an execution in a chain takes about as much memory as this many facets. */
+const ROUND_WEIGHT = 8;
+
+export function estimateListed(model: Model): { readonly states: number; readonly bytes: number } {
+  const states = statesInTree(model, failuresOf(model))!;
+  return { states, bytes: states * (FACET_BYTES + VIEW_BYTES * model.n) };
+}
+
+export function* surveyListed(
+  model: Model,
+  isFarWanted: boolean,
+  limit: number,
+): Work<PseudosphereSurvey> {
+  const graph = yield* similarityGraph(model, failuresOf(model), limit);
+  const { tree, facetCount, viewCount, first, facets, zero, one } = graph;
+  const distances = distancesFrom(graph, zero);
+  yield 1;
+  const own = (count: number, facetAt: (i: number) => number): bigint => {
+    let found = 0;
+    for (let i = 0; i < count; i++) if (distances[facetAt(i)] !== NONE) found++;
+    return BigInt(found);
+  };
+  return {
+    facets: BigInt(facetCount),
+    views: BigInt(viewCount),
+    components: BigInt(componentsOf(graph).sets),
+    own: { facets: own(facetCount, (x) => x), views: own(viewCount, (v) => facets[first[v]!]!) },
+    shortest: distances[one] === NONE ? undefined : distances[one],
+    eccentricity: isFarWanted ? distances.reduce((most, it) => Math.max(most, it)) : undefined,
+    kept: { states: tree.levels.at(-1)!.states.size, views: viewCount },
+  };
+}
+
+export function* shortestListed(model: Model, limit: number): Work<readonly Step[] | undefined> {
+  const failures = failuresOf(model);
+  const graph = yield* similarityGraph(model, failures, limit);
+  const distances = distancesFrom(graph, graph.zero);
+  if (distances[graph.one]! * model.rounds * ROUND_WEIGHT > limit) throw new LimitReached();
+  return shortestPath(graph, distances, graph.one)?.map(({ facet, witness }) => ({
+    execution: failures.execution(historyOf(graph.tree, facet)),
+    witness,
+  }));
+}
