@@ -1,18 +1,12 @@
 import fc from 'fast-check';
 import type { Crash, Execution, Omission } from '../src/kernel/model/execution.js';
-import {
-  type Failures,
-  type Model,
-  OMISSIONS,
-  type OmissionKind,
-} from '../src/kernel/model/model.js';
+import { type Model, OMISSIONS, type OmissionKind } from '../src/kernel/model/model.js';
 import type { Step } from './oracle/judge.js';
 import { TWEAKS, type Tweak, tweak } from './oracle/tweak.js';
+import { PROCESS_FAILURES } from './process-failures.js';
 
 /** Sizes around which a set of processes begins a new word of bits. */
 const WORD_SIZES = [31, 32, 33, 64, 65, 100];
-
-const FAILURES = Object.keys(OMISSIONS) as Failures[];
 
 /** As in the slides, and small enough for every notion of a view to be built in no time. */
 export const smallModel: fc.Arbitrary<Model> = modelOf(fc.integer({ min: 1, max: 6 }));
@@ -29,7 +23,7 @@ export const anyVariant: fc.Arbitrary<Model> = anyModel.chain(variantOf);
 
 function variantOf(model: Model): fc.Arbitrary<Model> {
   const variant = fc.record(
-    { failures: fc.constantFrom(...FAILURES), values: fc.integer({ min: 2, max: 4 }) },
+    { failures: fc.constantFrom(...PROCESS_FAILURES), values: fc.integer({ min: 2, max: 4 }) },
     { requiredKeys: [] },
   );
   return variant.map((it) => ({ ...model, ...it }));

@@ -34,6 +34,7 @@ export const CODES = {
   'execution.omits-twice': 'two omissions of the same kind are given for a process in one round',
   'execution.too-many-crashes': 'more than f processes crash',
   'execution.too-many-faulty': 'more than f processes crash or omit',
+  'execution.too-many-lost': 'more than f messages are lost in one round',
   'link.first': 'the first execution names a witness, but there is no link before it',
   'link.witness-range': 'the witness is not a process of the model',
   'link.witness-faulty': 'the witness is faulty in one of the two executions, or in both',

@@ -29,6 +29,7 @@ const MAY_OMIT: Readonly<Record<Failures, readonly ('send' | 'receive')[]>> = {
   'send-omission': ['send'],
   'receive-omission': ['receive'],
   'general-omission': ['send', 'receive'],
+  'message-loss': [],
 };
 
 /**

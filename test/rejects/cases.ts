@@ -7,6 +7,7 @@ import { FAILURES } from './tables/failures.js';
 import { FIELDS } from './tables/fields.js';
 import { JSON_TEXT } from './tables/json.js';
 import { LINKS } from './tables/links.js';
+import { MESSAGE_LOSS } from './tables/message-loss.js';
 import { TEXT } from './tables/text.js';
 
 /** Every chain of the negative suite. */
@@ -17,6 +18,7 @@ export const CASES: readonly Case[] = [
   ...BYTES,
   ...EXECUTIONS,
   ...FAILURES,
+  ...MESSAGE_LOSS,
   ...LINKS,
   ...CLAIMS,
   ...ACCEPTED,

@@ -6,15 +6,15 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import { PackedExecution } from '../../src/kernel/model/packed-execution.js';
-import { FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
 import { executions } from '../../src/testing/executions.js';
 import { law } from '../law.js';
+import { PROCESS_FAILURES } from '../process-failures.js';
 
 const aModel = fc.record({
   n: fc.integer({ min: 1, max: 6 }),
   f: fc.constant(1),
   rounds: fc.integer({ min: 0, max: 3 }),
-  failures: fc.constantFrom(...FAILURES),
+  failures: fc.constantFrom(...PROCESS_FAILURES),
 });
 
 law([aModel.chain((model) => fc.tuple(fc.constant(model), executions(model)))])(

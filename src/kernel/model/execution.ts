@@ -16,7 +16,8 @@ export interface Crash {
 
 /**
  * In `round` the faulty `process` does not send to `peers`, or does not receive from them, and then
- * goes on. With no peers nothing is lost, but the process is faulty all the same.
+ * goes on. With no peers nothing is lost, but the process is faulty all the same. The kind
+ * `network` makes no process faulty: the messages of `process` to `peers` are lost on the way.
  */
 export interface Omission {
   readonly process: number;
@@ -27,8 +28,8 @@ export interface Omission {
 
 /**
  * An execution of the full-information protocol: the inputs, p0 first, and the crashes and
- * omissions, both in any order. A process without either is correct. An execution never changes, so
- * two of them may share parts.
+ * omissions, both in any order. A process that neither crashes nor omits is correct. An execution
+ * never changes, so two of them may share parts.
  */
 export interface Execution {
   readonly inputs: readonly Value[];
@@ -77,9 +78,10 @@ export type ExecutionFault = { readonly path: Path } & (
       readonly process: number;
       readonly round: number;
     }
+  | { readonly code: 'execution.too-many-lost'; readonly round: number; readonly found: number }
 );
 
-/** True if all propose `value` and no process is faulty: α^0 for value 0, and α^n for value 1. */
+/** True if all propose `value` and nothing fails: α^0 for value 0, and α^n for value 1. */
 export function isUnanimous({ inputs, crashes, omissions }: Execution, value: Value): boolean {
   return (
     crashes.length === 0 &&

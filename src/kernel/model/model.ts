@@ -1,31 +1,35 @@
 /**
  * What a faulty process may do (Hadzilacos and Toueg 1994). `crash`: it stops. `one-per-round`: it
- * stops, and no two processes crash in the same round. The others: it may crash, and before that it
- * may lose some of the messages that it sends, or that are sent to it, or both.
+ * stops, and no two processes crash in the same round. Omissions: it may crash, and before that it
+ * may lose some of the messages that it sends, or that are sent to it, or both. With `message-loss`
+ * no process is faulty, but each round may lose up to f messages (Santoro and Widmayer 1989).
  */
 export type Failures =
   | 'crash'
   | 'one-per-round'
   | 'send-omission'
   | 'receive-omission'
-  | 'general-omission';
+  | 'general-omission'
+  | 'message-loss';
 
-/** Whether a message is lost because its sender omits to send it, or its receiver to receive it. */
-export type OmissionKind = 'send' | 'receive';
+/** What loses a message: its sender, its receiver, or the network between them. */
+export type OmissionKind = 'send' | 'receive' | 'network';
 
-/** The omissions that a faulty process may commit. */
+/** The omissions that an execution may have. */
 export const OMISSIONS: Readonly<Record<Failures, readonly OmissionKind[]>> = {
   crash: [],
   'one-per-round': [],
   'send-omission': ['send'],
   'receive-omission': ['receive'],
   'general-omission': ['send', 'receive'],
+  'message-loss': ['network'],
 };
 
 /**
  * The synchronous model: `n` processes p0 … p(n−1), of which at most `f` are faulty, and `rounds`
  * rounds, counted from 1. The defaults are those of the slides: faulty processes crash, and there
- * are two values. Values are the numbers 0 … `values` − 1.
+ * are two values. Values are the numbers 0 … `values` − 1. With `message-loss`, `f` counts the lost
+ * messages of a round instead.
  */
 export interface Model {
   readonly n: number;
@@ -57,12 +61,13 @@ export interface ModelFault {
 
 /**
  * Why `model` is not a model; undefined if it is one: 1 ≤ n ≤ 1000, 0 ≤ f ≤ n, 0 ≤ rounds ≤ 1000
- * and 2 ≤ values ≤ 10, all of them whole numbers.
+ * and 2 ≤ values ≤ 10, all of them whole numbers. Where f counts messages, f ≤ n(n−1).
  */
 export function modelFault(model: Model): ModelFault | undefined {
   const { n, f, rounds, failures = 'crash', values = 2 } = model;
   if (!isWithin(n, 1, MAX_PROCESSES)) return { code: 'model.processes', path: ['n'], found: n };
-  if (!isWithin(f, 0, n)) return { code: 'model.faulty', path: ['f'], found: f };
+  const most = failures === 'message-loss' ? n * (n - 1) : n;
+  if (!isWithin(f, 0, most)) return { code: 'model.faulty', path: ['f'], found: f };
   if (!isWithin(rounds, 0, MAX_ROUNDS))
     return { code: 'model.rounds', path: ['rounds'], found: rounds };
   if (!Object.keys(OMISSIONS).includes(failures))

@@ -19,7 +19,7 @@ export class PackedExecution {
   readonly inputs: Value[] = [];
   /** The processes that crash or omit. */
   readonly faulty: ProcessSet;
-  /** The processes that lose messages to an omission, their own or the receiver's. */
+  /** The processes whose messages an omission of any kind loses. */
   readonly omitted: ProcessSet;
   /** The words of one set. The sets of a table stand in one array, which is quicker to read. */
   readonly #words: number;
@@ -164,7 +164,8 @@ export class PackedExecution {
   }
 
   #loadCrashes(crashes: readonly Crash[]): ExecutionFault | undefined {
-    const { f, failures } = this.model;
+    const { failures } = this.model;
+    const f = failures === 'message-loss' ? 0 : this.model.f;
     const seen = this.#seen;
     for (let w = 0; w < seen.length; w++) seen[w] = 0;
     for (let i = 0; i < crashes.length; i++) {
@@ -240,10 +241,17 @@ export class PackedExecution {
     this.omitted.fill(0);
     this.#firstLoss.fill(NEVER);
     let found = crashes;
+    const lostIn = new Map<number, number>();
     for (const [i, omission] of this.#copiedOmissions.entries()) {
       const fault = this.#loadOmission(omission);
       if (fault) return within('omissions', i, fault);
-      if (insert(this.faulty, omission.process) && ++found > this.model.f)
+      const { process, round, kind, peers } = omission;
+      if (kind === 'network') {
+        const lost = (lostIn.get(round) ?? 0) + peers.length;
+        if (lost > this.model.f)
+          return { code: 'execution.too-many-lost', path: ['omissions', i], round, found: lost };
+        lostIn.set(round, lost);
+      } else if (insert(this.faulty, process) && ++found > this.model.f)
         return { code: 'execution.too-many-faulty', path: ['omissions', i], found };
     }
     return undefined;
@@ -261,7 +269,7 @@ export class PackedExecution {
     const wrong = this.#loadPeers(peers, process, 'peers', this.#seen.fill(0), 0);
     if (wrong) return wrong;
     for (const q of peers)
-      kind === 'send' ? this.#lose(process, q, round) : this.#lose(q, process, round);
+      kind === 'receive' ? this.#lose(q, process, round) : this.#lose(process, q, round);
     return undefined;
   }
 

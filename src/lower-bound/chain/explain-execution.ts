@@ -106,6 +106,12 @@ export function explainExecutionFault(
           `${count(fault.found, 'process crashes', 'processes crash')}, ` +
           `but ${crashLimit(model)}`,
       };
+    case 'execution.too-many-lost':
+      return {
+        message:
+          `${count(fault.found, 'message is', 'messages are')} lost in round ${fault.round}, ` +
+          `but at most f=${model?.f} may be`,
+      };
     case 'execution.too-many-faulty':
       return {
         message:

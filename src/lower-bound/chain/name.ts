@@ -73,3 +73,12 @@ export function merged(titles: readonly string[]): readonly string[] {
 function isLast(place: Place | undefined): boolean {
   return place !== undefined && place.index === partsOf(place.derivation).length - 1;
 }
+
+/** α^i between two turns; else what the link to the execution changes, however deep it lies. */
+export function changeName(path: readonly Place[]): string {
+  const [turn, ...below] = path;
+  if (turn === undefined || turn.index < 0) return 'α^0';
+  if (below.every(isLast)) return `α^${turn.index + 1}`;
+  const { derivation, index } = path.at(-1)!;
+  return title(partsOf(derivation).at(index)!);
+}

@@ -78,7 +78,7 @@ export const ONE_CRASH_IN_SET_AGREEMENT = setAgreement(
 );
 
 /** A bound for more processes than may decide differently; for fewer no round is needed. */
-function setAgreement(
+export function setAgreement(
   most: (model: SetAgreementModel) => number,
   reason: (model: SetAgreementModel) => string,
 ): Bound<SetAgreementModel> {

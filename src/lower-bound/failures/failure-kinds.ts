@@ -12,11 +12,13 @@ import {
 } from './bounds.js';
 import { executionOf } from './execution-of.js';
 import type { FailureKind } from './failure-kind.js';
+import { MESSAGE_LOSS } from './message-loss.js';
 import { roundOutcomes } from './round-outcomes.js';
 
 /**
- * All kinds of failures, from the mildest to the harshest. Whatever depends on the kind asks this
- * table. Only the kernel does not: it has its own few lines for what an execution of a kind is.
+ * All kinds of failures: those of processes from the mildest to the harshest, then that of the
+ * network. Whatever depends on the kind asks this table. Only the kernel does not: it has its own
+ * few lines for what an execution of a kind is.
  */
 const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
   'one-per-round': {
@@ -40,9 +42,10 @@ const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
     ...faultyProcesses('crash or omit to send or to receive', ['send', 'receive']),
     coq: 'Failing GeneralOmissions',
   },
+  'message-loss': MESSAGE_LOSS,
 };
 
-/** The names of all failures, from the mildest to the harshest. */
+/** The names of all failures; those of processes come first, the mildest at the front. */
 export const FAILURES = Object.keys(FAILURE_KINDS) as readonly Failures[];
 
 /** What may fail in a model. */

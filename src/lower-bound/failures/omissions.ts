@@ -5,7 +5,11 @@ import type { OmissionKind } from '../../kernel/model/model.js';
  * The signs of the notation. Those of faults also stand at the name of the faulty process, and in a
  * text picture at the place of a message that is omitted.
  */
-export const OMISSION_SIGNS: Readonly<Record<OmissionKind, string>> = { send: '!', receive: '?' };
+export const OMISSION_SIGNS: Readonly<Record<OmissionKind, string>> = {
+  send: '!',
+  receive: '?',
+  network: '/',
+};
 
 /** In the order in which they are named. */
 export const OMISSION_KINDS = Object.keys(OMISSION_SIGNS) as readonly OmissionKind[];

@@ -3,10 +3,11 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import type { Delivery } from '../../../src/lower-bound/failures/failure-kind.js';
-import { FAILURES, failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../../src/lower-bound/failures/omissions.js';
 import { Deliveries } from '../../../src/lower-bound/similarity-graph/deliveries.js';
 import { everyExecution } from '../../oracle/enumerate.js';
+import { PROCESS_FAILURES } from '../../process-failures.js';
 
 /** (n, f, rounds) */
 const SIZES = [
@@ -26,9 +27,9 @@ const PATTERNS = new Map(
 );
 
 /** Two processes that omit whatever they like in two rounds take as long as all others together. */
-const CASES = FAILURES.flatMap((failures) => SIZES.map((size) => ({ failures, size }))).filter(
-  ({ failures, size }) => failures !== 'general-omission' || String(size) !== '2,2,2',
-);
+const CASES = PROCESS_FAILURES.flatMap((failures) =>
+  SIZES.map((size) => ({ failures, size })),
+).filter(({ failures, size }) => failures !== 'general-omission' || String(size) !== '2,2,2');
 
 describe.each(CASES)('the kernel and the table: $failures, (n, f, rounds) = $size', (its) => {
   const { failures, size } = its;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Crash, Execution } from '../../../src/kernel/model/execution.js';
-import { type Failures, type Model, OMISSIONS } from '../../../src/kernel/model/model.js';
+import type { Failures, Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
@@ -19,13 +19,12 @@ import { floodSet } from '../../oracle/algorithms.js';
 import { faultsOf } from '../../oracle/faults.js';
 import { simulate } from '../../oracle/simulator.js';
 import { isCorrect } from '../../oracle/views.js';
+import { PROCESS_FAILURES } from '../../process-failures.js';
 import { aDraw, aProvableModel, asModule, drawn } from './drawn.js';
 import { byProof, exhaustive, random } from './request.js';
 
-const FAILURES = Object.keys(OMISSIONS) as Failures[];
-
 const aVariant: fc.Arbitrary<Model> = fc
-  .tuple(aProvableModel, fc.constantFrom(...FAILURES))
+  .tuple(aProvableModel, fc.constantFrom(...PROCESS_FAILURES))
   .map(([model, failures]) => ({ ...model, failures }));
 
 const aRun = aVariant.chain((model) =>
@@ -64,7 +63,7 @@ law([fc.record({ draw: aDraw, model: aVariant })], { numRuns: 200 })(
 );
 
 describe('executions drawn at random', () => {
-  test.each(FAILURES)('with %s are executions of the model', (failures) => {
+  test.each(PROCESS_FAILURES)('with %s are executions of the model', (failures) => {
     for (const model of [
       { n: 5, f: 3, rounds: 4, failures },
       { n: 1, f: 1, rounds: 1, failures },

@@ -7,7 +7,7 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { notProvable } from '../../../src/lower-bound/chain/provable.js';
-import { FAILURES, failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
 import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
 import { algorithmModule } from '../../../src/lower-bound/similarity-graph/export/algorithm.js';
@@ -33,6 +33,7 @@ import {
 } from '../../oracle/failures.js';
 import type { Algorithm as Simulated } from '../../oracle/simulator.js';
 import { Names } from '../../oracle/views.js';
+import { PROCESS_FAILURES } from '../../process-failures.js';
 
 /** (n, f, rounds, values) */
 const SIZES = [
@@ -52,7 +53,7 @@ const SIZES = [
 ] as const;
 
 /** What the failures change: of (4,2,2) each kind but two has its own length. */
-const LENGTHS_OF_4_2_2: Readonly<Record<(typeof FAILURES)[number], number>> = {
+const LENGTHS_OF_4_2_2: Readonly<Record<(typeof PROCESS_FAILURES)[number], number>> = {
   'one-per-round': 45,
   crash: 43,
   'send-omission': 40,
@@ -67,7 +68,7 @@ const LENGTHS_OF_4_2_2: Readonly<Record<(typeof FAILURES)[number], number>> = {
 const isSlow = ({ failures, f, rounds }: Model): boolean =>
   failures === 'general-omission' && f === 2 && rounds === 2;
 
-const MODELS: readonly Model[] = FAILURES.flatMap((failures) =>
+const MODELS: readonly Model[] = PROCESS_FAILURES.flatMap((failures) =>
   SIZES.map(([n, f, rounds, values]) => ({ n, f, rounds, failures, values })),
 ).filter((model) => !isSlow(model));
 
@@ -111,7 +112,7 @@ test.each(NAMED.filter(([, { n, values }]) => n < 4 && values === 2))(
   },
 );
 
-describe.each(FAILURES)('a shortest chain despite %s', (failures) => {
+describe.each(PROCESS_FAILURES)('a shortest chain despite %s', (failures) => {
   test.each([
     [3, 1, 0, 2, 2],
     [3, 1, 1, 2, 8],
@@ -204,7 +205,7 @@ describe('the rule that the components give', () => {
 });
 
 test('a shortest chain has no failure without an effect', () => {
-  for (const failures of FAILURES) {
+  for (const failures of PROCESS_FAILURES) {
     for (const { execution } of runToEnd(shortest({ n: 4, f: 2, rounds: 2, failures }))!) {
       const { crashes, omissions = [] } = execution;
       expect(omissions.filter(({ peers }) => peers.length === 0)).toEqual([]);
@@ -231,7 +232,7 @@ test(
 );
 
 test('a shortest chain takes no more memory where there are more values', () => {
-  for (const failures of FAILURES) {
+  for (const failures of PROCESS_FAILURES) {
     const model = { n: 4, f: 2, rounds: 1, failures };
     const [few, many] = [2, 10].map((values) =>
       runToEnd(shortest({ ...model, values }, { limit: 200 })),
@@ -244,7 +245,7 @@ test('more states than are allowed are given up, and far too many before any wor
   const model = { n: 4, f: 2, rounds: 2, failures: 'general-omission' } as const;
   for (const limit of [10, 60_000, 100_000])
     expect(() => runToEnd(survey(model, { limit }))).toThrow(LimitReached);
-  for (const failures of FAILURES)
+  for (const failures of PROCESS_FAILURES)
     expect(() =>
       runToEnd(survey({ ...model, n: 20, f: 10, failures, values: 3 }, { limit: 1e8 })),
     ).toThrow(LimitReached);

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { modelText } from '../../../src/lower-bound/chain/variant.js';
-import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
 import { dimacs } from '../../../src/lower-bound/similarity-graph/export/dimacs.js';
 import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { survey } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { runToEnd } from '../../../src/work.js';
 import { isRefutedBy, parseDimacs } from '../../oracle/propagation.js';
+import { PROCESS_FAILURES } from '../../process-failures.js';
 import { tool } from '../../tool.js';
 
 /** What a SAT solver ends with. */
@@ -46,7 +46,7 @@ const CASES = [
 
 /** The other failures, and more values, on both sides of the bound. */
 const VARIANTS: readonly Model[] = [
-  ...FAILURES.flatMap((failures) =>
+  ...PROCESS_FAILURES.flatMap((failures) =>
     [
       [3, 1, 1],
       [3, 1, 2],
@@ -54,7 +54,7 @@ const VARIANTS: readonly Model[] = [
       [4, 2, 1],
     ].map(([n, f, rounds]) => ({ n: n!, f: f!, rounds: rounds!, failures })),
   ),
-  ...FAILURES.flatMap((failures) => [
+  ...PROCESS_FAILURES.flatMap((failures) => [
     { n: 3, f: 1, rounds: 1, failures, values: 3 },
     { n: 2, f: 1, rounds: 1, failures, values: 4 },
   ]),

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Failures } from '../../../src/kernel/model/model.js';
-import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
 import { survey } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { runToEnd } from '../../../src/work.js';
 import { tried } from '../../law.js';
+import { PROCESS_FAILURES } from '../../process-failures.js';
 
 const ROOT = new URL('../../../', import.meta.url);
 const text = (file: string): string => readFileSync(new URL(file, ROOT), 'utf8');
@@ -129,7 +129,10 @@ test(
         const faulty = failures === 'one-per-round' && Number(f) > Number(rounds) ? rounds : f;
         return lengths.get([failures, n, faulty, rounds].join()) ?? '';
       };
-      const line = `| ${[n, f, rounds, ...FAILURES.map(of)].join(' | ')} |`.replace(/ +/g, ' ');
+      const line = `| ${[n, f, rounds, ...PROCESS_FAILURES.map(of)].join(' | ')} |`.replace(
+        / +/g,
+        ' ',
+      );
       expect(shown).toContain(line);
     }
   },

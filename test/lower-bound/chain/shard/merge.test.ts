@@ -9,8 +9,8 @@ import { readShardResult } from '../../../../src/lower-bound/chain/shard/read.js
 import type { ShardResult } from '../../../../src/lower-bound/chain/shard/result.js';
 import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
 import { normalizeModel } from '../../../../src/lower-bound/chain/variant.js';
-import { FAILURES } from '../../../../src/lower-bound/failures/failure-kinds.js';
 import { law } from '../../../law.js';
+import { PROCESS_FAILURES } from '../../../process-failures.js';
 import { provable } from '../sizes.js';
 import { type Fields, fieldsOf, filed, forged, resultsOf, TOOL } from './results.js';
 
@@ -19,7 +19,7 @@ const models = fc
   .record({
     size: fc.constantFrom(...provable(5)),
     variant: fc.record({
-      failures: fc.constantFrom(...FAILURES),
+      failures: fc.constantFrom(...PROCESS_FAILURES),
       values: fc.integer({ min: 2, max: 4 }),
     }),
   })

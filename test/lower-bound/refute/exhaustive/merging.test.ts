@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
-import { type Failures, type Model, OMISSIONS } from '../../../../src/kernel/model/model.js';
+import type { Model } from '../../../../src/kernel/model/model.js';
 import type { Algorithm, Summary } from '../../../../src/lower-bound/refute/algorithm.js';
 import { bundled } from '../../../../src/lower-bound/refute/bundled.js';
 import { exhaust } from '../../../../src/lower-bound/refute/exhaustive/exhaust.js';
@@ -18,13 +18,12 @@ import { everyFailing, toldTo } from '../../../oracle/failures.js';
 import { faultsOf } from '../../../oracle/faults.js';
 import { type Decisions, isBroken, run } from '../../../oracle/run.js';
 import { isCorrect } from '../../../oracle/views.js';
+import { PROCESS_FAILURES, type ProcessFailures } from '../../../process-failures.js';
 import { aDraw, inStyle } from './styles.js';
-
-const FAILURES = Object.keys(OMISSIONS) as Failures[];
 
 /** n, f, rounds and values for which there are few executions, and those with some hundreds. */
 const SMALL = ['1 1 1 3', '2 1 2 2', '2 2 1 3', '3 1 1 2'];
-const LARGER: Readonly<Record<Failures, readonly string[]>> = {
+const LARGER: Readonly<Record<ProcessFailures, readonly string[]>> = {
   crash: ['2 2 3 3', '3 2 0 3', '3 1 2 3', '3 2 2 2', '4 1 1 2'],
   'one-per-round': ['3 2 1 3', '3 2 2 2'],
   'send-omission': ['2 2 2 3', '3 1 2 2'],
@@ -32,7 +31,7 @@ const LARGER: Readonly<Record<Failures, readonly string[]>> = {
   'general-omission': ['2 2 2 2', '3 1 1 3'],
 };
 
-const aModel: fc.Arbitrary<Model> = fc.constantFrom(...FAILURES).chain((failures) =>
+const aModel: fc.Arbitrary<Model> = fc.constantFrom(...PROCESS_FAILURES).chain((failures) =>
   fc
     .oneof(
       { weight: 3, arbitrary: fc.constantFrom(...SMALL) },
@@ -135,7 +134,7 @@ law(
       n: fc.constantFrom(4, 5),
       f: fc.constantFrom(1, 2),
       rounds: fc.constantFrom(1, 2),
-      failures: fc.constantFrom(...FAILURES),
+      failures: fc.constantFrom(...PROCESS_FAILURES),
     }),
     aProblem,
   ],
@@ -170,7 +169,7 @@ const PROBLEMS: readonly Problem[] = [
 test.each([...bundled])('so they do with %s, whatever fails and whatever is asked', (_, it) => {
   const rounds = it.rounds(3, 1);
   // With omissions the number of executions doubles with each message.
-  for (const failures of rounds > 2 ? (['crash', 'one-per-round'] as const) : FAILURES) {
+  for (const failures of rounds > 2 ? (['crash', 'one-per-round'] as const) : PROCESS_FAILURES) {
     const model = { n: failures === 'general-omission' ? 2 : 3, f: 1, rounds, values: 2, failures };
     const outcomes = outcomesOf(it, model);
     for (const problem of PROBLEMS) expectSameVerdict(it, model, problem, outcomes);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { FAILURES } from '../../../../src/lower-bound/failures/failure-kinds.js';
 import { estimate } from '../../../../src/lower-bound/similarity-graph/pseudospheres/estimate.js';
 import { survey } from '../../../../src/lower-bound/similarity-graph/survey.js';
 import { runToEnd } from '../../../../src/work.js';
+import { PROCESS_FAILURES } from '../../../process-failures.js';
 
-test.each(FAILURES.filter((it) => it !== 'crash'))(
+test.each(PROCESS_FAILURES.filter((it) => it !== 'crash'))(
   'the estimate for %s is never too low, and at most a fifth too high',
   (failures) => {
     const model = { n: 4, f: 2, rounds: 2, failures };

@@ -1,0 +1,111 @@
+import type { Omission, Value } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Chain, Place } from './chain.js';
+import { type Change, type Derivation, type Lemma, reverse } from './derivation.js';
+import { changeName, slideName } from './name.js';
+
+/**
+ * The chain of lost messages from α^0 to α^n, for f ≥ n−1 ≥ 1 and any number r of rounds. It has
+ * n(2n−1)^r links, and loses messages of only one sender in each round. For one round it is the
+ * chain of the slides.
+ */
+export function lossChain(model: Model): Chain {
+  const { n, rounds } = model;
+  const recursion = new Recursion(n, rounds);
+  const turns = Array.from({ length: n }, (_, i) => recursion.turn(i));
+  const derivation: Lemma = {
+    kind: 'lemma',
+    title: 'α^0 to α^n',
+    length: BigInt(n) * turns[0]!.length,
+    effect: turns.flatMap((turn) => turn.effect),
+    parts: () => turns,
+  };
+  const start = { inputs: new Array<Value>(n).fill(0), crashes: [] };
+  const name = rounds === 1 ? (path: readonly Place[]) => slideName(n, path) : changeName;
+  return { model, start, derivation, name };
+}
+
+/**
+ * Two executions that only `process` can tell apart after `round`. They lose the messages `from`
+ * and `to`, and none in later rounds. They differ in one of these, or else by `flip`.
+ */
+interface Secret {
+  readonly title: string;
+  readonly process: number;
+  readonly round: number;
+  readonly from: readonly Omission[];
+  readonly to: readonly Omission[];
+  readonly flip?: Change;
+}
+
+class Recursion {
+  /** By round k: the (2n−1)^(r−k) links that join the executions of a secret. */
+  readonly #links: readonly bigint[];
+  readonly #all: readonly number[];
+
+  constructor(
+    n: number,
+    readonly rounds: number,
+  ) {
+    this.#all = Array.from({ length: n }, (_, p) => p);
+    this.#links = Array.from(
+      { length: rounds + 1 },
+      (_, k) => BigInt(2 * n - 1) ** BigInt(rounds - k),
+    );
+  }
+
+  /** From α^i to α^(i+1): before the first round only p_i knows its input. */
+  turn(i: number): Lemma {
+    const flip: Change = { kind: 'input', process: i, from: 0, to: 1 };
+    const title = `p${i} proposes 1`;
+    const whole = this.#join({ title, process: i, round: 0, from: [], to: [], flip });
+    const parts = whole.kind === 'lemma' ? whole.parts : () => [whole];
+    return { kind: 'lemma', title: `α^${i}`, length: this.#links[0]!, effect: [flip], parts };
+  }
+
+  /** After the last round any other process is a witness. */
+  #join(secret: Secret): Derivation {
+    const { title, process, round, from, to, flip } = secret;
+    const effect: readonly Change[] = [flip ?? { kind: 'omissions', from, to }];
+    if (round === this.rounds)
+      return { kind: 'link', changes: effect, witness: process === 0 ? 1 : 0, title };
+    const parts = () => this.#keep(secret);
+    return { kind: 'lemma', title, length: this.#links[round]!, effect, parts };
+  }
+
+  /** A secret stays one for another round if all messages of its process are lost in it. */
+  #keep(secret: Secret): readonly Derivation[] {
+    const { process, from, to } = secret;
+    const round = secret.round + 1;
+    const peers = this.#all.filter((q) => q !== process);
+    const all: Omission = { process, round, kind: 'network', peers };
+    return [
+      this.#silence(from, all),
+      this.#join({ ...secret, round, from: [...from, all], to: [...to, all] }),
+      reverse(this.#silence(to, all)),
+    ];
+  }
+
+  /** Loses `all` one by one, the highest receiver first. Each loss is a secret of its receiver. */
+  #silence(before: readonly Omission[], all: Omission): Lemma {
+    const { process: p, round, peers } = all;
+    const after = (i: number) =>
+      i === 0 ? before : [...before, { ...all, peers: peers.slice(-i) }];
+    const until = (i: number): readonly Change[] => [
+      { kind: 'omissions', from: before, to: after(i) },
+    ];
+    const at = (i: number): Derivation => {
+      const q = peers.at(-1 - i)!;
+      const title = `lose p${p}→p${q} in round ${round}`;
+      return this.#join({ title, process: q, round, from: after(i), to: after(i + 1) });
+    };
+    return {
+      kind: 'lemma',
+      title: `silence p${p} in round ${round}`,
+      length: BigInt(peers.length) * this.#links[round]!,
+      effect: until(peers.length),
+      until,
+      parts: () => ({ length: peers.length, at, links: () => this.#links[round]! }),
+    };
+  }
+}

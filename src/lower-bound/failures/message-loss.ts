@@ -1,0 +1,111 @@
+import { binomial } from '../../collections/binomial.js';
+import { everybody } from '../../collections/bits.js';
+import type { Execution, Omission } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { count } from '../../words/count.js';
+import { lossChain } from '../chain/loss-chain.js';
+import { setAgreement } from './bounds.js';
+import type { FailedSoFar, FailureKind, History, RoundOutcome } from './failure-kind.js';
+
+/**
+ * No process is faulty, but each round may lose up to f messages, any ones. For n = 2 these are the
+ * two generals; f = n−1 is the bound of Santoro and Widmayer (1989).
+ */
+export const MESSAGE_LOSS: FailureKind = {
+  blamesProcesses: false,
+  allows: 'processes do not fail: only the network loses messages, as in "p0/1-p1"',
+  rangeOfF: (n) =>
+    `among n=${count(n, 'process')}, 0 to ${n * (n - 1)} messages of a round can be lost`,
+  condition: (f) =>
+    f > 0 ? `up to f=${count(f, 'message')} may be lost in each round` : 'no message is lost',
+  omits: ['network'],
+  mostAtOnce: 0,
+  mostFailing: () => 0,
+  allowed,
+  ways,
+  coupledWays,
+  execution,
+  consensus: { most: (model) => floodingRounds(model) - 1, reason: solution },
+  setAgreement: setAgreement(
+    () => 0,
+    () => 'this way proves only what crashes make impossible, and here no process crashes',
+  ),
+  chain: lossChain,
+  unbuilt,
+};
+
+/**
+ * After this many rounds all processes have heard of what one of them knew. While k know it, it
+ * takes k lost messages to keep it from one other process. For any fewer rounds there is a chain
+ * (docs: what may fail).
+ */
+function floodingRounds({ n, f }: Model): number {
+  if (n > 1 && f >= n - 1) return Number.POSITIVE_INFINITY;
+  let rounds = 0;
+  for (let k = 1; k < n; k = n - Math.floor(f / k)) rounds++;
+  return rounds;
+}
+
+function solution(model: Model): string {
+  if (model.n === 1) return 'a single process decides its own input, without any round';
+  return (
+    `with f ≤ n−2, ${count(floodingRounds(model), 'round is', 'rounds are')} enough to solve ` +
+    'consensus: every process that knows the input of p0 sends it to all others, and all decide ' +
+    'it (if k processes know it, at most ⌊f/k⌋ do not know it one round later)'
+  );
+}
+
+function unbuilt(strategy: 'textbook' | 'short', { n, f, rounds }: Model): string | undefined {
+  if (strategy === 'short')
+    return 'the short chain is made of crashes; in this model there are none';
+  if (rounds === 0 || f >= n - 1) return undefined;
+  return (
+    `there is a chain, but not the textbook's: that loses n−1 = ${n - 1} messages in a round, ` +
+    `and in this model at most f=${f} may be lost`
+  );
+}
+
+/** The first f lost messages of each round. */
+function allowed({ inputs, omissions = [] }: Execution, { f }: Model): Execution {
+  const left = new Map<number, number>();
+  const kept = omissions.map((omission) => {
+    const room = left.get(omission.round) ?? f;
+    const peers = omission.peers.slice(0, room);
+    left.set(omission.round, room - peers.length);
+    return { ...omission, peers };
+  });
+  return losing(inputs, kept);
+}
+
+/** Each set of at most f messages is an outcome of its own. */
+function ways({ n, f }: FailedSoFar): readonly RoundOutcome[] {
+  const all = [{ lost: 0, must: new Array<number>(n).fill(everybody(n)) }];
+  for (let from = 0; from < n; from++)
+    for (let to = 0; to < n; to++)
+      for (const { lost, must } of from === to ? [] : all.filter((it) => it.lost < f))
+        all.push({ lost: lost + 1, must: must.with(to, must[to]! & ~(1 << from)) });
+  const may = new Array<number>(n).fill(0);
+  return all.map(({ must }) => ({ faulty: 0, must, may }));
+}
+
+function coupledWays({ n, f }: Model): number {
+  let sets = 0;
+  for (let lost = 0; lost <= f && Number.isFinite(sets); lost++)
+    sets += Number(binomial(n * (n - 1), lost));
+  return sets;
+}
+
+function execution({ inputs, rounds }: History): Execution {
+  const omissions = rounds.flatMap(({ heard }, i) =>
+    inputs.map((_, process): Omission => {
+      const peers = heard.flatMap((senders, q) => ((senders >>> process) & 1 ? [] : [q]));
+      return { process, round: i + 1, kind: 'network', peers };
+    }),
+  );
+  return losing(inputs, omissions);
+}
+
+function losing(inputs: Execution['inputs'], all: readonly Omission[]): Execution {
+  const omissions = all.filter(({ peers }) => peers.length > 0);
+  return omissions.length === 0 ? { inputs, crashes: [] } : { inputs, crashes: [], omissions };
+}
