@@ -242,7 +242,7 @@ export class PackedExecution {
     this.#firstLoss.fill(NEVER);
     let found = crashes;
     const lostIn = new Map<number, number>();
-    for (const [i, omission] of this.#copiedOmissions.entries()) {
+    for (const [i, omission] of omissions.entries()) {
       const fault = this.#loadOmission(omission);
       if (fault) return within('omissions', i, fault);
       const { process, round, kind, peers } = omission;
