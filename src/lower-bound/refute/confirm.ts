@@ -4,41 +4,29 @@ import type { AlgorithmFault } from './fault.js';
 import type { Limits } from './limits.js';
 import type { Outcome } from './outcome.js';
 import { describeDecision } from './outcome.js';
-import { performInThread } from './own-thread.js';
 import type { Refuted } from './refutation.js';
 import type { Task, TaskResult } from './task.js';
 
-/** As found and made smaller, among all processes and among the fewest: so many run at once. */
-export const MOST_REPLAYS = 4;
-
 /**
- * Runs the counterexamples of a refutation again, each in a new thread that loads the module anew.
- * Where a process then decides otherwise, its decisions do not depend on its view alone, and the
- * algorithm is not refuted but faulty.
+ * Does a task, and runs each counterexample that it finds again. If a process then decides
+ * otherwise, its decisions do not depend on its view alone: the algorithm is faulty, not refuted.
+ * @param perform does a task in a new thread, which loads the module anew
  */
-export async function confirm(
-  reference: string,
-  directory: string,
-  refuted: Refuted,
+export async function performConfirmed(
+  task: Task,
   limits: Limits,
+  perform: (task: Task, limits: Limits) => Promise<TaskResult>,
 ): Promise<TaskResult> {
-  const replays = counterexamplesOf(refuted).map(async ({ model, outcome }) => {
-    const { execution } = outcome;
-    const job: Task['job'] = { kind: 'replay', execution, setting: model };
-    const its = {
-      ...limits,
-      progress: () =>
-        limits.progress?.({
-          executions: refuted.runs,
-          states: 0,
-          unit: 'executions',
-          isFound: true,
-        }),
-      log: () => undefined,
-    };
-    return differenceOf(outcome, await performInThread({ reference, directory, job }, its));
-  });
-  return (await Promise.all(replays)).find((it) => it !== undefined) ?? refuted;
+  const answer = await perform(task, limits);
+  if (answer.kind !== 'refuted' || task.isBundled) return answer;
+  const begun = { executions: answer.runs, states: 0, unit: 'executions', isFound: true } as const;
+  const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
+  for (const { model, outcome } of counterexamplesOf(answer)) {
+    const job = { kind: 'replay', execution: outcome.execution, setting: model } as const;
+    const difference = differenceOf(outcome, await perform({ ...task, job }, quiet));
+    if (difference) return difference;
+  }
+  return answer;
 }
 
 interface Claim {

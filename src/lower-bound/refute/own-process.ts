@@ -5,9 +5,8 @@ import { createRequire } from 'node:module';
 import type { Readable } from 'node:stream';
 import { endGroup, endMarked, MARK } from './end-processes.js';
 import type { StoppedFault } from './fault.js';
-import { type HostInput, type HostReport, hostLine, REPORTS, ReportReader } from './host-report.js';
+import { type HostReport, hostLine, REPORTS, ReportReader } from './host-report.js';
 import type { Limits } from './limits.js';
-import { aborted, type Listener } from './own-thread.js';
 import type { CurrentCall } from './recorder.js';
 import { stopped } from './stopped.js';
 import type { Task, TaskResult } from './task.js';
@@ -18,6 +17,9 @@ const HOST = createRequire(import.meta.url).resolve('#refute-host');
 /** Milliseconds beyond the time limit after which a process that says nothing is ended. */
 const SILENCE = 10_000;
 
+/** Node fires a longer timer at once. */
+const LONGEST_TIMER = 2 ** 31 - 1;
+
 /** How a process ends for which there is no more memory: by the system, or by V8. */
 const OUT_OF_MEMORY: readonly unknown[] = ['SIGKILL', 'SIGABRT', 'SIGTRAP', 'SIGILL'];
 
@@ -26,6 +28,7 @@ const LAST_WORDS = /\s*(<--- Last few GCs|#\s+# Fatal|FATAL ERROR:)/;
 
 /** Does a task in a new process; at the end, all that the algorithm started there ends, too. */
 export async function performInProcess(task: Task, limits: Limits): Promise<TaskResult> {
+  limits.signal?.throwIfAborted();
   const mark = randomBytes(16).toString('hex');
   // It leads a group of its own, so that the group can be ended.
   const child = spawn(process.execPath, [HOST], {
@@ -34,14 +37,9 @@ export async function performInProcess(task: Task, limits: Limits): Promise<Task
     stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
     windowsHide: true,
   });
-  let last: CurrentCall | undefined;
-  const listener: Listener = { ...limits, current: (call) => (last = call) };
   try {
-    return await Promise.race([
-      answerOf(child, task, listener),
-      endOf(child, limits.timeout).then((code) => stopped(code, last ?? {})),
-      aborted(limits.signal),
-    ]);
+    logRest(child, limits.log);
+    return await answerOf(child, task, limits);
   } finally {
     if (child.pid !== undefined) endGroup(child.pid);
     endMarked(mark);
@@ -50,22 +48,24 @@ export async function performInProcess(task: Task, limits: Limits): Promise<Task
 }
 
 /** The first answer counts. */
-function answerOf(child: ChildProcess, task: Task, listener: Listener): Promise<TaskResult> {
-  const { timeout, memory, log, progress, current } = listener;
-  const input: HostInput = { task, timeout, memory, secret: randomBytes(16).toString('hex') };
-  const reader = new ReportReader(input.secret);
-  logRest(child, log);
-  return new Promise((resolve) => {
+function answerOf(child: ChildProcess, task: Task, limits: Limits): Promise<TaskResult> {
+  const { timeout, memory, log, progress, signal } = limits;
+  const reader = new ReportReader(randomBytes(16).toString('hex'));
+  let last: CurrentCall | undefined;
+  return new Promise((resolve, reject) => {
     const hear = (report: HostReport) => {
       if (report.kind === 'answer') resolve(report.answer);
       else if (report.kind === 'printed') log?.(report.text);
       else {
         progress?.(report.begun);
-        if (report.current) current?.(report.current);
+        last = report.current;
       }
     };
     reportsOf(child).on('data', (text: string) => reader.push(text).forEach(hear));
-    child.stdin?.on('error', () => undefined).write(hostLine(input));
+    endOf(child, timeout).then((code) => resolve(stopped(code, last ?? {})), reject);
+    signal?.addEventListener('abort', () => reject(signal.reason), { once: true });
+    const line = hostLine({ task, timeout, memory, secret: reader.secret });
+    child.stdin?.on('error', () => undefined).write(line);
   });
 }
 
@@ -89,7 +89,7 @@ function logRest({ stdout, stderr }: ChildProcess, log: Limits['log']): void {
 async function endOf(child: ChildProcess, timeout: number): Promise<StoppedFault['code']> {
   const reports = reportsOf(child);
   const silent = new Promise<'algorithm.time'>((resolve) => {
-    const timer = setTimeout(resolve, timeout + SILENCE, 'algorithm.time');
+    const timer = setTimeout(resolve, Math.min(timeout + SILENCE, LONGEST_TIMER), 'algorithm.time');
     reports.on('data', () => timer.refresh()).on('close', () => clearTimeout(timer));
   });
   const exited = Promise.all([once(child, 'exit'), once(reports, 'close')]);

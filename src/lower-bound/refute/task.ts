@@ -10,6 +10,8 @@ import type { Replay, ReplaySetting } from './replay.js';
 export interface Task {
   readonly reference: string;
   readonly directory: string;
+  /** A bundled algorithm keeps nothing in its module, so loading it anew would show nothing. */
+  readonly isBundled?: boolean;
   readonly job:
     | { readonly kind: 'refute'; readonly request: Request }
     | {

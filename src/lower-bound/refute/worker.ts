@@ -6,7 +6,7 @@ import { Recorder } from './recorder.js';
 import type { ThreadMessage, WorkerInput } from './task.js';
 
 /*
- * The thread in which a user's code runs: it does its one task and answers once. See own-thread.ts.
+ * The thread in which a user's code runs: it does its one task and answers once. See host.ts.
  *
  * The module shares this thread with its judge. So whatever the answer depends on is taken out of
  * its reach before it loads, and nothing is awaited between the judgement and the answer. That

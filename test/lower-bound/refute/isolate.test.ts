@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { diagnose } from '../../../src/lower-bound/refute/diagnose.js';
 import { refuteIsolated, replayIsolated } from '../../../src/lower-bound/refute/isolate.js';
 import type { Limits } from '../../../src/lower-bound/refute/limits.js';
 import { x } from '../../notation.js';
@@ -228,3 +229,45 @@ function isRunning(id: number): boolean {
     return false;
   }
 }
+
+async function answerTo(reference: string, request = byProof(3, 1)): Promise<string> {
+  const answer = await refuteIsolated(reference, MODULES, request, LIMITS);
+  if (answer.kind === 'faulty') return `${answer.fault.code}: ${diagnose(answer.fault).message}`;
+  return 'algorithm' in answer ? `${answer.kind}: ${answer.algorithm}` : answer.kind;
+}
+
+test.each([
+  ['everyIsTrue', /^algorithm.built-in-changed: the module changes Array\.prototype\.every, /],
+  ['noMap', /^algorithm.built-in-changed: the module changes Map, /],
+  ['mapForgets', /^algorithm.built-in-changed: the module changes Map\.prototype\.get, /],
+  ['toJson', /^algorithm.built-in-changed: the module changes Object\.prototype, /],
+  [
+    'throwsGetters',
+    /^algorithm.threw: init for p0 throws (Error: nobody may look|something .* shown), /,
+  ],
+  ['throwsProxy', /^algorithm.threw: init for p0 throws something that cannot be shown, in /],
+  ['throwsMuch', /^algorithm.threw: init for p0 throws Error: (much ){98}muc…, in /],
+  ['throwsLines', /^algorithm.threw: init for p0 throws Error: one ␛\[2Jrefuted: two, in /],
+  ['throwsText', /^algorithm.threw: init for p0 throws \{ toString: \[Function: fail\], /],
+  ['decidesProxy', /^algorithm.decision: .* gives something that cannot be shown, in /],
+  ['sendsProxy', /^algorithm.threw: send for p0 in round 1 throws Error: nobody may look, /],
+  ['forgesLine', /^refuted: mine proven: ␛\[32mall$/],
+  ['changesItself', /^refuted: hostile$/],
+  ['exits', /^algorithm.exited: init for p0, in the execution 000, ends the process/],
+])('a hostile algorithm gets its true answer: %s', async (name, answer) => {
+  expect(await answerTo(`./hostile.mjs#${name}`)).toMatch(answer);
+});
+
+test.each(['cjs', 'mjs'])('a change to a message is reported, also as .%s', async (ending) => {
+  expect(await answerTo(`./adopts.${ending}`, exhaustive(4, 2))).toMatch(
+    /^algorithm\.inbox-changed: receive for p\d in round \d changes its inbox, in /,
+  );
+});
+
+test('an answer counts even if the algorithm ends its thread right afterwards', async () => {
+  expect(await answerTo('./leaves-early.mjs')).toBe('refuted: leaves early');
+});
+
+test('an algorithm may be given all the time that it needs', async () => {
+  expect((await judged('floodset', { timeout: Number.POSITIVE_INFINITY })).kind).toBe('proven');
+});

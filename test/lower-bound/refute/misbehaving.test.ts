@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
-import { confirm } from '../../../src/lower-bound/refute/confirm.js';
-import { performInThread } from '../../../src/lower-bound/refute/own-thread.js';
+import { refuteIsolated } from '../../../src/lower-bound/refute/isolate.js';
 import { CONSENSUS } from '../../../src/lower-bound/refute/property.js';
 import type { Refutation } from '../../../src/lower-bound/refute/refutation.js';
 import { type Method, refute } from '../../../src/lower-bound/refute/refute.js';
@@ -21,7 +20,7 @@ const METHODS: readonly Method[] = [
 ];
 
 /**
- * What the refuter answers. As in `confirm`, a counterexample counts only if the module does the
+ * What the refuter answers. As in confirm.ts, a counterexample counts only if the module does the
  * same in it when it is loaded anew.
  */
 function answerTo(load: () => Algorithm, method: Method): Refutation {
@@ -85,9 +84,6 @@ test.each([
   const reference = `./${name.replaceAll(/\W/g, '-')}.${ending}`;
   await writeFile(join(directory, reference), sourceOf(it, ending));
   const limits = { timeout: 60_000, memory: 512 };
-  const job = { kind: 'refute', request: exhaustive(3, 1) } as const;
-  const answer = await performInThread({ reference, directory, job }, limits);
-  const confirmed =
-    answer.kind === 'refuted' ? await confirm(reference, directory, answer, limits) : answer;
-  expect(nameOf(confirmed as Refutation)).toBe(it.answer);
+  const answer = await refuteIsolated(reference, directory, exhaustive(3, 1), limits);
+  expect(nameOf(answer)).toBe(it.answer);
 });

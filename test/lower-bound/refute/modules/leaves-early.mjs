@@ -1,9 +1,4 @@
-import { writeFileSync } from 'node:fs';
-
-/** Ends its thread as soon as it has been judged, and then writes the file that it is told. */
-process.once('exit', () => writeFileSync(process.env['LEFT'], ''));
-process.stdout.write('loaded');
-
+/** Ends its thread as soon as it has been judged. */
 export const leavesEarly = {
   name: 'leaves early',
   rounds: () => 1,
