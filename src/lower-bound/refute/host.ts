@@ -17,11 +17,10 @@ import {
   reportLine,
 } from './host-report.js';
 import type { Translations } from './import-module.js';
-import { largestModel } from './largest-model.js';
 import type { Limits } from './limits.js';
 import { type CurrentCall, Recorder } from './recorder.js';
-import { stopped } from './stopped.js';
 import type { Task, TaskResult, ThreadMessage, WorkerInput } from './task.js';
+import { largestModel, stopped } from './task.js';
 
 /*
  * The watchdog: the main thread of the child process that own-process.ts starts. The algorithm runs

@@ -1,13 +1,13 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { modelFault } from '../../kernel/model/model.js';
 import { bundled } from './bundled.js';
-import { largestModel } from './largest-model.js';
 import type { Limits } from './limits.js';
 import { performInProcess } from './own-process.js';
 import type { Refutation } from './refutation.js';
 import type { Request } from './refute.js';
 import type { Replay, ReplaySetting } from './replay.js';
 import type { Task, TaskResult } from './task.js';
+import { largestModel } from './task.js';
 
 /**
  * `refute` for the algorithm that `reference` names, in a process of its own. A counterexample is

@@ -4,8 +4,8 @@ import type { Loaded } from './load.js';
 import type { Recorder } from './recorder.js';
 import { refute } from './refute.js';
 import { replay } from './replay.js';
-import { stopped } from './stopped.js';
 import type { Task, TaskResult } from './task.js';
+import { stopped } from './task.js';
 
 /**
  * Judges a loaded algorithm in the thread in which its module ran. A judge whose own tools were

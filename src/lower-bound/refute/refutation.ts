@@ -4,9 +4,8 @@ import type { NoModel, Unjudged } from './judged-model.js';
 import type { NamedProblem } from './problem.js';
 import type { Counterexample } from './property.js';
 import type { NotByProof } from './refute-along-proof.js';
-import type { Sample } from './samples.js';
 import type { Shrunk } from './shrink.js';
-import type { Tipping } from './tipping.js';
+import type { Sample, Tipping } from './tipping.js';
 import type { UncountedAnswer } from './uncounted-answer.js';
 
 /**

@@ -11,10 +11,10 @@ import { randomExecutions } from './random.js';
 import type { Recorder } from './recorder.js';
 import type { Judgement, Refutation, Refuted, TooSlow, WhereFound } from './refutation.js';
 import { type NotByProof, refuteAlongProof } from './refute-along-proof.js';
-import { samplesAlong } from './samples.js';
 import { search } from './search.js';
 import { shrink } from './shrink.js';
 import { Simulator } from './simulator.js';
+import { samplesAlong } from './tipping.js';
 import { uncountedAnswer } from './uncounted-answer.js';
 
 /**

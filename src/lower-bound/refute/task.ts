@@ -1,7 +1,11 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Execution } from '../../kernel/model/execution.js';
+import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
+import type { StoppedFault } from './fault.js';
 import type { Translations } from './import-module.js';
 import type { Setting } from './judged-model.js';
+import { modelWith } from './judged-model.js';
+import type { CurrentCall } from './recorder.js';
 import type { Refutation } from './refutation.js';
 import type { Request } from './refute.js';
 import type { Replay, ReplaySetting } from './replay.js';
@@ -40,3 +44,24 @@ export type ThreadMessage =
   | { readonly kind: 'translated'; readonly translations: Translations }
   | { readonly kind: 'answer'; readonly answer: TaskResult }
   | { readonly kind: 'written' };
+
+/** The fault of an algorithm that had to be stopped, or stopped itself, in its last known call. */
+export function stopped(
+  code: StoppedFault['code'],
+  { execution, call }: { readonly [Part in keyof CurrentCall]?: CurrentCall[Part] | undefined },
+  error?: string,
+): { readonly kind: 'faulty'; readonly fault: StoppedFault } {
+  const fault: StoppedFault = {
+    code,
+    execution,
+    call,
+    ...(error === undefined ? {} : { error }),
+  };
+  return { kind: 'faulty', fault };
+}
+
+/** The model with as many rounds as the algorithm may say that it takes. */
+export function largestModel(job: Task['job']): Model {
+  const setting = job.kind === 'refute' ? job.request : job.setting;
+  return modelWith(setting, setting.rounds ?? MAX_ROUNDS);
+}

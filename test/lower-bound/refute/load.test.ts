@@ -1,8 +1,13 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { shapeFault } from '../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
-import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
+import { inStrictMode } from '../../../src/lower-bound/refute/import-module.js';
+import { chooseAlgorithm, loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
 
 const MODULES = fileURLToPath(new URL('modules', import.meta.url));
 
@@ -73,4 +78,77 @@ describe('the shape of an algorithm', () => {
   ])('%o', (candidate, fault) => {
     expect(shapeFault(candidate)).toBe(fault);
   });
+});
+
+const { name: _, ...parts } = floodset;
+const { send: __, ...four } = parts;
+
+test.each([
+  ['the default export', { default: floodset, other: parts }, 'FloodSet'],
+  ['the export "algorithm"', { algorithm: floodset, other: floodset }, 'FloodSet'],
+  ['the only export that is one', { other: floodset, more: 7 }, 'FloodSet'],
+  ['functions exported one by one', parts, 'mine'],
+  ['one without a name', { default: parts }, 'mine'],
+  ['one of several in CommonJS', { default: { one: floodset } }, 'FloodSet'],
+])('%s is taken as the algorithm', (_, module, name) => {
+  const choice = chooseAlgorithm(module, undefined, './some/mine.ts');
+  expect('algorithm' in choice && choice.algorithm.name).toBe(name);
+});
+
+test.each([
+  [
+    { one: floodset, two: floodset },
+    undefined,
+    'the module exports several algorithms: one and two',
+    'choose one, as in ./mine.ts#one',
+  ],
+  [
+    { one: floodset, two: floodset },
+    'three',
+    'the module exports no "three"',
+    'it exports one and two',
+  ],
+  [
+    { one: floodset, two: 7 },
+    'two',
+    '"two" is not an algorithm: it is a number, not',
+    'it exports one',
+  ],
+  [
+    four,
+    undefined,
+    'the module exports no algorithm: it has no function "send"',
+    'export default {',
+  ],
+  [{}, undefined, 'the module exports no algorithm: it has no function "rounds"', 'one by one'],
+])('where it is not clear, it says what to write: %#', (module, name, reason, hint) => {
+  const choice = chooseAlgorithm(module, name, './mine.ts');
+  expect('reason' in choice && choice.reason).toContain(reason);
+  expect('hint' in choice && choice.hint).toContain(hint);
+});
+
+let folder = '';
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
+  mkdirSync(join(folder, 'node_modules/old'), { recursive: true });
+  const code =
+    '#!/usr/bin/env node\nmodule.exports = (function () { return this === undefined; })();';
+  for (const file of [
+    'mine.cjs',
+    'later.cjs',
+    'node_modules/old/one.js',
+    'node_modules/old/two.js',
+  ])
+    writeFileSync(join(folder, file), code);
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('CommonJS is strict while an algorithm loads, but not the packages that it uses', async () => {
+  const load = createRequire(join(folder, 'any.js'));
+  const isStrict = (from: string, file: string) =>
+    inStrictMode(join(folder, from), async () => load(file));
+  expect(await isStrict('mine.cjs', './mine.cjs')).toBe(true);
+  expect(await isStrict('mine.cjs', 'old/one.js')).toBe(false);
+  expect(await isStrict('node_modules/old', 'old/two.js')).toBe(true);
+  expect(load('./later.cjs')).toBe(false);
 });

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
@@ -8,6 +9,11 @@ import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js
 import { hastyFloodset } from '../../../src/lower-bound/refute/algorithms/hasty-floodset.js';
 import { randomExecutions } from '../../../src/lower-bound/refute/random.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
+import { DecisionsByView } from '../../../src/lower-bound/refute/search.js';
+import { anExecution } from '../../arbitraries.js';
+import { law } from '../../law.js';
+import { Names, viewsOf } from '../../oracle/views.js';
+import { aProvableModel } from './drawn.js';
 import { exhaustive, random } from './request.js';
 
 function first(count: number, model: Model, seed: number): Execution[] {
@@ -82,3 +88,37 @@ test('an exhaustive search that is cut short says how far it came', () => {
     executions: 16048n,
   });
 });
+
+const someExecutions = aProvableModel.chain((model) =>
+  fc.record({
+    model: fc.constant(model),
+    executions: fc.array(anExecution(model), { minLength: 1, maxLength: 12 }),
+    odd: fc.nat(),
+  }),
+);
+
+law([someExecutions], { numRuns: 300 })(
+  'a ledger notices a process that decides otherwise on a view that it has met, and no other',
+  ({ model, executions, odd }) => {
+    const [ledger, names] = [new DecisionsByView(model), new Names()];
+    const seen = new Map<number, number>();
+    for (const execution of executions) {
+      const views = viewsOf(execution, model.rounds, names).at(-1)!;
+      const decisions = views.map((view, p) =>
+        // A crashed process may have decided anything before.
+        view === undefined
+          ? { value: odd % 2, round: 0 }
+          : { value: (view + (p === odd % 7 ? executions.indexOf(execution) : 0)) % 2, round: 1 },
+      );
+      const isOdd = views.some(
+        (view, p) =>
+          view !== undefined && (seen.get(view) ?? decisions[p]!.value) !== decisions[p]!.value,
+      );
+      const fault = ledger.enter({ execution, decisions });
+      expect(fault !== undefined).toBe(isOdd);
+      if (isOdd) return;
+      for (const [p, view] of views.entries())
+        if (view !== undefined) seen.set(view, decisions[p]!.value);
+    }
+  },
+);

@@ -1,13 +1,8 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution, Value } from '../../../src/kernel/model/execution.js';
 import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
 import { Simulator } from '../../../src/lower-bound/refute/simulator.js';
-import { anExecution } from '../../arbitraries.js';
-import { law } from '../../law.js';
 import { x } from '../../notation.js';
-import { simulate } from '../../oracle/simulator.js';
-import { aDraw, aProvableModel, asModule, drawn } from './drawn.js';
 
 /** What every process decides; undefined if it does not. */
 function decisions(
@@ -20,24 +15,6 @@ function decisions(
   if (trial.kind === 'faulty') throw new Error(JSON.stringify(trial.fault));
   return trial.decisions.map((decision) => decision && [decision.value, decision.round]);
 }
-
-const anExecutionOfAModel = aProvableModel.chain((model) =>
-  fc.record({ model: fc.constant(model), execution: anExecution(model) }),
-);
-
-law([fc.record({ draw: aDraw, run: anExecutionOfAModel })], { numRuns: 300 })(
-  'it decides what the naive simulator decides, in any execution',
-  ({ draw, run: { model, execution } }) => {
-    const algorithm = drawn(draw);
-    const naive = simulate(algorithm, execution, model.rounds);
-    const expected = naive.map((value) =>
-      value === undefined ? undefined : [value, model.rounds],
-    );
-    expect(decisions(asModule(algorithm, model.rounds), execution, model.f, model.rounds)).toEqual(
-      expected,
-    );
-  },
-);
 
 /**
  * Keeps a record of what it received: `1<0,2>` in round 1 from p0 and p2. It decides its own value

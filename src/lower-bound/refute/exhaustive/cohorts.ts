@@ -1,3 +1,5 @@
+import type { Model } from '../../../kernel/model/model.js';
+import { failuresOf } from '../../failures/failure-kinds.js';
 import type { Behaviour, Sent } from './behaviour.js';
 
 /**
@@ -43,4 +45,59 @@ export function cohortsOf(
     cohorts.push({ isFaulty: isFaulty(member), count: next - position, position, sent });
   }
   return cohorts;
+}
+
+/** The failures of a round, by cohort: how many crash, and how many of the others begin to omit. */
+export interface Failing {
+  readonly crashing: readonly number[];
+  readonly omitting: readonly number[];
+  /** How many become faulty in this round. */
+  readonly cost: number;
+}
+
+/**
+ * All ways for members of the cohorts to fail in a round, when `budget` more may become faulty;
+ * those in which the first cohorts fail come first.
+ */
+export class FailureChoices {
+  readonly #known = new Map<string, readonly Failing[]>();
+  readonly #mayOmit: boolean;
+  readonly #mostCrashes: number;
+
+  constructor(model: Model) {
+    const { omits, mostAtOnce } = failuresOf(model);
+    this.#mayOmit = omits.length > 0;
+    this.#mostCrashes = mostAtOnce;
+  }
+
+  for(cohorts: readonly Cohort[], budget: number): readonly Failing[] {
+    const key = `${budget} ${cohorts.map((it) => (it.isFaulty ? -it.count : it.count))}`;
+    const known = this.#known.get(key);
+    if (known) return known;
+    const all = [...this.#choose(cohorts, budget, this.#mostCrashes)];
+    this.#known.set(key, all);
+    return all;
+  }
+
+  *#choose(cohorts: readonly Cohort[], budget: number, most: number): Generator<Failing> {
+    const [cohort, ...rest] = cohorts;
+    if (cohort === undefined) {
+      yield { crashing: [], omitting: [], cost: 0 };
+      return;
+    }
+    const price = cohort.isFaulty ? 0 : 1;
+    const mostCrash = Math.min(cohort.count, most, price === 0 ? most : budget);
+    for (let crash = mostCrash; crash >= 0; crash--) {
+      const left = budget - crash * price;
+      const mostOmit = this.#mayOmit && !cohort.isFaulty ? Math.min(left, cohort.count - crash) : 0;
+      for (let omit = mostOmit; omit >= 0; omit--) {
+        for (const others of this.#choose(rest, left - omit, most - crash))
+          yield {
+            crashing: [crash, ...others.crashing],
+            omitting: [omit, ...others.omitting],
+            cost: crash * price + omit + others.cost,
+          };
+      }
+    }
+  }
 }

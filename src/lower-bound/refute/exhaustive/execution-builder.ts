@@ -1,8 +1,8 @@
 import type { Crash, Execution, Omission, Value } from '../../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../../kernel/model/model.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
+import type { Failing } from './cohorts.js';
 import { memberOf } from './cohorts.js';
-import type { Failing } from './failing.js';
 import type { Receivers, Reception } from './reception.js';
 
 /** What happens in one round from one state: the failures, and which way each receiver takes. */

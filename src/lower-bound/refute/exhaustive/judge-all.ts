@@ -1,13 +1,12 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { canonicalExecutions, countCanonical, hasCanonical } from '../canonical.js';
-import { DecisionsByView } from '../decisions-by-view.js';
 import type { AlgorithmFault } from '../fault.js';
 import { CONSENSUS, type Counterexample, counterexample, type Problem } from '../property.js';
 import { randomExecutions } from '../random.js';
 import type { SearchExtent } from '../refutation.js';
 import { refuteAlongProof } from '../refute-along-proof.js';
-import { type Found, search } from '../search.js';
+import { DecisionsByView, type Found, search } from '../search.js';
 import type { Simulator } from '../simulator.js';
 import { exhaust, OUT_OF_TABLE } from './exhaust.js';
 import { hasCustomProperty } from './tally.js';

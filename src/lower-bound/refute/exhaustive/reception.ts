@@ -1,7 +1,6 @@
 import { failuresOf } from '../../failures/failure-kinds.js';
 import type { Behaviour } from './behaviour.js';
-import type { Cohort } from './cohorts.js';
-import type { Failing } from './failing.js';
+import type { Cohort, Failing } from './cohorts.js';
 
 /** How a process can stand after a round, depending on what it hears in it. */
 export interface NextStandings {
@@ -136,4 +135,30 @@ function union(a: NextStandings, b: NextStandings): NextStandings {
     standings: [...a.standings, ...b.standings.filter(isNew)],
     heard: [...a.heard, ...heard],
   };
+}
+
+/**
+ * All ways for the receivers to stand after a round: for each process in turn, which of its ways it
+ * takes. Those of one cohort are alike, so among them only the numbers count. The list is the same
+ * each time, changed.
+ */
+export function* nextStateCounts(receivers: readonly Receivers[]): Generator<readonly number[]> {
+  const picks: number[] = [];
+  const last: number[] = [];
+  const isFirst: boolean[] = [];
+  for (const { count, standings } of receivers)
+    for (let i = 0; i < count; i++) {
+      picks.push(0);
+      last.push(standings.length - 1);
+      isFirst.push(i === 0);
+    }
+  for (;;) {
+    yield picks;
+    let slot = picks.length - 1;
+    while (slot >= 0 && picks[slot] === last[slot]) slot--;
+    if (slot < 0) return;
+    picks[slot]!++;
+    for (let next = slot + 1; next < picks.length; next++)
+      picks[next] = isFirst[next] ? 0 : picks[next - 1]!;
+  }
 }

@@ -2,15 +2,20 @@ import { IntList } from '../../../collections/int-list.js';
 import { Rows } from '../../../collections/rows.js';
 import type { Execution, Value } from '../../../kernel/model/execution.js';
 import { LimitReached, type Work } from '../../../work.js';
-import { allInputs, inputsInOrder } from '../inputs.js';
+import { allInputs, inputsInOrder } from '../canonical.js';
 import type { Behaviour } from './behaviour.js';
-import { cohortsOf, isFaulty, memberOf, standingOf } from './cohorts.js';
-import { unpackDecision } from './decision.js';
+import {
+  cohortsOf,
+  type Failing,
+  FailureChoices,
+  isFaulty,
+  memberOf,
+  standingOf,
+} from './cohorts.js';
 import { ExecutionBuilder, type RetoldRound } from './execution-builder.js';
-import { type Failing, FailureChoices } from './failing.js';
-import { nextStateCounts } from './next-state-counts.js';
-import { type Receivers, Reception } from './reception.js';
+import { nextStateCounts, type Receivers, Reception } from './reception.js';
 import type { Judge, Tally } from './tally.js';
+import { unpackDecision } from './tally.js';
 
 /** What a state holds: how many rounds are over, the tally, and each process. */
 const [ROUND, TALLY, MEMBERS] = [0, 1, 2];

@@ -1,9 +1,9 @@
 import { sizeOf } from '../../../collections/bits.js';
 import { Interned } from '../../../collections/interned.js';
-import { MAX_VALUES } from '../../../kernel/model/model.js';
+import { MAX_VALUES, type Model } from '../../../kernel/model/model.js';
 import type { Summary } from '../algorithm.js';
+import { type Decision, isValue } from '../outcome.js';
 import { type Problem, violationIn } from '../property.js';
-import { type PackedDecision, unpackDecision } from './decision.js';
 
 /** All that counts of an execution when it is judged, as one number. */
 export type Tally = number;
@@ -83,4 +83,19 @@ function byProcesses(problem: Problem): Judge {
     },
     isBroken: (tally) => violationIn(summaries.item(tally), problem) !== undefined,
   };
+}
+
+/** A decision as one number; 0 where there is none. */
+export type PackedDecision = number;
+
+/** @throws RangeError where the answer of `decide` is not a value of the model */
+export function packDecision(answer: unknown, round: number, model: Model): PackedDecision {
+  if (answer === undefined) return 0;
+  if (!isValue(answer, model)) throw new RangeError('not a decision');
+  return 1 + answer + MAX_VALUES * round;
+}
+
+export function unpackDecision(packed: PackedDecision): Decision | undefined {
+  if (packed === 0) return undefined;
+  return { value: (packed - 1) % MAX_VALUES, round: Math.floor((packed - 1) / MAX_VALUES) };
 }

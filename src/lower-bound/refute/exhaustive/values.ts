@@ -139,6 +139,6 @@ export class Values {
 const MINUS_ZERO = Symbol('-0');
 const UNFINISHED = {};
 
-function isObject(value: unknown): value is object {
+export function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { ordersOf } from '../../../../src/lower-bound/refute/exhaustive/behaviour.js';
 import type { Cohort } from '../../../../src/lower-bound/refute/exhaustive/cohorts.js';
-import { FailureChoices } from '../../../../src/lower-bound/refute/exhaustive/failing.js';
-import { nextStateCounts } from '../../../../src/lower-bound/refute/exhaustive/next-state-counts.js';
-import { ordersOf } from '../../../../src/lower-bound/refute/exhaustive/orders.js';
+import { FailureChoices } from '../../../../src/lower-bound/refute/exhaustive/cohorts.js';
+import { nextStateCounts } from '../../../../src/lower-bound/refute/exhaustive/reception.js';
 import { law } from '../../../law.js';
 
 /** All lists with one element of each of the others. */

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { packDecision } from '../../../../src/lower-bound/refute/exhaustive/decision.js';
-import { judgeOf } from '../../../../src/lower-bound/refute/exhaustive/tally.js';
+import { judgeOf, packDecision } from '../../../../src/lower-bound/refute/exhaustive/tally.js';
 import { DEMANDS, VALIDITIES, violationIn } from '../../../../src/lower-bound/refute/property.js';
 import { law } from '../../../law.js';
 
