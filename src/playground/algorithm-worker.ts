@@ -1,8 +1,8 @@
 import { watchBuiltIns } from '../lower-bound/refute/built-ins.js';
 import { judge } from '../lower-bound/refute/judge.js';
-import { largestModel } from '../lower-bound/refute/largest-model.js';
 import { loadAlgorithm } from '../lower-bound/refute/load.js';
 import { Recorder } from '../lower-bound/refute/recorder.js';
+import { largestModel } from '../lower-bound/refute/task.js';
 import type { AlgorithmInput, AlgorithmMessage } from './algorithm-message.js';
 import { put } from './node/folder-tree.js';
 import { place } from './node/place.js';

@@ -1,7 +1,7 @@
 import type { Limits } from '../../lower-bound/refute/limits.js';
 import type { CurrentCall } from '../../lower-bound/refute/recorder.js';
-import { stopped } from '../../lower-bound/refute/stopped.js';
 import type { Task, TaskResult } from '../../lower-bound/refute/task.js';
+import { stopped } from '../../lower-bound/refute/task.js';
 import type { AlgorithmInput, AlgorithmMessage } from '../algorithm-message.js';
 import { ROLE } from '../role.js';
 import { allFiles } from './folder-tree.js';
