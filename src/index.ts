@@ -1,6 +1,6 @@
 /**
  * sameview as a library: what most programs need. All else is in the entries `sameview/kernel`,
- * `/chain`, `/refute`, `/recovery`, `/replication` and `/draw`.
+ * `/chain`, `/refute`, `/recovery`, `/replication`, `/draw` and `/commands`.
  *
  * Processes count from 0, rounds from 1, executions of a chain from 0. What is wrong with an input
  * is a value (`Diagnostic`, or a verdict that says so); an exception is a mistake of the caller, or

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
-import { FLOORS, type Import, imports, importsOf, parse, roomOf, sources } from './house.js';
+import { type Import, imports, importsOf, LAYERS, moduleOf, parse, sources } from './layers.js';
 
-/** Rooms that use no package and nothing of Node. */
+/** Modules that use no package and nothing of Node. */
 const WITHOUT_PACKAGES: readonly string[] = ['kernel', 'collections', 'words', 'work'];
 
 /** What the word "accepted" rests on: the most lines of code, types included. */
@@ -16,14 +16,20 @@ const BUDGETS = [
 /** Biome breaks code, but not texts; these still have some that are too long. */
 const WITH_LONG_LINES: readonly string[] = ['test/docs/pages.test.ts'];
 
-test('every room stands on one floor', () => {
-  const rooms = new Set([...sources.keys()].map(roomOf));
-  expect([...rooms].sort()).toEqual(FLOORS.flat().sort());
+test('every module is in one layer', () => {
+  const modules = new Set([...sources.keys()].map(moduleOf));
+  expect([...modules].sort()).toEqual(LAYERS.flat().sort());
 });
 
-test('no room imports against the arrows', () => {
+test('no module imports against the arrows', () => {
   const wrong = imports.filter((it) => !isAllowed(it));
   expect(wrong.map(({ file, target }) => `${file} imports ${target}`)).toEqual([]);
+});
+
+test('answers reach files, streams and processes only through their host', () => {
+  const isOutside = /^node:(fs|child_process|tty|process|stream)/;
+  const own = imports.filter(({ file }) => moduleOf(file) === 'answers');
+  expect(own.filter(({ target }) => isOutside.test(target))).toEqual([]);
 });
 
 test('there is no import cycle', () => {
@@ -127,15 +133,15 @@ describe('these checks see', () => {
 });
 
 function isAllowed({ file, target }: Import): boolean {
-  const [from, to] = [roomOf(file), roomOf(target)];
+  const [from, to] = [moduleOf(file), moduleOf(target)];
   if (!target.endsWith('.ts')) return !WITHOUT_PACKAGES.includes(from);
-  return from === to || floorOf(to) < floorOf(from);
+  return from === to || layerOf(to) < layerOf(from);
 }
 
-/** From 0; a room that is in no plan stands on none. */
-function floorOf(room: string): number {
-  const floor = FLOORS.findIndex((rooms) => rooms.includes(room));
-  return floor < 0 ? Number.NaN : floor;
+/** From 0; a module that is in no plan is in none. */
+function layerOf(module: string): number {
+  const layer = LAYERS.findIndex((modules) => modules.includes(module));
+  return layer < 0 ? Number.NaN : layer;
 }
 
 /** The types that a file declares itself and exports; an export from another file is the same. */

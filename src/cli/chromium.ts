@@ -4,9 +4,9 @@ import { mkdtemp, readlink, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { reasonOf, unwritable } from './file.js';
-import type { Io } from './io.js';
-import { usageError } from './refusal.js';
+import { reasonOf, unwritable } from '../answers/files.js';
+import { usageError } from '../answers/refusal.js';
+import type { Io, Surroundings } from './io.js';
 
 const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
@@ -70,7 +70,7 @@ export class ChromiumPage {
   }
 
   /** Opens a page, gives it to `use`, and closes the browser whatever happens. */
-  static async with<T>(io: Io, use: (page: ChromiumPage) => Promise<T>): Promise<T> {
+  static async with<T>(io: Surroundings, use: (page: ChromiumPage) => Promise<T>): Promise<T> {
     const path = chromiumOf(io);
     return withTemporaryFolder(io, async (profile) => {
       const page = await ChromiumPage.#open(path, profile, io.signal);
@@ -169,7 +169,10 @@ interface Answer {
  * Gives `use` a folder that is gone afterwards, also after Ctrl-C, which `use` hears of by
  * `io.signal`. @throws Refusal where the system has no place for it
  */
-async function withTemporaryFolder<T>(io: Io, use: (folder: string) => Promise<T>): Promise<T> {
+async function withTemporaryFolder<T>(
+  io: Surroundings,
+  use: (folder: string) => Promise<T>,
+): Promise<T> {
   const release = io.holdInterrupts();
   try {
     const folder = await mkdtemp(join(tmpdir(), 'sameview-')).catch((error: unknown) => {

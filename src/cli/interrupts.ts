@@ -1,16 +1,9 @@
+import { Interrupted } from '../answers/context.js';
+
 /** Ctrl-C, the request to end, and a terminal that was closed; with their numbers. */
 const SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const;
 
 type Signal = keyof typeof SIGNALS;
-
-/** One of these signals came while interrupts were held. */
-export class Interrupted extends Error {
-  readonly time = performance.now();
-
-  constructor(readonly signal: Signal = 'SIGINT') {
-    super(signal);
-  }
-}
 
 /**
  * Milliseconds in which a second signal is the first one once more: npx, npm and "timeout" hand on

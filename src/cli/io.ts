@@ -1,7 +1,7 @@
 import { isatty } from 'node:tty';
 import { interruptsOf } from './interrupts.js';
 
-export { Interrupted, yieldToEventLoop } from './interrupts.js';
+export { Interrupted } from '../answers/context.js';
 
 /**
  * An output stream for text, given as a string or in UTF-8. `write` waits until it has gone out.
@@ -21,10 +21,6 @@ export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** When this process began, in milliseconds since 1970, if it runs only one command. */
   readonly began?: number;
-  /** Whether a command may also overwrite its inputs, and files that are read-only. */
-  readonly isForced?: boolean | undefined;
-  /** Whether a command takes what it reads to the letter. */
-  readonly isStrict?: boolean | undefined;
   /** Aborted by Ctrl-C while interrupts are held, and where standard output cannot be written. */
   readonly signal: AbortSignal;
   /** Aborted, with `ClosedPipe` as reason, when the output pipe is closed. */
@@ -36,6 +32,9 @@ export interface Io {
    */
   readonly holdInterrupts: () => () => Promise<void>;
 }
+
+/** The process without its streams. */
+export type Surroundings = Pick<Io, 'env' | 'signal' | 'began' | 'holdInterrupts'>;
 
 /** The reader of our output has closed the pipe, as in `| head`: a normal end. */
 export class ClosedPipe extends Error {}

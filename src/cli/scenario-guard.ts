@@ -1,19 +1,19 @@
 import { realpath } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { Refusal } from '../answers/refusal.js';
 import { isWithin, rightsIn } from '../scenario/rights.js';
 import type { Io } from './io.js';
-import { Refusal } from './refusal.js';
 
 const TRUST = '"sameview scenarios --trust" allows this, if you trust who wrote the scenario';
 
 /** @throws Refusal if a scenario runs this command, and is not trusted to run user code */
-export function assertMayRun({ env }: Io, program: string): void {
+export function assertMayRun({ env }: Pick<Io, 'env'>, program: string): void {
   if (rightsIn(env)?.isTrusted === false)
     throw forbidden(`this scenario runs the program ${program}`, TRUST);
 }
 
 /** @throws Refusal if a scenario runs this command, and may not write there */
-export async function assertMayWrite({ env }: Io, path: string): Promise<void> {
+export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Promise<void> {
   const rights = rightsIn(env);
   if (rights === undefined) return;
   if (!rights.isTrusted) throw forbidden(`this scenario writes the file ${path}`, TRUST);
@@ -28,7 +28,7 @@ async function realPlace(path: string): Promise<string> {
 }
 
 /** @throws Refusal if a scenario runs this command: replaying might never end */
-export function assertNoScenario({ env }: Io): void {
+export function assertNoScenario({ env }: Pick<Io, 'env'>): void {
   if (rightsIn(env)) throw forbidden('a scenario cannot replay scenarios');
 }
 

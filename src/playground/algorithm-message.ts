@@ -5,8 +5,7 @@ import type { Task, TaskResult } from '../lower-bound/refute/task.js';
 /** What the worker of an algorithm is told, with all files that the module may import. */
 export interface AlgorithmInput {
   readonly task: Task;
-  readonly files: readonly (readonly [string, Uint8Array])[];
-  readonly folder: string;
+  readonly files: Map<string, Uint8Array>;
 }
 
 /** What it says. `started`: our own code is there; `begun`: it does something new. */

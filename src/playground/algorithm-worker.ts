@@ -4,16 +4,14 @@ import { loadAlgorithm } from '../lower-bound/refute/load.js';
 import { Recorder } from '../lower-bound/refute/recorder.js';
 import { largestModel } from '../lower-bound/refute/task.js';
 import type { AlgorithmInput, AlgorithmMessage } from './algorithm-message.js';
-import { put } from './node/folder-tree.js';
 import { place } from './node/place.js';
 import { TellingRecorder } from './telling-recorder.js';
 
 /** Judges one algorithm in this worker, and says what came of it. */
-export async function serveAlgorithm({ task, files, folder }: AlgorithmInput): Promise<void> {
+export async function serveAlgorithm({ task, files }: AlgorithmInput): Promise<void> {
   const say: (message: AlgorithmMessage) => void = self.postMessage.bind(self);
   say({ kind: 'started' });
-  for (const [path, bytes] of files) put(path, bytes);
-  place.folder = folder;
+  place.files = files;
   for (const name of ['log', 'info', 'warn', 'error', 'debug'] as const)
     console[name] = (...words) =>
       say({ kind: 'printed', text: `${words.map(String).join(' ')}\n` });

@@ -7,14 +7,14 @@ const BEGINNING = ['--count', '24'] as const;
 
 /**
  * The commands that draw what a command line is about, if there is a picture of it, in at most so
- * many pixels. `printed` is what the line printed.
+ * many pixels. `again` is the line that repeats its counterexample.
  */
 export function drawingOf(
   commands: readonly Words[],
-  printed: string,
+  again: string | undefined,
   width: number,
 ): readonly Words[] | undefined {
-  const drawing = plainDrawing(commands, printed);
+  const drawing = plainDrawing(commands, again);
   const last = drawing?.at(-1);
   if (drawing === undefined || last === undefined) return undefined;
   // One execution is as wide as it is.
@@ -22,7 +22,10 @@ export function drawingOf(
   return [...drawing.slice(0, -1), [...last, '--format', 'svg', ...most]];
 }
 
-function plainDrawing(commands: readonly Words[], printed: string): readonly Words[] | undefined {
+function plainDrawing(
+  commands: readonly Words[],
+  again: string | undefined,
+): readonly Words[] | undefined {
   const [before, last = []] = [commands.slice(0, -1), commands.at(-1)];
   const [name, ...rest] = withoutFormat(last);
   switch (name) {
@@ -44,7 +47,7 @@ function plainDrawing(commands: readonly Words[], printed: string): readonly Wor
     case 'view':
       return [...before, ['draw', ...rest]];
     case 'refute':
-      return counterexample(printed);
+      return again === undefined ? undefined : commandsOf(again);
     default:
       return undefined;
   }
@@ -74,10 +77,4 @@ function withoutFormat(words: Words): Words {
 
 function isValue(before = ''): boolean {
   return before === '--format' || before === '--reporter';
-}
-
-/** A refutation ends with the command that runs its counterexample again. */
-function counterexample(printed: string): readonly Words[] | undefined {
-  const [, line] = /^Again: (sameview run .*)$/m.exec(printed) ?? [];
-  return line === undefined ? undefined : commandsOf(line);
 }

@@ -10,8 +10,7 @@ import { ExampleChoice } from './example-choice.js';
 import { ExplorerDialog } from './explorer-dialog.js';
 import { OptionFields } from './option-fields.js';
 import { LONGEST, Program, type RunningProgram } from './program.js';
-import type { ProgramInput } from './program-message.js';
-import { type FileRemark, remarksIn } from './remarks.js';
+import type { FileRemark, ProgramInput } from './program-message.js';
 import { ResultPanel } from './result-panel.js';
 import { type Example, formatSession, parseSession, type Session } from './session.js';
 import { QUESTIONS, STARTS } from './starts.js';
@@ -207,8 +206,8 @@ export class Playground {
       return;
     }
     this.#result.show(output, commands.at(-1)?.[0]);
-    this.#remark(remarksIn(`${output.stderr}\n${output.stdout}`));
-    await this.#draw(run, drawingOf(commands, output.stdout, this.#result.width), turn);
+    this.#remark(output.remarks ?? []);
+    await this.#draw(run, drawingOf(commands, output.again, this.#result.width), turn);
   }
 
   async #draw(

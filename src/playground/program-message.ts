@@ -1,3 +1,5 @@
+import type { Remark } from '../editor/editor.js';
+
 /** A pipeline of the command line: the words of each command, and the files that it finds. */
 export interface ProgramInput {
   readonly commands: readonly (readonly string[])[];
@@ -12,4 +14,12 @@ export interface ProgramOutput {
   readonly exit: number;
   readonly stdout: string;
   readonly stderr: string;
+  readonly remarks?: readonly FileRemark[];
+  /** The command line that runs a counterexample again. */
+  readonly again?: string;
+}
+
+/** A diagnostic or a note about a place in a file. */
+export interface FileRemark extends Remark {
+  readonly file: string;
 }

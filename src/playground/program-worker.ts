@@ -1,42 +1,51 @@
-import { run } from '../cli/run.js';
-import { bytesOf, readableText } from '../input/utf8.js';
-import { put } from './node/folder-tree.js';
+import type { Captured, QuietHost } from '../answers/capture.js';
+import { capture } from '../answers/capture.js';
+import { EXIT } from '../answers/exit.js';
+import { MemoryFiles } from '../answers/memory-files.js';
+import type { PageAssets } from '../explorer/html.js';
 import { place } from './node/place.js';
-import type { ProgramInput, ProgramOutput } from './program-message.js';
+import type { FileRemark, ProgramInput, ProgramOutput } from './program-message.js';
 
-/** Runs a pipeline of the command line, with files that are only in memory. */
+/** Put in by the build. */
+declare const PAGE_ASSETS: PageAssets;
+
+const nothing = async (): Promise<void> => undefined;
+
+/** Answers a pipeline, with files in memory. The page stops it by ending the worker. */
 export async function serveProgram(input: ProgramInput): Promise<ProgramOutput> {
-  place.folder = input.folder;
-  place.script = input.script;
-  for (const [path, content] of input.files)
-    put(path, typeof content === 'string' ? bytesOf(content) : content);
-  const said: string[] = [];
-  let [exit, piece]: [number, readonly Uint8Array[]] = [0, []];
-  for (const words of input.commands) {
-    const [before, written]: [readonly Uint8Array[], Uint8Array[]] = [piece, []];
-    exit = await run(words, {
-      stdin: (async function* () {
-        yield* before;
-      })(),
-      stdinIsTerminal: false,
-      stdout: output((bytes) => void written.push(bytes)),
-      stderr: output((bytes) => void said.push(readableText(bytes))),
-      env: { NO_COLOR: '1' },
-      signal: new AbortController().signal,
-      closed: new AbortController().signal,
-      holdInterrupts: () => async () => undefined,
-    });
-    piece = written;
+  const files = new MemoryFiles(input.files, input.folder, true);
+  Object.assign(place, { files: files.contents, script: input.script });
+  const host: QuietHost = {
+    files,
+    signal: new AbortController().signal,
+    progress: () => ({ at: nothing, end: nothing }),
+    holdInterrupts: () => nothing,
+    pageAssets: async () => PAGE_ASSETS,
+  };
+  try {
+    const result = await capture(input.commands, () => host);
+    const { exit, stdout, stderr } = result;
+    const again = input.commands.at(-1)?.[0] === 'refute' && result.data?.['again'];
+    return {
+      exit,
+      stdout,
+      stderr,
+      remarks: remarksOf(result),
+      ...(typeof again === 'string' && { again }),
+    };
+  } catch (error) {
+    return { exit: EXIT.bug, stdout: '', stderr: `${String(error)}\n` };
   }
-  return { exit, stdout: await new Blob([...piece] as BlobPart[]).text(), stderr: said.join('') };
 }
 
-function output(take: (bytes: Uint8Array) => void) {
-  return {
-    isTerminal: false,
-    columns: 80,
-    // The writer uses its memory again.
-    write: async (text: string | Uint8Array) =>
-      take(typeof text === 'string' ? bytesOf(text) : new Uint8Array(text)),
-  };
+function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {
+  const faults = findings.flatMap((it) => {
+    if (!('diagnostic' in it)) return [];
+    const { code, at, message, hint } = it.diagnostic;
+    const words = `${code}: ${message}${hint === undefined ? '' : `\nhint: ${hint}`}`;
+    return at === undefined ? [] : [{ source: it.source, at, message: words }];
+  });
+  return [...notes.map((it) => ({ ...it, message: `note: ${it.message}` })), ...faults].map(
+    ({ source, at, message }) => ({ file: source.replace(/^\.\//, ''), ...at, message }),
+  );
 }

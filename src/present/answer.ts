@@ -19,6 +19,12 @@ export interface Answer {
   /** For tools that collect results: one for each file, algorithm or case that was judged. */
   readonly findings?: readonly Finding[];
   readonly picture?: () => Picture | ChainOutline;
+  /** What the command has made, already in the format that was asked for. */
+  readonly document?: Content;
+  /** The same for a web page, which can be printed as PDF. */
+  readonly page?: string;
+  /** Why something is missing from the output. It is kept apart, on standard error. */
+  readonly error?: (screen: Screen) => Content;
   /** What it can also be written as, by the names of formats. */
   readonly documents?: Readonly<Record<string, () => Content>>;
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { COMMANDS } from '../../src/cli/command-list.js';
+import { COMMANDS } from '../../src/answers/command-list.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { pipeline } from './pipeline.js';
 import { sameview } from './sameview.js';

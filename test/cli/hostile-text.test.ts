@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { COMMANDS } from '../../src/cli/command-list.js';
+import { COMMANDS } from '../../src/answers/command-list.js';
 import { sameview } from './sameview.js';
 
 /**

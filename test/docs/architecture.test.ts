@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { houseMap, MAP } from '../../tools/pictures/house-map.js';
-import { FLOORS, imports } from '../house.js';
+import { layerMap, MAP } from '../../tools/pictures/layer-map.js';
+import { imports, LAYERS } from '../layers.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const page = readFileSync(`${ROOT}docs/explanation/architecture.md`, 'utf8');
@@ -13,19 +13,19 @@ function split(map: string): { readonly drawing: string; readonly lines: readonl
   return { drawing: map.replace(/[\d,]+ lines/g, ''), lines };
 }
 
-test('the map has the rooms, the floors and the arrows of the code (npm run map draws it)', () => {
-  const [drawn, fresh] = [split(MAP.exec(page)?.[0] ?? ''), split(houseMap())];
+test('the map has the modules, layers and arrows of the code (npm run map draws it)', () => {
+  const [drawn, fresh] = [split(MAP.exec(page)?.[0] ?? ''), split(layerMap())];
   expect(drawn.drawing).toBe(fresh.drawing);
-  // A room may grow by half before the map must be drawn again.
+  // A module may grow by half before the map must be drawn again.
   const isOld = drawn.lines.map(
     (it, i) => Math.max(it, fresh.lines[i]!) > 1.5 * Math.min(it, fresh.lines[i]!) + 100,
   );
   expect(isOld).not.toContain(true);
 });
 
-test('every room has its line in the table', () => {
-  const rooms = [...page.matchAll(/^\| `([a-z-]+)(?:\/|\.ts)` /gm)].map(([, room]) => room);
-  expect(rooms).toEqual(FLOORS.flat());
+test('every module has its line in the table', () => {
+  const modules = [...page.matchAll(/^\| `([a-z-]+)(?:\/|\.ts)` /gm)].map(([, module]) => module);
+  expect(modules).toEqual(LAYERS.flat());
 });
 
 /** The files of each numbered list in the page, in their order. */
@@ -40,7 +40,7 @@ const WALKS = page
   });
 
 test('the walks enter no file twice, and each file is imported by an earlier one', () => {
-  expect(WALKS).toHaveLength(5);
+  expect(WALKS).toHaveLength(6);
   for (const files of WALKS) {
     expect(files.length).toBeGreaterThan(5);
     expect(files).toEqual([...new Set(files)]);

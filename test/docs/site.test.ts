@@ -4,9 +4,9 @@ import type { AddressInfo } from 'node:net';
 import { dirname, extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { houseMap } from '../../tools/pictures/house-map.js';
+import { layerMap } from '../../tools/pictures/layer-map.js';
 import { Chromium } from '../explorer/browser/chromium.js';
-import { FLOORS } from '../house.js';
+import { LAYERS } from '../layers.js';
 
 const DIST = fileURLToPath(new URL('../../tools/site/dist/', import.meta.url));
 const TYPES: Record<string, string> = {
@@ -72,12 +72,12 @@ function leadsSomewhere(link: string, page: string): boolean {
   return readFileSync(file, 'utf8').includes(`id="${decodeURIComponent(hash.slice(1))}"`);
 }
 
-test('the map of the code has a row for each floor, and says all arrows', () => {
+test('the map of the code has a row for each layer, and says all arrows', () => {
   const page = readFileSync(`${DIST}docs/explanation/architecture.html`, 'utf8');
   const rows = new Set(Array.from(page.matchAll(/<rect [^>]*y="(\d+)"/g), ([, y]) => y));
-  expect(rows.size).toBe(FLOORS.length);
+  expect(rows.size).toBe(LAYERS.length);
   const drawn = Array.from(page.matchAll(/([a-z-]+) imports from ([a-z-]+)[,"]/g));
-  const arrows = Array.from(houseMap().matchAll(/(\S+) --> (\S+)/g));
+  const arrows = Array.from(layerMap().matchAll(/(\S+) --> (\S+)/g));
   expect(drawn.map(([, ...ends]) => ends)).toEqual(arrows.map(([, ...ends]) => ends));
 });
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { importsOf, sources } from '../house.js';
+import { importsOf, sources } from '../layers.js';
 
 const PAGE = new URL('../../docs/explanation/trust.md', import.meta.url);
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { EXIT } from '../../src/cli/exit.js';
+import { EXIT } from '../../src/answers/exit.js';
 import { sameview } from '../cli/sameview.js';
 import { formal } from '../tool.js';
 

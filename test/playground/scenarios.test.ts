@@ -3,7 +3,9 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeEach, expect, test } from 'vitest';
+import { contextOf } from '../../src/answers/respond.js';
 import { findScenarios } from '../../src/cli/commands/scenarios/find.js';
+import { shellHost } from '../../src/cli/node-host.js';
 import type { ProgramInput, ProgramOutput } from '../../src/playground/program-message.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { launchBrowser } from '../browser.js';
@@ -22,7 +24,7 @@ beforeEach(async (context) => {
 });
 afterAll(() => browser?.close());
 
-const { found } = await findScenarios(testIo(), []);
+const { found } = await findScenarios(contextOf(shellHost(testIo())), []);
 
 test.each(found.map((it) => [it.name, it] as const))(
   'a browser prints what the command line prints: %s',
@@ -30,7 +32,7 @@ test.each(found.map((it) => [it.name, it] as const))(
     const commands = commandsOf(scenario.run);
     const input = { commands, folder: join('/scenarios', relative(ROOT, folder)) };
     const here = await pipeline(commands, folder);
-    expect(await page?.evaluate(runInWorker, input)).toEqual(here);
+    expect(await page?.evaluate(runInWorker, input)).toMatchObject(here);
   },
 );
 

@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
+import { contextOf } from '../../src/answers/respond.js';
 import { findScenarios } from '../../src/cli/commands/scenarios/find.js';
+import { shellHost } from '../../src/cli/node-host.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { differences } from '../../src/scenario/differences.js';
 import { pipeline } from '../cli/pipeline.js';
 import { testIo } from '../io.js';
 
-const { found: bundled } = await findScenarios(testIo(), []);
+const { found: bundled } = await findScenarios(contextOf(shellHost(testIo())), []);
 
 test.each(bundled.map((found) => [found.name, found.scenario.title, found] as const))(
   '%s: %s',

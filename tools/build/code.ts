@@ -9,14 +9,18 @@ import { licensesIn } from './licenses.js';
  * dist/shared, so a class exists once, whichever entry it comes from.
  *
  * The library and the program are built apart. Together they would share smaller pieces, and the
- * kernel would be spread over three times as many files. No process loads both.
+ * kernel would be spread over three times as many files. `sameview/commands` belongs to the
+ * program: it takes and returns only plain data.
  *
  * Small packages are joined in, too: they are devDependencies. Users install `dependencies`.
  */
 
-const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as {
+const { dependencies, peerDependencies, exports } = JSON.parse(
+  readFileSync('package.json', 'utf8'),
+) as {
   readonly dependencies: object;
   readonly peerDependencies: object;
+  readonly exports: Readonly<Record<string, { readonly default?: string }>>;
 };
 
 const OPTIONS = {
@@ -33,13 +37,17 @@ const OPTIONS = {
   metafile: true,
 } satisfies BuildOptions;
 
+const PROGRAM = ['src/cli/program.ts', 'src/cli/index.ts'];
+const ENTRIES = Object.values(exports).flatMap(
+  (it) => it.default?.replace(/^\.\/dist(.*)\.js$/, 'src$1.ts') ?? [],
+);
+
 /** What package.json names in `exports`, and in `imports` for the algorithm's process. */
 const LIBRARY = [
-  'src/**/index.ts',
+  ...ENTRIES.filter((it) => !PROGRAM.includes(it)),
   'src/lower-bound/refute/host.ts',
   'src/lower-bound/refute/worker.ts',
 ];
-const PROGRAM = ['src/cli/program.ts'];
 
 // The names of shared files change with what is in them, so those of an older build would stay.
 rmSync('dist/shared', { recursive: true, force: true });

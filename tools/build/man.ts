@@ -1,9 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { Command, type CommandUnknownOpts } from '@commander-js/extra-typings';
-import { COMMANDS } from '../../src/cli/command-list.js';
+import { declareProgram } from '../../src/answers/ask.js';
+import { COMMANDS } from '../../src/answers/command-list.js';
+import { contextOf } from '../../src/answers/respond.js';
+import { version } from '../../src/answers/version.js';
 import { nodeIo } from '../../src/cli/io.js';
-import { declareProgram } from '../../src/cli/run.js';
-import { version } from '../../src/cli/version.js';
+import { shellHost } from '../../src/cli/node-host.js';
 
 /*
  * Writes the manual page `sameview.1` from what the commands say about themselves in their help.
@@ -12,7 +14,10 @@ import { version } from '../../src/cli/version.js';
 
 const program = new Command('sameview');
 const names = COMMANDS.map(({ name }) => name);
-await declareProgram(program, nodeIo(), names, async () => undefined);
+const host = shellHost(nodeIo());
+await declareProgram(program, names, host.commands, (question, command) =>
+  question(command, contextOf(host), () => async () => undefined),
+);
 const help = program.createHelp();
 writeFileSync('dist/sameview.1', `${page().join('\n')}\n`);
 process.exit();

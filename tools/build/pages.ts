@@ -17,19 +17,14 @@ import { licensesIn } from './licenses.js';
  * these files take their places.
  */
 const IN_BROWSER: Readonly<Record<string, string>> = {
-  'node:child_process': 'without-programs.ts',
   'node:crypto': 'crypto.ts',
   'node:events': 'events.ts',
   'node:fs': 'fs.ts',
-  'node:fs/promises': 'fs-promises.ts',
   'node:module': 'module.ts',
-  'node:os': 'without-programs.ts',
   'node:path': 'path.ts',
   'node:path/posix': 'path.ts',
   'node:process': 'process.ts',
-  'node:tty': 'without-programs.ts',
   'node:util': 'values.ts',
-  './commands/lsp.js': 'no-server.ts',
   './import-module.js': 'import-module.ts',
   './own-process.js': 'own-process.ts',
   './own-thread.js': 'own-thread.ts',
@@ -93,14 +88,14 @@ writeFileSync('dist/explorer/browser/editor.js', explorer.editor);
 
 const [program, page, style] = await Promise.all([
   bundled('src/playground/worker.ts', {
-    inject: ['src/playground/node/globals.ts'],
     define: {
       'import.meta.url': '"/"',
-      PACKAGE_VERSION: JSON.stringify(version),
-      PACKAGE_BUILD: readFileSync('dist/build.json', 'utf8'),
-      EXPLORE_SCRIPT: JSON.stringify(explorer.script),
-      EXPLORE_STYLE: JSON.stringify(explorer.style),
-      EXPLORE_EDITOR: JSON.stringify(explorer.editor),
+      'process.versions.node': '"not used"',
+      PACKAGE: JSON.stringify({
+        'sameview/package.json': { version },
+        '#build': JSON.parse(readFileSync('dist/build.json', 'utf8')),
+      }),
+      PAGE_ASSETS: JSON.stringify(explorer),
     },
     plugins: [standIns],
   }),

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { houseMap, MAP } from './house-map.js';
+import { layerMap, MAP } from './layer-map.js';
 
 /*
  * Draws the map of the code again, in docs/explanation/architecture.md: npm run map.
@@ -8,4 +8,4 @@ import { houseMap, MAP } from './house-map.js';
 
 const PAGE = fileURLToPath(new URL('../../docs/explanation/architecture.md', import.meta.url));
 
-writeFileSync(PAGE, readFileSync(PAGE, 'utf8').replace(MAP, houseMap));
+writeFileSync(PAGE, readFileSync(PAGE, 'utf8').replace(MAP, layerMap));

@@ -1,13 +1,14 @@
 import { Argument } from '@commander-js/extra-typings';
+import type { Context } from '../../answers/context.js';
+import { numberBetween } from '../../answers/options/number.js';
+import { offering } from '../../answers/options/offered.js';
+import type { Declare } from '../../answers/question.js';
+import { type Reporter, reporterOption } from '../../answers/reporters/report.js';
 import type { Answer } from '../../present/answer.js';
 import { type ReplayedScenario, scenariosAnswer } from '../../scenario/answer.js';
 import { type FoundScenario, replayAll } from '../../scenario/replay-all.js';
 import { brokenText, scenarioText } from '../../scenario/text.js';
-import type { Declare } from '../declare.js';
 import type { Io } from '../io.js';
-import { numberBetween } from '../options/number.js';
-import { offering } from '../options/offered.js';
-import { type Reporter, reporterOption } from '../reporters/report.js';
 import { assertNoScenario } from '../scenario-guard.js';
 import { styleFor } from '../style.js';
 import { bundledScenarios, findScenarios, MANIFEST } from './scenarios/find.js';
@@ -17,33 +18,35 @@ Example:
   sameview scenarios
 `;
 
-export const declare: Declare = (command, io, reply) => {
-  command
-    .description(
-      'Replays every scenario in the given folders; without a folder, those that come with ' +
-        `sameview. A scenario is a folder with a file ${MANIFEST}; "sameview schema scenario" ` +
-        'describes its format. What it runs may read every file that you can read.',
-    )
-    .addArgument(
-      offering(
-        new Argument(
-          '[path...]',
-          `folders to search, files called ${MANIFEST}, or names of scenarios of sameview`,
+export const question =
+  (io: Io): Declare =>
+  (command, context, answering) => {
+    command
+      .description(
+        'Replays every scenario in the given folders; without a folder, those that come with ' +
+          `sameview. A scenario is a folder with a file ${MANIFEST}; "sameview schema scenario" ` +
+          'describes its format. What it runs may read every file that you can read.',
+      )
+      .addArgument(
+        offering(
+          new Argument(
+            '[path...]',
+            `folders to search, files called ${MANIFEST}, or names of scenarios of sameview`,
+          ),
+          bundledScenarios,
         ),
-        bundledScenarios,
-      ),
-    )
-    .option(
-      '--timeout <seconds>',
-      'the longest time for one scenario',
-      numberBetween(1, 86_400),
-      120,
-    )
-    .option('--trust', 'let scenarios run programs, and write files in their folders')
-    .addOption(reporterOption())
-    .addHelpText('after', EXAMPLE)
-    .action(async (paths, options) => reply(await replay(io, paths, options), options));
-};
+      )
+      .option(
+        '--timeout <seconds>',
+        'the longest time for one scenario',
+        numberBetween(1, 86_400),
+        120,
+      )
+      .option('--trust', 'let scenarios run programs, and write files in their folders')
+      .addOption(reporterOption())
+      .addHelpText('after', EXAMPLE)
+      .action(answering((paths, options) => replay(io, context, paths, options)));
+  };
 
 interface ReplayOptions {
   readonly timeout: number;
@@ -53,11 +56,12 @@ interface ReplayOptions {
 
 async function replay(
   io: Io,
+  context: Context,
   paths: readonly string[],
   { timeout, trust, reporter }: ReplayOptions,
 ): Promise<Answer> {
   assertNoScenario(io);
-  const { found, broken } = await findScenarios(io, paths, trust);
+  const { found, broken } = await findScenarios(context, paths, trust);
   const isHuman = reporter === 'human';
   const tell = async (text: string): Promise<void> => {
     if (isHuman) await io.stdout.write(text);

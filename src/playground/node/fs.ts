@@ -1,24 +1,6 @@
-import { contentOf, pathsIn, statusOf } from './folder-tree.js';
+import { place } from './place.js';
 
-export { constants } from './fs-promises.js';
-
+/** For the loader of algorithms, which asks with absolute paths. */
 export function existsSync(path: string): boolean {
-  try {
-    return statusOf(path) !== undefined;
-  } catch {
-    return false;
-  }
-}
-
-export function accessSync(path: string): void {
-  statusOf(path);
-}
-
-export async function* createReadStream(path: string): AsyncGenerator<Uint8Array> {
-  yield contentOf(path);
-}
-
-/** The names of what is in a folder. */
-export function readdirSync(path: string): readonly string[] {
-  return pathsIn(path).filter((it) => !it.includes('/'));
+  return place.files.has(path);
 }

@@ -2,8 +2,8 @@ import { dirname, isAbsolute, join, resolve } from 'pathe';
 import { transform } from 'sucrase';
 import { readableText } from '../../input/utf8.js';
 import * as refute from '../../lower-bound/refute/index.js';
-import { contentOf } from './folder-tree.js';
 import { existsSync } from './fs.js';
+import { place } from './place.js';
 
 type Exports = Readonly<Record<string, unknown>>;
 
@@ -38,7 +38,7 @@ function load(id: string, known: Map<string, { exports: Exports }>): Exports {
 
 /** Without its types, and as a function that an older module system would call. */
 function translated(file: string): string {
-  const { code } = transform(readableText(contentOf(file)), {
+  const { code } = transform(readableText(place.files.get(file)!), {
     transforms: ['typescript', 'imports'],
     filePath: file,
     production: true,

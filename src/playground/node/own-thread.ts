@@ -4,7 +4,6 @@ import type { Task, TaskResult } from '../../lower-bound/refute/task.js';
 import { stopped } from '../../lower-bound/refute/task.js';
 import type { AlgorithmInput, AlgorithmMessage } from '../algorithm-message.js';
 import { ROLE } from '../role.js';
-import { allFiles } from './folder-tree.js';
 import { place } from './place.js';
 
 const LOOK_EVERY_MS = 50;
@@ -45,7 +44,7 @@ function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResul
         resolve(data.answer);
       }
     };
-    const input: AlgorithmInput = { task, files: allFiles(), folder: place.folder };
+    const input: AlgorithmInput = { task, files: place.files };
     worker.postMessage(input);
   });
 }

@@ -1,2 +1,2 @@
-/** Where the program seems to run, and the script of its worker. */
-export const place = { folder: '/', script: '' };
+/** What the worker of an algorithm is started with: the files by their paths, and its script. */
+export const place = { files: new Map<string, Uint8Array>(), script: '' };

@@ -13,8 +13,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { version } from '../../../src/answers/version.js';
 import { Interrupted } from '../../../src/cli/io.js';
-import { version } from '../../../src/cli/version.js';
 import { at as executionAt } from '../../../src/lower-bound/chain/chain.js';
 import { digestOf, formatResult } from '../../../src/lower-bound/chain/shard/format-result.js';
 

@@ -11,8 +11,10 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { contextOf } from '../../../src/answers/respond.js';
 import { findScenarios } from '../../../src/cli/commands/scenarios/find.js';
 import { Interrupted } from '../../../src/cli/io.js';
+import { shellHost } from '../../../src/cli/node-host.js';
 import { run } from '../../../src/cli/run.js';
 import { testIo } from '../../io.js';
 
@@ -43,7 +45,7 @@ const manifest = (name: string, content: object | string): void => {
 
 test('any number of scenarios is read without a warning', async () => {
   const warning = vi.spyOn(process, 'emitWarning');
-  const { found, broken } = await findScenarios(testIo(), []);
+  const { found, broken } = await findScenarios(contextOf(shellHost(testIo())), []);
   expect([found.length > 100, broken]).toEqual([true, []]);
   expect(warning).not.toHaveBeenCalled();
   warning.mockRestore();

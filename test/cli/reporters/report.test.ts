@@ -1,6 +1,6 @@
 import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
-import { formatReport } from '../../../src/cli/reporters/report.js';
+import { formatReport } from '../../../src/answers/reporters/report.js';
 import { CODES } from '../../../src/input/codes.js';
 import type { Report } from '../../../src/present/answer.js';
 import { sameview } from '../sameview.js';

@@ -7,35 +7,35 @@ const SWEEPS = 400;
  * over several layers has a lane on each between; arrows to the same module share their lanes.
  */
 export function drawnMap(flowchart) {
-  const floors = flowchart.split('subgraph ').slice(1).map(roomsOf);
+  const layers = flowchart.split('subgraph ').slice(1).map(modulesOf);
   const arrows = Array.from(flowchart.matchAll(/(\S+) --> (\S+)/g), ([, from, to]) => [from, to]);
-  for (const [from, to] of arrows) connect(floors, from, to);
-  arrange(floors);
-  const places = floors.flat();
+  for (const [from, to] of arrows) connect(layers, from, to);
+  arrange(layers);
+  const places = layers.flat();
   const left = Math.min(...places.map(({ x, width }) => x - width / 2)) - 1;
   const width = Math.max(...places.map(({ x, width }) => x + width / 2)) + 1 - left;
-  const height = FLOOR * (floors.length - 1) + ROOM + 2;
+  const height = FLOOR * (layers.length - 1) + ROOM + 2;
   const words = arrows.map(([from, to]) => `${from} imports from ${to}`).join(', ');
   return `<div class="map" tabindex="0">
 <svg viewBox="${left} -1 ${width} ${height}" width="${width}" role="img" aria-label="${words}">
 ${places.flatMap((from) => from.below.map((to) => shaft(from, to))).join('')}
-${places.map((place) => (place.name === undefined ? lane(place) : room(place))).join('\n')}
+${places.map((place) => (place.name === undefined ? lane(place) : module(place))).join('\n')}
 </svg></div>\n`;
 }
 
-function roomsOf(floor, level) {
-  return Array.from(floor.matchAll(/\["(.*?)<br\/>(.*?)"\]/g), ([, name, lines], i) => {
+function modulesOf(layer, level) {
+  return Array.from(layer.matchAll(/\["(.*?)<br\/>(.*?)"\]/g), ([, name, lines], i) => {
     const width = 8 * Math.max(name.length, 0.8 * lines.length) + 20;
     return { name, lines, level, width, x: 100 * i, above: [], below: [] };
   });
 }
 
-function connect(floors, from, to) {
-  const [start, end] = [from, to].map((room) => floors.flat().find(({ name }) => name === room));
+function connect(layers, from, to) {
+  const [start, end] = [from, to].map((module) => layers.flat().find(({ name }) => name === module));
   let place = start;
   while (place !== end) {
     const level = place.level + 1;
-    const next = level === end.level ? end : laneTo(end, floors[level], level);
+    const next = level === end.level ? end : laneTo(end, layers[level], level);
     if (!place.below.includes(next)) {
       place.below.push(next);
       next.above.push(place);
@@ -44,11 +44,11 @@ function connect(floors, from, to) {
   }
 }
 
-function laneTo(end, floor, level) {
-  const known = floor.find((place) => place.end === end);
+function laneTo(end, layer, level) {
+  const known = layer.find((place) => place.end === end);
   if (known !== undefined) return known;
-  const fresh = { end, level, width: 4, x: 100 * floor.length, above: [], below: [] };
-  floor.push(fresh);
+  const fresh = { end, level, width: 4, x: 100 * layer.length, above: [], below: [] };
+  layer.push(fresh);
   return fresh;
 }
 
@@ -56,18 +56,18 @@ function laneTo(end, floor, level) {
  * Moves everything towards what it is connected with: at first only above or only below, which
  * leaves few arrows that cross, then both, which makes them straight.
  */
-function arrange(floors) {
+function arrange(layers) {
   for (let sweep = 0; sweep < SWEEPS; sweep++) {
     const isDown = sweep % 2 === 0;
     const sides = sweep > SWEEPS / 2 ? ['above', 'below'] : [isDown ? 'above' : 'below'];
-    for (const floor of isDown ? floors : floors.toReversed()) {
-      for (const place of floor)
+    for (const layer of isDown ? layers : layers.toReversed()) {
+      for (const place of layer)
         move(
           place,
           sides.flatMap((side) => place[side]),
         );
-      floor.sort((a, b) => a.x - b.x);
-      spread(floor);
+      layer.sort((a, b) => a.x - b.x);
+      spread(layer);
     }
   }
 }
@@ -76,16 +76,16 @@ function move(place, near) {
   if (near.length > 0) place.x = near.reduce((sum, { x }) => sum + x, 0) / near.length;
 }
 
-/** Makes room between neighbours: the left one and the right one each give way by half of it. */
-function spread(floor) {
-  const right = pushed(floor, 1);
-  const left = pushed(floor.toReversed(), -1).toReversed();
-  for (const [i, place] of floor.entries()) place.x = (left[i] + right[i]) / 2;
+/** Makes module between neighbours: the left one and the right one each give way by half of it. */
+function spread(layer) {
+  const right = pushed(layer, 1);
+  const left = pushed(layer.toReversed(), -1).toReversed();
+  for (const [i, place] of layer.entries()) place.x = (left[i] + right[i]) / 2;
 }
 
-function pushed(floor, direction) {
+function pushed(layer, direction) {
   let edge = Number.NEGATIVE_INFINITY;
-  return floor.map(({ x, width }) => {
+  return layer.map(({ x, width }) => {
     const middle = Math.max(direction * x, edge + width / 2);
     edge = middle + width / 2 + GAP;
     return direction * middle;
@@ -102,7 +102,7 @@ function lane({ x, level }) {
   return `<path d="M${x} ${FLOOR * level}v${ROOM}"/>`;
 }
 
-function room({ name, lines, x, width, level, above }) {
+function module({ name, lines, x, width, level, above }) {
   const y = FLOOR * level;
   const head = above.length === 0 ? '' : `<path class="head" d="M${x} ${y}l-4 -8h8z"/>`;
   return `${head}<rect x="${x - width / 2}" y="${y}" width="${width}" height="${ROOM}" rx="6"/>

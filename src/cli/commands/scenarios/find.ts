@@ -2,14 +2,14 @@ import { existsSync, readdirSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, relative } from 'node:path';
+import type { Context } from '../../../answers/context.js';
+import { reasonOf, unreadable } from '../../../answers/files.js';
+import { openFor } from '../../../answers/input.js';
+import { Refusal } from '../../../answers/refusal.js';
 import { diagnosticOf } from '../../../input/diagnostic.js';
 import type { BrokenScenario, FoundScenario } from '../../../scenario/replay-all.js';
 import { readScenario } from '../../../scenario/scenario.js';
 import { closest } from '../../../words/closest.js';
-import { reasonOf, unreadable } from '../../file.js';
-import { openFor } from '../../input.js';
-import type { Io } from '../../io.js';
-import { Refusal } from '../../refusal.js';
 
 const PACKAGE = createRequire(import.meta.url).resolve('sameview/package.json');
 const BUNDLED = join(dirname(PACKAGE), 'scenarios');
@@ -28,14 +28,14 @@ interface Scenarios {
  * always trusted.
  */
 export async function findScenarios(
-  io: Io,
+  context: Context,
   paths: readonly string[],
   isTrusted = false,
 ): Promise<Scenarios> {
   const found: FoundScenario[] = [];
   const broken: BrokenScenario[] = [];
   for (const manifest of await manifests(paths.length === 0 ? [BUNDLED] : paths)) {
-    const scenario = await scenarioIn(io, manifest, isTrusted);
+    const scenario = await scenarioIn(context, manifest, isTrusted);
     if ('diagnostic' in scenario) broken.push(scenario);
     else found.push(scenario);
   }
@@ -80,14 +80,14 @@ function isManifest(name: string): boolean {
 }
 
 async function scenarioIn(
-  io: Io,
+  context: Context,
   manifest: string,
   isTrusted: boolean,
 ): Promise<FoundScenario | BrokenScenario> {
   if (isManifest(basename(manifest)) && basename(manifest) !== MANIFEST)
     return { manifest, diagnostic: misspelled };
   try {
-    const { input } = await openFor(io, manifest, 'scenarios');
+    const { input } = await openFor(context, manifest, 'scenarios');
     const result = await readScenario(input);
     if (result.kind === 'invalid') return { manifest, diagnostic: result.diagnostic };
     const folder = dirname(manifest);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { zipEntries } from '../../../../src/cli/commands/grade/zip.js';
+import { zipEntries } from '../../../../src/answers/commands/grade/zip.js';
 import { law } from '../../../law.js';
 
 const anyName = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 30 });

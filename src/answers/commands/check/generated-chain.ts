@@ -1,0 +1,177 @@
+import type { Rejected } from '../../../kernel/chain/verdict.js';
+import type { Chain } from '../../../lower-bound/chain/chain.js';
+import { length } from '../../../lower-bound/chain/derivation.js';
+import { explainRejection } from '../../../lower-bound/chain/explain-rejection.js';
+import { formatResult } from '../../../lower-bound/chain/shard/format-result.js';
+import { claimOf } from '../../../lower-bound/chain/shard/merge.js';
+import { isOfChain } from '../../../lower-bound/chain/shard/of-chain.js';
+import type { ReadShard } from '../../../lower-bound/chain/shard/read.js';
+import {
+  type Origin,
+  type ShardOutcome,
+  type Similar,
+  titleOf,
+} from '../../../lower-bound/chain/shard/result.js';
+import { type Stretch, stretchOf, WHOLE } from '../../../lower-bound/chain/shard/shard.js';
+import { StretchCheck } from '../../../lower-bound/chain/shard/stretch-check.js';
+import type { CheckResult, ProvenChain } from '../../../present/chain/check-result.js';
+import { renderDiagnostic } from '../../../present/diagnostic.js';
+import { PLAIN } from '../../../present/style.js';
+import type { AsyncWork } from '../../../work.js';
+import type { Context } from '../../context.js';
+import type { ResultFile } from '../../files.js';
+import { openFile } from '../../input.js';
+import { chainFor } from '../../options/chain.js';
+import { modelOf } from '../../options/model.js';
+import { perform } from '../../perform.js';
+import { Refusal, usageError } from '../../refusal.js';
+import { version } from '../../version.js';
+import { readResultFile } from '../merge/read-result.js';
+import { type CheckOptions, demandedOf } from './options.js';
+
+/** What reports say instead of a file's name. */
+const SOURCE = '<generated>';
+
+/** Generates a chain, or a part of it, and checks every link on the way. */
+export async function checkGeneratedChain(
+  context: Context,
+  options: CheckOptions,
+): Promise<CheckResult> {
+  const chain = chainOf(options);
+  const demanded = demandedOf(options);
+  if (demanded !== undefined) throw usageError(`${demanded} is for a chain in a file`);
+  const { strategy = 'textbook', shard = WHOLE } = options;
+  const stretch = stretchOf(shard, length(chain.derivation));
+  const generated = { strategy, ...stretch };
+  const origin = { tool: version(), model: chain.model, shard, generated };
+  const outcome = await checked(context, chain, stretch, origin, options);
+  return outcome.kind === 'rejected'
+    ? rejectedResult(outcome, chain)
+    : { kind: 'accepted', file: SOURCE, verdict: proven(chain, outcome, options) };
+}
+
+function chainOf(options: CheckOptions): Chain {
+  const { processes, faulty, strategy = 'textbook' } = options;
+  if (processes === undefined || faulty === undefined)
+    throw usageError(
+      'nothing to check: give a file, or -n and -f',
+      '- is standard input, as in "sameview generate -n 3 -f 1 | sameview check -"',
+    );
+  return chainFor(strategy, modelOf({ ...options, processes, faulty }));
+}
+
+/** Checks a stretch, after the links that an earlier run has checked, and saves the result. */
+async function checked(
+  context: Context,
+  chain: Chain,
+  stretch: Stretch,
+  origin: Origin,
+  { result, resume, checkpoint }: CheckOptions,
+): Promise<Similar | Rejected> {
+  const file = result === undefined ? undefined : context.files.resultFile(result);
+  const known = file && resume ? await earlierResult(context, file, origin, chain) : undefined;
+  if (known?.kind === 'complete') return known;
+  const save = async (outcome: ShardOutcome): Promise<void> => {
+    await file?.write(formatResult({ ...origin, outcome }));
+  };
+  const check = new StretchCheck(chain, stretch, known);
+  const task = { doing: 'checked', unit: 'links', total: Number(check.left) };
+  // From the first saved link on, an interrupt has to save the last one, too.
+  const release = file === undefined ? undefined : context.holdInterrupts();
+  const outcome = await perform(context, task, checkAndSave(check, save, checkpoint)).finally(
+    release,
+  );
+  if (outcome.kind === 'rejected') {
+    const { message } = explainRejection(outcome, chain.model);
+    await save({ kind: 'rejected', fault: { code: outcome.fault.code, message } });
+  }
+  return outcome;
+}
+
+/** What to check between two looks at the clock and at signals: links, times processes squared. */
+const BATCH = 1 << 18;
+
+/**
+ * Checks what is left. It saves the links that hold at first, every `seconds`, when it is
+ * interrupted and in the end, and tells how many are checked.
+ */
+async function* checkAndSave(
+  check: StretchCheck,
+  save: (outcome: ShardOutcome) => Promise<void>,
+  seconds: number,
+): AsyncWork<Similar | Rejected> {
+  const links = Math.ceil(BATCH / check.known.start.inputs.length ** 2);
+  await save(check.known);
+  for (let saved = Date.now(); check.left > 0n; ) {
+    const rejected = check.advance(links);
+    if (rejected) return rejected;
+    if (check.left > 0n && Date.now() - saved >= 1000 * seconds) {
+      await save(check.known);
+      saved = Date.now();
+    }
+    try {
+      yield check.checked;
+    } catch (interrupt) {
+      await save(check.known);
+      throw interrupt;
+    }
+  }
+  await save(check.known);
+  return check.known;
+}
+
+function proven(
+  { model }: Chain,
+  { links, start, end }: Similar,
+  { claim, shard }: CheckOptions,
+): ProvenChain {
+  const own = claimOf(start, end);
+  if (claim === 'bound' && own !== 'bound')
+    throw new Error('a generated chain does not prove the bound');
+  const verdict = { kind: 'accepted', claim: claim ?? own, model, links, start, end } as const;
+  return shard === undefined ? verdict : { ...verdict, shard };
+}
+
+function rejectedResult(rejected: Rejected, { model }: Chain): CheckResult {
+  const explanation = explainRejection(rejected, model);
+  const diagnostic = { code: rejected.fault.code, at: undefined, ...explanation };
+  return { kind: 'rejected', file: SOURCE, diagnostic, model, rejected, links: rejected.index - 1 };
+}
+
+/**
+ * The links that an earlier run has checked of the same shard. Without a usable result it says why
+ * and gives undefined. @throws Refusal for the result of another shard, which must not be lost
+ */
+async function earlierResult(
+  context: Context,
+  result: ResultFile,
+  origin: Origin,
+  chain: Chain,
+): Promise<Similar | undefined> {
+  const [file, bytes] = [result.path, await result.read()];
+  if (bytes === undefined) return undefined;
+  const read = await readResultFile(await openFile(context, file, [bytes]));
+  if (read.kind === 'invalid')
+    return unusable(context, renderDiagnostic(read.diagnostic, file, PLAIN));
+  assertSameShard(read, origin, file);
+  const { outcome } = read.result;
+  if (outcome.kind === 'rejected') return unusable(context, `${file}: the shard was rejected.`);
+  if (origin.generated === undefined || !isOfChain(chain, origin.generated, outcome))
+    return unusable(context, `${file}: the chain is generated in another way now.`);
+  const done =
+    outcome.kind === 'complete' ? 'checked before' : `${outcome.links} links were checked before`;
+  await context.note(`${file}: ${done}.\n`);
+  return outcome;
+}
+
+async function unusable(context: Context, why: string): Promise<undefined> {
+  await context.note(`${why}\nThe shard is checked from its beginning.\n`);
+}
+
+function assertSameShard(read: ReadShard, origin: Origin, file: string): void {
+  const [found, expected] = [titleOf(read.result), titleOf(origin)];
+  if (found === expected) return;
+  const message = `this is the result of ${found}, not of ${expected}`;
+  const hint = 'give every shard a file of its own';
+  throw new Refusal({ code: 'shard.other', at: read.at('shard'), message, hint }, file);
+}

@@ -1,0 +1,153 @@
+import { Option } from '@commander-js/extra-typings';
+import type { ChainOutline } from '../../draw/outline.js';
+import type { Picture } from '../../draw/picture.js';
+import { length } from '../../lower-bound/chain/derivation.js';
+import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
+import type { Answer } from '../../present/answer.js';
+import { type Arrangement, chainPicture } from '../../present/pictures/chain-picture.js';
+import { lemmasOf } from '../../present/pictures/lemmas.js';
+import { PICTURE_FORMATS } from '../../present/pictures/render.js';
+import { range } from '../../words/range.js';
+import type { Context } from '../context.js';
+import { chainFor, strategyOption } from '../options/chain.js';
+import {
+  failuresOption,
+  faultyOption,
+  modelOf,
+  processesOption,
+  roundsOption,
+} from '../options/model.js';
+import { bigNumber, processNumber } from '../options/number.js';
+import { withPicture } from '../options/picture.js';
+import { perform } from '../perform.js';
+import type { Declare } from '../question.js';
+import { usageError } from '../refusal.js';
+import { fileExcerpt, generatedExcerpt } from './draw/excerpt.js';
+import { givenExecutions } from './draw/given-executions.js';
+import type { DrawOptions } from './draw/options.js';
+import { selectionOf } from './draw/selection.js';
+
+const EXAMPLES = `
+Examples:
+  sameview draw '0110 p0@1-p3' -r 2
+  sameview draw '0000 p0@1-p3' '0000 p0@1:p1'
+  sameview draw '0120 p0!1-p3' '0120 p3?1-p0'
+  sameview draw -n 4 -f 1 --strip 0..7
+  sameview draw -n 6 -f 4 --link 20000 --format svg
+`;
+
+export const declare: Declare = (command, context, answering) => {
+  const ofChain = command
+    .description(
+      'Draws one execution, two executions side by side, or a chain: all of it or a part. Of a ' +
+        'long chain it draws the lemmas.',
+    )
+    .argument(
+      '[what...]',
+      'an execution as in "0000 p0@1-p3", two of them, or a file with a chain; - is standard input',
+    )
+    .addOption(processesOption('draw the generated chain for this many processes'))
+    .addOption(faultyOption())
+    .addOption(roundsOption())
+    .addOption(failuresOption())
+    .addOption(strategyOption())
+    .addOption(
+      new Option('--at <index>', 'only this execution of the chain; 0 is the first')
+        .argParser(bigNumber)
+        .conflicts(['link', 'strip']),
+    )
+    .addOption(
+      new Option('--link <index>', 'only the link that leads to this execution')
+        .argParser(bigNumber)
+        .conflicts('strip'),
+    )
+    .option('--strip <from..to>', 'only these executions of the chain, as in 0..7');
+  withPicture(ofChain, PICTURE_FORMATS)
+    .option('--highlight <process>', 'highlight what this process sees, as in p2', processNumber)
+    .addOption(
+      new Option('--lost <how>', 'messages that no process receives')
+        .choices(['show', 'hide'] as const)
+        .default('show' as const),
+    )
+    .option('--no-labels', 'leave out the names of processes and rounds')
+    .option('--no-values', 'leave out the inputs')
+    .option('--no-marks', 'do not mark what changes from one execution to the next')
+    .option('--blank', 'draw only the lines, to be filled in by hand')
+    .addHelpText('after', EXAMPLES)
+    .action(answering((what, options) => draw(context, what, options)));
+};
+
+async function draw(
+  context: Context,
+  what: readonly string[],
+  options: DrawOptions,
+): Promise<Answer> {
+  const { processes } = options;
+  const picture =
+    processes === undefined
+      ? await drawGiven(context, what, options)
+      : await drawGenerated(context, what, { ...options, processes });
+  return { outcome: 'holds', picture: () => picture };
+}
+
+/** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
+const LONGEST_STRIP = 63n;
+
+async function drawGenerated(
+  context: Context,
+  what: readonly string[],
+  options: DrawOptions & { readonly processes: number },
+): Promise<Picture | ChainOutline> {
+  const { processes, faulty, rounds, failures, strategy = 'textbook' } = options;
+  if (what.length > 0) throw usageError('-n draws a generated chain: give nothing else to draw');
+  if (faulty === undefined) throw usageError('-n needs -f: how many processes may be faulty');
+  const selection = selectionOf(options);
+  const chain = chainFor(strategy, modelOf({ processes, faulty, rounds, failures }));
+  const last = length(chain.derivation);
+  if (selection === undefined && last > LONGEST_STRIP) return lemmasOf(chain.derivation);
+  const { arrangement, from, to } = selection ?? { arrangement: 'strip', from: 0n, to: last };
+  return drawExcerpt(context, generatedExcerpt(chain, from, to), arrangement, options);
+}
+
+/** Draws executions from the command line, or a chain in a file. */
+async function drawGiven(
+  context: Context,
+  what: readonly string[],
+  options: DrawOptions,
+): Promise<Picture> {
+  const [first, ...others] = what;
+  if (first === undefined)
+    throw usageError(
+      'nothing to draw',
+      "give an execution as in '0000 p0@1-p3', a file with a chain, or -n and -f",
+    );
+  if (isExecution(first)) {
+    const arrangement = others.length === 0 ? 'single' : 'link';
+    return drawExcerpt(context, givenExecutions(what, options), arrangement, options);
+  }
+  if (others.length > 0) throw usageError('cannot draw several files', 'draw them one by one');
+  if ((options.faulty ?? options.rounds ?? options.failures) !== undefined)
+    throw usageError('-f, -r and --failures are not for files: a file names its own model');
+  const selection = selectionOf(options);
+  const excerpt = await fileExcerpt(context, first, selection?.from ?? 0n, selection?.to);
+  return drawExcerpt(context, excerpt, selection?.arrangement ?? 'strip', options);
+}
+
+/** A file with such a name can be drawn as ./0110. */
+function isExecution(text: string): boolean {
+  return /^\d+(\s|$)/.test(text);
+}
+
+async function drawExcerpt(
+  context: Context,
+  excerpt: Excerpt,
+  arrangement: Arrangement,
+  options: DrawOptions,
+): Promise<Picture> {
+  const { n } = excerpt.model;
+  const { highlight } = options;
+  if (highlight !== undefined && highlight >= n)
+    throw usageError(`--highlight p${highlight}: ${range('process', 0, n - 1)}`);
+  const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
+  return perform(context, task, chainPicture(excerpt, arrangement, options));
+}

@@ -1,0 +1,66 @@
+import { Option } from '@commander-js/extra-typings';
+import { explorerPage } from '../../explorer/html.js';
+import { ALGORITHMS, withLimits } from '../options/algorithm.js';
+import { strategyOption } from '../options/chain.js';
+import { withLogOptions } from '../options/log.js';
+import {
+  failuresOption,
+  faultyOption,
+  processesOption,
+  roundsOption,
+  valuesOption,
+} from '../options/model.js';
+import { offering } from '../options/offered.js';
+import { outputOption } from '../options/output.js';
+import type { Declare } from '../question.js';
+import { fileSubject } from './explore/file-subject.js';
+import { generatedSubject } from './explore/generated-subject.js';
+
+const HELP = `
+The page is one file that needs no network. Exit code: 0 if it is written, whatever it shows.
+
+Examples:
+  sameview explore -n 5 -f 3 -o proof.html
+  sameview explore --algorithm floodset -n 4 -f 2 -r 2 -o floodset.html
+  sameview explore -n 4 -f 2 --failures send-omission -o omission.html
+  sameview generate -n 4 -f 1 | sameview explore - -o chain.html
+`;
+
+export const declare: Declare = (command, context, answering) => {
+  const ofSubject = command
+    .description(
+      'Writes a web page to explore the proof of the bound, a chain or a proof in a file, a run ' +
+        'and its recovery, or a story of replication.',
+    )
+    .argument(
+      '[file]',
+      'a chain, a proof, a run with checkpoints, or a story of replication; - is standard input',
+    )
+    .addOption(processesOption('show the generated chain, or the proof, for this many processes'))
+    .addOption(faultyOption())
+    .addOption(roundsOption())
+    .addOption(failuresOption())
+    .addOption(valuesOption())
+    .addOption(strategyOption())
+    .addOption(
+      offering(
+        new Option(
+          '--algorithm <algorithm>',
+          'show what this algorithm decides along the chain, and where it fails',
+        ),
+        ALGORITHMS,
+      ),
+    )
+    .option('--crash <processes>', 'crash these at the end of a run, as in p1,p2, and no others');
+  withLimits(withLogOptions(ofSubject))
+    .addOption(outputOption())
+    .addHelpText('after', HELP)
+    .action(
+      answering(async (file, options) => {
+        const subject = await (file === undefined
+          ? generatedSubject(context, options)
+          : fileSubject(context, file, options));
+        return { outcome: 'holds', page: explorerPage(subject, await context.pageAssets()) };
+      }),
+    );
+};

@@ -1,0 +1,114 @@
+import { basename } from 'node:path';
+import { givenChainSubject } from '../../../explorer/subject/given-chain.js';
+import { recoverySubject } from '../../../explorer/subject/recovery.js';
+import { replicationSubject } from '../../../explorer/subject/replication.js';
+import type { SubjectResult } from '../../../explorer/subject/result.js';
+import type { PageSubject } from '../../../explorer/subject/subject.js';
+import { traceSubject } from '../../../explorer/subject/trace.js';
+import { type Chain, stepsFrom } from '../../../lower-bound/chain/chain.js';
+import { chainWriter } from '../../../lower-bound/chain/format/write.js';
+import { expand } from '../../../lower-bound/proof/expand.js';
+import { readProof } from '../../../lower-bound/proof/format/read.js';
+import { recordTrace } from '../../../replication/trace/check.js';
+import { groupedCount } from '../../../words/count.js';
+import type { Context } from '../../context.js';
+import { type InputFile, openFor } from '../../input.js';
+import { logOptions } from '../../options/log.js';
+import { Refusal, usageError } from '../../refusal.js';
+import { checkProof } from '../proof/check-proof.js';
+import { type ProofModelOptions, proofModel } from '../proof/proof-model.js';
+import { crashedRun } from '../recover/names.js';
+import { readNamedRun } from '../recover/run-file.js';
+import { playStoryFile } from '../replicate/story.js';
+import type { SubjectOptions } from './options.js';
+
+/** What a file describes, as the subject of a page. @throws Refusal if the page cannot show it */
+export async function fileSubject(
+  context: Context,
+  path: string,
+  options: SubjectOptions,
+): Promise<PageSubject> {
+  const file = await openFor(context, path, logOptions(options) ? 'explore --log' : 'explore');
+  refuseChainOptions(options, file.input.format?.name === 'proof');
+  const result = await subjectOf(context, file, options);
+  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, file.name);
+  return result.subject;
+}
+
+/** A proof may hold for any model, so -n, -f and -r choose one. */
+function refuseChainOptions(options: SubjectOptions, isProof: boolean): void {
+  const { algorithm, processes, faulty, rounds, strategy, failures, values } = options;
+  if (algorithm !== undefined)
+    throw usageError('--algorithm needs -n and -f: it runs along the generated chain');
+  if ((strategy ?? failures ?? values) !== undefined)
+    throw usageError(
+      '--strategy, --failures and --values are for the generated chain: a file names its own model',
+    );
+  if (!isProof && (processes ?? faulty ?? rounds) !== undefined)
+    throw usageError(
+      '-n, -f and -r are for the generated chain, or for a proof: such a file names its own model',
+    );
+}
+
+async function subjectOf(
+  context: Context,
+  file: InputFile,
+  options: SubjectOptions,
+): Promise<SubjectResult> {
+  const name = basename(file.name);
+  const format = file.input.format?.name;
+  if (logOptions(options) || format === 'run' || format === 'spans') {
+    const run = await readNamedRun(context, file, options);
+    return recoverySubject(
+      options.crash === undefined ? run : crashedRun(run, options.crash),
+      name,
+    );
+  }
+  if (options.crash !== undefined) throw usageError('--crash is for a file with a run');
+  if (format === 'replication-trace') {
+    const trace = await recordTrace(file.input);
+    return trace.kind === 'invalid' ? trace : traceSubject(trace, name);
+  }
+  if (format === 'proof')
+    return givenChainSubject(await expandedProof(context, file, options), name);
+  return format === 'replication'
+    ? replicationSubject(await playStoryFile(file), name)
+    : givenChainSubject(file.input, name);
+}
+
+/** A page holds so many executions. */
+const MOST_LINKS = 19_999n;
+
+/** The chain that a proof stands for, as a file would have it. @throws Refusal */
+async function expandedProof(
+  context: Context,
+  { name, input }: InputFile,
+  options: ProofModelOptions,
+): Promise<Iterable<Uint8Array>> {
+  const read = await readProof(input);
+  if (read.kind === 'invalid') throw new Refusal(read.diagnostic, name);
+  const result = await checkProof(context, name, read, proofModel(read.model, options, name));
+  if (result.kind !== 'accepted') throw new Refusal(result.diagnostic, name);
+  const { links } = result.verdict;
+  if (links > MOST_LINKS) throw tooLong(links, name);
+  return written(expand(read.proof, result.verdict));
+}
+
+function tooLong(links: bigint, source: string): Refusal {
+  const message = `this proof stands for ${groupedCount(links, 'link')}, too many for a page`;
+  const hint =
+    'choose fewer processes, as in -n 5 -f 3; or take a part of the chain: ' +
+    `sameview expand ${source} --count 1000 | sameview explore - -o part.html`;
+  return new Refusal({ code: 'proof.too-large', at: undefined, message, hint }, source);
+}
+
+function* written(chain: Chain): Generator<Uint8Array> {
+  const writer = chainWriter('chain');
+  writer.begin(chain.model);
+  for (const { execution, witness } of stepsFrom(chain)) {
+    writer.execution(execution, witness, undefined);
+    yield writer.take().slice();
+  }
+  writer.end();
+  yield writer.take();
+}

@@ -1,0 +1,72 @@
+import type { Model } from '../../../kernel/model/model.js';
+import { modelWords } from '../../../lower-bound/chain/variant.js';
+import { algorithmModule } from '../../../lower-bound/similarity-graph/export/algorithm.js';
+import { csv } from '../../../lower-bound/similarity-graph/export/csv.js';
+import { dimacs } from '../../../lower-bound/similarity-graph/export/dimacs.js';
+import { dot } from '../../../lower-bound/similarity-graph/export/dot.js';
+import { graphml } from '../../../lower-bound/similarity-graph/export/graphml.js';
+import { notationOf, outline } from '../../../lower-bound/similarity-graph/outline.js';
+import { ruleOf } from '../../../lower-bound/similarity-graph/rule.js';
+import {
+  type SimilarityGraph,
+  similarityGraph,
+} from '../../../lower-bound/similarity-graph/similarity-graph.js';
+import type { Answer } from '../../../present/answer.js';
+import { LimitReached, type Work } from '../../../work.js';
+import type { Context } from '../../context.js';
+import { modelArguments } from '../../options/model.js';
+import { performWithin } from '../../perform.js';
+import { Refusal, usageError } from '../../refusal.js';
+import { type EXPORTS, type GraphOptions, limitOf } from './options.js';
+
+type Export = (typeof EXPORTS)[number];
+
+/** A similarity graph, or what follows from it. @throws Refusal if there is no algorithm */
+export async function graphExport(
+  context: Context,
+  model: Model,
+  format: Export,
+  options: GraphOptions,
+): Promise<Answer> {
+  refuseFigureOptions(options);
+  const search = piecesOf(model, format, options.symmetry ?? true, limitOf(options));
+  const pieces = await performWithin(context, { doing: 'searching' }, search);
+  if (pieces instanceof LimitReached) return { outcome: 'incomplete' };
+  const task = { doing: 'written', unit: 'lines' };
+  return { outcome: 'holds', document: { task, pieces } };
+}
+
+function refuseFigureOptions({ json, eccentricity }: GraphOptions): void {
+  const option = json ? '--json' : eccentricity ? '--eccentricity' : undefined;
+  if (option !== undefined)
+    throw usageError(`${option} is for the figures, and --export writes none`);
+}
+
+function* piecesOf(
+  model: Model,
+  format: Export,
+  isRenamed: boolean,
+  limit: number,
+): Work<Iterable<string>> {
+  const graph = yield* similarityGraph(model, undefined, limit);
+  if (format === 'dimacs') return dimacs(graph);
+  if (format === 'algorithm') return algorithmModule(graph, decisionsOf(graph));
+  const drawn = yield* outline(graph, { isRenamed, limit });
+  return format === 'dot' ? dot(drawn, model) : format === 'csv' ? csv(drawn) : graphml(drawn);
+}
+
+/** What to decide in each component. */
+function decisionsOf(graph: SimilarityGraph): Uint8Array {
+  const rule = ruleOf(graph);
+  if (rule.kind === 'rule') return rule.decisions;
+  const { model } = graph.tree;
+  const [from, to] = rule.ends.map(
+    ({ facet, value }) => `${notationOf(graph, facet)}, where all may propose ${value}`,
+  );
+  throw new Refusal({
+    code: 'graph.connected',
+    at: undefined,
+    message: `there is no algorithm for ${modelWords(model)}: a chain leads from ${from}, to ${to}`,
+    hint: `"sameview graph ${modelArguments(model)}" says more`,
+  });
+}

@@ -1,0 +1,112 @@
+import type { Picture } from '../../../draw/picture.js';
+import type { Answer, Screen } from '../../../present/answer.js';
+import { renderPicture } from '../../../present/pictures/render.js';
+import { recoveryDot } from '../../../present/rollback-recovery/dot.js';
+import { recoveryFinding } from '../../../present/rollback-recovery/findings.js';
+import { recoveryData } from '../../../present/rollback-recovery/json.js';
+import { fitsText, recoveryPicture } from '../../../present/rollback-recovery/picture.js';
+import { type Findings, recoveryText } from '../../../present/rollback-recovery/text.js';
+import { garbage } from '../../../rollback-recovery/garbage.js';
+import { patternOf } from '../../../rollback-recovery/pattern.js';
+import { recover } from '../../../rollback-recovery/recovery.js';
+import { uselessCheckpoints } from '../../../rollback-recovery/useless.js';
+import { formatRun } from '../../../run/format/write.js';
+import type { NamedRun } from '../../../run/named-run.js';
+import { assertDrawable } from '../../drawable.js';
+import { sourceName } from '../../input.js';
+import { namingOf } from '../../options/naming.js';
+import { formatOf } from '../../options/output.js';
+import { withPicture } from '../../options/picture.js';
+import type { Declare, Form } from '../../question.js';
+import { reporterOption } from '../../reporters/report.js';
+import { crashedRun, messagesNamed } from './names.js';
+import { runCommand } from './run-command.js';
+import { readRunFile } from './run-file.js';
+
+const FORMATS = ['text', 'svg', 'tikz', 'beamer', 'png', 'pdf', 'json', 'dot', 'run'] as const;
+
+const HELP = `
+Example:
+  printf 'p0: [] a! b? x\\np1: a? [] b!\\n' | sameview recover line -
+
+Exit codes: 0 no domino effect, 1 domino effect, 2 bad input or usage. If the output is a picture,
+a graph or a run: 0 once it is written.`;
+
+export const declareLine: Declare = (recoverCommand, context, answering) => {
+  const ofRun = runCommand(recoverCommand, 'line', true)
+    .summary('find the recovery line after a crash')
+    .description(
+      'Says which processes must go back after a crash, how far and why: the recovery line, ' +
+        'domino by domino.',
+    )
+    .option('--crash <processes>', 'crash these at the end, as in p1,p2, and no others')
+    .option('--logged <messages>', 'the receivers have logged these messages, as in m3,m5')
+    .option('--steps', 'draw one picture per domino');
+  withPicture(ofRun, FORMATS)
+    .addOption(reporterOption().conflicts('format'))
+    .addHelpText('after', HELP)
+    .action(
+      answering(async (file, options) => {
+        const read = await readRunFile(context, file, options);
+        const run = options.crash === undefined ? read : crashedRun(read, options.crash);
+        const findings = findingsOf(run, options.logged);
+        return answerTo(findings, sourceName(file), options);
+      }),
+    );
+};
+
+interface LineOptions extends Form {
+  readonly format?: (typeof FORMATS)[number];
+  readonly output: string;
+  readonly steps?: boolean | undefined;
+}
+
+function answerTo(findings: Findings, source: string, options: LineOptions): Answer {
+  const { subject, recovery } = findings;
+  const isDomino = recovery.extent === 'domino';
+  return {
+    outcome: isDomino && givesVerdict(options) ? 'fails' : 'holds',
+    text: (screen) => textWithPicture(findings, options, screen),
+    // It is larger than the run.
+    get data() {
+      return recoveryData(findings);
+    },
+    findings: [recoveryFinding(source, subject, recovery)],
+    picture: () => pictureOf(findings, options),
+    documents: {
+      dot: () => recoveryDot(findings),
+      run: () => formatRun(subject.run, subject.names),
+    },
+  };
+}
+
+/**
+ * Whether the exit code is the verdict. Pictures, graphs and runs are files that `make` builds: it
+ * must go on once they are written.
+ */
+function givesVerdict(options: LineOptions): boolean {
+  const format = formatOf(FORMATS, options);
+  return options.reporter !== 'human' || format === 'text' || format === 'json';
+}
+
+function findingsOf(subject: NamedRun, listed: string | undefined): Findings {
+  const logged = listed === undefined ? new Set<number>() : messagesNamed(subject, listed);
+  const recovery = recover(subject.run, logged);
+  // Whether a checkpoint is useless depends on checkpoints alone, not on what is logged.
+  const useless = uselessCheckpoints(logged.size === 0 ? recovery.pattern : patternOf(subject.run));
+  return { subject, recovery, useless, garbage: garbage(recovery.pattern, logged) };
+}
+
+/** The words, and below them a picture where the run is small or every step was asked for. */
+function textWithPicture(findings: Findings, options: LineOptions, screen: Screen): string {
+  const words = recoveryText(findings, screen.style);
+  if (!options.steps && !fitsText(findings.subject.run)) return words;
+  const width = options.width ?? screen.width;
+  const how = { format: 'text', width, naming: namingOf(options) } as const;
+  return `${words}\n${renderPicture(pictureOf(findings, options), how)}`;
+}
+
+function pictureOf({ subject, recovery }: Findings, { steps = false }: LineOptions): Picture {
+  assertDrawable(subject.run, steps ? recovery.steps.length : 1);
+  return recoveryPicture(subject, recovery, steps);
+}

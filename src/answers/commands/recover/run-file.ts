@@ -1,0 +1,46 @@
+import type { Code } from '../../../input/codes.js';
+import type { Diagnostic } from '../../../input/diagnostic.js';
+import { readRun } from '../../../run/format/read.js';
+import type { NamedRun } from '../../../run/named-run.js';
+import { visible } from '../../../words/visible.js';
+import type { Context } from '../../context.js';
+import { type InputFile, openFor } from '../../input.js';
+import { type LogFileOptions, logOptions } from '../../options/log.js';
+import { Refusal } from '../../refusal.js';
+
+/** Reads a run from a file; `-` is standard input. Throws Refusal. */
+export async function readRunFile(
+  context: Context,
+  path: string,
+  source: LogFileOptions,
+): Promise<NamedRun> {
+  const command = logOptions(source) ? 'recover --log' : 'recover';
+  return readNamedRun(context, await openFor(context, path, command), source);
+}
+
+/** Reads a run, and writes on standard error how it was understood. Throws Refusal. */
+export async function readNamedRun(
+  context: Context,
+  { name, input }: InputFile,
+  source: LogFileOptions,
+): Promise<NamedRun> {
+  const result = await readRun(input, logOptions(source));
+  if (result.kind === 'invalid') throw new Refusal(withOption(result.diagnostic), name);
+  for (const note of result.notes) await context.note(`${visible(`${name}: ${note}`)}\n`);
+  return result;
+}
+
+/** The options that help with a log that is refused. */
+const HELP: Partial<Record<Code, string>> = {
+  'log.layout': '--parser says how an event is written',
+  'log.no-event': '--parser says how an event is written',
+  'log.execution': '--execution chooses one, --separator says what stands between them',
+  'log.clock-gap':
+    '--incomplete reads a log that lacks events, --separator one of several executions',
+  'log.unknown-event': '--incomplete reads a log that lacks events',
+};
+
+function withOption(fault: Diagnostic): Diagnostic {
+  const help = HELP[fault.code];
+  return help === undefined ? fault : { ...fault, hint: help };
+}

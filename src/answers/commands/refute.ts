@@ -1,0 +1,115 @@
+import { Option } from '@commander-js/extra-typings';
+import { sourceOf } from '../../lower-bound/refute/reference.js';
+import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
+import type { Answer } from '../../present/answer.js';
+import { judgementAnswer } from '../../present/refute/answer.js';
+import type { Context } from '../context.js';
+import {
+  algorithmArgument,
+  demandsOf,
+  type LimitOptions,
+  withLimits,
+  withProblem,
+} from '../options/algorithm.js';
+import {
+  failuresOption,
+  faultyOption,
+  type ModelOptions,
+  processesOption,
+  roundsOption,
+} from '../options/model.js';
+import { wholeNumber } from '../options/number.js';
+import { seedOption } from '../options/random.js';
+import type { Declare } from '../question.js';
+import { jsonReporterOption, reporterOption } from '../reporters/report.js';
+import { judge } from './algorithm/judgement.js';
+import { againCommand, againLine } from './refute/again.js';
+import { type MethodOptions, methodOf } from './refute/method.js';
+
+const HELP = `
+The algorithm runs in a process with limits of time and memory. Apart from that it can do
+everything that you can do.
+
+Exit codes: 1 refuted, 0 no execution refutes it, 3 only some were tried.
+
+Examples:
+  sameview refute floodset -n 4 -f 2 -r 2
+  sameview refute early-floodset -n 4 -f 2 --exhaustive
+  sameview refute floodset -n 5 -f 2 --agreement 2 -r 1
+  sameview refute floodset -n 7 -f 5 --random --seed 1 --accept-unproven
+`;
+
+export const declare: Declare = (command, context, answering) => {
+  const ofAlgorithm = command
+    .description(
+      'Runs an algorithm along the chain of the proof, finds the link where its decision ' +
+        'changes, and shows an execution in which it breaks agreement, validity or termination. ' +
+        'An algorithm that takes more rounds than the proof is about runs in all executions.',
+    )
+    .addArgument(algorithmArgument())
+    .addOption(processesOption().makeOptionMandatory())
+    .addOption(faultyOption().makeOptionMandatory())
+    .addOption(roundsOption('stop it after this many rounds (default: as many as it takes)'))
+    .addOption(failuresOption())
+    .addOption(
+      new Option(
+        '--exhaustive',
+        'try all executions; those in which every process comes to the same are one',
+      ).conflicts('random'),
+    )
+    .option('--random', 'try random executions')
+    .addOption(seedOption())
+    .option(
+      '--limit <count>',
+      'with --exhaustive the most states (default: all), with --random the executions ' +
+        '(default: 10000)',
+      wholeNumber,
+    )
+    .option('--accept-unproven', 'exit with 0 also where only some executions were tried')
+    .option(
+      '--shrink <executions>',
+      'run at most this many executions to simplify the counterexample',
+      wholeNumber,
+      1000,
+    )
+    .option('--smallest', 'also find the fewest processes with which the chain refutes it');
+  withLimits(withProblem(ofAlgorithm))
+    .addOption(reporterOption())
+    .addOption(jsonReporterOption())
+    .addHelpText('after', HELP)
+    .action(answering((reference, options) => refute(context, reference, options)));
+};
+
+interface RefuteOptions extends ModelOptions, MethodOptions, LimitOptions {
+  readonly shrink: number;
+  readonly smallest?: true | undefined;
+  readonly acceptUnproven?: true | undefined;
+}
+
+async function refute(
+  context: Context,
+  reference: string,
+  options: RefuteOptions,
+): Promise<Answer> {
+  const { processes: n, faulty: f, rounds, failures, shrink, smallest = false } = options;
+  const model = { n, f, rounds, failures, ...demandsOf(options) };
+  const method = methodOf(options);
+  const request = { ...model, shrinkLimit: shrink, smallest, ...(method && { method }) };
+  const judgement = await judge(context, reference, request, options);
+  const again = (refuted: Refuted) => againCommand(reference, refuted, options);
+  const remarks = {
+    source: sourceOf(reference, context.files.directory),
+    notes: notesOn(judgement),
+    again,
+    remark: (refuted: Refuted) => againLine(again(refuted), refuted),
+    acceptUnproven: options.acceptUnproven ?? false,
+  };
+  return judgementAnswer(judgement, remarks);
+}
+
+/** Explains why a search was run that the user did not ask for. */
+function notesOn({ kind, notByProof }: Judgement): readonly string[] {
+  if (notByProof === undefined) return [];
+  const more = kind === 'not-found' ? ['With --exhaustive the search has no limit.'] : [];
+  return [`This was a search of all executions: ${notByProof}.`, ...more];
+}

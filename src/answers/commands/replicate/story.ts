@@ -1,0 +1,114 @@
+import type { Answer } from '../../../present/answer.js';
+import { storyFinding } from '../../../present/replication/findings.js';
+import { storyData, storyPicture, storyText } from '../../../present/replication/story.js';
+import { lastSlot } from '../../../replication/protocol/server.js';
+import { playStory } from '../../../replication/story/play-story.js';
+import { readStory } from '../../../replication/story/read-story.js';
+import { runOf } from '../../../replication/story/run-of.js';
+import type { Story, StoryOutcome } from '../../../replication/story/story.js';
+import { count, groupedCount } from '../../../words/count.js';
+import { assertDrawable } from '../../drawable.js';
+import { type InputFile, openFor, sourceName } from '../../input.js';
+import { formatOf } from '../../options/output.js';
+import { withPicture } from '../../options/picture.js';
+import type { Declare, Form } from '../../question.js';
+import { Refusal, usageError } from '../../refusal.js';
+import { reporterOption } from '../../reporters/report.js';
+
+const FORMATS = ['text', 'json', 'svg', 'tikz', 'beamer', 'png', 'pdf'] as const;
+
+const HELP = `
+Example:
+  sameview replicate explore --break own-value --format story | sameview replicate story -
+
+Exit codes: 0 safe, 1 safety is violated, 2 bad input or usage.`;
+
+export const declareStory: Declare = (replicate, context, answering) => {
+  const ofStory = replicate
+    .command('story', { isDefault: true })
+    .summary('tell the story in a file (the default)')
+    .description(
+      'Tells the story of a new leader in Multi-Paxos, slot by slot: what it knows, asks and ' +
+        'proposes, what is chosen, and what is executed when.',
+    )
+    .argument(
+      '<file>',
+      'the story: "sameview schema replication" describes it; - is standard input',
+    )
+    .option('--steps', 'tell every step, with the slots that it changes')
+    .option('--outcomes', 'tell which values can still be chosen before the story begins');
+  withPicture(ofStory, FORMATS)
+    .addOption(reporterOption().conflicts('format'))
+    .addHelpText('after', HELP)
+    .action(
+      answering(async (path, options) => {
+        refuseTextOptions(options);
+        const played = await playStoryFile(await openFor(context, path, 'replicate'));
+        return answerTo(played, sourceName(path), options);
+      }),
+    );
+};
+
+interface StoryOptions extends Form {
+  readonly format?: (typeof FORMATS)[number];
+  readonly output: string;
+  readonly steps?: boolean | undefined;
+  readonly outcomes?: boolean | undefined;
+}
+
+function refuseTextOptions(options: StoryOptions): void {
+  const { steps, outcomes, reporter } = options;
+  if (reporter === 'human' && formatOf(FORMATS, options) !== 'text' && (steps || outcomes))
+    throw usageError(`--${steps ? 'steps' : 'outcomes'} is for text`);
+}
+
+interface PlayedStory {
+  readonly story: Story;
+  readonly found: StoryOutcome;
+}
+
+function answerTo(
+  { story, found }: PlayedStory,
+  source: string,
+  { steps = false, outcomes = false }: StoryOptions,
+): Answer {
+  return {
+    outcome: found.violation === undefined ? 'holds' : 'fails',
+    text: ({ style }) => {
+      if (steps) assertShort(found);
+      return storyText(story, found, { steps, outcomes, style });
+    },
+    data: storyData(story, found),
+    findings: [storyFinding(source, found)],
+    picture: () => {
+      assertDrawable(runOf(story, found));
+      return storyPicture(story, found);
+    },
+  };
+}
+
+/** Step by step, a story shows each of its slots at each server after each event. */
+const MOST_CELLS = 5_000_000;
+
+function assertShort({ events, servers }: StoryOutcome): void {
+  const slots = Math.max(...servers.map((it) => lastSlot(it.votes)));
+  const told = `${groupedCount(events.length, 'event')} with ${count(slots, 'slot')} each`;
+  const cells = events.length * servers.length * slots;
+  if (cells > MOST_CELLS)
+    throw new Refusal({
+      code: 'story.too-large',
+      at: undefined,
+      message: `cannot show ${told}`,
+      hint: 'leave out --steps, or write JSON',
+    });
+}
+
+/** Reads a story and plays it. Throws Refusal. */
+export async function playStoryFile({ name, input }: InputFile): Promise<PlayedStory> {
+  const result = await readStory(input);
+  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, name);
+  const { story, impossible } = result;
+  const found = playStory(story);
+  if (found.impossible !== undefined) throw new Refusal(impossible(found.impossible), name);
+  return { story, found };
+}

@@ -1,0 +1,210 @@
+import { randomUUID } from 'node:crypto';
+import { createReadStream, type Dirent, type Stats } from 'node:fs';
+import {
+  access,
+  chmod,
+  constants,
+  type FileHandle,
+  mkdir,
+  open,
+  readdir,
+  readFile,
+  realpath,
+  rename,
+  rm,
+  stat,
+} from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { Files, FolderEntry, ResultFile, Sink } from '../answers/files.js';
+import { reasonOf, unwritable } from '../answers/files.js';
+import { Refusal } from '../answers/refusal.js';
+import type { Io, Surroundings } from './io.js';
+import { GuardedResultFile } from './result-file.js';
+import { assertMayRun, assertMayWrite } from './scenario-guard.js';
+
+/** The disk, for one command. `isForced` lets it overwrite inputs and read-only files. */
+export class DiskFiles implements Files {
+  readonly #inputs = new Set<string>();
+
+  constructor(
+    readonly io: Surroundings,
+    readonly isForced = false,
+  ) {}
+
+  get directory(): string {
+    return process.cwd();
+  }
+
+  async status(path: string): ReturnType<Files['status']> {
+    const found = await stat(path);
+    return { kind: kindOf(found), size: found.size };
+  }
+
+  async list(folder: string): Promise<readonly FolderEntry[]> {
+    const entries = await readdir(folder, { withFileTypes: true });
+    return entries.map((it) => ({ name: it.name, kind: kindOf(it) }));
+  }
+
+  async *read(path: string): AsyncGenerator<Uint8Array> {
+    await this.#protect(path);
+    yield* createReadStream(path, { highWaterMark: 1 << 18, signal: this.io.signal });
+  }
+
+  readWhole(path: string): Promise<Uint8Array> {
+    return readFile(path);
+  }
+
+  /**
+   * Writes under a temporary name beside the file, and renames that once it is whole. A device or
+   * a pipe is written to as it is. `assertMine` can still refuse just before the renaming.
+   */
+  async write(
+    path: string,
+    produce: (sink: Sink) => Promise<void>,
+    assertMine?: (temporary: string) => Promise<void>,
+  ): Promise<void> {
+    const target = await this.#open(path, assertMine);
+    try {
+      await produce(target);
+      await target.finish();
+    } catch (error) {
+      await target.abandon();
+      throw error;
+    }
+  }
+
+  async assertWritable(path: string): Promise<void> {
+    await this.#writable(path);
+  }
+
+  async assertRunnable(reference: string, source: string): Promise<void> {
+    assertMayRun(this.io, reference);
+    await this.#protect(source);
+  }
+
+  async makeFolder(path: string): Promise<void> {
+    await assertMayWrite(this.io, path);
+    await mkdir(path, { recursive: true }).catch((error: unknown) => {
+      throw unwritable(path, reasonOf(error));
+    });
+  }
+
+  resultFile(path: string): ResultFile {
+    return new GuardedResultFile(path, this.io.began, (text, assertMine) =>
+      this.write(path, (sink) => sink.write(text), this.isForced ? undefined : assertMine),
+    );
+  }
+
+  async #protect(input: string): Promise<void> {
+    const file = await stat(input).catch(() => undefined);
+    if (file?.isFile()) this.#inputs.add(identityOf(file));
+  }
+
+  async #open(path: string, assertMine?: (temporary: string) => Promise<void>): Promise<Target> {
+    const known = await this.#writable(path);
+    if (known !== undefined && !known.isFile())
+      return opened(path, path, 'w', async () => undefined);
+    const place = known === undefined ? path : await realpath(path);
+    // The name cannot be guessed. If it is taken, even by a link, opening the file fails.
+    const temporary = join(dirname(place), `.sameview-${randomUUID()}.tmp`);
+    return whenWritten(this.io, () =>
+      opened(path, temporary, 'wx', async (isWhole) => {
+        if (!isWhole) return rm(temporary, { force: true });
+        if (known !== undefined) await chmod(temporary, known.mode & 0o7777);
+        await assertMine?.(temporary);
+        await rename(temporary, place);
+      }),
+    );
+  }
+
+  /** What is known of a file that may be written, if it exists. */
+  async #writable(path: string): Promise<Stats | undefined> {
+    await assertMayWrite(this.io, path);
+    const known = await stat(path).catch(() => undefined);
+    if (known?.isDirectory()) throw unwritable(path, 'it is a folder');
+    if (known !== undefined && !known.isFile()) return known;
+    await access(dirname(path), constants.W_OK).catch((error: unknown) => {
+      throw unwritable(path, reasonOf(error));
+    });
+    const reason = known && !this.isForced ? this.#protectionOf(known) : undefined;
+    if (reason !== undefined) throw unwritable(path, reason, '--force overwrites it');
+    return known;
+  }
+
+  /** Why a file should stay as it is. The superuser can write every file, so the mode counts. */
+  #protectionOf(known: Stats): string | undefined {
+    if (this.#inputs.has(identityOf(known))) return 'this command reads it';
+    return (known.mode & 0o222) === 0 ? 'it is read-only' : undefined;
+  }
+}
+
+function kindOf(it: Stats | Dirent): FolderEntry['kind'] {
+  if (it.isSymbolicLink()) return 'link';
+  return it.isFile() ? 'file' : it.isDirectory() ? 'folder' : 'other';
+}
+
+function identityOf({ dev, ino }: Stats): string {
+  return `${dev}:${ino}`;
+}
+
+/** A file that is being written. Nothing is seen of it before `finish`. */
+interface Target extends Sink {
+  finish(): Promise<void>;
+  abandon(): Promise<void>;
+}
+
+/**
+ * Opens a target when there is something to write. From then on Ctrl-C has to wait until the target
+ * is tidied up; before, the work may take long and there is nothing to tidy up.
+ */
+function whenWritten(io: Pick<Io, 'holdInterrupts'>, open: () => Promise<Target>): Target {
+  let target: Target | undefined;
+  let release = async (): Promise<void> => undefined;
+  const opened = async (): Promise<Target> => {
+    if (target === undefined) release = io.holdInterrupts();
+    target ??= await open();
+    return target;
+  };
+  return {
+    write: async (text) => (await opened()).write(text),
+    finish: async () => {
+      await (await opened()).finish();
+      await release();
+    },
+    abandon: async () => {
+      await target?.abandon();
+      await release();
+    },
+  };
+}
+
+/**
+ * A target that writes to the file `actual`, and is called `path`; `settle` is told in the end
+ * whether all of it was written.
+ */
+async function opened(
+  path: string,
+  actual: string,
+  flags: 'w' | 'wx',
+  settle: (isWhole: boolean) => Promise<void>,
+): Promise<Target> {
+  const attempt = async <R>(step: Promise<R>): Promise<R> => {
+    try {
+      return await step;
+    } catch (error) {
+      throw error instanceof Refusal ? error : unwritable(path, reasonOf(error));
+    }
+  };
+  const file: FileHandle = await attempt(open(actual, flags));
+  return {
+    write: (text) => attempt(file.appendFile(text)),
+    finish: async () => {
+      await attempt(file.close());
+      await attempt(settle(true));
+    },
+    abandon: async () => {
+      await file.close().catch(() => undefined);
+      await settle(false);
+    },
+  };
+}

@@ -1,0 +1,56 @@
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import type { QuietHost } from '../answers/capture.js';
+import type { CommandHost, Stream } from '../answers/host.js';
+import type { PageAssets } from '../explorer/html.js';
+import { DiskFiles } from './disk-files.js';
+import { yieldToEventLoop } from './interrupts.js';
+import type { Io, Output, Surroundings } from './io.js';
+import { ProgressLine } from './progress-line.js';
+import { styleFor } from './style.js';
+
+/** The host of a command line in a shell. */
+export function shellHost(io: Io, argv: readonly string[] = []): CommandHost {
+  return {
+    ...nodeHost(io, argv),
+    progress: (task) => new ProgressLine(io, task),
+    stdin: io.stdin,
+    stdinIsTerminal: io.stdinIsTerminal,
+    stdout: streamOf(io, io.stdout),
+    stderr: streamOf(io, io.stderr),
+    commands: {
+      scenarios: async () => ({ declare: (await import('./commands/scenarios.js')).question(io) }),
+      lsp: async () => ({ declare: (await import('./commands/lsp.js')).question(io) }),
+    },
+  };
+}
+
+/** What Node gives a command line besides its streams. */
+export function nodeHost(io: Surroundings, argv: readonly string[]): QuietHost {
+  return {
+    files: new DiskFiles(io, argv.includes('--force')),
+    signal: io.signal,
+    holdInterrupts: io.holdInterrupts,
+    progress: () => ({ at: yieldToEventLoop, end: async () => undefined }),
+    pageAssets,
+    print: async (source, format) => (await import('./print.js')).print(io, source, format),
+  };
+}
+
+function streamOf(io: Io, output: Output): Stream {
+  const { isTerminal, columns } = output;
+  const width = { kind: 'plain', value: columns } as const;
+  const screen = { style: styleFor(io, output), ...(isTerminal && { width }) };
+  return { isTerminal, screen, write: (text) => output.write(text) };
+}
+
+/** Scripts and style of the page, as the build leaves them; also if this file runs as source. */
+async function pageAssets(): Promise<PageAssets> {
+  const { resolve } = createRequire(import.meta.url);
+  const [script, style, editor] = await Promise.all([
+    readFile(resolve('#explore-script'), 'utf8'),
+    readFile(resolve('#explore-style'), 'utf8'),
+    readFile(resolve('#explore-editor'), 'utf8'),
+  ]);
+  return { script, style, editor };
+}

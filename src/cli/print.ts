@@ -1,0 +1,59 @@
+import type { Printable } from '../answers/host.js';
+import { usageError } from '../answers/refusal.js';
+import { ChromiumPage } from './chromium.js';
+import type { Surroundings } from './io.js';
+
+/** A PNG has this many pixels per pixel of the screen, in each direction. */
+const RESOLUTION = 2;
+
+/** Chromium can take no larger picture of a page. */
+const LARGEST = 16_000;
+
+/** Lets Chromium print a picture, or a page on the paper that its style sheet names. */
+export function print(
+  io: Surroundings,
+  source: Printable,
+  format: 'png' | 'pdf',
+): Promise<Uint8Array> {
+  return ChromiumPage.with(io, (page) => {
+    if ('html' in source) return printed(page, source.html);
+    return format === 'png' ? pngOf(page, source.svg) : pdfOf(page, source.svg);
+  });
+}
+
+async function pngOf(page: ChromiumPage, svg: string): Promise<Uint8Array> {
+  const { width, height } = sizeOf(svg);
+  if (Math.max(width, height) * RESOLUTION > LARGEST)
+    throw usageError('this picture is too large for a PNG', 'draw less of it, or write SVG or PDF');
+  await show(page, `<style>body{margin:0}svg{display:block}</style>${svg}`);
+  const clip = { x: 0, y: 0, width, height, scale: RESOLUTION };
+  const params = { format: 'png', clip, captureBeyondViewport: true };
+  return decoded(await page.call('Page.captureScreenshot', params));
+}
+
+async function pdfOf(page: ChromiumPage, svg: string): Promise<Uint8Array> {
+  const { width, height } = sizeOf(svg);
+  const style = `@page{size:${width}px ${height}px;margin:0}body{margin:0}svg{display:block}`;
+  return printed(page, `<style>${style}</style>${svg}`);
+}
+
+async function printed(page: ChromiumPage, html: string): Promise<Uint8Array> {
+  await show(page, html);
+  const params = { printBackground: true, preferCSSPageSize: true };
+  return decoded(await page.call('Page.printToPDF', params));
+}
+
+async function show(page: ChromiumPage, html: string): Promise<void> {
+  const { frameTree } = await page.call('Page.getFrameTree');
+  const { frame } = frameTree as { readonly frame: { readonly id: string } };
+  await page.call('Page.setDocumentContent', { frameId: frame.id, html });
+}
+
+function decoded({ data }: Readonly<Record<string, unknown>>): Uint8Array {
+  return Buffer.from(String(data), 'base64');
+}
+
+function sizeOf(svg: string): { readonly width: number; readonly height: number } {
+  const [, width, height] = / width="([\d.]+)" height="([\d.]+)"/.exec(svg) ?? [];
+  return { width: Math.ceil(Number(width)), height: Math.ceil(Number(height)) };
+}

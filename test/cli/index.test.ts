@@ -1,0 +1,64 @@
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { sameview } from '../../src/cli/index.js';
+import { sameview as inShell } from './sameview.js';
+
+test.each([
+  'check -n 3 -f 1 --reporter json',
+  'similar 000 100 -f 1 --json',
+  'view 010 -f 1 --json',
+  'graph -n 3 -f 1 --json',
+  'recover simulate --messages 20 --format json',
+  'refute floodset -n 3 -f 1 -r 1 --json',
+])('the words are those of the shell, and the data is that of %s', async (line) => {
+  const plain = line.replace(/ --(\w+ )?json$/, '');
+  const data = JSON.parse((await inShell(line)).stdout);
+  expect(await sameview(plain)).toMatchObject({ ...(await inShell(plain)), data });
+});
+
+test('with files in memory, the disk is neither read nor written, and no module runs', async () => {
+  const made = await sameview('generate -n 3 -f 1 -o in-memory.chain', { files: {} });
+  expect(existsSync('in-memory.chain')).toBe(false);
+  const files = Object.fromEntries(made.written);
+  expect((await sameview('check ./in-memory.chain', { files })).exit).toBe(0);
+  for (const [line, code] of [
+    ['check examples/first-steps/hurry.chain', 'file.unreadable'],
+    ['refute ./examples/consensus/consensus.ts -n 3 -f 1 -r 1', 'usage'],
+  ] as const) {
+    expect((await sameview(line)).exit).toBe(1);
+    expect(await sameview(line, { files })).toMatchObject({ findings: [{ diagnostic: { code } }] });
+  }
+});
+
+test('shards are kept, resumed and merged in memory', async () => {
+  const shard = (i: number) => `check -n 3 -f 1 --shard ${i}/2 --resume --result out/${i}.json`;
+  const line = `${shard(1)} | ${shard(2)} | ${shard(2)} | merge out/`;
+  expect(await sameview(line, { files: {} })).toMatchObject({
+    exit: 0,
+    stderr: 'out/2.json: checked before.\n',
+  });
+});
+
+test('findings and notes have their places', async () => {
+  const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1–p2\n';
+  expect(await sameview(['check', '-'], { stdin })).toMatchObject({
+    exit: 1,
+    findings: [{ diagnostic: { code: 'link.view-differs', at: { line: 4, column: 2 } } }],
+    notes: [{ source: '<stdin>', at: { line: 4, column: 13 } }],
+  });
+});
+
+test('an output that does not fit into memory ends the pipeline', async () => {
+  const { exit, stderr } = await sameview('generate -n 100 -f 98 --format ndjson | check -');
+  expect([exit, stderr]).toEqual([2, expect.stringContaining('at most 256 MiB')]);
+});
+
+test('a signal stops long work', async () => {
+  const signal = AbortSignal.timeout(20);
+  await expect(sameview('check -n 20 -f 18', { signal })).rejects.toThrow(/timeout/);
+});
+
+test('what needs a shell is refused', async () => {
+  await expect(sameview('check a > b')).rejects.toThrow(SyntaxError);
+  expect((await sameview('lsp')).stderr).toContain('use sameview in a shell');
+});
