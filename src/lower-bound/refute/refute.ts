@@ -57,7 +57,7 @@ export function refute(algorithm: Algorithm, request: Request, recorder?: Record
   if ('kind' in model) return model;
   return answered(() => {
     const problem = problemFor(its, request);
-    return refuteIn(new Simulator(its, model, recorder), problem, request);
+    return Simulator.withTables(its, model, recorder, (it) => refuteIn(it, problem, request));
   });
 }
 
@@ -163,6 +163,8 @@ function refutedIn(
   simulator.recorder.noteFound();
   const { runs } = simulator;
   const shrunk = shrink(simulator, problem, counterexample, request.shrinkLimit ?? 1000);
+  const again = simulator.repeat(shrunk.counterexample);
+  if (again.kind === 'faulty') return again;
   const fault = faultIn(simulator, counterexample) ?? faultIn(simulator, shrunk.counterexample);
   if (fault) return fault;
   return {

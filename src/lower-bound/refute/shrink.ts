@@ -1,5 +1,4 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
-import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { audience } from './canonical.js';
 import { brokenProperty, type Counterexample, counterexample, type Problem } from './property.js';
 import type { Simulator } from './simulator.js';
@@ -18,6 +17,7 @@ export interface Shrunk {
  * A simpler execution that breaks the same property: fewest crashes and omissions; then the
  * earliest rounds; then the fewest lost messages; then the fewest processes that propose otherwise
  * than the rest. Each step is greedy, large pieces first, so the end is a local minimum.
+ * Each attempt is run once, so the caller must repeat the result.
  * @param limit at most so many executions are run
  */
 export function shrink(
@@ -176,10 +176,9 @@ class Shrinker {
   }
 
   #try(execution: Execution): boolean {
-    if (this.runs >= this.limit || new PackedExecution(this.simulator.model).load(execution))
-      return false;
+    if (this.runs >= this.limit || !this.simulator.allows(execution)) return false;
     this.runs++;
-    const outcome = this.simulator.run(execution);
+    const outcome = this.simulator.runOnce(execution);
     const found = outcome.kind === 'ran' ? counterexample(outcome, this.problem) : undefined;
     this.current = found ?? this.current;
     return found !== undefined;

@@ -2,13 +2,14 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
-import type { Algorithm, Received } from './algorithm.js';
+import type { Algorithm } from './algorithm.js';
 import { describe } from './describe.js';
 import type { MisbehaviourFault } from './fault.js';
 import { Mailbox } from './mailbox.js';
 import { mutableCopy, NotData, sameData } from './message.js';
 import { type Decision, describeDecision, isValue, type Outcome } from './outcome.js';
 import { Recorder } from './recorder.js';
+import { FEWEST_PROCESSES, TableRunner } from './table-runner.js';
 
 /** An algorithm's run in one execution: what it decided, or how it broke the rules of the model. */
 export type Trial =
@@ -28,8 +29,11 @@ type Inboxes = 'frozen' | 'compared';
  */
 export class Simulator {
   readonly #early: boolean;
-  readonly #pattern: PackedExecution;
+  #pattern: PackedExecution;
   readonly #states: unknown[];
+  #runs = 0;
+  #tables: TableRunner | undefined;
+  #hasUsedTables = false;
 
   /** @throws where `model` is not a model: ask `modelFault` first */
   constructor(
@@ -42,14 +46,41 @@ export class Simulator {
     this.#states = new Array(model.n).fill(undefined);
   }
 
-  #runs = 0;
+  /**
+   * Does `work` with a simulator that looks up the first run of each execution in tables, where
+   * that is sound. The repetition is always a real run. If it contradicts the tables, the work is
+   * done again without them.
+   */
+  static withTables<T>(
+    algorithm: Algorithm,
+    model: Model,
+    recorder: Recorder | undefined,
+    work: (simulator: Simulator) => T,
+  ): T {
+    const simulator = new Simulator(algorithm, model, recorder);
+    if (model.n >= FEWEST_PROCESSES)
+      simulator.#tables = new TableRunner(algorithm, model, simulator.recorder);
+    try {
+      return work(simulator);
+    } catch (error) {
+      if (error instanceof TablesDiffer) return work(new Simulator(algorithm, model, recorder));
+      throw error;
+    }
+  }
 
   /** How many executions were run; the repetition does not count. */
   get runs(): number {
     return this.#runs;
   }
 
-  /** @throws Error if `execution` is not valid in the model: ask `PackedExecution.load` first */
+  /** True for an execution of the model. */
+  allows(execution: Execution): boolean {
+    if (this.#pattern.load(execution) === undefined) return true;
+    this.#pattern = new PackedExecution(this.model);
+    return false;
+  }
+
+  /** @throws RangeError if `execution` is not valid in the model: ask `allows` first */
   run(execution: Execution): Trial {
     const once = this.runOnce(execution);
     return once.kind === 'faulty' ? once : this.repeat(once);
@@ -57,20 +88,33 @@ export class Simulator {
 
   /** The same without the repetition, for an outcome on which nothing rests but where to look. */
   runOnce(execution: Execution): Trial {
-    this.#runs++;
-    return this.#try(execution, this.#runs === 1 ? 'compared' : 'frozen');
+    this.#begin(execution);
+    if (++this.#runs === 1) return this.#try(execution, 'compared');
+    const decisions = this.#tables?.run(this.#pattern);
+    if (decisions === undefined) {
+      this.#tables = undefined;
+      return this.#try(execution, 'frozen');
+    }
+    this.#hasUsedTables = true;
+    return { kind: 'ran', execution, decisions };
   }
 
   /** Runs an execution again; the fault where the outcome is another one now. */
   repeat(outcome: Outcome): Trial {
+    this.#begin(outcome.execution);
     const again = this.#try(outcome.execution, 'frozen');
-    return again.kind === 'faulty' ? again : compareDecisions(outcome, again);
+    const trial = again.kind === 'faulty' ? again : compareDecisions(outcome, again);
+    if (trial.kind === 'faulty' && this.#hasUsedTables) throw new TablesDiffer();
+    return trial;
   }
 
-  #try(execution: Execution, inboxes: Inboxes): Trial {
+  #begin(execution: Execution): void {
     const fault = this.#pattern.load(execution);
     if (fault) throw new RangeError(`not an execution of the model: ${fault.code}`);
     this.recorder.begin(execution);
+  }
+
+  #try(execution: Execution, inboxes: Inboxes): Trial {
     const trial = this.#attempt(execution, inboxes);
     return trial.kind === 'faulty' ? this.#diagnose(execution, trial) : trial;
   }
@@ -159,7 +203,7 @@ export class Simulator {
     const isFrozen = inboxes === 'frozen';
     const own = isFrozen
       ? mailbox.inbox(p)
-      : (mutableCopy(mailbox.inbox(p)) as Received<unknown>[]);
+      : mailbox.inbox(p).map(({ from, message }) => ({ from, message: mutableCopy(message) }));
     try {
       return this.algorithm.receive(this.#states[p], round, own);
     } finally {
@@ -181,6 +225,7 @@ export class Simulator {
   }
 }
 
+class TablesDiffer extends Error {}
 class InboxChanged extends Error {}
 class NoDecision extends Error {}
 

@@ -24,6 +24,13 @@ export interface Sent {
  */
 class NotAnonymous extends Error {}
 
+interface TableOptions {
+  /** Inboxes come in the order of a real run, so an anonymous algorithm may depend on it. */
+  readonly keepsOrder?: boolean;
+  /** See `Values`. */
+  readonly mostParts?: number;
+}
+
 /** Whether the algorithm is asked for the first or the second time. */
 type Time = 0 | 1;
 
@@ -40,10 +47,11 @@ const MOST_REPEATED = 20_000;
  * the order of its messages. All of that is checked in every call.
  */
 export class Behaviour {
-  readonly values = new Values();
+  readonly values: Values;
   readonly #standings = new Rows(2);
   readonly #begun: { readonly p: number; readonly input: Value; readonly standing: number }[] = [];
   readonly #sends = new Rows(3);
+  readonly #sendKey = new Int32Array(3);
   readonly #sent: Sent[] = [];
   readonly #receipts: Rows;
   readonly #received = new IntList();
@@ -59,9 +67,16 @@ export class Behaviour {
     readonly model: Model,
     readonly isAnonymous: boolean,
     readonly recorder: Recorder,
+    readonly options: TableOptions = {},
   ) {
+    this.values = new Values(options.mostParts);
     this.#key = new Int32Array(model.n + 2);
     this.#receipts = new Rows(this.#key.length);
+  }
+
+  /** How many steps of a process the algorithm has computed. A send is tried for each sender. */
+  get answers(): number {
+    return this.#received.size + this.#sent.length * this.model.n;
   }
 
   /** What a process in this standing has decided, 0 where it has not. */
@@ -110,14 +125,18 @@ export class Behaviour {
 
   send(standing: number, sender: number, round: number): Sent {
     const process = this.isAnonymous ? 0 : sender;
-    const call = this.#sends.intern(Int32Array.of(standing, process, round));
+    const key = this.#sendKey;
+    key[0] = standing;
+    key[1] = process;
+    key[2] = round;
+    const call = this.#sends.intern(key);
     if (call === this.#sent.length) this.#sent.push(this.#send(standing, process, round));
     return this.#sent[call]!;
   }
 
   /**
    * @param inbox the number of the message from each process, 0 where none arrives; in an anonymous
-   * algorithm the same numbers in decreasing order
+   * algorithm the same numbers in decreasing order, unless the tables keep the order
    * @param process one that receives this, for reports of what the algorithm is doing
    */
   receive(standing: number, round: number, inbox: Int32Array, process: number): number {
@@ -222,7 +241,8 @@ export class Behaviour {
 
   #receive(standing: number, round: number, inbox: Int32Array): number {
     if (!this.isAnonymous) return this.#receiveInOrder(standing, round, inbox);
-    const orders = ordersOf(inbox.filter((message) => message !== 0));
+    const messages = inbox.filter((message) => message !== 0);
+    const orders = this.options.keepsOrder ? [messages] : ordersOf(messages);
     const after = orders.map((order) => this.#receiveInOrder(standing, round, order));
     if (this.#isSenderRead || after.length === 0 || after.some((it) => it !== after[0]))
       throw new NotAnonymous();

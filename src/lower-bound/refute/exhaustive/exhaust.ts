@@ -1,14 +1,14 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { PackedExecution } from '../../../kernel/model/packed-execution.js';
 import { LimitReached, runToEnd } from '../../../work.js';
-import type { Algorithm, Received } from '../algorithm.js';
+import type { Algorithm } from '../algorithm.js';
 import { describe } from '../describe.js';
 import { copyMessage } from '../message.js';
 import { NoAnswer } from '../problem.js';
 import type { Problem } from '../property.js';
 import { randomExecutions } from '../random.js';
 import type { Recorder } from '../recorder.js';
+import { Simulator } from '../simulator.js';
 import { Behaviour } from './behaviour.js';
 import { Opaque } from './kind.js';
 import { MergedSearch } from './search.js';
@@ -89,67 +89,59 @@ function unfitness(behaviour: Behaviour): string | undefined {
   if (!runToEnd(behaviour.isRepeatable()))
     return 'its functions answer differently when they are asked again';
   if (!values.isModuleUnchanged) return 'it changes an object that its module keeps';
-  const pattern = new PackedExecution(model);
+  const simulator = new Simulator(besideTables(behaviour), model, behaviour.recorder);
   const executions = randomExecutions(model, REHEARSALS);
   for (let i = 0; i < REHEARSALS; i++)
-    if (!matchesTransitionTable(behaviour, pattern, executions.next().value)) return OUT_OF_TABLE;
+    if (simulator.runOnce(executions.next().value).kind === 'faulty') return OUT_OF_TABLE;
   return undefined;
 }
 
+/** A process's real state, its standing in the tables, and what it had decided before the round. */
+interface Compared {
+  readonly p: number;
+  readonly round: number;
+  readonly state: unknown;
+  readonly standing: number;
+  readonly decided: number;
+}
+
 /**
- * Runs an algorithm in one execution without copying its states. False if it sends, keeps or
- * decides something else than its tables say: then it tells its states apart by more than what they
- * hold, or remembers something outside them.
- * @param pattern of the same model; it is loaded here
+ * The algorithm on its own states, not on copies. It throws if it sends, keeps or decides something
+ * else than its tables say: then it remembers something outside its states.
  */
-function matchesTransitionTable(
-  behaviour: Behaviour,
-  pattern: PackedExecution,
-  execution: Execution,
-): boolean {
-  const { algorithm, model, recorder } = behaviour;
-  const { inputs } = execution;
-  pattern.load(execution);
-  recorder.begin(execution);
-  const states = inputs.map((input, p) => {
-    recorder.enter('init', p, 0);
-    return algorithm.init(p, model.n, model.f, input);
-  });
-  const standings = inputs.map((input, p) => behaviour.begin(p, input));
-  if (states.some((state, p) => behaviour.standingOf(state, 0, 0) !== standings[p])) return false;
-  for (let round = 1; round <= model.rounds; round++) {
-    const sent = standings.map((standing, p) =>
-      pattern.computes(p, round - 1) ? behaviour.send(standing, p, round) : undefined,
-    );
-    if (sent.some((its, p) => its && !sends(p, round, its.messages))) return false;
-    const receivers = [...inputs.keys()].filter((p) => pattern.computes(p, round));
-    const before = standings.slice();
-    for (const p of receivers) {
-      const inbox = sent.map((its, q) => (pattern.hears(p, q, round) ? its!.messages[p]! : 0));
-      standings[p] = behaviour.receive(sent[p]!.standing, round, behaviour.keyOf(inbox), p);
-      recorder.enter('receive', p, round);
-      states[p] = algorithm.receive(states[p], round, received(inbox));
-    }
-    for (const p of receivers) {
-      const decided = behaviour.decisionOf(before[p]!);
-      if (behaviour.standingOf(states[p], round, decided) !== standings[p]) return false;
-    }
-  }
-  return true;
-
-  function sends(p: number, round: number, messages: Int32Array): boolean {
-    recorder.enter('send', p, round);
-    return inputs.every(
-      (_, to) =>
-        to === p ||
-        behaviour.values.numberOf(copyMessage(algorithm.send(states[p], round, to))) ===
-          messages[to],
-    );
-  }
-
-  function received(inbox: readonly number[]): Received<unknown>[] {
-    return inbox.flatMap((message, from) =>
-      message === 0 ? [] : Object.freeze({ from, message: behaviour.values.copyOf(message) }),
-    );
-  }
+function besideTables(behaviour: Behaviour): Algorithm<Compared, number> {
+  const { algorithm, model, values } = behaviour;
+  return {
+    ...algorithm,
+    early: true,
+    init(p, n, f, input) {
+      const state = algorithm.init(p, n, f, input);
+      return { p, round: 0, state, standing: behaviour.begin(p, input), decided: 0 };
+    },
+    send({ p, state, standing }, round, to) {
+      const message = values.numberOf(copyMessage(algorithm.send(state, round, to)));
+      if (message !== behaviour.send(standing, p, round).messages[to])
+        throw new Error(OUT_OF_TABLE);
+      return message === 0 ? undefined : message;
+    },
+    receive({ p, state, standing }, round, inbox) {
+      const numbers = new Array<number>(model.n).fill(0);
+      const received = inbox.map(({ from, message }) => {
+        numbers[from] = message;
+        return Object.freeze({ from, message: values.copyOf(message) });
+      });
+      const sent = behaviour.send(standing, p, round);
+      return {
+        p,
+        round,
+        standing: behaviour.receive(sent.standing, round, behaviour.keyOf(numbers), p),
+        state: algorithm.receive(state, round, received),
+        decided: behaviour.decisionOf(standing),
+      };
+    },
+    decide({ state, round, decided, standing }) {
+      if (behaviour.standingOf(state, round, decided) !== standing) throw new Error(OUT_OF_TABLE);
+      return undefined;
+    },
+  };
 }

@@ -34,12 +34,17 @@ export class Values {
   #parts = new Int32Array(1 << 10);
   #end = 0;
 
-  constructor() {
+  /** Parts and characters of the value that is being numbered. */
+  #size = 0;
+
+  /** @param mostParts a value with more parts and characters is refused */
+  constructor(readonly mostParts = Number.POSITIVE_INFINITY) {
     this.numberOf(undefined);
   }
 
   /** @throws Opaque where the value holds a private field or the like */
   numberOf(value: unknown): number {
+    this.#size = 0;
     if (!isObject(value)) return this.#numberOfKept(value);
     this.#met = new Map();
     this.#end = 0;
@@ -74,7 +79,13 @@ export class Values {
     return [...this.#constants].every(([it, held]) => this.#contents!.numberOf(it) === held);
   }
 
+  #count(parts: number): void {
+    this.#size += parts;
+    if (this.#size > this.mostParts) throw new Opaque('too many parts');
+  }
+
   #numberOfKept(value: unknown): number {
+    if (typeof value === 'string') this.#count(value.length);
     // A map takes −0 for 0, but an algorithm may not.
     const key = Object.is(value, -0) ? MINUS_ZERO : value;
     return this.#kept.get(key) ?? this.#keep(value, key);
@@ -97,6 +108,7 @@ export class Values {
     this.#kinds[kind.number] = kind;
     const lock = lockOf(object);
     const content = kind.read(object, lock);
+    this.#count(content.length);
     const start = this.#end;
     const end = start + 1 + content.length;
     while (end > this.#parts.length) this.#parts = doubled(this.#parts);
