@@ -50,7 +50,8 @@ export function firstLineHint(format: FormatName): string {
 function unknownFormat(line: TextLine, format: FormatName): Diagnostic {
   const { text, indent, number } = line;
   const at = { line: number, column: indent + 1 };
-  const hint = firstLineHint(format);
+  const comment = text.startsWith('//', indent) ? '; in JSON, delete this comment' : '';
+  const hint = firstLineHint(format) + comment;
   if (text.startsWith('{', indent)) {
     const message = `${FORMATS[format].title} has no form in JSON, only as text`;
     return invalid('format.schema', at, message, hint).diagnostic;

@@ -7,11 +7,6 @@ const FRAMES: readonly (readonly [
   isThere: (text: string) => boolean,
   pattern: RegExp,
 ])[] = [
-  [
-    'colours of a terminal were left out',
-    (text) => text.includes('\x1b['),
-    /\x1b\[[\d;]*[A-Za-z]/g,
-  ],
   ['> was left out', (text) => text.startsWith('>') && !/^[^>\n]/m.test(text), /^> ?/gm],
   ['``` was left out', (text) => /^\s*```/.test(text), /^[ \t]*```\w*[ \t]*$/gm],
 ];
@@ -21,13 +16,20 @@ const START: Position = { line: 1, column: 1 };
 /** A text without its frame. Its lines keep their numbers. */
 export function withoutFrame(whole: string, reading: Reading): string {
   if (reading.isStrict) return whole;
-  let text = whole;
+  let text = withoutColours(whole, START, reading);
   for (const [note, isThere, pattern] of FRAMES) {
     if (!isThere(text)) continue;
     reading.note(START, note);
     text = text.replaceAll(pattern, '');
   }
   return withoutMargin(text);
+}
+
+/** A text as a terminal shows it, without the codes for colours. */
+export function withoutColours(text: string, at: Position, reading: Reading): string {
+  if (reading.isStrict || !text.includes('\x1b[')) return text;
+  reading.note(at, 'colours of a terminal were left out');
+  return text.replaceAll(/\x1b\[[\d;]*[A-Za-z]/g, '');
 }
 
 /** Moves a text to the left, if all of its lines are indented. */

@@ -7,6 +7,7 @@ import { LONGEST, tooLong } from './lines.js';
 import { Reading } from './reading.js';
 import { type Recognized, recognize } from './recognize.js';
 import { isSpace } from './space.js';
+import { bytesOf } from './utf8.js';
 
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
@@ -15,6 +16,9 @@ const BRACE = 0x7b;
 /** The byte-order marks of UTF-8 and, in both orders, of UTF-16. */
 const UTF8_MARK = Uint8Array.of(0xef, 0xbb, 0xbf);
 const UTF16_MARKS = [Uint8Array.of(0xff, 0xfe), Uint8Array.of(0xfe, 0xff)];
+
+/** Rich text begins with a brace, like JSON. */
+const RICH_TEXT_MARK = bytesOf('{\\rtf');
 
 /**
  * A text from its beginning on, of which enough has arrived to tell its format. It has no
@@ -90,6 +94,7 @@ function begun(
   const refused = (fault: Diagnostic): Input =>
     new Input(undefined, false, fault, start, rest, reading);
   if (UTF16_MARKS.some((mark) => beginsWith(start, mark))) return refused(UTF16);
+  if (beginsWith(start, RICH_TEXT_MARK)) return refused(RICH_TEXT);
   const head = beginsWith(start, UTF8_MARK) ? start.subarray(UTF8_MARK.length) : start;
   const first = head.findIndex((byte) => !isSpace(byte));
   if (first < 0 && !isWhole)
@@ -108,6 +113,13 @@ const UTF16 = diagnosticOf(
   BEGINNING,
   'this is UTF-16 text',
   'save the file as UTF-8',
+);
+
+const RICH_TEXT = diagnosticOf(
+  'format.syntax',
+  BEGINNING,
+  'this is rich text (RTF)',
+  'save the file as plain text',
 );
 
 function beginsWith(bytes: Uint8Array, beginning: Uint8Array): boolean {

@@ -3,6 +3,7 @@ import { type Decoded, decode } from './decode.js';
 import { type Diagnostic, type Invalid, invalid, type Position, refused } from './diagnostic.js';
 import { firstLineHint, readFirstLine } from './first-line.js';
 import { FORMATS, type FormatName, firstLine } from './format.js';
+import { withoutColours } from './frame.js';
 import { LineCutter } from './lines.js';
 import { type ModelGrammar, type ModelLine, readModelLine } from './model-line.js';
 import type { Reader } from './reader.js';
@@ -82,9 +83,10 @@ export class TextReader<Result> implements Reader<Result> {
   }
 
   #decode(bytes: Uint8Array, number: number): Result | Invalid | undefined {
-    const decoded = decodeLine(bytes, { line: number, column: 1 }, this.reading);
+    const at = { line: number, column: 1 };
+    const decoded = decodeLine(bytes, at, this.reading);
     if (decoded.kind === 'invalid') return decoded;
-    const text = this.#unquoted(decoded.text, number);
+    const text = this.#unquoted(this.#uncoloured(decoded.text, at), number);
     const line = textLine(text, number);
     if (text.trim() !== '') this.#last = { text, number };
     return line && this.#take(line);
@@ -94,14 +96,18 @@ export class TextReader<Result> implements Reader<Result> {
     if (line.text[line.indent] === '`' && this.#isFence(line)) return undefined;
     if (this.#model) return this.#takeModel(line, this.#model);
     if (this.#hasBegun) return this.grammar.line(line, this.#meant);
-    const first = this.#meant(line) ?? line;
-    const hasFirstLine = /^\s*sameview\//i.test(first.text);
+    const hasFirstLine = this.#isFirstLine(line);
     if (!hasFirstLine && this.#isTitle(line)) return undefined;
     this.#hasBegun = true;
-    if (hasFirstLine) return this.#takeFirstLine(first);
+    if (hasFirstLine) return this.#takeFirstLine(this.#meant(line) ?? line);
     if (this.grammar.isFirstLineOptional) return this.grammar.line(line, this.#meant);
     this.#titles.push(line);
     return this.#beginLate();
+  }
+
+  /** Makes no notes: the line may be a title, or hold names, whose signs stay as they are. */
+  #isFirstLine({ text }: TextLine): boolean {
+    return /^\s*sameview\//i.test(this.reading.isStrict ? text : asMeant(text, () => undefined));
   }
 
   /** Reads the lines so far as those of a text that lacks its first line, or also its model. */
@@ -120,6 +126,11 @@ export class TextReader<Result> implements Reader<Result> {
       if (result) return result;
     }
     return undefined;
+  }
+
+  /** Only a line that begins with a colour loses its colours: a name keeps all its characters. */
+  #uncoloured(text: string, at: Position): string {
+    return text[0] === '\x1b' ? withoutColours(text, at, this.reading) : text;
   }
 
   /** A line without the signs that mail programs put before what they quote. */

@@ -64,6 +64,7 @@ test.each([
   ['in a frame', `\`\`\`text\n${CHAIN}\`\`\`\n`],
   ['below a title', `Sheet 3, exercise 1\nAda, 1234567\n\n${CHAIN}`],
   ['in a quoted mail', CHAIN.replaceAll(/^/gm, '> ')],
+  ['with colours', CHAIN.replaceAll(/^.+$/gm, '\x1b[32m$&\x1b[0m')],
   ['with quotation marks', CHAIN.replace('1000 p0@1\n', '“1000 p0@1”\n')],
   ['with its model in the first line', CHAIN.replace('1\nn=4', '1 n=4')],
   ['without its first line', CHAIN.replace('sameview/chain 1\n', '')],
@@ -125,6 +126,20 @@ test.each([
   expect([exit, stdout]).toEqual([meant.exit, meant.stdout]);
   expect(stderr).toMatch(/^<stdin>:1:\d+: note: \S/);
   expect((await sameview('recover - --strict', { stdin })).exit).toBe(2);
+});
+
+test('signs in a name stay as they are, and get no note', async () => {
+  const { stdout, stderr } = await sameview('recover - --format run', { stdin: 'p0 P1: [] x\n' });
+  expect([stdout, stderr]).toEqual([expect.stringContaining('p0 P1:'), '']);
+});
+
+test.each([
+  ['rich text', 'check -', `{\\rtf1\\ansi ${CHAIN}}`, 'save the file as plain text'],
+  ['JSON below a comment', 'check -', '// today\n{}', 'delete this comment'],
+  ['a trace as a list', 'replicate trace -', '[\n  {}\n]', 'one object on each line'],
+])('%s is refused with its cause', async (_, command, stdin, cause) => {
+  const stdout = expect.stringContaining(cause);
+  expect(await sameview(command, { stdin })).toEqual({ exit: 2, stdout, stderr: '' });
 });
 
 const LOG = `order sent

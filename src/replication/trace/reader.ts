@@ -36,6 +36,7 @@ export type ReadTrace =
 const FIRST_LINE =
   'a trace begins with a line such as ' +
   '{"format":"sameview/replication-trace","version":1,"servers":["p0","p1","p2"]}';
+const ONE_PER_LINE = `a trace has one object on each line, as jq -c '.[]' writes them`;
 const wrongFormat = validator(
   { type: 'object', properties: { format: headerSchema.properties.format }, required: ['format'] },
   FIRST_LINE,
@@ -90,6 +91,8 @@ export class TraceReader implements Reader<ReadTrace> {
 
   #line(bytes: Uint8Array, line: number): ReadTrace | undefined {
     if (isBlank(bytes)) return undefined;
+    if (line === 1 && isStartOfList(bytes))
+      return invalid('format.syntax', START, 'this is a list in JSON', ONE_PER_LINE);
     if (this.checker === undefined) return this.#header(bytes, line);
     const event = this.mapping ? this.#mapped(bytes, line, this.mapping) : eventOf(bytes, line);
     if (event === undefined || 'kind' in event) return event;
@@ -135,6 +138,10 @@ export class TraceReader implements Reader<ReadTrace> {
 }
 
 const START: Position = { line: 1, column: 1 };
+
+function isStartOfList(bytes: Uint8Array): boolean {
+  return bytes[0] === 0x5b && isBlank(bytes.subarray(1));
+}
 
 /** The event in a line. One that is wrong is parsed again, to say where. */
 function eventOf(bytes: Uint8Array, line: number): TraceEvent | Invalid {
