@@ -6,7 +6,7 @@ import { LineEndings } from './line-endings.js';
 import { LONGEST, tooLong } from './lines.js';
 import { Reading } from './reading.js';
 import { type Recognized, recognize } from './recognize.js';
-import { isSpace } from './space.js';
+import { leadingSpaces } from './space.js';
 import { bytesOf } from './utf8.js';
 
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
@@ -96,8 +96,8 @@ function begun(
   if (UTF16_MARKS.some((mark) => beginsWith(start, mark))) return refused(UTF16);
   if (beginsWith(start, RICH_TEXT_MARK)) return refused(RICH_TEXT);
   const head = beginsWith(start, UTF8_MARK) ? start.subarray(UTF8_MARK.length) : start;
-  const first = head.findIndex((byte) => !isSpace(byte));
-  if (first < 0 && !isWhole)
+  const first = leadingSpaces(head);
+  if (first === head.length && !isWhole)
     return start.length > LONGEST ? refused(tooLong(BEGINNING)) : undefined;
   const isJson = head[first] === BRACE;
   const format = recognize(head, isJson, isWhole, reading.isStrict);

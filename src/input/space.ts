@@ -5,7 +5,12 @@ export function isSpace(byte: number): boolean {
 
 /** Whether there is nothing but white space. */
 export function isBlank(bytes: Uint8Array): boolean {
+  return leadingSpaces(bytes) === bytes.length;
+}
+
+/** How many bytes of white space stand at the beginning. */
+export function leadingSpaces(bytes: Uint8Array): number {
   let at = 0;
   while (at < bytes.length && isSpace(bytes[at]!)) at++;
-  return at === bytes.length;
+  return at;
 }
