@@ -57,7 +57,7 @@ export class Rows {
   }
 
   /**
-   * Makes room for `more` rows in short steps. Without it a large table stops for seconds when it
+   * Makes space for `more` rows in short steps. Without it a large table stops for seconds when it
    * grows. No row may come in between the steps.
    */
   *reserve(more: number): Generator<undefined, void> {

@@ -1,14 +1,23 @@
 import { single } from '../draw/picture.js';
 import { rollback } from '../draw/rollback.js';
 import { recoveryPicture } from '../present/rollback-recovery/picture.js';
+import type { Random } from '../random.js';
+import { withCrashes } from '../rollback-recovery/crash.js';
 import { crossing } from '../rollback-recovery/cut.js';
 import { type CheckpointPattern, patternOf } from '../rollback-recovery/pattern.js';
 import { type Recovery, recover } from '../rollback-recovery/recovery.js';
+import { simulate } from '../rollback-recovery/simulate.js';
 import { uselessCheckpoints } from '../rollback-recovery/useless.js';
+import { workload } from '../rollback-recovery/workload.js';
 import type { NamedRun } from '../run/named-run.js';
-import type { Run } from '../run/run.js';
-import { answersOf, type MakeExercise, type Question } from './exercise.js';
-import { smallRun } from './small-run.js';
+import type { Event, Run } from '../run/run.js';
+import {
+  answersOf,
+  type Difficulty,
+  type MakeExercise,
+  type Question,
+  sizeFor,
+} from './exercise.js';
 
 /** Checkpoints of all processes, taken together: which messages are orphans? */
 export const orphans: MakeExercise = ({ random, difficulty }) => {
@@ -112,5 +121,38 @@ function restartQuestion({ pattern, line }: Recovery, process: number): Question
   return {
     text: `p${process}:`,
     answers: [kind === 'present' ? '-' : String(checkpoint)],
+  };
+}
+
+/** Nearly every run of this size has what an exercise needs, so these are enough. */
+const TRIES = 2000;
+
+/**
+ * A random run with uncoordinated checkpoints (slides, Uncoordinated Checkpointing) that has what
+ * an exercise needs. In the end one process crashes.
+ */
+function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) => boolean): Run {
+  const processes = sizeFor(difficulty, [2, 3, 3]);
+  const messages = sizeFor(difficulty, [5, 7, 10]);
+  for (let i = 0; i < TRIES; i++) {
+    const seed = random.below(2 ** 31 - 1);
+    const load = workload({ processes, messages, interval: 3, seed });
+    const run = named(withCrashes(simulate(load, 'uncoordinated').run, [random.below(processes)]));
+    if (isUseful(run)) return run;
+  }
+  throw new Error('no small run is useful for this exercise');
+}
+
+/** The run with names for its messages, and numbers for the checkpoints of each process. */
+function named({ messages, events }: Run): Run {
+  return {
+    messages: messages.map((message, m) => ({ ...message, label: `m${m + 1}` })),
+    events: events.map((log) => {
+      let count = 0;
+      return log.map(
+        (event): Event =>
+          event.kind === 'checkpoint' ? { ...event, label: String(++count) } : event,
+      );
+    }),
   };
 }

@@ -9,7 +9,7 @@ export interface SheetPart {
   readonly task: string;
   readonly picture: Picture | undefined;
   readonly table: readonly (readonly string[])[];
-  /** Questions with room for an answer behind them. */
+  /** Questions with space for an answer behind them. */
   readonly lines: readonly string[];
   /** What stands below: the solution in words, or how to hand in an answer. */
   readonly words: string;

@@ -4,8 +4,8 @@ import {
   linksOf,
   type Parts,
   partsOf,
+  title,
 } from '../lower-bound/chain/derivation.js';
-import { outlineTitle } from './outline-title.js';
 
 /** What the reader has done to the tree. A part has the same key as its line. */
 export interface TreeState {
@@ -213,4 +213,12 @@ function lineOf(node: Node, isWithin: boolean, isExpanded: boolean): LemmaLine {
     expanded: isLink ? undefined : isExpanded,
     current: isWithin ? (isLink ? 'here' : 'within') : undefined,
   };
+}
+
+/** What a part of a chain is called in the outline: a stretch by both of its ends, `α^0 ≈ α^1`. */
+export function outlineTitle(derivation: Derivation): string {
+  const words = title(derivation);
+  const [, turn] = /^α\^(\d+)$/.exec(words) ?? [];
+  if (turn !== undefined) return `α^${turn} ≈ α^${Number(turn) + 1}`;
+  return words === 'α^0 to α^n' ? 'α^0 ≈ α^n' : words;
 }

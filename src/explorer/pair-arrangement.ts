@@ -26,7 +26,7 @@ export interface PairArrangement {
 /** The space between two diagrams for the sign between them, and above each one for its name. */
 const [GAP, CAPTION] = [44, 30];
 
-/** The limits of a row and of a round, and what both would be if there were room. */
+/** The limits of a row and of a round, and what both would be if there were space. */
 const ROW = { least: 19, good: 36, most: 64 } as const;
 const ROUND = { least: 72, good: 160, most: 300 } as const;
 const LARGEST = 1.7;
@@ -63,7 +63,7 @@ function roundWidth({ rounds, gaps, margin }: Shape, { width }: Room): number {
   return (width - margin - gaps * METRICS.full.gap) / Math.max(1, rounds);
 }
 
-/** Rows and rounds become smaller where room is short, but text remains readable. */
+/** Rows and rounds become smaller where space is short, but text remains readable. */
 function fitted(shape: Shape, room: Room): Pick<PairArrangement, 'scale' | 'metrics'> {
   const scale = Math.max(1, qualityOf(shape, room));
   const inner = { width: room.width / scale, height: room.height / scale };

@@ -97,7 +97,7 @@ export function linkTo(document: TextDocument, model: Model, line: number): Link
 }
 
 /** A line without its end. */
-function lineOf(document: TextDocument, line: number): string {
+export function lineOf(document: TextDocument, line: number): string {
   const range = { start: { line, character: 0 }, end: { line: line + 1, character: 0 } };
   return document.getText(range).replace(/[\r\n]+$/, '');
 }

@@ -1,3 +1,5 @@
+import { DiagnosticSeverity, type Diagnostic as EditorDiagnostic } from 'vscode-languageserver';
+import type { TextDocument } from 'vscode-languageserver-textdocument';
 import type { Diagnostic } from '../input/diagnostic.js';
 import { type Input, openInput } from '../input/input.js';
 import { Reading } from '../input/reading.js';
@@ -9,6 +11,7 @@ import { explainVerdict } from '../lower-bound/proof/explain-verdict.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
 import { readRun } from '../run/format/read.js';
 import { repeat } from '../work.js';
+import { lineOf } from './chain-text.js';
 import type { EditedFormat } from './edited-format.js';
 import { inSteps, pieces } from './in-steps.js';
 
@@ -36,7 +39,7 @@ async function ofChain(input: Input): Promise<readonly Diagnostic[]> {
   });
 }
 
-/** Leaves out the name of a link: the message stands beside it, where there is little room. */
+/** Leaves out the name of a link: the message stands beside it, where there is little space. */
 function atItsPlace({ message, ...rest }: Diagnostic, link: string): Diagnostic {
   return { ...rest, message: message.replace(`${link}: `, '').replace(link, 'this link') };
 }
@@ -58,4 +61,27 @@ async function ofProof(input: Input, signal: AbortSignal): Promise<readonly Diag
 async function ofRun(input: Input): Promise<readonly Diagnostic[]> {
   const read = await readRun(input);
   return read.kind === 'invalid' ? [read.diagnostic] : [];
+}
+
+/** A diagnostic as an editor marks it: from its place to the end of the word there. */
+export function marked(
+  { code, at = { line: 1, column: 1 }, message, hint }: Diagnostic,
+  document: TextDocument,
+): EditorDiagnostic {
+  const line = at.line - 1;
+  const text = lineOf(document, line);
+  const start = at.column - 1;
+  const word = /^[^\s#]+/.exec(text.slice(start))?.[0] ?? '';
+  // Behind the last word there is nothing to mark, so the character before it is.
+  const from = word === '' ? Math.max(0, start - 1) : start;
+  return {
+    range: {
+      start: { line, character: from },
+      end: { line, character: Math.max(start + word.length, from + 1) },
+    },
+    severity: DiagnosticSeverity.Error,
+    code,
+    source: 'sameview',
+    message: hint === undefined ? message : `${message}\n${hint}`,
+  };
 }

@@ -1,9 +1,18 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
-import { chainWords } from './chain-words.js';
+import type { Model } from '../kernel/model/model.js';
+import { knownInputs } from '../present/chain/known-inputs.js';
+import { processView, renderProcessView } from '../present/chain/process-view.js';
+import { similarityWords } from '../present/chain/similarity.js';
+import { renderStandings } from '../present/chain/standings.js';
+import { EXTENT_WORDS, rollbackWords, verdictWords } from '../present/rollback-recovery/words.js';
+import { PLAIN } from '../present/style.js';
+import { withCrashes } from '../rollback-recovery/crash.js';
+import { recover } from '../rollback-recovery/recovery.js';
+import { readRun } from '../run/format/read.js';
+import { type ExecutionLine, executionIn, linkTo, modelIn, witnessIn } from './chain-text.js';
 import { formatOf } from './edited-format.js';
-import { lemmaWords } from './lemma-words.js';
-import { rollbackOf } from './rollback-of.js';
+import { inSteps, pieces } from './in-steps.js';
 
 /** What is known about a place of a text; null if nothing is. */
 export async function hover(
@@ -17,3 +26,97 @@ export async function hover(
 }
 
 const WORDS = { chain: chainWords, proof: lemmaWords, run: rollbackOf } as const;
+
+/**
+ * On a process of an execution: what it sees there. On the witness of a link: which processes can
+ * tell the two executions apart, and how.
+ */
+async function chainWords(
+  document: TextDocument,
+  { line, character }: Position,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const model = modelIn(document);
+  if (model === undefined) return undefined;
+  const witness = witnessIn(document, line);
+  if (witness && character <= witness.end) return linkWords(document, model, line);
+  const here = executionIn(document, model, line);
+  const process = here && processAt(here, character);
+  return process === undefined ? undefined : viewWords(here!, model, process, signal);
+}
+
+function linkWords(document: TextDocument, model: Model, line: number): string | undefined {
+  const link = linkTo(document, model, line);
+  if (link === undefined) return undefined;
+  const { before, after, standings } = link;
+  const table = renderStandings(before, after, standings, PLAIN);
+  return `${table}\n${similarityWords(model, { kind: 'compared', ...link }, PLAIN)}`;
+}
+
+async function viewWords(
+  { execution }: ExecutionLine,
+  model: Model,
+  process: number,
+  signal: AbortSignal,
+): Promise<string> {
+  const known = await inSteps(knownInputs(model, execution), signal);
+  return renderProcessView(processView(model, execution, known, process));
+}
+
+/** The process whose input or failure stands in this column. */
+function processAt(
+  { execution: { inputs, crashes, omissions = [] }, columnOf }: ExecutionLine,
+  column: number,
+): number | undefined {
+  const input = column - columnOf(['inputs']);
+  if (input < inputs.length) return input < 0 ? undefined : input;
+  const failures = [
+    ...crashes.map(({ process }, i) => ({ process, start: columnOf(['crashes', i]) })),
+    ...omissions.map(({ process }, i) => ({ process, start: columnOf(['omissions', i]) })),
+  ];
+  const before = failures.filter(({ start }) => start <= column);
+  return before.sort((a, b) => b.start - a.start)[0]?.process;
+}
+
+/** Where a lemma is used: what it says, with the comment above it. */
+async function lemmaWords(
+  document: TextDocument,
+  { line, character }: Position,
+): Promise<string | undefined> {
+  const lines = document.getText().split(/\r?\n/);
+  const uses = lines[line]!.matchAll(/[\p{L}_][\p{L}\p{N}_]*(?=\()/gu);
+  const use = [...uses].find(
+    ({ 0: name, index }) => index <= character && character <= index + name.length,
+  );
+  const start = lines.findIndex((it) => use && it.startsWith(`lemma ${use[0]}(`));
+  if (start < 0) return undefined;
+  const comment = lines.slice(0, start).findLastIndex((it) => !it.startsWith('#')) + 1;
+  return lines.slice(comment, start + 3).join('\n');
+}
+
+/** More steps of a rollback are of no help. */
+const MOST_STEPS = 12;
+
+/** On the line of a process in a run: how far all processes go back if it crashes in the end. */
+async function rollbackOf(
+  document: TextDocument,
+  { line }: Position,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const named = await readRun(pieces(new TextEncoder().encode(document.getText()), signal));
+  if (named.kind === 'invalid' || named.placeOf === undefined) return undefined;
+  const { placeOf } = named;
+  const process = named.run.events.findIndex(
+    (_, it) => placeOf({ process: it, index: 0 }).line === line + 1,
+  );
+  if (process < 0) return undefined;
+  const run = withCrashes(named.run, [process]);
+  const recovery = recover(run);
+  const { pattern, steps, extent } = recovery;
+  const rollbacks = steps
+    .slice(0, MOST_STEPS)
+    .map((step) => `  ${rollbackWords({ ...named, run }, pattern, step)}`);
+  const more = steps.length > MOST_STEPS ? ['  …'] : [];
+  const verdict = `${EXTENT_WORDS[extent]}: ${verdictWords({ ...named, run }, recovery)}`;
+  return [`If ${named.names[process]} crashes:`, ...rollbacks, ...more, verdict].join('\n');
+}

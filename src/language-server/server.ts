@@ -14,14 +14,11 @@ import {
   StreamMessageWriter,
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { completeWitness } from './complete-witness.js';
-import { diagnose } from './diagnose.js';
+import { diagnose, marked } from './diagnose.js';
 import { formatOf } from './edited-format.js';
-import { watchEditor } from './editor-process.js';
-import { EditorSession } from './editor-session.js';
+import { EditorSession, watchEditor } from './editor-session.js';
 import { hover } from './hover.js';
-import { marked } from './marked.js';
-import { repairLink } from './repair-link.js';
+import { completeWitness, repairLink } from './witness-edits.js';
 
 const CAPABILITIES: InitializeResult = {
   serverInfo: { name: 'sameview' },

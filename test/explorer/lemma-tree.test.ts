@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { LemmaTree } from '../../src/explorer/lemma-tree.js';
-import { outlineTitle } from '../../src/explorer/outline-title.js';
+import { LemmaTree, outlineTitle } from '../../src/explorer/lemma-tree.js';
 import { Walk } from '../../src/lower-bound/chain/chain.js';
 import { children, type Derivation, length } from '../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';

@@ -111,7 +111,7 @@ export class LinkView {
     this.#draw();
   }
 
-  /** Draws both executions as large as there is room; nothing while the tab is hidden. */
+  /** Draws both executions as large as there is space; nothing while the tab is hidden. */
   #draw(): void {
     if (this.#shown === undefined || this.#room === undefined || this.#room.width === 0) return;
     const { before, after } = this.#shown;

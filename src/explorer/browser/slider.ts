@@ -10,7 +10,7 @@ const MOST_NAMES = 12;
 /** The slider: the whole track, and a thumb at the current position. */
 export class Slider {
   readonly element: HTMLElement;
-  /** Link i leads to execution i, so the slider has room for the first execution, too. */
+  /** Link i leads to execution i, so the slider has space for the first execution, too. */
   readonly #scale: PositionRange;
   readonly #thumb = h('span', { class: 'thumb' });
   readonly #done = h('span', { class: 'done' });

@@ -106,7 +106,7 @@ function placeOf(file: string, at: Position | undefined): string {
   return at === undefined ? file : `${file}:${at.line}:${at.column}`;
 }
 
-/** As many as there is room for, from the beginning, or up to the end. */
+/** As many as there is space for, from the beginning, or up to the end. */
 function onPage(
   read: readonly Read[],
   fromEnd: boolean,

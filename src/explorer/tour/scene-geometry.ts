@@ -6,7 +6,7 @@ export interface SceneSize {
   readonly height: number;
 }
 
-/** A window that is narrower than this has no room for words beside the picture. */
+/** A window that is narrower than this has no space for words beside the picture. */
 const NARROW = 620;
 
 /** In a round that is wider than this part of the height, the messages are too flat. */

@@ -35,7 +35,7 @@ export interface ExploreOptions {
   readonly symmetry: boolean;
 }
 
-/** How many states are looked at in one step, and for how many new ones room is made before. */
+/** How many states are looked at in one step, and for how many new ones space is made before. */
 const [STRETCH, ROOM] = [1 << 8, 1 << 12];
 
 /**

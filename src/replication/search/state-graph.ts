@@ -80,7 +80,7 @@ export class StateGraph {
     return true;
   }
 
-  /** Makes room for as many states more as are likely to be met soon, in short steps. */
+  /** Makes space for as many states more as are likely to be met soon, in short steps. */
   reserve(more: number): Generator<undefined, void> {
     return this.#states.reserve(more);
   }

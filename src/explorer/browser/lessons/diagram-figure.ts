@@ -2,7 +2,7 @@ import type { Diagram } from '../../../draw/diagram.js';
 import { type Child, fill, h } from '../dom.js';
 import { Drawing } from '../drawing.js';
 
-/** A diagram with a caption. It is drawn again whenever its room changes. */
+/** A diagram with a caption. It is drawn again whenever its space changes. */
 export class DiagramFigure {
   readonly #caption = h('figcaption');
   readonly #drawing = new Drawing();

@@ -1,7 +1,8 @@
 import type { Diagram } from '../../../draw/diagram.js';
 import { stepDiagram } from '../../lessons/step-diagram.js';
 import { isFall, sweepingLine } from '../../lessons/sweep.js';
-import type { AnnotatedRun } from '../../subject/subject.js';
+import type { AnnotatedRun, RunStep } from '../../subject/subject.js';
+import { h, set } from '../dom.js';
 import { Drawing } from '../drawing.js';
 import { Motion } from './motion.js';
 
@@ -36,5 +37,30 @@ export class RunDrawing {
         draw(share < 1 ? { ...start, cut: sweepingLine(start, diagram, share) } : diagram),
       );
     } else draw(diagram);
+  }
+}
+
+/** More dominoes than this do not fit beside each other. */
+const MOST_DOMINOES = 40;
+
+/** A domino for each rollback. It falls when its process goes back. */
+export class Dominoes {
+  /** The list of steps says the same in words. */
+  readonly element = h('div', { class: 'dominoes', 'aria-hidden': 'true' });
+  readonly #tiles: readonly { readonly step: number; readonly tile: HTMLElement }[];
+
+  constructor(steps: readonly RunStep[]) {
+    this.#tiles = steps.flatMap(({ kept }, step) => {
+      const before = steps[step - 1]?.kept;
+      if (!isFall(before, kept)) return [];
+      const process = kept.findIndex((count, p) => count < before![p]!);
+      return [{ step, tile: h('span', {}, `p${process}`) }];
+    });
+    const isShown = this.#tiles.length > 1 && this.#tiles.length <= MOST_DOMINOES;
+    if (isShown) this.element.append(...this.#tiles.map(({ tile }) => tile));
+  }
+
+  show(current: number): void {
+    for (const { step, tile } of this.#tiles) set(tile, 'data-fallen', step <= current);
   }
 }

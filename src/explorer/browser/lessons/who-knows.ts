@@ -2,10 +2,11 @@ import { defaultZoom, firstDifference, viewportOf } from '../../../draw/viewport
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import { type Leak, leakOf } from '../../lessons/leak.js';
 import { endWords, hidingWords, spreadDiagram, spreadWords } from '../../lessons/spread.js';
+import { button } from '../button.js';
 import { fill, h, label, set } from '../dom.js';
 import { naturalSize } from '../drawing.js';
+import { icon } from '../icon.js';
 import { DiagramFigure } from './diagram-figure.js';
-import { Stepper } from './stepper.js';
 
 /**
  * Which processes can tell the two executions of a link apart, round by round: once as the link
@@ -91,5 +92,65 @@ class Spread {
     this.#figure.show(diagram, words);
     const end = round < model.rounds ? '' : ` ${endWords(comparison)}`;
     fill(this.#words, ...label(words + end));
+  }
+}
+
+/** Between two steps, in milliseconds. */
+const PAUSE = 1100;
+
+/** A slider with few steps, and a button that goes through them by itself. */
+class Stepper {
+  readonly #input: HTMLInputElement;
+  readonly #output = h('output');
+  readonly #button = button(icon('play'), 'Show it step by step', () => this.#toggle());
+  readonly element: HTMLElement;
+  #timer: number | undefined;
+
+  constructor(
+    name: string,
+    readonly words: (step: number) => string,
+    readonly onStep: (step: number) => void,
+  ) {
+    this.#input = h('input', { type: 'range', step: 1, 'aria-label': name });
+    this.#input.addEventListener('input', () => {
+      this.#stop();
+      this.#go(this.#input.valueAsNumber);
+    });
+    this.element = h('div', { class: 'stepper' }, this.#button, this.#output, this.#input);
+  }
+
+  /** Begins at a step, of the steps from `first` to `last`. */
+  show(step: number, { first, last }: { readonly first: number; readonly last: number }): void {
+    this.#stop();
+    set(this.#input, 'min', first);
+    set(this.#input, 'max', last);
+    this.#go(step);
+  }
+
+  #go(step: number): void {
+    this.#input.value = String(step);
+    this.#output.textContent = this.words(step);
+    set(this.#input, 'aria-valuetext', this.words(step));
+    this.onStep(step);
+  }
+
+  #toggle(): void {
+    if (this.#timer === undefined) this.#play();
+    else this.#stop();
+  }
+
+  #play(): void {
+    if (this.#input.value === this.#input.max) this.#go(Number(this.#input.min));
+    this.#button.replaceChildren(icon('pause'));
+    this.#timer = window.setInterval(() => {
+      this.#go(this.#input.valueAsNumber + 1);
+      if (this.#input.value === this.#input.max) this.#stop();
+    }, PAUSE);
+  }
+
+  #stop(): void {
+    window.clearInterval(this.#timer);
+    this.#timer = undefined;
+    this.#button.replaceChildren(icon('play'));
   }
 }

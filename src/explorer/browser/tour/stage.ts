@@ -13,7 +13,7 @@ const CHANGED = 'pink: changed';
 export class Stage {
   readonly #svg = svgElement('svg', { role: 'img' });
   readonly #picture = h('div', { class: 'stage' }, this.#svg);
-  /** Above a picture that has no room for words. */
+  /** Above a picture that has no space for words. */
   readonly #meanings = h('p', { class: 'meanings' });
   readonly elements = [this.#meanings, this.#picture];
   #scene: Scene | undefined;

@@ -3,11 +3,9 @@ import { plural } from '../../../words/count.js';
 import { list } from '../../../words/list.js';
 import { quote } from '../../../words/quote.js';
 import { noEvent } from './choose-layout.js';
-import type { Clock } from './clock.js';
-import { countOf, type Entry, type Hosts } from './entry.js';
+import { type Clock, type ClockOfPlaces, parseClock } from './clock.js';
+import { countOf, type Entry, type Hosts, placeIn } from './entry.js';
 import type { Layout, Span, WrittenEvent } from './layout.js';
-import { type ClockOfPlaces, parseClock } from './parse-clock.js';
-import { placeIn } from './place.js';
 
 export interface Entries {
   readonly kind: 'entries';

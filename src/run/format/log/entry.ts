@@ -1,3 +1,5 @@
+import { positionOf } from '../../../input/decode.js';
+import type { Position } from '../../../input/diagnostic.js';
 import type { Clock, Source } from './clock.js';
 
 /** One event of a log. `start` is the offset of its clock in the text. */
@@ -34,4 +36,9 @@ export function indexFrom(entries: readonly Entry[], count: number): number {
     else high = middle;
   }
   return low;
+}
+
+/** The place of an offset in the text of a log. */
+export function placeIn(whole: string, offset: number): Position {
+  return positionOf(whole, offset, { line: 1, column: 1 });
 }

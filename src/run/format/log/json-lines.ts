@@ -1,5 +1,5 @@
+import { isClockOf } from './clock.js';
 import type { Layout, Span, WrittenEvent } from './layout.js';
-import { parseClock } from './parse-clock.js';
 
 interface Field {
   /** As the log writes it. */
@@ -36,7 +36,7 @@ function eventOf(line: string): Omit<WrittenEvent, keyof Span> | undefined {
   const [text = line] = valuesOf(fields, NAMES.text);
   for (const { key, value } of NAMES.clock.flatMap((name) => fields.get(name) ?? [])) {
     const clock = typeof value === 'string' ? value : JSON.stringify(value);
-    const host = hosts.find((it) => knows(clock, it));
+    const host = hosts.find((it) => isClockOf(clock, it));
     if (host !== undefined)
       return { host, clock, text, clockStart: line.indexOf(JSON.stringify(key)) };
   }
@@ -60,9 +60,4 @@ function valuesOf(fields: Fields, names: readonly string[]): readonly string[] {
     .map((name) => fields.get(name)?.value)
     .filter((value) => typeof value === 'string' || typeof value === 'number')
     .map(String);
-}
-
-function knows(clock: string, host: string): boolean {
-  const parsed = parseClock(clock);
-  return parsed instanceof Map ? parsed.has(host) : parsed !== undefined;
 }

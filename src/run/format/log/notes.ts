@@ -3,12 +3,11 @@ import { list } from '../../../words/list.js';
 import { quote } from '../../../words/quote.js';
 import { checkpointNote } from '../checkpoints.js';
 import { firstOf, MANY } from '../first-of.js';
-import type { Entry, Hosts } from './entry.js';
+import { type Entry, type Hosts, placeIn } from './entry.js';
 import type { EventOptions } from './events-of-run.js';
 import type { Layout, Span } from './layout.js';
 import type { LogMessages } from './messages.js';
 import { missingOf } from './missing-events.js';
-import { placeIn } from './place.js';
 
 /** How many events a log has, and how they are written. */
 export function layoutNote(hosts: Hosts, { title }: Layout): string {

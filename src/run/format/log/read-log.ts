@@ -3,15 +3,14 @@ import { type RunFault, runFault } from '../../fault.js';
 import type { Run } from '../../run.js';
 import { explainRunFault } from '../explain.js';
 import type { RunResult } from '../result.js';
-import { chooseLayout } from './choose-layout.js';
+import { chooseLayout, uploadForm } from './choose-layout.js';
 import { type Entries, entriesOf } from './entries.js';
+import { placeIn } from './entry.js';
 import { type DraftedEvent, type EventOptions, eventsOfRun } from './events-of-run.js';
 import { everywhere, type Layout, layoutOf, type Span } from './layout.js';
 import { type LogMessages, messagesOf, type UnknownSource } from './messages.js';
 import { withMissingEvents } from './missing-events.js';
 import { checkpointNotes, ignoredNotes, layoutNote, missingNotes, recoveryNotes } from './notes.js';
-import { placeIn } from './place.js';
-import { uploadForm } from './upload-form.js';
 
 /** How to read a log. What is left out is found in the log itself. */
 export interface LogOptions extends EventOptions {
