@@ -1,6 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { Sizes, Survey } from '../../lower-bound/similarity-graph/survey.js';
 import { exactNumber, jsonDocument } from '../../words/json.js';
+import { shortestData } from '../chain/chance.js';
 
 export function graphJson({
   model,
@@ -23,6 +24,7 @@ export function graphJson({
     components: exactNumber(components),
     component: { facets: exactNumber(own.facets), views: exactNumber(own.views) },
     shortest: shortest ?? null,
+    ...(shortest === undefined ? {} : shortestData(model, shortest)),
     ...(eccentricity === undefined ? {} : { eccentricity }),
     symmetry: isRenamed ? 'renaming' : 'none',
     kept,

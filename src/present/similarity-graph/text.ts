@@ -5,6 +5,7 @@ import { textbook } from '../../lower-bound/chain/textbook.js';
 import type { Sizes, Survey } from '../../lower-bound/similarity-graph/survey.js';
 import { count, groupedCount } from '../../words/count.js';
 import { grouped } from '../../words/grouped.js';
+import { shortestWords } from '../chain/chance.js';
 import { consensus, crashes } from '../chain/conclusion.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
@@ -16,7 +17,9 @@ type Row = readonly [name: string, figure: string, meaning: string];
 export function graphText(survey: Survey, style: Style): string {
   const rows = [...sizeRows(survey), ...distanceRows(survey)];
   const searched = survey.kept.states === 0 ? '' : `${searchWords(survey)}\n`;
-  return `${figures(rows)}\n${searched}${style.strong(verdict(survey))}\n`;
+  const { model, shortest } = survey;
+  const meaning = shortest === undefined ? [] : shortestWords(model, shortest);
+  return `${figures(rows)}\n${searched}${[style.strong(verdict(survey)), ...meaning].join('\n')}\n`;
 }
 
 /** The figures that are known without a search, if there are any. */
