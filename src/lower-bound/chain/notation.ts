@@ -20,7 +20,7 @@ export type Notation =
  * then for each crash the process, its round, and the processes that it reaches in that round: none
  * (nothing), exactly these (`:p1,p2`), or all but these (`-p3`; `-` alone: all). Omissions are
  * similar: `p0!1-p3` goes on, but in round 1 sends to all but p3; `p3?1-p0` receives from all but
- * p0. At most `most` of each are written.
+ * p0; with `p0/1-p3` the network loses the message. At most `most` of each are written.
  */
 export function formatExecution(
   { inputs, crashes, omissions = [] }: Execution,

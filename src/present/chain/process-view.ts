@@ -71,7 +71,8 @@ function crashWords({ round, reaches }: Pick<Crash, 'round' | 'reaches'>): strin
 }
 
 function omissionWords({ round, kind, peers }: Omission): string {
-  if (!isFault(kind)) return `what it sends to ${names(peers)} in round ${round} is lost`;
+  const what = peers.length === 0 ? 'nothing that it sends' : `what it sends to ${names(peers)}`;
+  if (!isFault(kind)) return `${what} in round ${round} is lost`;
   return `omits to ${kind} ${kind === 'send' ? 'to' : 'from'} ${names(peers)} in round ${round}`;
 }
 

@@ -24,7 +24,8 @@ const modelOne = {
 export const modelSchema = {
   ...modelOne,
   description:
-    'n processes p0 … p(n−1), of which at most f are faulty, and rounds from 1 to rounds.',
+    'n processes p0 … p(n−1), of which at most f are faulty, and rounds from 1 to rounds. ' +
+    'With message-loss, f counts the lost messages of a round.',
   properties: {
     ...sizes,
     failures: {
@@ -56,7 +57,8 @@ const omission = {
   type: 'object',
   description:
     'In the round the process does not send to the peers, or does not receive from them, ' +
-    'and goes on. Only where the failures of the model say so.',
+    'and goes on. With the kind network its messages to the peers are lost, and it stays ' +
+    'correct. Only where the failures of the model say so.',
   properties: {
     process: { type: 'integer' },
     round: { type: 'integer' },

@@ -49,7 +49,7 @@ const SLIPS: readonly KnownSlip[] = [
     write: 'p$1',
   },
   {
-    pattern: /(p\d+[@!?]\d+)-+>\s*(p\d+)?/g,
+    pattern: /(p\d+[@!?/]\d+)-+>\s*(p\d+)?/g,
     say: ([, crash, to = 'p2']) =>
       `there are no arrows: ${crash}:${to} reaches only ${to}, ${crash}-${to} all but ${to}`,
   },
@@ -58,9 +58,12 @@ const SLIPS: readonly KnownSlip[] = [
     say: ([link]) => `every execution has a line of its own: ${link} begins the next one`,
   },
   { pattern: /[()[\]{}"'`]/g, write: '' },
-  { pattern: /(?<=[@!?])\s*(?:round|r)\s*(?=\d)/gi, write: '' },
-  { pattern: /p?\d+\s*[@!?]\s*\d+(?:\s*[:-]\s*(?=p?\d+(?!\d|\s*[@!?])))?/g, write: without(/\s/g) },
-  { pattern: /\s*[,;:|]\s*(?=p?\d+[@!?])/g, write: ' ' },
+  { pattern: /(?<=[@!?/])\s*(?:round|r)\s*(?=\d)/gi, write: '' },
+  {
+    pattern: /p?\d+\s*[@!?/]\s*\d+(?:\s*[:-]\s*(?=p?\d+(?!\d|\s*[@!?/])))?/g,
+    write: without(/\s/g),
+  },
+  { pattern: /\s*[,;:|]\s*(?=p?\d+[@!?/])/g, write: ' ' },
   {
     pattern: /([:-])(p\d+(?:,p\d+)*)[:-](p\d+)/g,
     say: ([found, sign, first, next]) =>
@@ -68,7 +71,7 @@ const SLIPS: readonly KnownSlip[] = [
     write: '$1$2,$3',
   },
   {
-    pattern: /,\s+(p\d+)(?![@!?])/g,
+    pattern: /,\s+(p\d+)(?![@!?]|\/\d)/g,
     say: ([, p]) => `no blank may follow a comma: write ,${p}`,
     write: ',$1',
   },
@@ -89,11 +92,11 @@ const SLIPS: readonly KnownSlip[] = [
     say: ([found]) => `${found} has a letter O in it: write ${found.replace(/o/gi, '0')}`,
     write: (found) => found.replace(/o/gi, '0'),
   },
-  { pattern: /(?<=^\s*|~\S*\s+)(\d+)(?=p\d+[@!?])/g, write: '$1 ' },
-  { pattern: /(?<![^\s:,-])\d+(?=[@!?]\d)/g, write: 'p$&' },
-  { pattern: /(?<=[@!?]\d+[:-](?:p?\d+,)*)\d+/g, write: 'p$&' },
+  { pattern: /(?<=^\s*|~\S*\s+)(\d+)(?=p\d+[@!?/])/g, write: '$1 ' },
+  { pattern: /(?<![^\s:,-])\d+(?=[@!?/]\d)/g, write: 'p$&' },
+  { pattern: /(?<=[@!?/]\d+[:-](?:p?\d+,)*)\d+/g, write: 'p$&' },
   {
-    pattern: /(?<=[@!?]\d+[:-]\S*\d)(?:\s*(?:[+&/;]|and)\s*)?(?=p\d+(?:[^\d@!?]|$))/g,
+    pattern: /(?<=[@!?/]\d+[:-]\S*\d)(?:\s*(?:[+&/;]|and)\s*)?(?=p\d+(?:[^\d@!?/]|\/\D|$))/g,
     write: ',',
   },
   { pattern: /[\s.,;:]+$/g, write: '' },
