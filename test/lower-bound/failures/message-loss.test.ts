@@ -1,0 +1,135 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { at, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
+import { length } from '../../../src/lower-bound/chain/derivation.js';
+import { mended } from '../../../src/lower-bound/chain/format/syntax-hint.js';
+import { notProvable } from '../../../src/lower-bound/chain/provable.js';
+import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { estimate, shortest, survey } from '../../../src/lower-bound/similarity-graph/survey.js';
+import { LimitReached, runToEnd } from '../../../src/work.js';
+import { sameview } from '../../cli/sameview.js';
+import { check } from '../../kernel/chain/judged.js';
+import { IN_CI, law } from '../../law.js';
+import { x } from '../../notation.js';
+import { judgeLosses, searchLosses } from '../../oracle/message-loss.js';
+import { lossMutants, lossy } from './loss-mutants.js';
+
+/** n, f, and the links of a shortest chain in 0, 1, 2, … rounds; undefined: there is no chain. */
+const SHORTEST = [
+  [1, 0, [undefined, undefined]],
+  [2, 0, [2, undefined]],
+  [2, 1, [2, 6, 18, 54, 162, 486, 1458]],
+  [2, 2, [2, 4, 6, 8, 10, 12, 14]],
+  [3, 1, [2, 7, undefined]],
+  [3, 2, [2, 5, 11, 23, 47]],
+  [4, 1, [2, 9, undefined]],
+  [4, 2, [2, 5, 21, undefined]],
+  [4, 3, [2, 5, 11]],
+] as const;
+
+const CASES = SHORTEST.flatMap(([n, f, lengths]) =>
+  lengths.map((links, rounds) => ({ n, f, rounds, links, model: lossy(n, f, rounds) })),
+).filter(({ model }) => IN_CI || estimate(model, false).states < 25_000);
+
+describe.each(CASES)('message loss with n=$n, f=$f, rounds=$rounds', ({ model, links }) => {
+  test('the graph and a naive search find the same figures, and the known length', () => {
+    const naive = searchLosses(model);
+    expect(naive.shortest).toBe(links);
+    expect(runToEnd(survey(model, { eccentricity: true }))).toMatchObject(naive);
+  }, 600_000);
+
+  test('there is a chain where the table says so, and both checkers accept the shortest', () => {
+    expect(notProvable(model) === undefined).toBe(links !== undefined);
+    if (links === undefined) return;
+    const steps = runToEnd(shortest(model))!;
+    expect(check(model, steps)).toMatchObject({ claim: 'bound', links });
+    expect(judgeLosses(model, steps)).toBe('bound');
+  });
+});
+
+test('a graph that is too large is refused before any work', () => {
+  const search = (limit: number) => survey(lossy(3, 1, 2), { limit });
+  const states = 8 + 8 * 7 + 8 * 7 * 7;
+  expect(runToEnd(search(states)).components).toBe(8n);
+  expect(() => search(states - 1).next()).toThrow(LimitReached);
+});
+
+test('a shortest chain that is too long to keep is refused', () => {
+  expect(() => runToEnd(shortest(lossy(2, 1, 4), { limit: 1000 }))).toThrow(LimitReached);
+});
+
+test('the chain has n(2n−1)^r links, and ends in α^n', () => {
+  for (let n = 2; n <= 6; n++)
+    for (let rounds = 0; rounds <= 40; rounds++) {
+      const chain = textbook(lossy(n, n - 1, rounds));
+      const links = BigInt(n) * BigInt(2 * n - 1) ** BigInt(rounds);
+      expect(length(chain.derivation)).toBe(links);
+      expect(at(chain, links).execution).toEqual(x('1'.repeat(n)));
+    }
+});
+
+test.each([
+  [2, 5],
+  [3, 0],
+  [3, 3],
+  [4, 2],
+  [6, 2],
+])('the chain for n=%i in %i rounds holds, and a jump ends where a walk does', (n, rounds) => {
+  const chain = textbook(lossy(n, n - 1, rounds));
+  const steps = [...stepsFrom(chain)];
+  expect(check(chain.model, steps)).toMatchObject({
+    claim: 'bound',
+    links: n * (2 * n - 1) ** rounds,
+  });
+  expect(judgeLosses(chain.model, steps)).toBe('bound');
+  expect(steps.map((_, i) => at(chain, BigInt(i)))).toEqual(steps);
+});
+
+law([fc.constantFrom(2, 3, 6, 33), fc.bigInt(0n, 10n ** 80n)])(
+  'any link of 40 rounds holds',
+  (n, place) => {
+    const chain = textbook(lossy(n, n - 1, 40));
+    const i = place % length(chain.derivation);
+    const link = [{ ...at(chain, i), witness: undefined }, at(chain, i + 1n)];
+    expect(check(chain.model, link).kind).toBe('accepted');
+  },
+);
+
+test('the kernel says of changed chains what a naive checker says', () => {
+  const seen = new Set<string>();
+  for (const { model, steps } of lossMutants(IN_CI ? 100_000 : 2000)) {
+    const verdict = check(model, steps);
+    const what = verdict.kind === 'accepted' ? verdict.claim : verdict.fault.code;
+    const said = verdict.kind === 'accepted' ? what : `${what.split('.')[0]} ${verdict.index}`;
+    expect(said).toBe(judgeLosses(model, steps));
+    seen.add(what);
+  }
+  for (const it of ['bound', 'link.view-differs', 'execution.too-many-lost'])
+    expect(seen).toContain(it);
+}, 600_000);
+
+test('the table keeps the first f lost messages of each round', () => {
+  const model = lossy(3, 3, 2);
+  expect(failuresOf(model).allowed(x('000 p0/1 p1/1 p2/1 p0/2'), model)).toEqual(
+    x('000 p0/1 p1/1-p0 p0/2'),
+  );
+});
+
+test.each([
+  'check -n 2 -f 1',
+  'graph -n 3 -f 1 -r 2',
+  "view '01 p0/1' -f 1",
+  "similar '00 p0/1' '00 p1/1' -f 1",
+  ...['text', 'svg', 'mermaid'].map((it) => `draw -n 3 -f 2 --link 3 --format ${it}`),
+])('%s blames no process', async (line) => {
+  const { stdout, stderr } = await sameview(`${line} --failures message-loss`);
+  expect(stderr).toBe('');
+  expect(stdout).not.toMatch(/faulty|omits|p\d (fails|crashes)|undefined/);
+});
+
+test('a slip in a lost message is mended like one in a crash', () => {
+  expect(mended('000 p0 / 1 - 1', false)).toBe('000 p0/1-p1');
+  expect(mended('000 p0/1-p1, p1/1', false)).toBe('000 p0/1-p1 p1/1');
+  expect(mended('000 p0@1-p1/p2', false)).toBe('000 p0@1-p1,p2');
+});
