@@ -16,7 +16,7 @@ export const CODES = {
   'format.version': 'this program does not know this version of the format',
   'format.duplicate-key': 'a key is given twice',
   'model.processes': 'n is not from 1 to 1000',
-  'model.faulty': 'f is not from 0 to n',
+  'model.faulty': 'f is not from 0 to n, or to n(n−1) where it counts messages',
   'model.rounds': 'rounds is not from 0 to 1000',
   'model.failures': 'there is no kind of failures with this name',
   'model.values': 'values is not from 2 to 10',

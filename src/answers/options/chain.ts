@@ -8,6 +8,7 @@ import {
   type Strategy,
 } from '../../lower-bound/chain/strategy.js';
 import { Refusal } from '../refusal.js';
+import { modelArguments } from './model.js';
 import { bigNumber } from './number.js';
 
 export function strategyOption() {
@@ -43,5 +44,8 @@ export function chainFor(strategy: Strategy, model: Model): Chain {
 /** @throws Refusal if the strategy builds no chain in this model */
 export function assertBuilt(strategy: Strategy | 'shortest', model: Model): void {
   const refused = notBuilt(strategy, model);
-  if (refused) throw new Refusal(refused);
+  if (refused === undefined) return;
+  const needsSearch = notBuilt('textbook', model) && !notBuilt('shortest', model);
+  const hint = `"sameview generate ${modelArguments(model)} --strategy shortest" searches for one`;
+  throw new Refusal(needsSearch ? { ...refused, hint } : refused);
 }

@@ -52,9 +52,10 @@ export function processesOption(description = 'number of processes') {
 }
 
 export function faultyOption() {
-  return new Option('-f, --faulty <count>', 'number of processes that may be faulty').argParser(
-    wholeNumber,
-  );
+  return new Option(
+    '-f, --faulty <count>',
+    'most faulty processes, or lost messages per round',
+  ).argParser(wholeNumber);
 }
 
 export function roundsOption(description = 'number of rounds (default: the same as -f)') {
@@ -62,9 +63,7 @@ export function roundsOption(description = 'number of rounds (default: the same 
 }
 
 export function failuresOption() {
-  return new Option('--failures <kind>', 'how faulty processes may fail (default: crash)').choices(
-    FAILURES,
-  );
+  return new Option('--failures <kind>', 'what may fail (default: crash)').choices(FAILURES);
 }
 
 export function valuesOption() {

@@ -133,3 +133,19 @@ test('a slip in a lost message is mended like one in a crash', () => {
   expect(mended('000 p0/1-p1, p1/1', false)).toBe('000 p0/1-p1 p1/1');
   expect(mended('000 p0@1-p1/p2', false)).toBe('000 p0@1-p1,p2');
 });
+
+test.each([
+  ['-n 3 -f 1', '--strategy shortest" searches'],
+  ['-n 4 -f 2 -r 3', '3 rounds are enough to solve consensus: every process that knows'],
+  ['-n 2 -f 1 --strategy short', 'made of crashes'],
+  ['-n 12 -f 9 -r 2 --strategy shortest', 'take fewer processes'],
+  ['-n 4 -f 3 --agreement 2', 'no process crashes'],
+])('generate %s says why it writes no chain', async (options, words) => {
+  const { stdout, stderr } = await sameview(`generate ${options} --failures message-loss`);
+  expect(stdout).toBe('');
+  expect(stderr).toContain(words);
+});
+
+test('draw finds the model of lost messages by itself', async () => {
+  expect((await sameview("draw '000 p0/2 p1/2'")).stdout).toMatch(/round 2.*× lost/s);
+});

@@ -1,7 +1,11 @@
 import type { Failures } from '../../../kernel/model/model.js';
 import type { Excerpt, NumberedStep } from '../../../lower-bound/chain/excerpt.js';
 import { FAILURES, failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
-import { OMISSION_KINDS, OMISSION_SIGNS } from '../../../lower-bound/failures/omissions.js';
+import {
+  FAILURE_SIGN,
+  OMISSION_KINDS,
+  OMISSION_SIGNS,
+} from '../../../lower-bound/failures/omissions.js';
 import { assertChainDrawable } from '../../drawable.js';
 import { executionArgument } from '../../options/execution.js';
 import { usageError } from '../../refusal.js';
@@ -39,15 +43,20 @@ export function givenExecutions(texts: readonly string[], options: DrawOptions):
   return { model, steps };
 }
 
+const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
+
+/** Where f counts messages, all of them may be lost: a picture does not show f. */
 function smallestModel(
   texts: readonly string[],
   { faulty, rounds, failures = mildestFailures(texts) }: DrawOptions,
 ): { faulty: number; rounds: number; failures: Failures; values: number } {
-  const named = texts.map((text) => [...text.matchAll(/p(\d{1,4})[@!?](\d{1,4})/g)]);
+  const named = texts.map((text) => [...text.matchAll(FAILURE)]);
   const faultyIn = named.map((matches) => new Set(matches.map((it) => it[1])).size);
   const roundsIn = named.flat().map((it) => Number(it[2]));
+  const n = Math.min(...texts.map((text) => /\d+/.exec(text)?.[0].length ?? 1));
+  const f = failuresOf({ failures }).blamesProcesses ? Math.max(...faultyIn) : n * (n - 1);
   return {
-    faulty: faulty ?? Math.max(...faultyIn),
+    faulty: faulty ?? f,
     rounds: rounds ?? faulty ?? Math.max(1, ...roundsIn),
     failures,
     values: Math.max(2, ...texts.map(valuesIn)),
@@ -61,7 +70,7 @@ function mildestFailures(texts: readonly string[]): Failures {
   );
   const isEnough = (failures: Failures): boolean =>
     omitted.every((kind) => failuresOf({ failures }).omits.includes(kind));
-  return omitted.length === 0 ? 'crash' : FAILURES.find(isEnough)!;
+  return omitted.length === 0 ? 'crash' : (FAILURES.find(isEnough) ?? FAILURES.at(-1)!);
 }
 
 /** How many values a model needs so that these inputs can be proposed in it. */

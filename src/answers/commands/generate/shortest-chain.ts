@@ -1,6 +1,7 @@
 import type { Model } from '../../../kernel/model/model.js';
 import type { Chain } from '../../../lower-bound/chain/chain.js';
 import { chainFromSteps } from '../../../lower-bound/chain/chain-from-steps.js';
+import { notBuilt } from '../../../lower-bound/chain/strategy.js';
 import { modelWords } from '../../../lower-bound/chain/variant.js';
 import {
   canBeRenamed,
@@ -31,6 +32,8 @@ function tooLarge(model: Model, why: string): Refusal {
     code: 'chain.too-large',
     at: undefined,
     message: `too many executions to search for a shortest chain for ${modelWords(model)}: ${why}`,
-    hint: '--strategy textbook writes a chain of any length at once',
+    hint: notBuilt('textbook', model)
+      ? 'take fewer processes or rounds'
+      : '--strategy textbook writes a chain of any length at once',
   });
 }

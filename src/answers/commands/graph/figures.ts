@@ -60,7 +60,7 @@ function isRenamedIn(model: Model, { symmetry }: GraphOptions): boolean {
 /** Says how much memory a long search takes. */
 async function announceSize(context: Context, model: Model, isRenamed: boolean): Promise<void> {
   const { states, bytes } = estimate(model, isRenamed);
-  if (states < 200_000 || !Number.isFinite(states)) return;
+  if (states < 200_000 || !(states <= Number.MAX_SAFE_INTEGER)) return;
   const size = bytes < 1e9 ? `${Math.ceil(bytes / 1e6)} MB` : `${(bytes / 1e9).toPrecision(2)} GB`;
   await context.note(`about ${grouped(Math.ceil(states))} states, about ${size} of memory\n`);
 }
