@@ -8,6 +8,7 @@ import { embeddedChain } from '../embedded-chain.js';
 import { clamp } from '../position.js';
 import { rejectedLink } from '../rejected-link.js';
 import type { GeneratedChain, GivenChain, VerdictWords } from '../subject/subject.js';
+import { hasTour } from '../tour/tour-model.js';
 import type { AddressBar, Movement } from './address-bar.js';
 import { fill, h, label, set } from './dom.js';
 import { fillScreen } from './fill-screen.js';
@@ -94,7 +95,7 @@ export class ChainPage implements Mode {
         facts: factsOf(subject, this.#context.chain.last),
         help: 'chain',
         picture: () => this.#proof.picture(),
-        hasTour: subject.kind === 'generated',
+        hasTour: subject.kind === 'generated' && hasTour(subject.model),
       }),
       this.#proof.element,
     );

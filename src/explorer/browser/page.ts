@@ -1,5 +1,6 @@
 import { marker, markers } from '../../draw/svg.js';
 import type { PageSubject } from '../subject/subject.js';
+import { hasTour } from '../tour/tour-model.js';
 import { AddressBar } from './address-bar.js';
 import { ChainPage } from './chain-page.js';
 import { h } from './dom.js';
@@ -38,7 +39,8 @@ function modesOf(subject: PageSubject, addressBar: AddressBar): ModeBuilders {
     subject.kind !== 'run' && hasEditor()
       ? [['edit', () => new EditPage(subject, addressBar)]]
       : [];
-  if (subject.kind !== 'generated') return new Map([['proof', proof], ...edit]);
+  if (subject.kind !== 'generated' || !hasTour(subject.model))
+    return new Map([['proof', proof], ...edit]);
   return new Map([
     ['tour', () => new TourView(subject, addressBar)],
     ['proof', proof],

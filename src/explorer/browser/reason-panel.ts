@@ -78,8 +78,9 @@ function paragraph(sentences: readonly string[]): HTMLElement | undefined {
 function conclusionOf({ before, after, comparison, witness, decisions }: ShownLink): HTMLElement {
   if (witness === undefined || comparison.witnesses.length === 0)
     return faultWords(endWords(comparison));
+  const why = comparison.standings[witness]?.faulty ? 'is faulty' : 'sees a difference';
   if (!comparison.witnesses.includes(witness))
-    return faultWords(`p${witness} is not a witness: it is faulty, or it sees a difference.`);
+    return faultWords(`p${witness} is not a witness: it ${why}.`);
   if (decisions === undefined) return h('p', {}, ...explained(conclusion(witness)));
   const [first, second] = [before, after].map(({ index }) => `execution ${positionWords(index)}`);
   const words = brokenConclusion(comparison, witness, [

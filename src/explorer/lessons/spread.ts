@@ -108,7 +108,7 @@ function silenceWords(
 ): readonly string[] {
   const silent = known.filter((p) => {
     const silence = silenceAfter(comparison.standings[p]!.difference!.round, p, comparison);
-    return silence === 'crash' || silence === 'omission';
+    return silence === 'crash' || silence === 'omission' || silence === 'lost';
   });
   if (silent.length === 0) return [];
   const isOver = comparison.standings.every(({ difference }) => (difference?.round ?? 0) <= round);

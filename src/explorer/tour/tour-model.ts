@@ -1,4 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { count } from '../../words/count.js';
 
 /** A moving picture of a larger model is unreadable. */
@@ -29,4 +30,9 @@ export function isSameChain(model: Model, shown: Model): boolean {
   const { n, f, rounds, failures = 'crash', values = 2 } = model;
   const isUsual = failures === 'crash' && values === 2;
   return isUsual && n === shown.n && f === shown.f && rounds === shown.rounds;
+}
+
+/** The tour and the exercises tell the proof by crashes, which holds where processes may fail. */
+export function hasTour(model: Model): boolean {
+  return failuresOf(model).blamesProcesses;
 }
