@@ -11,7 +11,7 @@ import { exactNumber } from '../../words/json.js';
 
 /** What any chain of this length says about randomised algorithms. */
 export function chanceWords({ rounds }: Model, links: number | bigint): string {
-  const share = links < 1e12 ? `1/${BigInt(links) + 1n}` : '1/(links + 1)';
+  const share = links < 1e12 ? `1/${BigInt(links) + 1n}` : '1/(links+1)';
   return (
     `Every randomised algorithm of ${count(rounds, 'round')} fails in some execution with ` +
     `probability at least ${share}, if the failures are fixed before the coins are thrown.`
@@ -30,9 +30,7 @@ export function shortestWords(model: Model, links: number): readonly string[] {
     `In approximate agreement on [0, 1], two correct processes sometimes decide ${apart} apart ` +
       'or more.',
     ...(isExact(model)
-      ? [
-          'Both are exact if validity is demanded only where nothing fails (and the coin is common).',
-        ]
+      ? ['Both are exact with a common coin, if validity is demanded only where nothing fails.']
       : []),
   ];
 }

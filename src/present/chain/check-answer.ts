@@ -14,7 +14,7 @@ import { renderDiagnostic } from '../diagnostic.js';
 import { simplicesConclusion, simplicesData } from '../set-agreement/conclusion.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { chanceData, chanceWords } from './chance.js';
+import { chanceData } from './chance.js';
 import type { AllFaults, CheckResult, ProvenChain, RejectedFile } from './check-result.js';
 import { conclusion } from './conclusion.js';
 import { renderStandings } from './standings.js';
@@ -39,8 +39,7 @@ const OUTCOMES = {
 
 function textOf(result: CheckResult, style: Style): string {
   if (result.kind === 'rejected' && result.all) return allFaultsText(result, result.all, style);
-  if ('verdict' in result)
-    return `${style.good('accepted')}: ${sentences(result).join('\n')}\n${chanceLine(result)}`;
+  if ('verdict' in result) return `${style.good('accepted')}: ${sentences(result).join('\n')}\n`;
   const diagnostic = `${renderDiagnostic(result.diagnostic, result.file, style)}\n`;
   switch (result.kind) {
     case 'invalid': {
@@ -52,11 +51,6 @@ function textOf(result: CheckResult, style: Style): string {
     case 'rejected':
       return diagnostic + rejectedText(result, style);
   }
-}
-
-function chanceLine(result: CheckResult): string {
-  if (result.kind !== 'accepted' || result.verdict.claim !== 'bound') return '';
-  return `${chanceWords(result.verdict.model, result.verdict.links)}\n`;
 }
 
 function rejectedText({ rejected, model, links }: RejectedFile, style: Style): string {
@@ -80,7 +74,7 @@ function allFaultsText(
 function sentences(result: Extract<CheckResult, { verdict: object }>): readonly string[] {
   return result.kind === 'simplices'
     ? simplicesConclusion(result.verdict)
-    : conclusion(result.verdict);
+    : conclusion(result.verdict, { withChance: true });
 }
 
 function findingsOf(result: CheckResult): readonly Finding[] {

@@ -5,10 +5,11 @@ import type { Merged } from '../../lower-bound/chain/shard/merge.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { count } from '../../words/count.js';
+import { chanceWords } from './chance.js';
 import type { ProvenChain } from './check-result.js';
 
 /** What an accepted chain proves, or a proof that stands for one: a sentence per line. */
-export function conclusion(proven: ProvenChain): readonly string[] {
+export function conclusion(proven: ProvenChain, { withChance = false } = {}): readonly string[] {
   const { claim, model, links, start, end } = proven;
   if (links.toString() === '0')
     return [
@@ -22,7 +23,14 @@ export function conclusion(proven: ProvenChain): readonly string[] {
       ? [`It takes ${count(proven.cases.length, 'case')} of its lemmas, each checked once.`]
       : [];
   const proves = claim === 'bound' ? boundWords(model) : similarWords(proven);
-  return [ends, ...checked, ...proves, ...('results' in proven ? [trustWords(proven)] : [])];
+  const chance = withChance && claim === 'bound' ? [chanceWords(model, links)] : [];
+  return [
+    ends,
+    ...checked,
+    ...proves,
+    ...chance,
+    ...('results' in proven ? [trustWords(proven)] : []),
+  ];
 }
 
 function trustWords({ results }: Merged): string {

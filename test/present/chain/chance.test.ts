@@ -30,7 +30,7 @@ test.each([
 
 test('a length with many digits is exact in JSON, and not repeated in the text', () => {
   expect(chanceData(10n ** 20n)).toEqual({ failsOneIn: '100000000000000000001' });
-  expect(chanceWords({ n: 30, f: 20, rounds: 20 }, 10n ** 20n)).toContain('1/(links + 1)');
+  expect(chanceWords({ n: 30, f: 20, rounds: 20 }, 10n ** 20n)).toContain('1/(links+1)');
 });
 
 test.each<Model>([
