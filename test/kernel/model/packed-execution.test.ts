@@ -57,14 +57,11 @@ law([several], { numRuns: 300 })(
     ];
     for (const execution of executions) {
       expect(pattern.load(execution)).toBeUndefined();
-      for (const p of processes) {
-        expect(pattern.isFaulty(p)).toBe(!isCorrect(execution, p));
-        for (const round of rounds) {
-          expect(pattern.computes(p, round)).toBe(isUp(execution, p, round));
-          const heard = processes.filter((q) => pattern.hears(p, q, round));
-          expect(heard).toEqual(processes.filter((q) => isDelivered(execution, q, p, round)));
-        }
-      }
+      const isWrongIn = (p: number, round: number): boolean =>
+        pattern.computes(p, round) !== isUp(execution, p, round) ||
+        processes.some((q) => pattern.hears(p, q, round) !== isDelivered(execution, q, p, round));
+      expect(processes.filter((p) => pattern.isFaulty(p) === isCorrect(execution, p))).toEqual([]);
+      expect(processes.filter((p) => rounds.some((round) => isWrongIn(p, round)))).toEqual([]);
     }
   },
 );

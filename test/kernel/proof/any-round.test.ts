@@ -63,7 +63,7 @@ const MODELS: readonly Model[] = [
 ];
 
 const aMutantOf = (proofs: readonly Proof<string>[]): fc.Arbitrary<Proof<string>> =>
-  fc.constantFrom(...proofs).chain((proof) => fc.constantFrom(proof, ...mutants(proof)));
+  fc.oneof(...proofs.map((proof) => fc.constantFrom(proof, ...mutants(proof))));
 
 /** The same proof, but each lemma also takes its round as a number. So no two cases are alike. */
 function withRounds({ lemmas, theorem }: Proof<string>): Proof<string> {

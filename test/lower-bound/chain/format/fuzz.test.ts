@@ -34,22 +34,12 @@ const files = fc.oneof(
 );
 
 law([files], { numRuns: 4000 })(
-  'any bytes end in an answer, at a place inside the file',
+  'any bytes end in an answer, at a place inside the file, with a pointer that leads somewhere',
   async (bytes) => {
     for (const result of [(await read([bytes])).result, await readStrictly([bytes])]) {
       const at = result.kind === 'invalid' ? result.diagnostic.at : result.at;
       expect(at && isInside(at, bytes)).toBe(true);
       if (result.kind === 'invalid') expect(Object.keys(CODES)).toContain(result.diagnostic.code);
-    }
-  },
-);
-
-law([files], { numRuns: 2000 })(
-  'a JSON pointer leads to something that is there',
-  async (bytes) => {
-    const results = [(await read([bytes])).result, await readStrictly([bytes])];
-    for (const result of results) {
-      const at = result.kind === 'invalid' ? result.diagnostic.at : result.at;
       if (at?.pointer === undefined) continue;
       const values = possibleValues(bytes, at.line, at.pointer);
       if (values.length > 0)
