@@ -10,10 +10,24 @@ export const IN_CI = process.env['CI'] === 'true';
 /** Outside CI one case in this many is tried, each time others. */
 const ONE_IN = IN_CI ? 1 : 4;
 
+/** Tests of mutants need every case, too, but not more draws. */
+const TRIES_ALL = IN_CI || process.env['ALL_CASES'] === 'true';
+
 /** The cases that are tried, spread evenly over all that there are. */
 export function tried<Case>(cases: readonly Case[]): readonly Case[] {
+  if (TRIES_ALL) return cases;
   const first = Number(process.env['SEED'] ?? Math.floor(Math.random() * ONE_IN)) % ONE_IN;
   return cases.filter((_, i) => i % ONE_IN === first);
+}
+
+/** The seeds that are tried, of those from 0 to `count` − 1. */
+export function seeds(count: number): readonly number[] {
+  return tried(Array.from({ length: count }, (_, seed) => seed));
+}
+
+/** Rows of a table that differ from the others only in size, and take seconds: CI tries them. */
+export function largest<const Case>(...cases: readonly Case[]): readonly Case[] {
+  return TRIES_ALL ? cases : [];
 }
 
 /** A test that a law holds for whatever values are drawn. A failure says which, and the seed. */

@@ -9,7 +9,7 @@ import type { Model } from '../../src/kernel/model/model.js';
 import { judgeChain } from '../../src/lower-bound/chain/chain-judge.js';
 import { formatExecution } from '../../src/lower-bound/chain/notation.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
-import { law } from '../law.js';
+import { law, tried } from '../law.js';
 import { x } from '../notation.js';
 import { everyExecution } from '../oracle/enumerate.js';
 import { witnessesOf } from '../oracle/similar.js';
@@ -102,7 +102,7 @@ law([anySeed], { numRuns: 40 })(
   async (seed) => {
     const { solution, isRightChain, model } = exerciseOf('missing', seed)!;
     const [first, last] = [solution[0]!, solution[2]!];
-    for (const middle of EVERY) {
+    for (const middle of tried(EVERY)) {
       const isBetween = [first, last].every((end) => witnessesOf(model, end, middle).length > 0);
       expect(await isRightChain([first, middle, last]), formatExecution(middle)).toBe(isBetween);
     }
@@ -145,7 +145,7 @@ law([anySeed], { numRuns: 60 })(
   async (seed) => {
     const { task, solution, isRightChain, model } = exerciseOf('next', seed)!;
     const before = solution[0]!;
-    for (const after of EVERY) {
+    for (const after of tried(EVERY)) {
       const isNext =
         isAsTold(task, model, before, after) && witnessesOf(model, before, after).length > 0;
       expect(await isRightChain([before, after]), `${task} ${formatExecution(after)}`).toBe(isNext);

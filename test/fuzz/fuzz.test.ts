@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { seeds } from '../law.js';
 import { caseOf } from './cases.js';
 import { faultOf } from './fault.js';
 
@@ -16,7 +17,7 @@ afterAll(() => rmSync(empty, { recursive: true }));
 
 test('no mutated input brings the program to a stack trace, to a halt or to raw text', async () => {
   const faults: string[] = [];
-  for (let i = 0; i < CASES; i++) {
+  for (const i of seeds(CASES)) {
     const fault = await faultOf(caseOf(i), empty);
     if (fault !== undefined) faults.push(`${i}: ${caseOf(i).argv.join(' ')}: ${fault}`);
   }

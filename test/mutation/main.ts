@@ -78,6 +78,7 @@ async function fatesOf(mutants: readonly Mutant[]): Promise<readonly Fate[]> {
     isolate: false,
     maxWorkers: 1,
     exclude: SLOW,
+    env: { ALL_CASES: 'true' },
     // The runner has a seed of its own.
     setupFiles: [],
     reporters: [{ onTestCaseResult: tellFailure, onUserConsoleLog: tell }],

@@ -13,6 +13,7 @@ import { uselessCheckpoints } from '../../src/rollback-recovery/useless.js';
 import { type Workload, workload } from '../../src/rollback-recovery/workload.js';
 import { runFault } from '../../src/run/fault.js';
 import type { Event, Run } from '../../src/run/run.js';
+import { seeds } from '../law.js';
 
 const NAMES = Object.keys(POLICIES) as PolicyName[];
 
@@ -42,7 +43,7 @@ describe.each(NAMES)('%s', (name) => {
     'makes runs, on channels that keep the order, in which the application does the same ' +
       'as under any other policy',
     () => {
-      for (let seed = 0; seed < 300; seed++) {
+      for (const seed of seeds(300)) {
         const load = small(seed);
         const { run, times } = simulate(load, name);
         expect(runFault(run)).toBeUndefined();
@@ -106,16 +107,17 @@ test('a message does not overtake a marker that was sent before it at the same t
 });
 
 test.each(['index-based', 'fixed-dependency', 'coordinated'] as const)(
-  '%s leaves no useless checkpoint, in 10,000 runs',
+  '%s leaves no useless checkpoint',
   (name) => {
     let forced = 0;
-    for (let seed = 0; seed < 10_000; seed++) {
+    const some = seeds(10_000);
+    for (const seed of some) {
       const simulation = simulate(small(seed), name);
       forced += simulation.forced;
       if (uselessCheckpoints(patternOf(simulation.run)).length > 0)
         expect.fail(`a useless checkpoint with seed ${seed}`);
     }
-    expect(forced).toBeGreaterThan(10_000);
+    expect(forced).toBeGreaterThan(some.length);
   },
 );
 
@@ -129,7 +131,8 @@ test('without a policy there are useless checkpoints', () => {
 
 test('coordinated processes never go back past the last complete snapshot', () => {
   let complete = 0;
-  for (let seed = 0; seed < 1000; seed++) {
+  const some = seeds(1000);
+  for (const seed of some) {
     for (const { recovery } of crashes(simulate(small(seed), 'coordinated'), seed)) {
       const { states } = recovery.pattern;
       const taken = Math.min(...states.map((list) => list.at(-1)!.checkpoint));
@@ -138,7 +141,7 @@ test('coordinated processes never go back past the last complete snapshot', () =
         expect(states[p]![state]!.checkpoint).toBeGreaterThanOrEqual(taken);
     }
   }
-  expect(complete).toBeGreaterThan(500);
+  expect(complete).toBeGreaterThan(some.length / 2);
 });
 
 function crashes(simulation: ReturnType<typeof simulate>, seed: number) {

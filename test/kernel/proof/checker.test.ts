@@ -8,7 +8,7 @@ import { evaluate, holds, type Proof } from '../../../src/kernel/proof/proof.js'
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { textbookProof } from '../../../src/lower-bound/proof/textbook.js';
-import { law } from '../../law.js';
+import { largest, law } from '../../law.js';
 import { provable } from '../../lower-bound/chain/sizes.js';
 import { mutants } from '../../lower-bound/proof/mutants.js';
 import { check, proofOf, resolvedOf, shipped } from '../../lower-bound/proof/read.js';
@@ -17,15 +17,15 @@ import { unroll } from '../../oracle/unroll.js';
 
 const proofs = await shipped();
 const written = proofs.map(({ read }) => read.written);
+const slipped = written.flatMap(mutants);
 
 const MODELS: readonly Model[] = [
   { n: 2, f: 1, rounds: 0 },
   { n: 3, f: 1, rounds: 1 },
   { n: 4, f: 2, rounds: 2 },
-  { n: 4, f: 3, rounds: 2 },
   { n: 4, f: 1, rounds: 2 },
   { n: 3, f: 2, rounds: 2 },
-  { n: 5, f: 3, rounds: 2 },
+  ...largest({ n: 4, f: 3, rounds: 2 }, { n: 5, f: 3, rounds: 2 }),
 ];
 
 /**
@@ -110,11 +110,7 @@ describe(
     test.each(MODELS)(
       'for every proof that is one slip away from those that come along: n=$n f=$f rounds=$rounds',
       (model) => {
-        const seen = new Set(
-          written
-            .flatMap((proof) => [proof, ...mutants(proof)])
-            .map((proof) => agree(proof, model)),
-        );
+        const seen = new Set([...written, ...slipped].map((proof) => agree(proof, model)));
         expect([...seen].sort()).toEqual(
           expect.arrayContaining(['accepted', 'rejected', 'nonsense']),
         );

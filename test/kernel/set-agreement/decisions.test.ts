@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SetAgreementModel } from '../../../src/kernel/set-agreement/model.js';
 import type { Simplex } from '../../../src/kernel/set-agreement/verdict.js';
-import { law } from '../../law.js';
+import { largest, law } from '../../law.js';
 import { isCorrect } from '../../oracle/views.js';
 import { tool } from '../../tool.js';
 import { decisionFormula, hasNoDecision } from './no-decision.js';
@@ -83,10 +83,6 @@ const PROOFS = [
   model,
   simplices: simplicesOf(model),
 }));
-const LARGE = {
-  model: { n: 7, f: 4, rounds: 2, agreement: 2 },
-  simplices: simplicesOf({ n: 7, f: 4, rounds: 2, agreement: 2 }),
-};
 
 /**
  * How many simplices decide k + 1 values, if each view decides one that it knows of; `draws` say
@@ -113,9 +109,10 @@ law([fc.constantFrom(...PROOFS), fc.infiniteStream(fc.nat(9))], { numRuns: 100 }
   },
 );
 
-law([fc.infiniteStream(fc.nat(9))], { numRuns: 3 })('so it is over two rounds', (draws) => {
-  expect(tornApart(LARGE.simplices, LARGE.model, draws) % 2).toBe(1);
-});
+for (const model of largest({ n: 7, f: 4, rounds: 2, agreement: 2 }))
+  law([fc.infiniteStream(fc.nat(9))], { numRuns: 3 })('so it is over two rounds', (draws) => {
+    expect(tornApart(simplicesOf(model), model, draws) % 2).toBe(1);
+  });
 
 const PROOF_AND_CHANGED = fc
   .constantFrom(...PROOFS)

@@ -16,6 +16,7 @@ import {
 } from '../../../src/lower-bound/chain/derivation.js';
 import { STRATEGIES } from '../../../src/lower-bound/chain/strategy.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { tried } from '../../law.js';
 import { x } from '../../notation.js';
 import { provable, sizes } from './sizes.js';
 import { stepsOf } from './steps.js';
@@ -31,7 +32,7 @@ const trees = [
   ...sizes(5).map((model) => ({ ...model, strategy: 'short' as const })),
 ];
 
-describe.each(trees)(
+describe.each(tried(trees))(
   'in the whole $strategy tree of $n processes, $f failures and $rounds rounds',
   ({ strategy, ...model }) => {
     const { derivation } = STRATEGIES[strategy](model);

@@ -9,6 +9,7 @@ import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { expand } from '../../../src/lower-bound/proof/expand.js';
+import { largest } from '../../law.js';
 import { unroll } from '../../oracle/unroll.js';
 import { provable } from '../chain/sizes.js';
 import { stepsOf } from '../chain/steps.js';
@@ -36,7 +37,7 @@ function chainOf(proof: Proof<number>, model: Model): Chain {
 const MODELS: readonly Model[] = [
   { n: 3, f: 1, rounds: 1 },
   { n: 4, f: 2, rounds: 2 },
-  { n: 5, f: 3, rounds: 2 },
+  ...largest({ n: 5, f: 3, rounds: 2 }),
 ];
 
 test.each(MODELS)(
@@ -90,7 +91,7 @@ test('a lemma for any stretch of a chain leaves the chain as it is', () => {
   );
 });
 
-describe.each(proofs)('$name', ({ name, read }) => {
+describe.each(proofs)('$name', ({ read }) => {
   test('stands for a chain of the bound, as long as the checker says', () => {
     for (const model of provable(5)) {
       const verdict = check(read.proof, model);
@@ -122,7 +123,6 @@ describe.each(proofs)('$name', ({ name, read }) => {
       }),
       { numRuns: 5 },
     );
-    expect(name).not.toBe('');
   });
 });
 

@@ -15,6 +15,7 @@ import { outline } from '../../../src/lower-bound/similarity-graph/outline.js';
 import { ruleOf } from '../../../src/lower-bound/similarity-graph/rule.js';
 import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
+import { largest } from '../../law.js';
 import { x } from '../../notation.js';
 import { witnessesOf } from '../../oracle/similar.js';
 import { tool } from '../../tool.js';
@@ -109,7 +110,7 @@ describe('the rule that the components give', () => {
     [3, 2, 2],
     [3, 3, 2],
     [4, 1, 2],
-    [4, 3, 3],
+    ...largest([4, 3, 3]),
   ] as const;
 
   test.each(APART)('solves consensus for (%i,%i,%i), in every execution', async (n, f, rounds) => {

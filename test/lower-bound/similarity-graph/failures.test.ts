@@ -22,6 +22,7 @@ import {
 } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { type Survey, shortest, survey } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
+import { tried } from '../../law.js';
 import {
   correctViews,
   decisionsIn,
@@ -76,7 +77,7 @@ const nameOf = ({ n, f, rounds, failures, values }: Model): string =>
   `(${n},${f},${rounds}), ${failures}, ${values} values`;
 const NAMED = MODELS.map((model) => [nameOf(model), model] as const);
 
-describe.each(NAMED)('the similarity graph of %s', (_, model) => {
+describe.each(tried(NAMED))('the similarity graph of %s', (_, model) => {
   const figures = failingFigures(model);
 
   test('that lists every facet has the figures that brute force finds', () => {
@@ -105,14 +106,14 @@ test(
   },
 );
 
-test.each(NAMED.filter(([, { n, values }]) => n < 4 && values === 2))(
+test.each(tried(NAMED.filter(([, { n, values }]) => n < 4 && values === 2)))(
   'no chain is shorter where every two executions of %s are compared',
   (_, model) => {
     expect(runToEnd(survey(model)).shortest).toBe(shortestAmongFacets(model));
   },
 );
 
-describe.each(PROCESS_FAILURES)('a shortest chain despite %s', (failures) => {
+describe.each(tried(PROCESS_FAILURES))('a shortest chain despite %s', (failures) => {
   test.each([
     [3, 1, 0, 2, 2],
     [3, 1, 1, 2, 8],
@@ -140,33 +141,32 @@ describe.each(PROCESS_FAILURES)('a shortest chain despite %s', (failures) => {
   );
 });
 
-describe.each(NAMED.filter(([, { n, f, rounds, values }]) => n * f * rounds < 7 && values === 2))(
-  'an execution of %s',
-  (_, model) => {
-    const graph = runToEnd(similarityGraph(model));
+describe.each(
+  tried(NAMED.filter(([, { n, f, rounds, values }]) => n * f * rounds < 7 && values === 2)),
+)('an execution of %s', (_, model) => {
+  const graph = runToEnd(similarityGraph(model));
 
-    test('is told so that the kernel takes it, and has the facet that it is told for', () => {
-      const pattern = new PackedExecution(model);
-      for (let facet = 0; facet < graph.facetCount; facet++) {
-        const execution = executionWith(graph, facet);
-        expect(pattern.load(execution), formatExecution(execution)).toBeUndefined();
-        expect(facetOf(graph, execution), formatExecution(execution)).toBe(facet);
-      }
-    });
+  test('is told so that the kernel takes it, and has the facet that it is told for', () => {
+    const pattern = new PackedExecution(model);
+    for (let facet = 0; facet < graph.facetCount; facet++) {
+      const execution = executionWith(graph, facet);
+      expect(pattern.load(execution), formatExecution(execution)).toBeUndefined();
+      expect(facetOf(graph, execution), formatExecution(execution)).toBe(facet);
+    }
+  });
 
-    test('has the facet of another one exactly if its correct processes see the same', () => {
-      const names = new Names();
-      const facets = new Map<string, number>();
-      for (const failing of everyFailing(model)) {
-        const seen = correctViews(failing, model.rounds, names).join();
-        const facet = facetOf(graph, toldTo(failing, model));
-        expect(facet).toBe(facets.get(seen) ?? facet);
-        facets.set(seen, facet);
-      }
-      expect(new Set(facets.values()).size).toBe(graph.facetCount);
-    });
-  },
-);
+  test('has the facet of another one exactly if its correct processes see the same', () => {
+    const names = new Names();
+    const facets = new Map<string, number>();
+    for (const failing of everyFailing(model)) {
+      const seen = correctViews(failing, model.rounds, names).join();
+      const facet = facetOf(graph, toldTo(failing, model));
+      expect(facet).toBe(facets.get(seen) ?? facet);
+      facets.set(seen, facet);
+    }
+    expect(new Set(facets.values()).size).toBe(graph.facetCount);
+  });
+});
 
 describe('the rule that the components give', () => {
   let folder = '';
@@ -205,7 +205,7 @@ describe('the rule that the components give', () => {
 });
 
 test('a shortest chain has no failure without an effect', () => {
-  for (const failures of PROCESS_FAILURES) {
+  for (const failures of tried(PROCESS_FAILURES)) {
     for (const { execution } of runToEnd(shortest({ n: 4, f: 2, rounds: 2, failures }))!) {
       const { crashes, omissions = [] } = execution;
       expect(omissions.filter(({ peers }) => peers.length === 0)).toEqual([]);

@@ -14,6 +14,7 @@ import {
   survey,
 } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
+import { largest } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { figuresOf } from '../../oracle/graph.js';
 import { isCanonical, shortestByPairs } from '../../oracle/pairs.js';
@@ -149,10 +150,7 @@ test('the executions are those that say nothing twice', () => {
 });
 
 test('brute force finds the same figures', () => {
-  for (const model of [
-    { n: 4, f: 3, rounds: 2 },
-    { n: 3, f: 3, rounds: 3 },
-  ]) {
+  for (const model of [{ n: 3, f: 3, rounds: 3 }, ...largest({ n: 4, f: 3, rounds: 2 })]) {
     const { facets, views, components, shortest } = runToEnd(survey(model));
     expect({
       facets: Number(facets),
@@ -175,8 +173,7 @@ test('the estimate is about right', () => {
   for (const [n, f, rounds, isRenamed] of [
     [5, 3, 3, false],
     [5, 3, 3, true],
-    [6, 3, 3, true],
-    [5, 4, 4, true],
+    ...largest([6, 3, 3, true], [5, 4, 4, true]),
     [5, 3, 2, false],
   ] as const) {
     const { states } = runToEnd(survey({ n, f, rounds }, { isRenamed })).kept;

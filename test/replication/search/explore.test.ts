@@ -14,6 +14,7 @@ import {
   explore,
 } from '../../../src/replication/search/explore.js';
 import { runToEnd } from '../../../src/work.js';
+import { largest, tried } from '../../law.js';
 import { countClasses, countStates, type Small } from '../../oracle/multi-paxos.js';
 
 const SMALL: Small = {
@@ -64,7 +65,7 @@ describe('exploring', () => {
 
   test.each<Small>([
     { ...SMALL, servers: 4, leaders: 1, ballots: 1 },
-    { ...SMALL, leaders: 1, ballots: 2, crashes: 1 },
+    ...largest({ ...SMALL, leaders: 1, ballots: 2, crashes: 1 }),
   ])(
     'takes as one just the states in which servers that never lead have changed places: %j',
     (small) => {
@@ -136,7 +137,7 @@ const UNBROKEN = new Map(
   }),
 );
 
-test.each([...UNBROKEN])('with all rules the same instance is safe: %s', (_, instance) => {
+test.each(tried([...UNBROKEN]))('with all rules the same instance is safe: %s', (_, instance) => {
   expect(runToEnd(explore(instance, OPTIONS)).outcome).toEqual({ kind: 'holds' });
 });
 

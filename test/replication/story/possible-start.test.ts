@@ -4,7 +4,7 @@ import { formatValue } from '../../../src/replication/protocol/command.js';
 import type { Server } from '../../../src/replication/protocol/server.js';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
 import { readStory } from '../../../src/replication/story/read-story.js';
-import { law } from '../../law.js';
+import { largest, law, tried } from '../../law.js';
 import { type AcceptorState, type Corner, keyOf, reachable } from '../../oracle/paxos-votes.js';
 
 /** The story that begins in a state: all that is in stable storage is stated. */
@@ -53,9 +53,11 @@ law(
 
 describe('a story begins in exactly those states that some run of Paxos leads to', () => {
   const corners: readonly Corner[] = [
-    { servers: 3, leaders: 2, ballots: 3, values: ['a1 x=1', 'b1 x=2'] },
     { servers: 3, leaders: 3, ballots: 2, values: ['a1 x=1', 'b1 x=2'] },
-    { servers: 4, leaders: 2, ballots: 2, values: ['a1 x=1', 'b1 x=2'] },
+    ...largest(
+      { servers: 3, leaders: 2, ballots: 3, values: ['a1 x=1', 'b1 x=2'] },
+      { servers: 4, leaders: 2, ballots: 2, values: ['a1 x=1', 'b1 x=2'] },
+    ),
   ];
   test.each(corners)(
     'with $servers servers, $leaders leaders, $ballots ballots',
@@ -119,7 +121,7 @@ describe('a promise that is not stated', () => {
   test('is the lowest with which some run of Paxos leads to the votes', async () => {
     const corner = { servers: 4, leaders: 1, ballots: 2, values: ['a1 x=1'] };
     const wrong: object[] = [];
-    for (const [key, possible] of completionsOf(corner)) {
+    for (const [key, possible] of tried([...completionsOf(corner)])) {
       const state: readonly object[] = JSON.parse(key);
       const found = await promisesOf(corner, state);
       const highest = (promises: readonly number[]): number =>

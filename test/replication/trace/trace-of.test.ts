@@ -7,7 +7,7 @@ import { checkTrace, type TraceVerdict } from '../../../src/replication/trace/ch
 import type { TraceRule } from '../../../src/replication/trace/rule.js';
 import { formatTrace, traceOf } from '../../../src/replication/trace/trace-of.js';
 import { sameview } from '../../cli/sameview.js';
-import { law } from '../../law.js';
+import { law, seeds } from '../../law.js';
 
 const CLUSTER: Cluster = {
   servers: 4,
@@ -64,13 +64,21 @@ const SHOWS: Readonly<Record<BreakableRule, readonly TraceRule[]>> = {
   'reuse-ballot': ['trace.ballot-of-another'],
 };
 
+/** Few schedules show these mistakes, so the search begins at one that is known to. */
+const FIRST_SEEDS: Readonly<Partial<Record<BreakableRule, number>>> = {
+  'stale-promises': 825,
+  'promise-not-raised': 228,
+  'vote-without-ballot': 110,
+  'notice-without-ballot': 766,
+};
+
 describe.each(Object.keys(BREAKABLE_RULES) as BreakableRule[])(
   'the trace of servers that break the rule %s',
   (broken) => {
     const fitting: readonly string[] = SHOWS[broken];
 
     test('is rejected for what it shows of that, always if it leads to a violation', async () => {
-      for (let seed = 0; seed < 30; seed++) {
+      for (const seed of seeds(30)) {
         const { verdict, isViolated } = await checked({ ...CLUSTER, broken }, seed);
         if (verdict.kind !== 'accepted') expect(fitting).toContain(verdict.diagnostic.code);
         else expect(isViolated).toBe(false);
@@ -93,7 +101,7 @@ describe.each(Object.keys(BREAKABLE_RULES) as BreakableRule[])(
         const { verdict } = await checked({ ...CLUSTER, broken }, seed);
         return verdict.kind === 'rejected' && verdict.diagnostic.code === code;
       };
-      let seed = 0;
+      let seed = FIRST_SEEDS[broken] ?? 0;
       while (!(await isShown(seed))) expect(++seed).toBeLessThan(3000);
     });
   },

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JsonReader } from '../../../../src/lower-bound/chain/format/json.js';
-import { law } from '../../../law.js';
+import { law, tried } from '../../../law.js';
 import { CASES } from '../../../rejects/cases.js';
 import { anyCase, chainBytes, damaged, read, readStrictly } from './reading.js';
 
@@ -46,7 +46,7 @@ law([files], { numRuns: 300 })('a file that comes byte by byte reads the same', 
 });
 
 test('every case of the negative suite reads the same byte by byte', async () => {
-  for (const { title, bytes } of CASES) {
+  for (const { title, bytes } of tried(CASES)) {
     expect({ title, ...(await read(singly(bytes))) }).toEqual({ title, ...(await read([bytes])) });
     expect({ title, ...(await readStrictly(singly(bytes))) }).toEqual({
       title,
@@ -56,7 +56,7 @@ test('every case of the negative suite reads the same byte by byte', async () =>
 });
 
 test('a reader may use its chunk again when the next is asked for', async () => {
-  for (const { title, bytes } of CASES) {
+  for (const { title, bytes } of tried(CASES)) {
     const buffer = Buffer.alloc(7);
     const reused = function* (): Generator<Buffer> {
       for (let at = 0; at < bytes.length; at += buffer.length) {

@@ -8,6 +8,7 @@ import {
   type ChainWriter,
   chainWriter,
 } from '../../../../src/lower-bound/chain/format/write.js';
+import { tried } from '../../../law.js';
 import { x } from '../../../notation.js';
 
 const MODEL = { n: 3, f: 1, rounds: 1 };
@@ -55,23 +56,18 @@ function* endless(
 
 const taken = (writer: ChainWriter): string => Buffer.from(writer.take()).toString();
 
-test.each([
-  ['chain', 200_000, 'as it is written', (text: string) => text],
-  ['ndjson', 200_000, 'as it is written', (text: string) => text],
-  ['json', 200_000, 'as it is written', (text: string) => text],
-  [
-    'ndjson',
-    12_000,
-    'with blanks, so that a parser reads it',
-    (text: string) => text.replace(':', ': '),
-  ],
-  [
-    'json',
-    12_000,
-    'with blanks, so that a parser reads it',
-    (text: string) => text.replace(':', ': '),
-  ],
-] as const)(
+const asWritten = (text: string): string => text;
+const spaced = (text: string): string => text.replace(':', ': ');
+
+const CHAINS = [
+  ['chain', 200_000, 'as it is written', asWritten],
+  ['ndjson', 200_000, 'as it is written', asWritten],
+  ['json', 200_000, 'as it is written', asWritten],
+  ['ndjson', 12_000, 'with blanks, so that a parser reads it', spaced],
+  ['json', 12_000, 'with blanks, so that a parser reads it', spaced],
+] as const;
+
+test.each(tried(CHAINS))(
   '%s: %i executions %s need no more memory than the first few',
   async (format, executions, _, spoil) => {
     const checker = new Checker(MODEL);

@@ -9,7 +9,7 @@ import { proofSchema } from '../../../../src/lower-bound/proof/format/schema.js'
 import { writeProof } from '../../../../src/lower-bound/proof/format/write.js';
 import { writeProofJson } from '../../../../src/lower-bound/proof/format/write-json.js';
 import { textbookProof } from '../../../../src/lower-bound/proof/textbook.js';
-import { law } from '../../../law.js';
+import { law, tried } from '../../../law.js';
 import { mutants } from '../mutants.js';
 import { everything, proofOf, resolvedOf, shipped } from '../read.js';
 
@@ -27,7 +27,7 @@ const sane: readonly Proof<string>[] = proofs
 
 test('what is written, as text and as JSON, is read again', async () => {
   const isProof = new Ajv2020({ strict: true }).compile(proofSchema);
-  for (const proof of sane) {
+  for (const proof of tried(sane)) {
     const [text, json] = [writeProof(proof, MODEL), writeProofJson(proof, MODEL)];
     expect(isProof(JSON.parse(json))).toBe(true);
     for (const file of [text, json])
@@ -95,7 +95,7 @@ test('in JSON, blanks in a sum mean nothing', async () => {
 
 test('in JSON, no part may be of another type, and every record has its own fields', async () => {
   const json = JSON.parse(writeProofJson((await proofOf(everything)).written, MODEL));
-  for (const [slip, pointer] of slipsIn(json)) {
+  for (const [slip, pointer] of tried([...slipsIn(json)])) {
     const read = await readProof([Buffer.from(JSON.stringify(slip))]);
     expect(read).toMatchObject({ diagnostic: { code: 'format.schema', at: { pointer } } });
   }
