@@ -13,9 +13,13 @@ type Arbitrary<T> = import('fast-check').Arbitrary<T>;
  */
 export function executions(model: Model): Arbitrary<Execution> {
   const { n, rounds, values = 2 } = model;
-  const { allowed, mostFailing } = failuresOf(model);
+  const { allowed, blamesProcesses, mostFailing } = failuresOf(model);
   const fc = loadFastCheck();
   const inputs = fc.array(fc.nat(values - 1), { minLength: n, maxLength: n });
+  if (!blamesProcesses)
+    return fc
+      .tuple(inputs, losses(fc, model))
+      .map(([proposed, omissions]) => allowed({ inputs: proposed, crashes: [], omissions }, model));
   const faulty = fc.uniqueArray(fc.nat(n - 1), {
     maxLength: rounds === 0 ? 0 : mostFailing(model),
   });
@@ -67,4 +71,19 @@ function failing(fc: FastCheck, process: number, model: Model): Arbitrary<Failin
     crashes: fc.array(crash, { maxLength: 1 }),
     omissions: fc.uniqueArray(omission, { selector: (it) => `${it.round} ${it.kind}` }),
   });
+}
+
+/** Up to f messages of each round. The message from p to q has the number n·p + q. */
+function losses(fc: FastCheck, { n, f, rounds }: Model): Arbitrary<readonly Omission[]> {
+  const processes = [...new Array(n).keys()];
+  const message = fc.nat(n * n - 1).filter((it) => it % (n + 1) !== 0);
+  const ofRound = fc.uniqueArray(message, { maxLength: f, size: 'max' }).map((it) => new Set(it));
+  return fc.array(ofRound, { minLength: rounds, maxLength: rounds }).map((all) =>
+    all.flatMap((lost, i) =>
+      processes.map((process): Omission => {
+        const peers = processes.filter((q) => lost.has(n * process + q));
+        return { process, round: i + 1, kind: 'network', peers };
+      }),
+    ),
+  );
 }

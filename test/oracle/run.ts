@@ -59,11 +59,17 @@ export function isBroken(execution: Execution, decisions: Decisions, problem: Pr
   const { inputs } = execution;
   const values = decisions.map((it) => it?.value);
   const correct = inputs.map((_, p) => isCorrect(execution, p));
+  const isMessageLost = (execution.omissions ?? []).some(
+    (it) => it.kind === 'network' && it.peers.length > 0,
+  );
+  const hasFailure = isMessageLost || correct.includes(false);
   const decided = values.filter((it) => it !== undefined);
   const differ = (some: readonly unknown[]): boolean => new Set(some).size > problem.agreement;
   return problem.properties.some((property) => {
     if (typeof property !== 'string')
-      return property.holds({ inputs, decisions: values, isCorrect: correct }) !== true;
+      return (
+        property.holds({ inputs, decisions: values, isCorrect: correct, isMessageLost }) !== true
+      );
     if (property === 'agreement')
       return differ(values.filter((it, p) => it !== undefined && correct[p]));
     if (property === 'uniform') return differ(decided);
@@ -73,9 +79,10 @@ export function isBroken(execution: Execution, decisions: Decisions, problem: Pr
 
   function isValid(value: number): boolean {
     if (problem.validity === 'proposed') return inputs.includes(value);
-    if (problem.validity === 'unanimous')
+    if (problem.validity === 'weak' && hasFailure) return true;
+    if (problem.validity !== 'commit')
       return inputs.every((it) => it === inputs[0]) ? value === inputs[0] : true;
     if (value === 1) return inputs.every((it) => it === 1);
-    return value === 0 && (inputs.includes(0) || correct.includes(false));
+    return value === 0 && (inputs.includes(0) || hasFailure);
   }
 }

@@ -72,7 +72,7 @@ export function isDelivered(
   return round === crash.round && crash.reaches.includes(to);
 }
 
-/** Does its sender omit to send it, or its receiver to receive it? */
+/** Is it lost by its sender, by its receiver, or by the network? */
 export function isOmitted(
   { omissions = [] }: Execution,
   from: number,
@@ -80,11 +80,12 @@ export function isOmitted(
   round: number,
 ): boolean {
   return omissions.some((it) => {
-    const [omitter, peer] = it.kind === 'send' ? [from, to] : [to, from];
+    const [omitter, peer] = it.kind === 'receive' ? [to, from] : [from, to];
     return it.round === round && it.process === omitter && it.peers.includes(peer);
   });
 }
 
 export function isCorrect({ crashes, omissions = [] }: Execution, p: number): boolean {
-  return [...crashes, ...omissions].every(({ process }) => process !== p);
+  const faults = omissions.filter(({ kind }) => kind !== 'network');
+  return [...crashes, ...faults].every(({ process }) => process !== p);
 }

@@ -36,6 +36,7 @@ Examples:
   sameview refute floodset -n 4 -f 2 -r 2
   sameview refute early-floodset -n 4 -f 2 --exhaustive
   sameview refute floodset -n 5 -f 2 --agreement 2 -r 1
+  sameview refute handshake -n 2 -f 1 --failures message-loss --validity commit
   sameview refute floodset -n 7 -f 5 --random --seed 1 --accept-unproven
 `;
 

@@ -100,7 +100,12 @@ async function replay(
   );
   switch (result.kind) {
     case 'no-model':
-      throw refusedModel(result.fault, { n: execution.inputs.length, f, rounds: rounds ?? 0 });
+      throw refusedModel(result.fault, {
+        n: execution.inputs.length,
+        f,
+        rounds: rounds ?? 0,
+        failures: failures ?? 'crash',
+      });
     case 'no-execution':
       throw refusal(result.fault, result.model);
     case 'faulty':

@@ -59,8 +59,9 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
     .addOption(
       new Option(
         '--validity <kind>',
-        'what may be decided: a proposed value; anything unless all propose the same; or as in ' +
-          'atomic commit, 1 if all vote 1, and 0 if somebody votes 0 or fails',
+        'what may be decided: a proposed value; anything unless all propose the same; as in ' +
+          'atomic commit, 1 if all vote 1, and 0 if one votes 0 or fails or a message is lost; ' +
+          'or anything unless all propose the same and nothing fails',
       ).choices(VALIDITIES),
     )
     .addOption(valuesOption());

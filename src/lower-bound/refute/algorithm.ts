@@ -16,6 +16,8 @@ export interface Summary {
   readonly decisions: readonly (Value | undefined)[];
   /** True for a process that neither crashes nor omits a message. */
   readonly isCorrect: readonly boolean[];
+  /** True if the network loses a message, which makes no process faulty; otherwise left out. */
+  readonly isMessageLost?: boolean;
 }
 
 /** A property of one's own: does it hold? A text says why not. */

@@ -5,6 +5,7 @@ import { eig } from './algorithms/eig.js';
 import { floodmin } from './algorithms/floodmin.js';
 import { floodset } from './algorithms/floodset.js';
 import { forgetfulFloodset } from './algorithms/forgetful-floodset.js';
+import { handshake } from './algorithms/handshake.js';
 import { hastyFloodset } from './algorithms/hasty-floodset.js';
 import { majority } from './algorithms/majority.js';
 import { ownTieBreak } from './algorithms/own-tie-break.js';
@@ -34,4 +35,5 @@ export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm
   ['silent-decider', silentDecider],
   ['absent-is-zero', absentIsZero],
   ['waits-for-all', waitsForAll],
+  ['handshake', handshake],
 ]);

@@ -39,6 +39,7 @@ const NOT_ALLOWED: Readonly<Record<Validity, string>> = {
   proposed: 'which nobody proposes',
   unanimous: 'and all propose another value',
   commit: 'which the votes do not allow',
+  weak: 'although all propose another value and nothing fails',
 };
 
 function failingWords(process: number, execution: Execution): string {

@@ -82,13 +82,14 @@ function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty 
 
 function answerOf(
   holds: Predicate,
-  { inputs, decisions, isCorrect }: Summary,
+  { inputs, decisions, isCorrect, ...rest }: Summary,
   name: string,
 ): boolean | string {
   let answer: unknown;
   try {
     // It gets lists of its own: it may sort them, say.
     answer = holds({
+      ...rest,
       inputs: [...inputs],
       decisions: [...decisions],
       isCorrect: [...isCorrect],

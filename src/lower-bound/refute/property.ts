@@ -1,5 +1,5 @@
 import type { Value } from '../../kernel/model/execution.js';
-import { faultyIn } from '../failures/omissions.js';
+import { faultyIn, isFault } from '../failures/omissions.js';
 import type { Predicate, Summary } from './algorithm.js';
 import type { Outcome } from './outcome.js';
 
@@ -23,11 +23,12 @@ export const DEMANDS: readonly Demand[] = ['agreement', 'validity', 'termination
 /**
  * What may be decided. `proposed`: what some process proposes. `unanimous`: where all propose the
  * same, that; otherwise anything. `commit` (1 is "yes", or to commit; 0 is "no", or to abort): 1
- * only if all say yes, and 0 only if a process says no or fails.
+ * only if all say yes, and 0 only if a process says no or fails, or a message is lost. `weak`: as
+ * `unanimous`, but only where nothing fails; this is all that a chain needs.
  */
 export type Validity = (typeof VALIDITIES)[number];
 
-export const VALIDITIES = ['proposed', 'unanimous', 'commit'] as const;
+export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak'] as const;
 
 /** What an algorithm is to solve. */
 export interface Problem {
@@ -115,11 +116,16 @@ const VIOLATIONS: Readonly<
 const ALLOWS: Readonly<Record<Validity, (summary: Summary, value: Value) => boolean>> = {
   proposed: ({ inputs }, value) => inputs.includes(value),
   unanimous: ({ inputs }, value) => inputs.includes(value) || new Set(inputs).size > 1,
-  commit: ({ inputs, isCorrect }, value) =>
+  commit: (summary, value) =>
     value === 1
-      ? inputs.every((it) => it === 1)
-      : value === 0 && (inputs.includes(0) || isCorrect.includes(false)),
+      ? summary.inputs.every((it) => it === 1)
+      : value === 0 && (summary.inputs.includes(0) || hasFailure(summary)),
+  weak: (summary, value) => hasFailure(summary) || ALLOWS.unanimous(summary, value),
 };
+
+function hasFailure({ isCorrect, isMessageLost = false }: Summary): boolean {
+  return isMessageLost || isCorrect.includes(false);
+}
 
 /** One process for each different value, where they are too many. */
 function disagreement(
@@ -143,7 +149,9 @@ function ownViolation(summary: Summary, { name, holds }: OwnProperty): Violation
 
 function summaryOf({ execution, decisions }: Outcome): Summary {
   const faulty = faultyIn(execution);
+  const isMessageLost = execution.omissions?.some((it) => !isFault(it.kind) && it.peers.length > 0);
   return {
+    ...(isMessageLost && { isMessageLost }),
     inputs: execution.inputs,
     decisions: decisions.map((decision) => decision?.value),
     isCorrect: execution.inputs.map((_, p) => !faulty.has(p)),

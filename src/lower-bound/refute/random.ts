@@ -11,6 +11,7 @@ import { failuresOf } from '../failures/failure-kinds.js';
  */
 export function* randomExecutions(model: Model, seed: number): Generator<Execution, never> {
   const random = new Random(seed);
+  if (!failuresOf(model).blamesProcesses) for (;;) yield losingMessages(model, random);
   for (;;) {
     yield likeInTheProof(model, random);
     yield anyExecution(model, random);
@@ -45,12 +46,10 @@ function likeInTheProof(model: Model, random: Random): Execution {
 }
 
 function anyExecution(model: Model, random: Random): Execution {
-  const { n, rounds, values = 2 } = model;
+  const { n, rounds } = model;
   const { allowed, mostFailing, omits } = failuresOf(model);
   const processes = Array.from({ length: n }, (_, p) => p);
-  const usual = random.below(values);
-  const unusual = random.below(n + 1);
-  const inputs = processes.map(() => (random.below(n) < unusual ? random.below(values) : usual));
+  const inputs = anyInputs(model, random);
   const count = rounds === 0 ? 0 : random.below(mostFailing(model) + 1);
   const crashes = random
     .shuffled(processes)
@@ -95,4 +94,59 @@ function omissionsOf(process: number, model: Model, random: Random): readonly Om
       ...it,
       peers: random.below(2) === 0 ? others : random.shuffled(others).slice(0, random.below(n)),
     }));
+}
+
+function anyInputs({ n, values = 2 }: Model, random: Random): readonly number[] {
+  const usual = random.below(values);
+  const unusual = random.below(n + 1);
+  return Array.from({ length: n }, () =>
+    random.below(n) < unusual ? random.below(values) : usual,
+  );
+}
+
+/** An execution loses at most this many messages, so that the recorder has room for it. */
+const MOST_LOST = 1 << 22;
+
+/**
+ * Independent losses seldom hide anything for long. So the network keeps one trouble for some
+ * rounds, and then has another one.
+ */
+function losingMessages(model: Model, random: Random): Execution {
+  const inputs = anyInputs(model, random);
+  const processes = [...inputs.keys()];
+  const duration = 1 + random.below(model.rounds + 1);
+  const omissions: Omission[] = [];
+  let isLost = trouble(inputs, random);
+  for (let round = 1; round <= model.rounds; round++) {
+    if (random.below(duration) === 0) isLost = trouble(inputs, random);
+    let left = Math.min(model.f, Math.floor(MOST_LOST / model.rounds));
+    for (const process of random.shuffled(processes)) {
+      if (left === 0) break;
+      const lost = processes.filter((to) => to !== process && isLost(process, to));
+      const peers = random
+        .shuffled(lost)
+        .slice(0, left)
+        .sort((p, q) => p - q);
+      left -= peers.length;
+      if (peers.length > 0) omissions.push({ process, round, kind: 'network', peers });
+    }
+  }
+  return { inputs, crashes: [], ...(omissions.length > 0 && { omissions }) };
+}
+
+type Trouble = (from: number, to: number) => boolean;
+
+/** None; a process is not heard, or hears nothing; a value is not heard; a partition; noise. */
+function trouble(inputs: readonly number[], random: Random): Trouble {
+  const victim = random.below(inputs.length);
+  const sides = inputs.map(() => random.below(2));
+  const rate = random.fraction();
+  return random.pick<Trouble>([
+    () => false,
+    (from) => from === victim,
+    (_, to) => to === victim,
+    (from, to) => inputs[from] === inputs[victim] && inputs[to] !== inputs[victim],
+    (from, to) => sides[from] !== sides[to],
+    () => random.fraction() < rate,
+  ])!;
 }

@@ -28,8 +28,8 @@ export class Recorder {
   /** Memory for any execution of the model, up to a limit of omissions; shared between threads. */
   static sized(model: Model): Recorder {
     const { n, rounds } = model;
-    const { mostFailing, omits } = failuresOf(model);
-    const omissions = omits.length * mostFailing(model) * rounds * (n + 4);
+    const { blamesProcesses, mostFailing, omits } = failuresOf(model);
+    const omissions = omits.length * (blamesProcesses ? mostFailing(model) : n) * rounds * (n + 4);
     const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MOST_OF_OMISSIONS);
     // A web page has no memory that its threads share.
     const Memory = typeof SharedArrayBuffer === 'undefined' ? ArrayBuffer : SharedArrayBuffer;

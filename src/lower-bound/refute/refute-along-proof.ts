@@ -6,6 +6,7 @@ import { count } from '../../words/count.js';
 import { LimitReached } from '../../work.js';
 import { provableRounds } from '../chain/provable.js';
 import { textbook } from '../chain/textbook.js';
+import { failuresOf } from '../failures/failure-kinds.js';
 import { notProvable } from '../set-agreement/provable.js';
 import { subdivision } from '../set-agreement/subdivision.js';
 import { CONSENSUS, type Problem } from './property.js';
@@ -50,7 +51,9 @@ export function beyondProof(
     return `there are only ${values} values, and agreement allows ${agreement} different decisions`;
   if (agreement > 1) return notProvable({ ...model, agreement })?.message;
   const most = provableRounds(model);
-  if (rounds <= most) return undefined;
+  const kind = failuresOf(model);
+  if (rounds <= most) return kind.unbuilt('textbook', model);
+  if (!kind.blamesProcesses) return kind.consensus.reason(model);
   return most < 0
     ? 'the theorem is about 2 processes or more'
     : `${algorithm} takes ${count(rounds, 'round')} for n=${n}, f=${f}; the theorem is about at ` +

@@ -1,5 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { textbook } from '../chain/textbook.js';
+import { failuresOf } from '../failures/failure-kinds.js';
 import type { Algorithm } from './algorithm.js';
 import { countCanonical, hasCanonical } from './canonical.js';
 import { judgeAll } from './exhaustive/judge-all.js';
@@ -201,7 +202,8 @@ function fewestProcesses(
   request: Request,
 ): Refuted | 'none' {
   for (let n = 2; n < model.n; n++) {
-    for (let f = Math.min(1, model.f); f <= Math.min(model.f, n - 2); f++) {
+    const enough = failuresOf(model).blamesProcesses ? n - 2 : n - 1;
+    for (let f = Math.min(1, model.f); f <= Math.min(model.f, enough); f++) {
       const smaller: Request = { ...request, n, f, method: { kind: 'proof' }, smallest: false };
       const refutation = refute(algorithm, smaller, recorder);
       if (refutation.kind === 'refuted') return refutation;

@@ -1,6 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import { at, type Chain, Walk } from '../chain/chain.js';
 import { length } from '../chain/derivation.js';
+import { failuresOf } from '../failures/failure-kinds.js';
 import type { AlgorithmFault } from './fault.js';
 import type { Outcome } from './outcome.js';
 import { describeDecision } from './outcome.js';
@@ -89,7 +90,10 @@ function search(
     const again = simulator.repeat(outcome);
     if (again.kind === 'faulty') return again;
   }
-  return conclude(chain, problem, below.outcome, above);
+  // Many algorithms give up their value after a lost message. The proof shows more than that.
+  const { blamesProcesses } = failuresOf(simulator.model);
+  const properties = problem.properties.filter((it) => blamesProcesses || it !== 'validity');
+  return conclude(chain, { ...problem, properties }, below.outcome, above);
 }
 
 /**

@@ -10,7 +10,7 @@ import type { Replayed } from '../../lower-bound/refute/replay.js';
 import type { UncountedAnswer } from '../../lower-bound/refute/uncounted-answer.js';
 import type { Answer, Finding } from '../answer.js';
 import { judgementData, replayData } from './json.js';
-import { lookedWords, propertyNames, renderJudgement, setting } from './judgement.js';
+import { lookedWords, propertyNames, renderJudgement, scopeOf, setting } from './judgement.js';
 import { renderReplay } from './replay.js';
 
 /** What the report on a judgement says besides. */
@@ -54,7 +54,11 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
   }
   const satisfies = `${subject} satisfies ${propertyNames(problem.properties)}`;
   if (judgement.kind === 'proven')
-    return { source, verdict: 'proven', conclusion: `${satisfies} in every execution.` };
+    return {
+      source,
+      verdict: 'proven',
+      conclusion: `${satisfies} in every execution. ${scopeOf(model).join(' ')}`,
+    };
   const conclusion = `${satisfies} ${lookedWords(judgement)}. Nothing is proven.`;
   return isEnough
     ? { source, verdict: 'not refuted', conclusion }

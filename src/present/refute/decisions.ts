@@ -2,6 +2,7 @@ import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution } from '../../lower-bound/chain/brief-execution.js';
 import { omittingWords } from '../../lower-bound/chain/faulty.js';
+import { isFault } from '../../lower-bound/failures/omissions.js';
 import type { Outcome } from '../../lower-bound/refute/outcome.js';
 import { describeDecision } from '../../lower-bound/refute/outcome.js';
 import { correct, type Violation } from '../../lower-bound/refute/property.js';
@@ -60,9 +61,20 @@ function picture(outcome: Outcome, model: Model): string {
 
 function failureWords(execution: Execution, process: number): string {
   const crash = execution.crashes.find((it) => it.process === process);
-  return [omittingWords(process, execution), ...(crash === undefined ? [] : [crashWords(crash)])]
+  return [
+    omittingWords(process, execution),
+    missingWords(execution, process),
+    ...(crash === undefined ? [] : [crashWords(crash)]),
+  ]
     .filter((it) => it !== '')
     .join(', ');
+}
+
+/** The messages to a process that the network loses. */
+function missingWords({ omissions = [] }: Execution, to: number): string {
+  const lost = omissions.filter(({ kind, peers }) => !isFault(kind) && peers.includes(to));
+  if (lost.length > 1) return `misses ${lost.length} messages`;
+  return lost[0] ? `misses p${lost[0].process}'s message of round ${lost[0].round}` : '';
 }
 
 function crashWords({ round, reaches }: Crash): string {

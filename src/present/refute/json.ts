@@ -12,6 +12,7 @@ import type { Replayed } from '../../lower-bound/refute/replay.js';
 import { earliestGoal } from './deciding.js';
 import { earlierFound, earlierSearch, earlierViolation } from './earlier.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
+import { scopeOf } from './judgement.js';
 
 /*
  * What the formats `sameview/refutation` and `sameview/run-result` hold. Executions are in
@@ -36,7 +37,12 @@ export function judgementData(
     round,
     goal: earliestGoal(faulty, model),
   }));
-  return { ...searched, coverage: coverageData(judgement.coverage), lastDecisions };
+  return {
+    ...searched,
+    coverage: coverageData(judgement.coverage),
+    lastDecisions,
+    scope: scopeOf(model),
+  };
 }
 
 export function replayData(replayed: Replayed, notes: readonly string[]): object {

@@ -89,8 +89,10 @@ function shrinkingWords(refuted: Refuted): string {
     return isShrunk(refuted)
       ? `A simpler counterexample, found within the limit ${tried}:`
       : `No simpler counterexample was found within the limit ${tried}.`;
-  const failure = failuresOf(refuted.model).omits.length > 0 ? 'failure' : 'crash';
-  const claim = `no ${failure}, no round and no lost message can be left out`;
+  const { blamesProcesses, omits } = failuresOf(refuted.model);
+  const failure = omits.length > 0 ? 'failure' : 'crash';
+  const others = blamesProcesses ? `no ${failure}, no round and ` : '';
+  const claim = `${others}no lost message can be left out`;
   return isShrunk(refuted)
     ? `A simpler counterexample, in which ${claim} ${tried}:`
     : `In this counterexample ${claim} ${tried}.`;
@@ -101,8 +103,26 @@ function renderProven(proven: Proven, style: Style): string {
   return (
     `${style.good('proven')}: in every execution, ${setting(model)}, ${algorithm} satisfies ` +
     `${propertyNames(problem.properties)}.\n${coverageWords(proven)}\n` +
+    `${scopeOf(model).join('\n')}\n` +
     (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`)
   );
+}
+
+/** What a proof covers and what it does not: a real network may do more than the model. */
+export function scopeOf(model: Model): readonly string[] {
+  const { blamesProcesses, omits } = failuresOf(model);
+  const never = 'No message came late, twice or changed.';
+  if (model.f === 0) return [`No process failed, and no message was lost. ${never}`];
+  if (!blamesProcesses)
+    return [
+      `Any message could be lost, up to ${model.f} in each round.`,
+      `No process crashed. ${never}`,
+    ];
+  const omitting = omits.length === 0 ? '' : `, or omit to ${omits.join(' or to ')} any message`;
+  return [
+    `A faulty process could stop for good, also halfway through sending${omitting}.`,
+    `No message between correct processes was lost. ${never}`,
+  ];
 }
 
 function coverageWords({ coverage, executions }: Proven): string {

@@ -98,7 +98,15 @@ export const refutationSchema = {
     ),
     object(
       { ...header(REFUTATION), verdict: { const: 'proven' }, ...judged, coverage },
-      { executions, lastDecisions, ...EARLIER.search },
+      {
+        executions,
+        lastDecisions,
+        scope: {
+          ...texts,
+          description: 'What could happen in the executions, and what could not.',
+        },
+        ...EARLIER.search,
+      },
     ),
     object(
       { ...header(REFUTATION), verdict: { const: 'not-found' }, ...judged, coverage },

@@ -62,9 +62,23 @@ test.each([
   },
 );
 
+test.each([1, 2, 3, 10])('a handshake of %i rounds fails if its last message is lost', (rounds) => {
+  const generals = { n: 2, f: 1, rounds, failures: 'message-loss' } as const;
+  const requests: readonly Request[] = [
+    generals,
+    { ...generals, validity: 'commit', method: { kind: 'exhaustive' } },
+    { ...generals, validity: 'commit', method: { kind: 'random' } },
+  ];
+  for (const request of requests)
+    expect(simplest(refute(bundled.get('handshake')!, request))).toEqual([
+      expect.stringMatching(`^11 p[01]/${rounds}(-p[01])?$`),
+      'agreement',
+    ]);
+});
+
 test('nothing is bundled that is not tried here', () => {
   expect([...bundled.keys()].sort()).toEqual(
-    [...RIGHT, ...COMMIT, ...WRONG.map(([name]) => name)].sort(),
+    [...RIGHT, ...COMMIT, 'handshake', ...WRONG.map(([name]) => name)].sort(),
   );
 });
 

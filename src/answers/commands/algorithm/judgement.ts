@@ -39,13 +39,16 @@ export async function judge(
     },
   );
   if (refutation.kind === 'no-model') {
-    const { n, f, rounds = 0 } = request;
-    throw refusedModel(refutation.fault, { n, f, rounds });
+    const { n, f, rounds = 0, failures = 'crash' } = request;
+    throw refusedModel(refutation.fault, { n, f, rounds, failures });
   }
   const source = sourceOf(reference, context.files.directory);
   if (refutation.kind === 'too-slow') {
     const most = Math.max(0, provableRounds(refutation.model));
-    const hint = `-r ${most} stops it after ${count(most, 'round')}`;
+    const hint =
+      most < refutation.model.rounds
+        ? `-r ${most} stops it after ${count(most, 'round')}`
+        : undefined;
     const diagnostic = diagnosticOf('bound.not-provable', undefined, refutation.because, hint);
     throw new Refusal(diagnostic, source);
   }

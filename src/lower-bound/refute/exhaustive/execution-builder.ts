@@ -83,7 +83,8 @@ export class ExecutionBuilder {
     }
     for (const { from, to } of lost.filter((it) => !it.from.crashes)) {
       const isSent = from.isFaulty && this.#kinds.includes('send');
-      if (isSent) this.#omit(from.process, 'send', round, to.process);
+      if (this.#kinds.includes('network')) this.#omit(from.process, 'network', round, to.process);
+      else if (isSent) this.#omit(from.process, 'send', round, to.process);
       else this.#omit(to.process, 'receive', round, from.process);
     }
     if (step.reception.behaviour.isAnonymous) this.#places = reordered(this.#places, hearers);
@@ -105,6 +106,7 @@ export class ExecutionBuilder {
     const others = cohort.filter(({ process }) => process !== to.process);
     const mayLose = (from: Sender) =>
       from.crashes ||
+      this.#kinds.includes('network') ||
       (from.isFaulty && this.#kinds.includes('send')) ||
       (to.isFaulty && this.#kinds.includes('receive'));
     return others.filter(mayLose).slice(0, others.length - heard);

@@ -1,5 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { failuresOf } from '../../failures/failure-kinds.js';
 import { canonicalExecutions, countCanonical, hasCanonical } from '../canonical.js';
 import type { AlgorithmFault } from '../fault.js';
 import { CONSENSUS, type Counterexample, counterexample, type Problem } from '../property.js';
@@ -79,7 +80,8 @@ function judgeMerged(
     return spotCheck.kind === 'found' ? { ...spotCheck, coverage } : { kind: 'limit', coverage };
   if (merged.kind === 'broken' || spotCheck.kind === 'found')
     return judgeEach(simulator, problem, limit, OUT_OF_TABLE);
-  const lastDecisions = algorithm.early ? merged.lastDecisions : undefined;
+  const lastDecisions =
+    algorithm.early && failuresOf(model).blamesProcesses ? merged.lastDecisions : undefined;
   return { kind: 'through', coverage, lastDecisions };
 }
 

@@ -7,11 +7,14 @@ export interface NextStandings {
   readonly standings: readonly number[];
   /** For each standing, what leads there: see `Reception`. */
   readonly heard: readonly number[];
+  /** With message loss: how many messages each way loses. Only the first way loses none. */
+  readonly losses?: readonly number[];
 }
 
 /**
  * Members of one cohort that take their step in a round, and are alike correct or faulty. Each of
- * them stands in any of its ways afterwards, whatever the others do.
+ * them stands in any of its ways afterwards, whatever the others do, unless all together lose
+ * more messages than a round may.
  */
 export interface Receivers extends NextStandings {
   readonly cohort: number;
@@ -83,6 +86,38 @@ export class Reception {
       }
     }
     return all;
+  }
+
+  /** The same where no process fails, but the round loses up to `most` messages. */
+  receiversLosing(most: number): readonly Receivers[] {
+    return this.cohorts.map(({ count }, cohort) => ({
+      cohort,
+      isFaulty: false,
+      count,
+      ...this.#waysLosing(cohort, most),
+    }));
+  }
+
+  /** The way that loses nothing, and for each standing the way that loses fewest messages. */
+  #waysLosing(cohort: number, most: number): NextStandings {
+    const weights = this.#weights;
+    const all = this.cohorts.reduce((sum, { count }, g) => sum + count * weights[g]!, 0);
+    const ways = { standings: [] as number[], heard: [] as number[], losses: [] as number[] };
+    // A breadth-first search: the loop also visits what it adds.
+    const lossesOf = new Map([[all - weights[cohort]!, 0]]);
+    for (const [heard, lost] of lossesOf) {
+      this.behaviour.recorder.noteStep();
+      const digits = this.digitsOf(heard);
+      const standing = this.#next(cohort, digits);
+      if (!ways.standings.includes(standing, 1)) {
+        ways.standings.push(standing);
+        ways.heard.push(heard);
+        ways.losses.push(lost);
+      }
+      for (const [g, digit] of digits.entries())
+        if (digit > 0 && lost < most) lossesOf.set(heard - weights[g]!, lost + 1);
+    }
+    return ways;
   }
 
   /** How many messages of each cohort the number stands for. */
@@ -160,5 +195,25 @@ export function* nextStateCounts(receivers: readonly Receivers[]): Generator<rea
     picks[slot]!++;
     for (let next = slot + 1; next < picks.length; next++)
       picks[next] = isFirst[next] ? 0 : picks[next - 1]!;
+  }
+}
+
+/** The same for ways that lose messages, at most `most` together. */
+export function picksLosing(
+  receivers: readonly Receivers[],
+  most: number,
+): Generator<readonly number[]> {
+  const slots = receivers.flatMap((it) => new Array<Receivers>(it.count).fill(it));
+  const picks = slots.map(() => 0);
+  return from(0, most);
+
+  function* from(slot: number, left: number): Generator<readonly number[]> {
+    const losses = slots[slot]?.losses;
+    if (losses === undefined) return yield picks;
+    const first = slots[slot] === slots[slot - 1] ? picks[slot - 1]! : 0;
+    for (let pick = first; pick < losses.length && losses[pick]! <= left; pick++) {
+      picks[slot] = pick;
+      yield* from(slot + 1, left - losses[pick]!);
+    }
   }
 }

@@ -2,6 +2,7 @@ import { IntList } from '../../../collections/int-list.js';
 import { Rows } from '../../../collections/rows.js';
 import type { Execution, Value } from '../../../kernel/model/execution.js';
 import { LimitReached, type Work } from '../../../work.js';
+import { failuresOf } from '../../failures/failure-kinds.js';
 import { allInputs, inputsInOrder } from '../canonical.js';
 import type { Behaviour } from './behaviour.js';
 import {
@@ -13,7 +14,7 @@ import {
   standingOf,
 } from './cohorts.js';
 import { ExecutionBuilder, type RetoldRound } from './execution-builder.js';
-import { nextStateCounts, type Receivers, Reception } from './reception.js';
+import { nextStateCounts, picksLosing, type Receivers, Reception } from './reception.js';
 import type { Judge, Tally } from './tally.js';
 import { unpackDecision } from './tally.js';
 
@@ -46,6 +47,9 @@ export class MergedSearch {
   readonly #starts: { readonly inputs: readonly Value[]; readonly places: readonly number[] }[] =
     [];
   readonly #row: Int32Array;
+  readonly #mostFaulty: number;
+  /** How many messages the network may lose in a round. */
+  readonly #mostLost: number;
   #transitions = 0;
 
   constructor(
@@ -54,13 +58,16 @@ export class MergedSearch {
     readonly limit: number,
   ) {
     const { model } = behaviour;
+    [this.#mostFaulty, this.#mostLost] = failuresOf(model).blamesProcesses
+      ? [model.f, 0]
+      : [0, model.f];
     this.#states = new Rows(model.n + MEMBERS);
     this.#row = new Int32Array(model.n + MEMBERS);
     this.#choices = new FailureChoices(model);
-    this.#layers = Array.from({ length: model.f + 1 }, () =>
+    this.#layers = Array.from({ length: this.#mostFaulty + 1 }, () =>
       Array.from({ length: model.rounds + 1 }, () => new IntList()),
     );
-    this.lastDecisions = new Array(model.f + 1).fill(0);
+    this.lastDecisions = new Array(this.#mostFaulty + 1).fill(0);
   }
 
   get states(): number {
@@ -78,10 +85,10 @@ export class MergedSearch {
    * @throws LimitReached where there are more states than allowed
    */
   *run(): Work<Execution | undefined> {
-    const { f, rounds } = this.behaviour.model;
+    const { rounds } = this.behaviour.model;
     this.#begin();
     let done = 0;
-    for (let faulty = 0; faulty <= f; faulty++) {
+    for (let faulty = 0; faulty <= this.#mostFaulty; faulty++) {
       for (let round = 0; round <= rounds; round++) {
         const layer = this.#layers[faulty]![round]!;
         for (let i = 0; i < layer.size; i++) {
@@ -117,7 +124,7 @@ export class MergedSearch {
   #goOn(state: number, faulty: number): void {
     const row = this.#states.row(state).slice();
     for (const branch of this.#branches(row, faulty)) {
-      for (const picks of nextStateCounts(branch.receivers))
+      for (const picks of this.#picks(branch))
         this.#put(this.#next(branch, picks), faulty + branch.failing.cost, state);
     }
   }
@@ -138,13 +145,21 @@ export class MergedSearch {
     const round = row[ROUND]! + 1;
     const cohorts = cohortsOf(row.subarray(MEMBERS), round, behaviour);
     const reception = new Reception(behaviour, round, cohorts);
-    for (const failing of this.#choices.for(cohorts, behaviour.model.f - faulty)) {
+    for (const failing of this.#choices.for(cohorts, this.#mostFaulty - faulty)) {
       let tally = row[TALLY]!;
       for (const [g, { position, sent }] of cohorts.entries())
         for (let i = 0; i < failing.crashing[g]!; i++)
           tally = judge.add(tally, position, behaviour.decisionOf(sent.standing), false);
-      yield { reception, failing, tally, receivers: reception.receivers(failing) };
+      const receivers =
+        this.#mostLost > 0
+          ? reception.receiversLosing(this.#mostLost)
+          : reception.receivers(failing);
+      yield { reception, failing, tally, receivers };
     }
+  }
+
+  #picks({ receivers }: Branch): Iterable<readonly number[]> {
+    return this.#mostLost > 0 ? picksLosing(receivers, this.#mostLost) : nextStateCounts(receivers);
   }
 
   /** The state to which a branch leads where its receivers pick these ways; not a copy. */
@@ -152,7 +167,7 @@ export class MergedSearch {
     const { isAnonymous } = this.behaviour;
     const row = this.#row.fill(0);
     row[ROUND] = reception.round;
-    row[TALLY] = tally;
+    row[TALLY] = this.#mostLost > 0 && picks.some((it) => it > 0) ? this.judge.lose(tally) : tally;
     let slot = 0;
     for (const { cohort, count, standings, isFaulty } of receivers)
       for (let i = 0; i < count; i++) {
@@ -197,7 +212,7 @@ export class MergedSearch {
 
   #stepBetween(row: Int32Array, next: Int32Array, faulty: number): RetoldRound {
     for (const branch of this.#branches(row, faulty)) {
-      for (const picks of nextStateCounts(branch.receivers))
+      for (const picks of this.#picks(branch))
         if (this.#next(branch, picks).every((it, i) => it === next[i])) return { ...branch, picks };
     }
     throw new Error('a state has lost the way to it');

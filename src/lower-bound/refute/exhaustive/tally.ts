@@ -13,6 +13,8 @@ export interface Judge {
   readonly begin: (inputs: readonly number[]) => Tally;
   /** Adds what a process has decided when it crashes, or in the end. */
   readonly add: (tally: Tally, p: number, decision: PackedDecision, isCorrect: boolean) => Tally;
+  /** Adds that the network has lost a message. */
+  readonly lose: (tally: Tally) => Tally;
   readonly isBroken: (tally: Tally, failures: number) => boolean;
 }
 
@@ -26,10 +28,12 @@ export function hasCustomProperty({ properties }: Problem): boolean {
 }
 
 /* For the demands it is enough to know which values are proposed, which ones correct processes
- * decide, which ones any process does, and whether a correct one decides nothing. */
+ * decide, which ones any process does, whether a correct one decides nothing, and whether a message
+ * is lost. */
 
 const VALUES = (1 << MAX_VALUES) - 1;
 const [BY_CORRECT, BY_ANY, UNDECIDED] = [MAX_VALUES, 2 * MAX_VALUES, 3 * MAX_VALUES];
+const LOST = 1 << (UNDECIDED + 1);
 
 function byValues({ properties, agreement, validity }: Problem): Judge {
   const [isUniform, isValid] = [properties.includes('uniform'), properties.includes('validity')];
@@ -41,23 +45,25 @@ function byValues({ properties, agreement, validity }: Problem): Judge {
       const value = unpackDecision(decision)!.value;
       return tally | (1 << (BY_ANY + value)) | (isCorrect ? 1 << (BY_CORRECT + value) : 0);
     },
+    lose: (tally) => (validity === 'commit' || validity === 'weak' ? tally | LOST : tally),
     isBroken(tally, failures) {
       const [proposed, decided] = [tally & VALUES, (tally >> BY_ANY) & VALUES];
       return (
         (agrees && sizeOf((tally >> BY_CORRECT) & VALUES) > agreement) ||
         (isUniform && sizeOf(decided) > agreement) ||
         (ends && ((tally >> UNDECIDED) & 1) === 1) ||
-        (isValid && (decided & ~allowed(proposed, failures)) !== 0)
+        (isValid && (decided & ~allowed(proposed, failures > 0 || (tally & LOST) !== 0)) !== 0)
       );
     },
   };
 
   /** The values that may be decided where `proposed` are. */
-  function allowed(proposed: number, failures: number): number {
+  function allowed(proposed: number, hasFailure: boolean): number {
     if (validity === 'proposed') return proposed;
-    if (validity === 'unanimous') return sizeOf(proposed) === 1 ? proposed : VALUES;
+    if (validity === 'weak' && hasFailure) return VALUES;
+    if (validity !== 'commit') return sizeOf(proposed) === 1 ? proposed : VALUES;
     const [no, yes] = [1, 2];
-    const isRefused = (proposed & no) !== 0 || failures > 0;
+    const isRefused = (proposed & no) !== 0 || hasFailure;
     return (proposed === yes ? yes : 0) | (isRefused ? no : 0);
   }
 }
@@ -74,13 +80,15 @@ function byProcesses(problem: Problem): Judge {
         isCorrect: inputs.map(() => false),
       }),
     add(tally, p, decision, isCorrect) {
-      const { inputs, decisions, isCorrect: all } = summaries.item(tally);
+      const { inputs, decisions, isCorrect: all, ...rest } = summaries.item(tally);
       return summaries.numberOf({
         inputs,
         decisions: decisions.with(p, unpackDecision(decision)?.value),
         isCorrect: all.with(p, isCorrect),
+        ...rest,
       });
     },
+    lose: (tally) => summaries.numberOf({ ...summaries.item(tally), isMessageLost: true }),
     isBroken: (tally) => violationIn(summaries.item(tally), problem) !== undefined,
   };
 }

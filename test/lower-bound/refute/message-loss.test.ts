@@ -1,0 +1,152 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Execution, Omission } from '../../../src/kernel/model/execution.js';
+import type { Model } from '../../../src/kernel/model/model.js';
+import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
+import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import type { Algorithm, Summary } from '../../../src/lower-bound/refute/algorithm.js';
+import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
+import { handshake } from '../../../src/lower-bound/refute/algorithms/handshake.js';
+import { exhaust } from '../../../src/lower-bound/refute/exhaustive/exhaust.js';
+import {
+  CONSENSUS,
+  DEMANDS,
+  type Problem,
+  VALIDITIES,
+} from '../../../src/lower-bound/refute/property.js';
+import { randomExecutions } from '../../../src/lower-bound/refute/random.js';
+import { Recorder } from '../../../src/lower-bound/refute/recorder.js';
+import { refute } from '../../../src/lower-bound/refute/refute.js';
+import { executions } from '../../../src/testing/executions.js';
+import { law } from '../../law.js';
+import { isBroken, run } from '../../oracle/run.js';
+import { aDraw, inStyle } from './exhaustive/styles.js';
+
+function lossy(size: string): Model {
+  const [n, f, rounds] = size.split(' ').map(Number) as [number, number, number];
+  return { n, f, rounds, failures: 'message-loss' };
+}
+
+/** All inputs, and in each round every set of at most f messages. */
+function everyExecution({ n, f, rounds }: Model): readonly Execution[] {
+  const processes = [...new Array(n).keys()];
+  const subsets = Array.from({ length: 2 ** n }, (_, set) =>
+    processes.filter((p) => (set >> p) & 1),
+  );
+  let all: Omission[][] = [[]];
+  for (let round = 1; round <= rounds; round++)
+    for (const process of processes)
+      all = all.flatMap((before) => {
+        const lost = before.flatMap((it) => (it.round === round ? it.peers : [])).length;
+        return subsets
+          .filter((peers) => !peers.includes(process) && lost + peers.length <= f)
+          .map((peers): Omission[] =>
+            peers.length === 0 ? before : [...before, { process, round, kind: 'network', peers }],
+          );
+      });
+  const inputs = subsets.map((ones) => processes.map((p) => (ones.includes(p) ? 1 : 0)));
+  return all.flatMap((omissions) => inputs.map((it) => ({ inputs: it, crashes: [], omissions })));
+}
+
+function expectCounterexample(
+  algorithm: Algorithm,
+  execution: Execution,
+  model: Model,
+  problem: Problem,
+): void {
+  expect(new PackedExecution(model).load(execution)).toBeUndefined();
+  expect(isBroken(execution, run(algorithm, execution, model), problem)).toBe(true);
+}
+
+const aModel = fc
+  .constantFrom('1 0 1', '2 0 2', '2 1 0', '2 1 3', '2 2 2', '3 1 2', '3 2 1', '3 6 1', '4 1 1')
+  .map(lossy);
+
+const aProblem = fc.record({
+  properties: fc.subarray([...DEMANDS], { minLength: 1, maxLength: 2 }),
+  agreement: fc.constantFrom(1, 2),
+  validity: fc.constantFrom(...VALIDITIES),
+});
+
+law([aDraw, aModel, aProblem], { numRuns: 300 })(
+  'the merged search gives the verdict of all executions with lost messages',
+  (draw, model, problem) => {
+    const algorithm = inStyle(draw, model.rounds);
+    const merged = exhaust(algorithm, model, problem, 1e6, Recorder.sized(model));
+    const isWrong = everyExecution(model).some((it) =>
+      isBroken(it, run(algorithm, it, model), problem),
+    );
+    expect(merged.kind).toBe(isWrong ? 'broken' : 'through');
+    if (merged.kind === 'broken') expectCounterexample(algorithm, merged.execution, model, problem);
+  },
+  300_000,
+);
+
+law([aDraw, aModel], { numRuns: 100 })(
+  'it comes to exactly the outcomes that there are',
+  (draw, model) => {
+    const algorithm = inStyle(draw, model.rounds);
+    const noting = (seen: Set<string>): Problem => {
+      const holds = ({ inputs, decisions, isMessageLost = false }: Summary) =>
+        seen.add(`${inputs} ${decisions} ${isMessageLost}`).size > 0;
+      return { ...CONSENSUS, properties: [{ name: 'noted', holds }] };
+    };
+    const [merged, naive] = [new Set<string>(), new Set<string>()];
+    exhaust(algorithm, model, noting(merged), 1e6, Recorder.sized(model));
+    for (const it of everyExecution(model)) isBroken(it, run(algorithm, it, model), noting(naive));
+    expect(merged).toEqual(naive);
+  },
+);
+
+law(
+  [
+    aDraw,
+    fc.constantFrom('2 1 5', '2 2 3', '3 2 3', '4 3 2').map(lossy),
+    fc.constantFrom(...VALIDITIES),
+  ],
+  { numRuns: 100 },
+)(
+  'with f ≥ n−1 the chain refutes every algorithm, and what chance finds is a counterexample',
+  (draw, model, validity) => {
+    const algorithm = inStyle(draw, model.rounds);
+    for (const method of [{ kind: 'proof' }, { kind: 'random', limit: 50 }] as const) {
+      const found = refute(algorithm, { ...model, validity, method });
+      if (found.kind === 'not-found' && method.kind === 'random') continue;
+      if (found.kind !== 'refuted') throw new Error(JSON.stringify(found));
+      for (const { execution } of [found.counterexample, found.shrunk.counterexample])
+        expectCounterexample(algorithm, execution, model, { ...CONSENSUS, validity });
+    }
+  },
+);
+
+test.each(['2 1 2', '2 2 2', '3 2 1'])(
+  'all executions of the model %s are drawn, and no others',
+  (size) => {
+    const model = lossy(size);
+    const texts = (all: readonly Execution[]) => new Set(all.map((it) => formatExecution(it)));
+    const random = randomExecutions(model, 1);
+    const all = texts(everyExecution(model));
+    expect(texts(Array.from({ length: 30_000 }, () => random.next().value))).toEqual(all);
+    expect(texts(fc.sample(executions(model), { numRuns: 10_000, seed: 1 }))).toEqual(all);
+  },
+);
+
+test.each([
+  ['3 1 1', 'refuted'],
+  ['3 1 2', 'proven'],
+  ['4 2 2', 'refuted'],
+  ['4 2 3', 'proven'],
+  ['4 3 40', 'refuted'],
+])('flooding needs the rounds that theory says: in the model %s it is %s', (size, kind) =>
+  expect(refute(floodset, lossy(size)).kind).toBe(kind),
+);
+
+test.each([
+  ['commit', 'proven'],
+  ['weak', 'proven'],
+  ['proposed', 'refuted'],
+] as const)('to abort after a lost message: with the validity %s that is %s', (validity, kind) => {
+  expect(
+    refute(handshake, { ...lossy('2 1 3'), validity, properties: ['validity'] }),
+  ).toMatchObject(kind === 'proven' ? { kind, coverage: { kind: 'merged' } } : { kind });
+});
