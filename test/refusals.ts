@@ -5,6 +5,21 @@ import type { Diagnostic, Position } from '../src/input/diagnostic.js';
 /** An input that must be refused, with which code and where. The title says what is wrong. */
 export type Refusal<Input> = readonly [title: string, input: Input, code: Code, at: string];
 
+/** A table in which each code stands once, above its rows. */
+export type ByCode<Row> = Readonly<Partial<Record<Code, readonly Row[]>>>;
+
+export function rowsOf<Row>(table: ByCode<Row>): readonly (readonly [Code, Row])[] {
+  return Object.entries(table).flatMap(([code, rows]) =>
+    rows.map((row) => [code as Code, row] as const),
+  );
+}
+
+export function byCode(
+  table: ByCode<readonly [title: string, text: string, at: string]>,
+): readonly Refusal<string>[] {
+  return rowsOf(table).map(([code, [title, text, at]]) => [title, text, code, at]);
+}
+
 /** A diagnostic as the rows tell it, and what a person reads. */
 export interface Found {
   readonly code: string;
@@ -52,7 +67,7 @@ export function placeOf(at: Position | undefined): string {
 }
 
 /** The codes that match a pattern, but have no row. */
-export function codesWithoutRow(pattern: RegExp, codes: Iterable<Code>): readonly Code[] {
+export function codesWithoutRow(pattern: RegExp, codes: Iterable<string>): readonly Code[] {
   const known = new Set(codes);
   return (Object.keys(CODES) as Code[]).filter((code) => pattern.test(code) && !known.has(code));
 }

@@ -1,31 +1,21 @@
 import { expect } from 'vitest';
-import type { Code } from '../../src/input/codes.js';
-import { refusals } from '../refusals.js';
+import { type ByCode, refusals, rowsOf } from '../refusals.js';
 import { judged } from '../rejects/judged.js';
 
 /** By line: what stands there instead (with line breaks: more lines). */
 export type Slip = Readonly<Record<number, string>>;
 
-/** A page with one slip, and what `check` with these options says of it. */
-export type SlipCase = readonly [
-  title: string,
-  code: Code,
-  at: string,
-  slip: Slip,
-  options?: readonly string[],
-];
+/** Pages with one slip each, and what `check` with these options says of them. */
+export type Slips = ByCode<
+  readonly [title: string, at: string, slip: Slip, options?: readonly string[]]
+>;
 
 const EXITS = { invalid: 2, rejected: 1 } as const;
 
 /** A test for each case: the page with this slip is refused for it. */
-export function slips(
-  title: string,
-  page: string,
-  kind: keyof typeof EXITS,
-  cases: readonly SlipCase[],
-): void {
-  const rows = cases.map(
-    ([what, code, at, slip, options = []]) => [what, { slip, options }, code, at] as const,
+export function slips(title: string, page: string, kind: keyof typeof EXITS, cases: Slips): void {
+  const rows = rowsOf(cases).map(
+    ([code, [what, at, slip, options = []]]) => [what, { slip, options }, code, at] as const,
   );
   refusals(title, rows, async ({ slip, options }) => {
     const verdict = await judged('-', options, pageWith(page, slip));

@@ -5,7 +5,7 @@ import { sameview } from '../../cli/sameview.js';
 import { proofOf } from '../../lower-bound/proof/read.js';
 import { codesWithoutRow } from '../../refusals.js';
 import { judged } from '../../rejects/judged.js';
-import { pageWith, type SlipCase, slips } from '../slips.js';
+import { pageWith, type Slips, slips } from '../slips.js';
 import { SILENCE } from './silence.js';
 
 /** A proof in whose lines the cases below make one slip. */
@@ -19,376 +19,274 @@ ${SILENCE}theorem:
 `;
 
 /** Files that a person could write by mistake. */
-const INVALID: readonly SlipCase[] = [
-  ['the first line is forgotten', 'format.syntax', '1:1', { 1: 'lemma' }],
-  ['the file is of a later version', 'format.version', '1:1', { 1: 'sameview/proof 2' }],
-  ['the model lacks f', 'format.schema', '2:1', { 2: 'n=4 rounds=2' }],
-  ['n is given twice', 'format.duplicate-key', '2:5', { 2: 'n=4 n=5 f=2 rounds=2' }],
-  ['the model has a blank', 'format.syntax', '2:1', { 2: 'n= 4 f=2 rounds=2' }],
-  ['there is no process', 'model.processes', '2:1', { 2: 'n=0 f=0 rounds=0' }],
-  ['more fail than there are', 'model.faulty', '2:5', { 2: 'n=4 f=5 rounds=2' }],
-  ['there are too many rounds', 'model.rounds', '2:9', { 2: 'n=4 f=2 rounds=1001' }],
-  ['the lemma lacks its round', 'format.syntax', '3:17', { 3: 'lemma silence(p):' }],
-  [
-    'the parameters are not closed',
-    'format.syntax',
-    '3:17',
-    { 3: 'lemma silence(p from round k:' },
+const INVALID: Slips = {
+  'format.syntax': [
+    ['the first line is forgotten', '1:1', { 1: 'lemma' }],
+    ['the model has a blank', '2:1', { 2: 'n= 4 f=2 rounds=2' }],
+    ['the lemma lacks its round', '3:17', { 3: 'lemma silence(p):' }],
+    ['the parameters are not closed', '3:17', { 3: 'lemma silence(p from round k:' }],
+    ['a lemma is called as a word of the language', '3:7', { 3: 'lemma silent(p) from round k:' }],
+    ['a lemma does not say where it starts', '4:3', { 4: '  to: nobody fails' }],
+    ['no failure follows "to"', '5:6', { 5: '  to: ' }],
+    ['a clause stops half way', '5:19', { 5: '  to: p is silent ok' }],
+    [
+      'a block is not indented',
+      '8:5',
+      { 7: '    for each other s, highest first:', 8: '    silence(p) from round k+1' },
+    ],
+    ['a line is indented by a tab', '7:1', { 7: '\tsilence(p) from round k+1' }],
+    ['a line is indented like none above it', '8:6', { 8: '     silence(p) from round k+1' }],
+    ['the order of a loop is left out', '8:21', { 8: '    for each other q:' }],
+    ['a loop has no colon', '8:36', { 8: '    for each other q, highest first' }],
+    ['the arrow is written otherwise', '10:15', { 10: '      remove p=>q in round k' }],
+    ['a sign means nothing', '10:21', { 10: '      remove p→q in @round k' }],
+    ['the round is left out', '10:17', { 10: '      remove p→q' }],
+    [
+      'two statements stand on a line',
+      '10:29',
+      { 10: '      remove p→q in round k remove p→q in round k' },
+    ],
+    ['an input is neither 0 nor 1', '15:16', { 15: '    p proposes 2' }],
+    ['a number is far too long', '7:28', { 7: '    silence(p) from round  1234567890' }],
+    ['the theorem is missing', '12:1', { 12: 'theorems:' }],
+    ['something comes after the theorem', '17:1', { 17: 'lemma' }],
   ],
-  [
-    'a lemma is called as a word of the language',
-    'format.syntax',
-    '3:7',
-    { 3: 'lemma silent(p) from round k:' },
+  'format.version': [['the file is of a later version', '1:1', { 1: 'sameview/proof 2' }]],
+  'format.schema': [['the model lacks f', '2:1', { 2: 'n=4 rounds=2' }]],
+  'format.duplicate-key': [['n is given twice', '2:5', { 2: 'n=4 n=5 f=2 rounds=2' }]],
+  'model.processes': [['there is no process', '2:1', { 2: 'n=0 f=0 rounds=0' }]],
+  'model.faulty': [['more fail than there are', '2:5', { 2: 'n=4 f=5 rounds=2' }]],
+  'model.rounds': [['there are too many rounds', '2:9', { 2: 'n=4 f=2 rounds=1001' }]],
+  'proof.unknown-name': [
+    ['a lemma is called by another name', '14:5', { 14: '    silense(p) from round 1' }],
+    ['a process has not been named', '9:15', { 9: '      silence(s) from round k+1' }],
+    ['a number stands for a process', '9:15', { 9: '      silence(k) from round k+1' }],
+    ['a process stands for a number', '9:29', { 9: '      silence(q) from round p+1' }],
+    [
+      'the round of a lemma is not known in the theorem',
+      '14:27',
+      { 14: '    silence(p) from round k' },
+    ],
   ],
-  ['a lemma does not say where it starts', 'format.syntax', '4:3', { 4: '  to: nobody fails' }],
-  ['no failure follows "to"', 'format.syntax', '5:6', { 5: '  to: ' }],
-  ['a clause stops half way', 'format.syntax', '5:19', { 5: '  to: p is silent ok' }],
-  [
-    'a block is not indented',
-    'format.syntax',
-    '8:5',
-    { 7: '    for each other s, highest first:', 8: '    silence(p) from round k+1' },
+  'proof.name-twice': [
+    ['a name is used once more', '8:20', { 8: '    for each other p, highest first:' }],
+    ['the round is called n', '3:29', { 3: 'lemma silence(p) from round n:' }],
+    ['a process is called as the round', '3:29', { 3: 'lemma silence(p) from round p:' }],
+    [
+      'a lemma is there twice',
+      '12:7',
+      { 12: 'lemma silence(p) from round k:\n  from: nobody fails\n  to: nobody fails\ntheorem:' },
+    ],
+    ['a loop goes through what has a name', '8:5', { 8: '    for each q of {p}, highest first:' }],
   ],
-  ['a line is indented by a tab', 'format.syntax', '7:1', { 7: '\tsilence(p) from round k+1' }],
-  [
-    'a line is indented like none above it',
-    'format.syntax',
-    '8:6',
-    { 8: '     silence(p) from round k+1' },
+  'proof.arguments': [
+    ['a lemma is used on two processes', '9:7', { 9: '      silence(p, q) from round k+1' }],
+    [
+      'a lemma is given a number that it does not want',
+      '9:7',
+      { 9: '      silence(q; 3) from round k+1' },
+    ],
   ],
-  ['the order of a loop is left out', 'format.syntax', '8:21', { 8: '    for each other q:' }],
-  ['a loop has no colon', 'format.syntax', '8:36', { 8: '    for each other q, highest first' }],
-  [
-    'the arrow is written otherwise',
-    'format.syntax',
-    '10:15',
-    { 10: '      remove p=>q in round k' },
+  'proof.same-process': [
+    [
+      'a lemma is used on the same process twice',
+      '14:16',
+      {
+        3: 'lemma silence(p, s) from round k:',
+        14: '    silence(p, p) from round 1',
+        7: '    silence(p, s) from round k+1',
+        9: '      silence(q, s) from round k+1',
+        11: '      undo silence(q, s) from round k+1',
+      },
+    ],
   ],
-  ['a sign means nothing', 'format.syntax', '10:21', { 10: '      remove p→q in @round k' }],
-  ['the round is left out', 'format.syntax', '10:17', { 10: '      remove p→q' }],
-  [
-    'two statements stand on a line',
-    'format.syntax',
-    '10:29',
-    { 10: '      remove p→q in round k remove p→q in round k' },
+  'proof.to-itself': [
+    ['a process is to send to itself', '10:16', { 10: '      remove p→p in round k' }],
   ],
-  ['an input is neither 0 nor 1', 'format.syntax', '15:16', { 15: '    p proposes 2' }],
-  [
-    'a number is far too long',
-    'format.syntax',
-    '7:28',
-    { 7: '    silence(p) from round  1234567890' },
+  'proof.failure': [
+    [
+      'it is said twice how one fails',
+      '5:36',
+      { 5: '  to: p is silent from round k and p is silent from round k+1' },
+    ],
   ],
-  ['the theorem is missing', 'format.syntax', '12:1', { 12: 'theorems:' }],
-  ['something comes after the theorem', 'format.syntax', '17:1', { 17: 'lemma' }],
-  [
-    'a lemma is called by another name',
-    'proof.unknown-name',
-    '14:5',
-    { 14: '    silense(p) from round 1' },
-  ],
-  [
-    'a process has not been named',
-    'proof.unknown-name',
-    '9:15',
-    { 9: '      silence(s) from round k+1' },
-  ],
-  [
-    'a number stands for a process',
-    'proof.unknown-name',
-    '9:15',
-    { 9: '      silence(k) from round k+1' },
-  ],
-  [
-    'a process stands for a number',
-    'proof.unknown-name',
-    '9:29',
-    { 9: '      silence(q) from round p+1' },
-  ],
-  [
-    'the round of a lemma is not known in the theorem',
-    'proof.unknown-name',
-    '14:27',
-    { 14: '    silence(p) from round k' },
-  ],
-  [
-    'a name is used once more',
-    'proof.name-twice',
-    '8:20',
-    { 8: '    for each other p, highest first:' },
-  ],
-  ['the round is called n', 'proof.name-twice', '3:29', { 3: 'lemma silence(p) from round n:' }],
-  [
-    'a process is called as the round',
-    'proof.name-twice',
-    '3:29',
-    { 3: 'lemma silence(p) from round p:' },
-  ],
-  [
-    'a lemma is there twice',
-    'proof.name-twice',
-    '12:7',
-    { 12: 'lemma silence(p) from round k:\n  from: nobody fails\n  to: nobody fails\ntheorem:' },
-  ],
-  [
-    'a loop goes through what has a name',
-    'proof.name-twice',
-    '8:5',
-    { 8: '    for each q of {p}, highest first:' },
-  ],
-  [
-    'a lemma is used on two processes',
-    'proof.arguments',
-    '9:7',
-    { 9: '      silence(p, q) from round k+1' },
-  ],
-  [
-    'a lemma is given a number that it does not want',
-    'proof.arguments',
-    '9:7',
-    { 9: '      silence(q; 3) from round k+1' },
-  ],
-  [
-    'a lemma is used on the same process twice',
-    'proof.same-process',
-    '14:16',
-    {
-      3: 'lemma silence(p, s) from round k:',
-      14: '    silence(p, p) from round 1',
-      7: '    silence(p, s) from round k+1',
-      9: '      silence(q, s) from round k+1',
-      11: '      undo silence(q, s) from round k+1',
-    },
-  ],
-  [
-    'a process is to send to itself',
-    'proof.to-itself',
-    '10:16',
-    { 10: '      remove p→p in round k' },
-  ],
-  [
-    'it is said twice how one fails',
-    'proof.failure',
-    '5:36',
-    { 5: '  to: p is silent from round k and p is silent from round k+1' },
-  ],
-  ['a lemma flips an input', 'proof.input-in-lemma', '10:7', { 10: '      p proposes 1' }],
-];
+  'proof.input-in-lemma': [['a lemma flips an input', '10:7', { 10: '      p proposes 1' }]],
+};
 
-const REJECTED: readonly SlipCase[] = [
-  [
-    'a receiver has not been silenced',
-    'link.no-witness',
-    '9:7',
-    { 9: '      remove p→q in round k', 10: '', 11: '' },
+const REJECTED: Slips = {
+  'link.no-witness': [
+    [
+      'a receiver has not been silenced',
+      '9:7',
+      { 9: '      remove p→q in round k', 10: '', 11: '' },
+    ],
+    [
+      'the one that is silenced is not the one that misses a message',
+      '10:7',
+      { 9: '      silence(q) from round k+2', 11: '      undo silence(q) from round k+2' },
+    ],
+    ['an input is flipped while others hear', '14:5', { 14: '    p proposes 1', 15: '', 16: '' }],
+    [
+      'the lemma says that it ends a round later',
+      '15:5',
+      { 5: '  to: p is silent from round k+1' },
+    ],
+    ['the bound does not hold: n is f+1', '10:7', {}, ['-n', '3', '-f', '2']],
+    ['the theorem never undoes the silence of p', '15:5', { 16: '' }],
   ],
-  [
-    'the one that is silenced is not the one that misses a message',
-    'link.no-witness',
-    '10:7',
-    { 9: '      silence(q) from round k+2', 11: '      undo silence(q) from round k+2' },
+  'link.witness-faulty': [
+    [
+      'the witness is the one that misses the message',
+      '10:7',
+      { 10: '      remove p→q in round k, witness q' },
+    ],
+    [
+      'the witness is the one that falls silent',
+      '10:7',
+      { 10: '      remove p→q in round k, witness p' },
+    ],
+    ['the witness proposes otherwise', '15:5', { 15: '    p proposes 1, witness p' }],
   ],
-  [
-    'the witness is the one that misses the message',
-    'link.witness-faulty',
-    '10:7',
-    { 10: '      remove p→q in round k, witness q' },
+  'link.view-differs': [
+    [
+      'the witness hears of it in a later round',
+      '10:7',
+      {
+        9: '      let s be the lowest other\n      remove p→q in round k, witness s',
+        10: '',
+        11: '',
+      },
+    ],
   ],
-  [
-    'the witness is the one that falls silent',
-    'link.witness-faulty',
-    '10:7',
-    { 10: '      remove p→q in round k, witness p' },
+  'execution.too-many-crashes': [
+    ['the silence of q is never undone', '10:7', { 11: '' }],
+    ['one more fails than may', '10:7', {}, ['-n', '5', '-f', '2', '-r', '3']],
   ],
-  [
-    'the witness proposes otherwise',
-    'link.witness-faulty',
-    '15:5',
-    { 15: '    p proposes 1, witness p' },
+  'proof.end': [
+    ['the lemma stops early', '3:1', { 8: '', 9: '', 10: '', 11: '' }],
+    ['a lemma does nothing', '3:1', { 6: '  if k > rounds+5:' }],
   ],
-  [
-    'the witness hears of it in a later round',
-    'link.view-differs',
-    '10:7',
-    {
-      9: '      let s be the lowest other\n      remove p→q in round k, witness s',
-      10: '',
-      11: '',
-    },
+  'proof.start': [
+    [
+      'a lemma that begins without failures is used after one',
+      '15:5',
+      { 13: '  for each other p, lowest first:\n    silence(p) from round 2' },
+    ],
+    [
+      'the silence of a process that was not silent is undone',
+      '11:12',
+      { 11: '      undo silence(p) from round k' },
+    ],
   ],
-  [
-    'an input is flipped while others hear',
-    'link.no-witness',
-    '14:5',
-    { 14: '    p proposes 1', 15: '', 16: '' },
+  'proof.still-speaks': [['p is not silenced in later rounds first', '10:7', { 7: '' }]],
+  'proof.not-sent': [
+    ['p is silenced in the same round again', '10:7', { 7: '    silence(p) from round k' }],
+    [
+      'a message is taken away twice',
+      '11:7',
+      { 10: '      remove p→q in round k\n      remove p→q in round k' },
+    ],
   ],
-  ['the silence of q is never undone', 'execution.too-many-crashes', '10:7', { 11: '' }],
-  ['the lemma stops early', 'proof.end', '3:1', { 8: '', 9: '', 10: '', 11: '' }],
-  [
-    'the lemma says that it ends a round later',
-    'link.no-witness',
-    '15:5',
-    { 5: '  to: p is silent from round k+1' },
+  'proof.circular': [
+    [
+      'a lemma rests on itself alone',
+      '7:5',
+      { 7: '    silence(p) from round k', 8: '', 9: '', 10: '', 11: '' },
+    ],
   ],
-  ['a lemma does nothing', 'proof.end', '3:1', { 6: '  if k > rounds+5:' }],
-  [
-    'a lemma that begins without failures is used after one',
-    'proof.start',
-    '15:5',
-    { 13: '  for each other p, lowest first:\n    silence(p) from round 2' },
+  'proof.round': [
+    ['the message is of a round that is over', '10:7', { 10: '      remove p→q in round k-1' }],
+    [
+      'the message is of a round after the last',
+      '10:7',
+      { 10: '      remove p→q in round rounds+1' },
+    ],
+    ['a lemma is used in an earlier round', '9:7', { 9: '      silence(q) from round k-1' }],
+    [
+      'a lemma about the last round uses one about an earlier round',
+      '15:3',
+      {
+        12:
+          'lemma early(p) from round k:\n  from: nobody fails\n  to: nobody fails\n  ' +
+          'silence(p) from round k-1\n  undo silence(p) from round k-1\ntheorem:',
+        14: '    early(p) from round 2\n    silence(p) from round 1',
+      },
+    ],
+    [
+      'a lemma about the last round takes away a message of an earlier one',
+      '18:3',
+      {
+        12:
+          'lemma early(p) from round k:\n  from: nobody fails\n  to: nobody fails\n  let q ' +
+          'be the lowest other\n  silence(p) from round k\n  silence(q) from round k\n  ' +
+          'remove p→q in round k-1\n  restore p→q in round k-1\n  undo silence(q) from round ' +
+          'k\n  undo silence(p) from round k\ntheorem:',
+        14: '    early(p) from round 2\n    silence(p) from round 1',
+      },
+    ],
+    ['a lemma is used long after the last round', '9:7', { 9: '      silence(q) from round k+3' }],
+    ['a lemma ends before its own round', '3:1', { 5: '  to: p is silent from round k-1' }],
   ],
-  [
-    'the silence of a process that was not silent is undone',
-    'proof.start',
-    '11:12',
-    { 11: '      undo silence(p) from round k' },
+  'proof.not-missing': [
+    ['a message is given back that is there', '10:7', { 10: '      restore p→q in round k' }],
   ],
-  ['p is not silenced in later rounds first', 'proof.still-speaks', '10:7', { 7: '' }],
-  [
-    'p is silenced in the same round again',
-    'proof.not-sent',
-    '10:7',
-    { 7: '    silence(p) from round k' },
+  'proof.crashed': [
+    [
+      'a process is silenced that has crashed',
+      '11:7',
+      { 10: '      remove p→q in round k\n      silence(p) from round k+1' },
+    ],
   ],
-  [
-    'a lemma rests on itself alone',
-    'proof.circular',
-    '7:5',
-    { 7: '    silence(p) from round k', 8: '', 9: '', 10: '', 11: '' },
+  'proof.no-change': [
+    ['the receivers are none', '10:7', { 10: '      remove p→the lowest 0 others in round k' }],
   ],
-  [
-    'the message is of a round that is over',
-    'proof.round',
-    '10:7',
-    { 10: '      remove p→q in round k-1' },
+  'proof.too-few': [
+    [
+      'more are to miss a message than there are',
+      '10:7',
+      { 10: '      remove p→the lowest 9 others in round k' },
+    ],
   ],
-  [
-    'the message is of a round after the last',
-    'proof.round',
-    '10:7',
-    { 10: '      remove p→q in round rounds+1' },
+  'proof.same-input': [['a process proposes what it proposes', '15:5', { 15: '    p proposes 0' }]],
+  'proof.number': [
+    [
+      'a number is negative',
+      '7:5',
+      {
+        3: 'lemma silence(p; m) from round k:',
+        7: '    silence(p; m-1) from round k+1',
+        9: '',
+        10: '',
+        11: '',
+        8: '',
+        14: '    silence(p; 0) from round 1',
+        16: '    undo silence(p; 0) from round 1',
+      },
+    ],
+    [
+      'a number grows without end',
+      '7:5',
+      {
+        3: 'lemma silence(p; m) from round k:',
+        7: '    silence(p; m+1) from round k',
+        9: '',
+        10: '',
+        11: '',
+        8: '',
+        14: '    silence(p; 0) from round 1',
+        16: '    undo silence(p; 0) from round 1',
+      },
+    ],
   ],
-  [
-    'a lemma is used in an earlier round',
-    'proof.round',
-    '9:7',
-    { 9: '      silence(q) from round k-1' },
+  'claim.end': [
+    [
+      'one input is left as it was',
+      '12:1',
+      { 13: '  for each p of others but the lowest, lowest first:' },
+      ['--claim', 'bound'],
+    ],
   ],
-  [
-    'a lemma about the last round uses one about an earlier round',
-    'proof.round',
-    '15:3',
-    {
-      12:
-        'lemma early(p) from round k:\n  from: nobody fails\n  to: nobody fails\n  ' +
-        'silence(p) from round k-1\n  undo silence(p) from round k-1\ntheorem:',
-      14: '    early(p) from round 2\n    silence(p) from round 1',
-    },
-  ],
-  [
-    'a lemma about the last round takes away a message of an earlier one',
-    'proof.round',
-    '18:3',
-    {
-      12:
-        'lemma early(p) from round k:\n  from: nobody fails\n  to: nobody fails\n  let q ' +
-        'be the lowest other\n  silence(p) from round k\n  silence(q) from round k\n  ' +
-        'remove p→q in round k-1\n  restore p→q in round k-1\n  undo silence(q) from round ' +
-        'k\n  undo silence(p) from round k\ntheorem:',
-      14: '    early(p) from round 2\n    silence(p) from round 1',
-    },
-  ],
-  [
-    'a lemma is used long after the last round',
-    'proof.round',
-    '9:7',
-    { 9: '      silence(q) from round k+3' },
-  ],
-  [
-    'a lemma ends before its own round',
-    'proof.round',
-    '3:1',
-    { 5: '  to: p is silent from round k-1' },
-  ],
-  [
-    'a message is taken away twice',
-    'proof.not-sent',
-    '11:7',
-    { 10: '      remove p→q in round k\n      remove p→q in round k' },
-  ],
-  [
-    'a message is given back that is there',
-    'proof.not-missing',
-    '10:7',
-    { 10: '      restore p→q in round k' },
-  ],
-  [
-    'a process is silenced that has crashed',
-    'proof.crashed',
-    '11:7',
-    { 10: '      remove p→q in round k\n      silence(p) from round k+1' },
-  ],
-  [
-    'the receivers are none',
-    'proof.no-change',
-    '10:7',
-    { 10: '      remove p→the lowest 0 others in round k' },
-  ],
-  [
-    'more are to miss a message than there are',
-    'proof.too-few',
-    '10:7',
-    { 10: '      remove p→the lowest 9 others in round k' },
-  ],
-  ['a process proposes what it proposes', 'proof.same-input', '15:5', { 15: '    p proposes 0' }],
-  [
-    'a number is negative',
-    'proof.number',
-    '7:5',
-    {
-      3: 'lemma silence(p; m) from round k:',
-      7: '    silence(p; m-1) from round k+1',
-      9: '',
-      10: '',
-      11: '',
-      8: '',
-      14: '    silence(p; 0) from round 1',
-      16: '    undo silence(p; 0) from round 1',
-    },
-  ],
-  [
-    'a number grows without end',
-    'proof.number',
-    '7:5',
-    {
-      3: 'lemma silence(p; m) from round k:',
-      7: '    silence(p; m+1) from round k',
-      9: '',
-      10: '',
-      11: '',
-      8: '',
-      14: '    silence(p; 0) from round 1',
-      16: '    undo silence(p; 0) from round 1',
-    },
-  ],
-  [
-    'one more fails than may',
-    'execution.too-many-crashes',
-    '10:7',
-    {},
-    ['-n', '5', '-f', '2', '-r', '3'],
-  ],
-  ['the bound does not hold: n is f+1', 'link.no-witness', '10:7', {}, ['-n', '3', '-f', '2']],
-  ['the theorem never undoes the silence of p', 'link.no-witness', '15:5', { 16: '' }],
-  [
-    'one input is left as it was',
-    'claim.end',
-    '12:1',
-    { 13: '  for each p of others but the lowest, lowest first:' },
-    ['--claim', 'bound'],
-  ],
-];
+};
 
 test('without a slip the page is accepted', async () => {
   expect(await judged('-', [], PAGE)).toMatchObject({ kind: 'accepted', links: 148 });
@@ -398,7 +296,7 @@ slips('no proof', PAGE, 'invalid', INVALID);
 slips('rejected', PAGE, 'rejected', REJECTED);
 
 test('every code of proofs has its case', () => {
-  const codes = [...INVALID, ...REJECTED].map(([, code]) => code);
+  const codes = Object.keys({ ...INVALID, ...REJECTED });
   const elsewhere = ['proof.after-let', 'proof.no-model', 'proof.too-large'];
   expect([...codesWithoutRow(/^proof\./, codes)].sort()).toEqual(elsewhere);
 });

@@ -3,7 +3,7 @@ import type { Code } from '../../../src/input/codes.js';
 import { sameview } from '../../cli/sameview.js';
 import { codesWithoutRow } from '../../refusals.js';
 import { judged } from '../../rejects/judged.js';
-import { type SlipCase, slips } from '../slips.js';
+import { type Slips, slips } from '../slips.js';
 
 /**
  * Simplices in whose lines the cases below make one slip: with k = 1 they are the links of a chain.
@@ -18,126 +18,101 @@ p0,p2 110 p1@1-p2
 p0,p1 110 p2@1-p1
 `;
 
-const INVALID: readonly SlipCase[] = [
-  ['the version is left out', 'format.syntax', '1:1', { 1: 'sameview/simplices' }],
-  ['the format is misspelled', 'format.syntax', '1:1', { 1: 'sameview/simplex 1' }],
-  ['the format has a word too many', 'format.syntax', '1:3', { 1: '  sameview/simplices 1 n=3' }],
-  ['the file is of a later version', 'format.version', '1:1', { 1: 'sameview/simplices 2' }],
-  ['the model is forgotten', 'format.syntax', '4:1', { 2: '' }],
-  ['k is left out', 'format.schema', '2:1', { 2: 'n=3 f=1 rounds=1' }],
-  ['k is 0', 'simplices.agreement', '2:18', { 2: 'n=3 f=1 rounds=1 agreement=0' }],
-  ['k is 10', 'simplices.agreement', '2:1', { 2: 'agreement=10 n=3 f=1 rounds=1' }],
-  ['k is no number', 'format.syntax', '2:18', { 2: 'n=3 f=1 rounds=1 agreement=one' }],
-  [
-    'k is given twice',
-    'format.duplicate-key',
-    '2:30',
-    { 2: 'n=3 f=1 rounds=1 agreement=1 agreement=2' },
+const INVALID: Slips = {
+  'format.syntax': [
+    ['the version is left out', '1:1', { 1: 'sameview/simplices' }],
+    ['the format is misspelled', '1:1', { 1: 'sameview/simplex 1' }],
+    ['the format has a word too many', '1:3', { 1: '  sameview/simplices 1 n=3' }],
+    ['the model is forgotten', '4:1', { 2: '' }],
+    ['k is no number', '2:18', { 2: 'n=3 f=1 rounds=1 agreement=one' }],
+    ['the processes are left out', '5:1', { 5: '100' }],
+    ['the execution is left out', '5:1', { 5: 'p0,p1' }],
+    ['a process is left out before a comma', '5:3', { 5: '  ,p1 100' }],
+    ['there is a blank between the processes', '5:4', { 5: 'p0 p1 100' }],
+    ['there is a blank behind the comma', '5:1', { 5: 'p0, p1 100' }],
+    ['a process is written as a number', '5:1', { 5: '0,1 100' }],
+    ['the inputs have a letter', '5:9', { 5: 'p0,p1 10x' }],
+    ['there is something after the inputs', '5:11', { 5: 'p0,p1 100 crash' }],
+    ['a line goes on after the crash', '6:19', { 6: 'p1,p2 100 p0@1-p2 as before' }],
+    ['there is a line of text after the last', '10:1', { 10: 'and so on' }],
   ],
-  ['a key is not known', 'format.schema', '2:30', { 2: 'n=3 f=1 rounds=1 agreement=1 k=1' }],
-  [
-    'values are counted, too',
-    'format.schema',
-    '2:30',
-    { 2: 'n=3 f=1 rounds=1 agreement=1 values=2' },
+  'format.version': [['the file is of a later version', '1:1', { 1: 'sameview/simplices 2' }]],
+  'format.schema': [
+    ['k is left out', '2:1', { 2: 'n=3 f=1 rounds=1' }],
+    ['a key is not known', '2:30', { 2: 'n=3 f=1 rounds=1 agreement=1 k=1' }],
+    ['values are counted, too', '2:30', { 2: 'n=3 f=1 rounds=1 agreement=1 values=2' }],
   ],
-  [
-    'the failures are not known',
-    'model.failures',
-    '2:30',
-    { 2: 'n=3 f=1 rounds=1 agreement=1 failures=byzantine' },
+  'simplices.agreement': [
+    ['k is 0', '2:18', { 2: 'n=3 f=1 rounds=1 agreement=0' }],
+    ['k is 10', '2:1', { 2: 'agreement=10 n=3 f=1 rounds=1' }],
   ],
-  ['there is no process', 'model.processes', '2:1', { 2: 'n=0 f=0 rounds=1 agreement=1' }],
-  ['more fail than there are', 'model.faulty', '2:5', { 2: 'n=3 f=4 rounds=1 agreement=1' }],
-  ['there are too many rounds', 'model.rounds', '2:9', { 2: 'n=3 f=1 rounds=1001 agreement=1' }],
-  [
-    'an execution is too large to write out',
-    'simplices.model-size',
-    '2:1',
-    { 2: 'n=1000 f=1 rounds=2 agreement=1' },
+  'format.duplicate-key': [
+    ['k is given twice', '2:30', { 2: 'n=3 f=1 rounds=1 agreement=1 agreement=2' }],
   ],
-  ['the processes are left out', 'format.syntax', '5:1', { 5: '100' }],
-  ['the execution is left out', 'format.syntax', '5:1', { 5: 'p0,p1' }],
-  ['a process is left out before a comma', 'format.syntax', '5:3', { 5: '  ,p1 100' }],
-  ['there is a blank between the processes', 'format.syntax', '5:4', { 5: 'p0 p1 100' }],
-  ['there is a blank behind the comma', 'format.syntax', '5:1', { 5: 'p0, p1 100' }],
-  ['a process is written as a number', 'format.syntax', '5:1', { 5: '0,1 100' }],
-  ['the inputs have a letter', 'format.syntax', '5:9', { 5: 'p0,p1 10x' }],
-  ['there is something after the inputs', 'format.syntax', '5:11', { 5: 'p0,p1 100 crash' }],
-  ['a line goes on after the crash', 'format.syntax', '6:19', { 6: 'p1,p2 100 p0@1-p2 as before' }],
-  ['there is a line of text after the last', 'format.syntax', '10:1', { 10: 'and so on' }],
-  ['there is a NUL', 'format.encoding', '5:8', { 5: 'p0,p1 1\x000' }],
-];
+  'model.failures': [
+    [
+      'the failures are not known',
+      '2:30',
+      { 2: 'n=3 f=1 rounds=1 agreement=1 failures=byzantine' },
+    ],
+  ],
+  'model.processes': [['there is no process', '2:1', { 2: 'n=0 f=0 rounds=1 agreement=1' }]],
+  'model.faulty': [['more fail than there are', '2:5', { 2: 'n=3 f=4 rounds=1 agreement=1' }]],
+  'model.rounds': [['there are too many rounds', '2:9', { 2: 'n=3 f=1 rounds=1001 agreement=1' }]],
+  'simplices.model-size': [
+    ['an execution is too large to write out', '2:1', { 2: 'n=1000 f=1 rounds=2 agreement=1' }],
+  ],
+  'format.encoding': [['there is a NUL', '5:8', { 5: 'p0,p1 1\x000' }]],
+};
 
-const REJECTED: readonly SlipCase[] = [
-  ['a simplex has three processes', 'simplices.process-count', '5:1', { 5: 'p0,p1,p2 100' }],
-  ['a simplex has one process', 'simplices.process-count', '5:3', { 5: '  p0 100' }],
-  ['there is no such process', 'simplices.process-range', '5:4', { 5: 'p0,p7 100' }],
-  [
-    'a process has a number beyond all',
-    'simplices.process-range',
-    '5:1',
-    { 5: `p${'9'.repeat(400)},p7 100` },
+const REJECTED: Slips = {
+  'simplices.process-count': [
+    ['a simplex has three processes', '5:1', { 5: 'p0,p1,p2 100' }],
+    ['a simplex has one process', '5:3', { 5: '  p0 100' }],
   ],
-  ['a process is there twice', 'simplices.process-twice', '5:4', { 5: 'p0,p0 100' }],
-  ['the first process is faulty', 'simplices.process-faulty', '6:1', { 6: 'p0,p2 100 p0@1-p2' }],
-  ['the last process is faulty', 'simplices.process-faulty', '6:5', { 6: ' p1,p0 100 p0@1-p2' }],
-  [
-    'a process omits',
-    'simplices.process-faulty',
-    '5:4',
-    { 2: 'n=3 f=1 rounds=1 agreement=1 failures=send-omission', 5: 'p0,p1 100 p1!1-p2' },
+  'simplices.process-range': [
+    ['there is no such process', '5:4', { 5: 'p0,p7 100' }],
+    ['a process has a number beyond all', '5:1', { 5: `p${'9'.repeat(400)},p7 100` }],
   ],
-  ['an input is above k', 'execution.input-value', '5:8', { 5: 'p0,p1 120' }],
-  ['an input is left out', 'execution.inputs-length', '5:7', { 5: 'p0,p1 10' }],
-  [
-    'there is no process that crashes so',
-    'execution.process-range',
-    '5:11',
-    { 5: 'p0,p1 100 p9@1' },
+  'simplices.process-twice': [['a process is there twice', '5:4', { 5: 'p0,p0 100' }]],
+  'simplices.process-faulty': [
+    ['the first process is faulty', '6:1', { 6: 'p0,p2 100 p0@1-p2' }],
+    ['the last process is faulty', '6:5', { 6: ' p1,p0 100 p0@1-p2' }],
+    [
+      'a process omits',
+      '5:4',
+      { 2: 'n=3 f=1 rounds=1 agreement=1 failures=send-omission', 5: 'p0,p1 100 p1!1-p2' },
+    ],
   ],
-  [
-    'there is no process that misses a message so',
-    'execution.process-range',
-    '5:16',
-    { 5: 'p0,p1 100 p2@1-p9' },
+  'execution.input-value': [['an input is above k', '5:8', { 5: 'p0,p1 120' }]],
+  'execution.inputs-length': [['an input is left out', '5:7', { 5: 'p0,p1 10' }]],
+  'execution.process-range': [
+    ['there is no process that crashes so', '5:11', { 5: 'p0,p1 100 p9@1' }],
+    ['there is no process that misses a message so', '5:16', { 5: 'p0,p1 100 p2@1-p9' }],
   ],
-  ['a crash is in no round', 'execution.round-range', '5:14', { 5: 'p0,p1 100 p2@2' }],
-  ['a process crashes twice', 'execution.crashed-twice', '5:16', { 5: 'p0,p1 100 p2@1 p2@1-' }],
-  [
-    'a process does not reach itself',
-    'execution.reaches-itself',
-    '5:16',
-    { 5: 'p0,p1 100 p2@1-p2' },
+  'execution.round-range': [['a crash is in no round', '5:14', { 5: 'p0,p1 100 p2@2' }]],
+  'execution.crashed-twice': [['a process crashes twice', '5:16', { 5: 'p0,p1 100 p2@1 p2@1-' }]],
+  'execution.reaches-itself': [
+    ['a process does not reach itself', '5:16', { 5: 'p0,p1 100 p2@1-p2' }],
   ],
-  ['one more crashes than may', 'execution.too-many-crashes', '5:16', { 5: 'p0,p2 100 p0@1 p1@1' }],
-  [
-    'messages are omitted where all crash',
-    'execution.omission-kind',
-    '5:13',
-    { 5: 'p0,p1 100 p2!1-p0' },
+  'execution.too-many-crashes': [
+    ['one more crashes than may', '5:16', { 5: 'p0,p2 100 p0@1 p1@1' }],
   ],
-  ['a simplex is left out', 'simplices.open-face', '4:1', { 5: '' }],
-  ['a simplex is there twice', 'simplices.open-face', '6:1', { 5: 'p0,p1 100\np0,p1 100' }],
-  [
-    'there are only the first two lines',
-    'simplices.empty',
-    '2:29',
-    { 4: '', 5: '', 6: '', 7: '', 8: '' },
+  'execution.omission-kind': [
+    ['messages are omitted where all crash', '5:13', { 5: 'p0,p1 100 p2!1-p0' }],
   ],
-  [
-    'everything is there twice',
-    'simplices.even',
-    '13:1',
-    { 3: PAGE.split('\n').slice(3).join('\n') },
+  'simplices.open-face': [
+    ['a simplex is left out', '4:1', { 5: '' }],
+    ['a simplex is there twice', '6:1', { 5: 'p0,p1 100\np0,p1 100' }],
   ],
-  [
-    'no process ever proposes 0',
-    'simplices.even',
-    '9:1',
-    { 4: '', 5: '', 6: '', 7: '', 8: '', 9: 'p0,p1 111' },
+  'simplices.empty': [
+    ['there are only the first two lines', '2:29', { 4: '', 5: '', 6: '', 7: '', 8: '' }],
   ],
-];
+  'simplices.even': [
+    ['everything is there twice', '13:1', { 3: PAGE.split('\n').slice(3).join('\n') }],
+    ['no process ever proposes 0', '9:1', { 4: '', 5: '', 6: '', 7: '', 8: '', 9: 'p0,p1 111' }],
+  ],
+};
 
 test('without a slip the page is accepted', async () => {
   expect(await judged('-', [], PAGE)).toMatchObject({ kind: 'accepted', exit: 0 });
@@ -154,7 +129,7 @@ slips('not simplices', PAGE, 'invalid', INVALID);
 slips('rejected', PAGE, 'rejected', REJECTED);
 
 test('every code of k-set agreement has its case', () => {
-  const codes = [...INVALID, ...REJECTED].map(([, code]) => code);
+  const codes = Object.keys({ ...INVALID, ...REJECTED });
   expect(codesWithoutRow(/^simplices\./, codes)).toEqual(['simplices.too-large']);
 });
 

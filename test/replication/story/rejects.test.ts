@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { playStory } from '../../../src/replication/story/play-story.js';
 import { readStory } from '../../../src/replication/story/read-story.js';
-import { codesWithoutRow, found, type Refusal, refusals } from '../../refusals.js';
+import { byCode, codesWithoutRow, found, refusals } from '../../refusals.js';
 
 /** Three servers, and what else a story has; what is wrong stands in the second line. */
 const story = (fields: string): string =>
@@ -9,212 +9,193 @@ const story = (fields: string): string =>
 const state = (fields: string): string => `"steps":[],"state":[{"server":0,${fields}}]`;
 const steps = (...list: readonly string[]): string => `"steps":[${list.join(',')}]`;
 
-const REJECTS: readonly Refusal<string>[] = [
-  ['no steps', '"title":"x"', 'format.schema', '1:1 #'],
-  ['a field that there is not', '"steps":[],"colour":"red"', 'format.schema', '2:21 #/colour'],
-  ['a rule that there is not', '"steps":[],"break":"all"', 'format.schema', '2:20 #/break'],
-  [
-    'a slot that is no number',
-    '"steps":[],"chosen":{"one":"a1 x=1"}',
-    'format.schema',
-    '2:21 #/chosen',
+const REJECTS = byCode({
+  'format.schema': [
+    ['no steps', '"title":"x"', '1:1 #'],
+    ['a field that there is not', '"steps":[],"colour":"red"', '2:21 #/colour'],
+    ['a rule that there is not', '"steps":[],"break":"all"', '2:20 #/break'],
+    ['a slot that is no number', '"steps":[],"chosen":{"one":"a1 x=1"}', '2:21 #/chosen'],
+    ['slot 0', '"steps":[],"chosen":{"0":"a1 x=1"}', '2:21 #/chosen'],
+    ['a range that is none', state('"knows":["1..3"]'), '2:42 #/state/0/knows/0'],
+    ['a match of nothing', steps('{"deliver":{}}'), '2:21 #/steps/0/deliver'],
   ],
-  ['slot 0', '"steps":[],"chosen":{"0":"a1 x=1"}', 'format.schema', '2:21 #/chosen'],
-  ['a range that is none', state('"knows":["1..3"]'), 'format.schema', '2:42 #/state/0/knows/0'],
-  ['a match of nothing', steps('{"deliver":{}}'), 'format.schema', '2:21 #/steps/0/deliver'],
-  ['the same field twice', '"steps":[],"steps":[]', 'format.duplicate-key', '2:12'],
-  ['no JSON', '"steps":[}', 'format.syntax', '2:10'],
-  ['more leaders than servers', '"steps":[],"leaders":4', 'story.server-range', '2:22 #/leaders'],
-  [
-    'the state of a server that there is not',
-    '"steps":[],"state":[{"server":3}]',
-    'story.server-range',
-    '2:31 #/state/0/server',
+  'format.duplicate-key': [['the same field twice', '"steps":[],"steps":[]', '2:12']],
+  'format.syntax': [['no JSON', '"steps":[}', '2:10']],
+  'story.server-range': [
+    ['more leaders than servers', '"steps":[],"leaders":4', '2:22 #/leaders'],
+    [
+      'the state of a server that there is not',
+      '"steps":[],"state":[{"server":3}]',
+      '2:31 #/state/0/server',
+    ],
+    ['a step of a server that there is not', steps('{"crash":3}'), '2:19 #/steps/0/crash'],
+    [
+      'a request to a server that there is not',
+      steps('{"request":"a1 x=1","to":7}'),
+      '2:35 #/steps/0/to',
+    ],
+    [
+      'messages to a server that there is not',
+      steps('{"lose":{"to":3}}'),
+      '2:24 #/steps/0/lose/to',
+    ],
   ],
-  [
-    'a step of a server that there is not',
-    steps('{"crash":3}'),
-    'story.server-range',
-    '2:19 #/steps/0/crash',
+  'story.server-twice': [
+    ['a state twice', '"steps":[],"state":[{"server":1},{"server":1}]', '2:44 #/state/1/server'],
   ],
-  [
-    'a request to a server that there is not',
-    steps('{"request":"a1 x=1","to":7}'),
-    'story.server-range',
-    '2:35 #/steps/0/to',
+  'story.value': [
+    ['a command that does nothing', '"steps":[],"chosen":{"1":"a1"}', '2:26 #/chosen/1'],
+    [
+      'a client that asks for a no-op',
+      steps('{"request":"no-op","to":0}'),
+      '2:21 #/steps/0/request',
+    ],
+    ['a no-op that waits', state('"waiting":["a1 x=1","no-op"]'), '2:53 #/state/0/waiting/1'],
   ],
-  [
-    'messages to a server that there is not',
-    steps('{"lose":{"to":3}}'),
-    'story.server-range',
-    '2:24 #/steps/0/lose/to',
+  'story.request-twice': [
+    [
+      'a request for two things',
+      `"chosen":{"1":"a1 x=1"},${steps('{"request":"a1 x=2","to":0}')}`,
+      '2:45 #/steps/0/request',
+    ],
   ],
-  [
-    'a state twice',
-    '"steps":[],"state":[{"server":1},{"server":1}]',
-    'story.server-twice',
-    '2:44 #/state/1/server',
+  'story.slot-unknown': [
+    [
+      'knowing what is not chosen',
+      `"chosen":{"1":"a1 x=1"},${state('"knows":["1-2"]')}`,
+      '2:66 #/state/0/knows/0',
+    ],
   ],
-  [
-    'a command that does nothing',
-    '"steps":[],"chosen":{"1":"a1"}',
-    'story.value',
-    '2:26 #/chosen/1',
+  'story.slot-range': [
+    ['chosen slots backwards', '"steps":[],"chosen":{"3-1":"a1 x=1"}', '2:28 #/chosen/3-1'],
+    [
+      'a slot that is chosen twice',
+      '"steps":[],"chosen":{"1-3":"a1 x=1","2":"b1 x=1"}',
+      '2:28 #/chosen/1-3',
+    ],
+    ['knowing slots backwards', state('"knows":["3-1"]'), '2:42 #/state/0/knows/0'],
   ],
-  [
-    'a client that asks for a no-op',
-    steps('{"request":"no-op","to":0}'),
-    'story.value',
-    '2:21 #/steps/0/request',
+  'story.ballot-choice': [
+    [
+      "a server that begins another's ballot",
+      steps('{"campaign":0,"ballot":2}'),
+      '2:33 #/steps/0/ballot',
+    ],
+    [
+      'a server that begins a ballot below its promise',
+      `${steps('{"campaign":0,"ballot":1}')},"state":[{"server":0,"promised":1}]`,
+      '2:10 #/steps/0',
+    ],
   ],
-  [
-    'a no-op that waits',
-    state('"waiting":["a1 x=1","no-op"]'),
-    'story.value',
-    '2:53 #/state/0/waiting/1',
+  'story.vote-twice': [
+    [
+      'two votes for a slot',
+      state(
+        '"accepted":[{"slot":1,"ballot":1,"value":"no-op"},{"slot":1,"ballot":2,"value":"no-op"}]',
+      ),
+      '2:91 #/state/0/accepted/1/slot',
+    ],
   ],
-  [
-    'a request for two things',
-    `"chosen":{"1":"a1 x=1"},${steps('{"request":"a1 x=2","to":0}')}`,
-    'story.request-twice',
-    '2:45 #/steps/0/request',
+  'story.vote-promise': [
+    [
+      'a promise lower than a vote',
+      state('"promised":1,"accepted":[{"slot":1,"ballot":2,"value":"no-op"}]'),
+      '2:44 #/state/0/promised',
+    ],
   ],
-  [
-    'knowing what is not chosen',
-    `"chosen":{"1":"a1 x=1"},${state('"knows":["1-2"]')}`,
-    'story.slot-unknown',
-    '2:66 #/state/0/knows/0',
+  'story.vote-ballot': [
+    [
+      'two values with one ballot',
+      '"steps":[],"state":[{"server":0,"accepted":[{"slot":1,"ballot":1,"value":"no-op"}]},' +
+        '{"server":1,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]}]',
+      '2:109 #/state/1/accepted/0',
+    ],
   ],
-  [
-    'chosen slots backwards',
-    '"steps":[],"chosen":{"3-1":"a1 x=1"}',
-    'story.slot-range',
-    '2:28 #/chosen/3-1',
+  'story.not-chosen': [
+    [
+      'chosen without a quorum',
+      `"chosen":{"1":"a1 x=1"},${state('"knows":[]')}`,
+      '2:15 #/chosen/1',
+    ],
   ],
-  [
-    'a slot that is chosen twice',
-    '"steps":[],"chosen":{"1-3":"a1 x=1","2":"b1 x=1"}',
-    'story.slot-range',
-    '2:28 #/chosen/1-3',
+  'story.vote-against': [
+    [
+      'something else accepted after the choice',
+      '"chosen":{"1":"no-op"},"steps":[],"state":[' +
+        '{"server":0,"knows":[],"accepted":[{"slot":1,"ballot":1,"value":"no-op"}]},' +
+        '{"server":1,"knows":[],"accepted":[{"slot":1,"ballot":1,"value":"no-op"}]},' +
+        '{"server":2,"accepted":[{"slot":1,"ballot":2,"value":"a1 x=1"}]}]',
+      '2:218 #/state/2/accepted/0',
+    ],
   ],
-  [
-    "a server that begins another's ballot",
-    steps('{"campaign":0,"ballot":2}'),
-    'story.ballot-choice',
-    '2:33 #/steps/0/ballot',
+  'story.ballot-owner': [
+    [
+      'a ballot that its owner has not begun',
+      '"steps":[],"state":[{"server":0,"promised":0},' +
+        '{"server":1,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]}]',
+      '2:44 #/state/0/promised',
+    ],
   ],
-  [
-    'a server that begins a ballot below its promise',
-    `${steps('{"campaign":0,"ballot":1}')},"state":[{"server":0,"promised":1}]`,
-    'story.ballot-choice',
-    '2:10 #/steps/0',
+  'story.vote-unpromised': [
+    [
+      'a vote in a ballot that no quorum has promised',
+      '"steps":[],"state":[{"server":0,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]},' +
+        '{"server":1,"promised":0},{"server":2,"promised":0}]',
+      '2:45 #/state/0/accepted/0',
+    ],
   ],
-  [
-    'knowing slots backwards',
-    state('"knows":["3-1"]'),
-    'story.slot-range',
-    '2:42 #/state/0/knows/0',
+  'story.votes-conflict': [
+    [
+      'a value accepted in a higher ballot than another that a quorum has accepted',
+      '"steps":[],"state":[{"server":0,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]},' +
+        '{"server":1,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]},' +
+        '{"server":2,"accepted":[{"slot":1,"ballot":2,"value":"b1 x=1"}]}]',
+      '2:175 #/state/2/accepted/0',
+    ],
   ],
-  [
-    'two votes for a slot',
-    state(
-      '"accepted":[{"slot":1,"ballot":1,"value":"no-op"},{"slot":1,"ballot":2,"value":"no-op"}]',
-    ),
-    'story.vote-twice',
-    '2:91 #/state/0/accepted/1/slot',
+  'story.step': [
+    ['a step that is nothing', steps('{"to":1}'), '2:10 #/steps/0'],
+    ['a step that is two things', steps('{"crash":1,"recover":1}'), '2:10 #/steps/0'],
+    ['a request without a receiver', steps('{"request":"a1 x=1"}'), '2:10 #/steps/0'],
+    ['a crash with a receiver', steps('{"crash":1,"to":2}'), '2:10 #/steps/0'],
   ],
-  [
-    'a promise lower than a vote',
-    state('"promised":1,"accepted":[{"slot":1,"ballot":2,"value":"no-op"}]'),
-    'story.vote-promise',
-    '2:44 #/state/0/promised',
+  'story.no-message': [
+    [
+      'a message that was not sent',
+      steps('{"campaign":0}', '{"deliver":{"kind":"chosen"}}'),
+      '2:25 #/steps/1',
+    ],
+    [
+      'the loss of what has arrived',
+      steps('{"campaign":0}', '{"deliver":{"to":1}}', '{"lose":{"to":1}}'),
+      '2:46 #/steps/2',
+    ],
   ],
-  [
-    'two values with one ballot',
-    '"steps":[],"state":[{"server":0,"accepted":[{"slot":1,"ballot":1,"value":"no-op"}]},' +
-      '{"server":1,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]}]',
-    'story.vote-ballot',
-    '2:109 #/state/1/accepted/0',
+  'story.is-down': [
+    ['a second crash', steps('{"crash":1}', '{"crash":1}'), '2:22 #/steps/1'],
+    [
+      'a leader that is down',
+      `${steps('{"campaign":0}')},"state":[{"server":0,"down":true}]`,
+      '2:10 #/steps/0',
+    ],
   ],
-  [
-    'chosen without a quorum',
-    `"chosen":{"1":"a1 x=1"},${state('"knows":[]')}`,
-    'story.not-chosen',
-    '2:15 #/chosen/1',
+  'story.is-up': [['a recovery of a server that is up', steps('{"recover":1}'), '2:10 #/steps/0']],
+  'story.no-leader': [
+    ['a leader that is none', `${steps('{"campaign":2}')},"leaders":2`, '2:10 #/steps/0'],
   ],
-  [
-    'something else accepted after the choice',
-    '"chosen":{"1":"no-op"},"steps":[],"state":[' +
-      '{"server":0,"knows":[],"accepted":[{"slot":1,"ballot":1,"value":"no-op"}]},' +
-      '{"server":1,"knows":[],"accepted":[{"slot":1,"ballot":1,"value":"no-op"}]},' +
-      '{"server":2,"accepted":[{"slot":1,"ballot":2,"value":"a1 x=1"}]}]',
-    'story.vote-against',
-    '2:218 #/state/2/accepted/0',
+  'story.too-large': [
+    [
+      'too many events to read: here 1,996 messages are lost again and again',
+      `"chosen":{"999":"a1 x=1"},${steps(
+        '{"campaign":0}',
+        '{"deliver":{"kind":"prepare"}}',
+        '{"deliver":{"kind":"promise"}}',
+        ...Array.from({ length: 11 }, () => '{"lose":"all"},{"resend":0}'),
+      )}`,
+      '2:393 #/steps/23',
+    ],
   ],
-  [
-    'a ballot that its owner has not begun',
-    '"steps":[],"state":[{"server":0,"promised":0},' +
-      '{"server":1,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]}]',
-    'story.ballot-owner',
-    '2:44 #/state/0/promised',
-  ],
-  [
-    'a vote in a ballot that no quorum has promised',
-    '"steps":[],"state":[{"server":0,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]},' +
-      '{"server":1,"promised":0},{"server":2,"promised":0}]',
-    'story.vote-unpromised',
-    '2:45 #/state/0/accepted/0',
-  ],
-  [
-    'a value accepted in a higher ballot than another that a quorum has accepted',
-    '"steps":[],"state":[{"server":0,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]},' +
-      '{"server":1,"accepted":[{"slot":1,"ballot":1,"value":"a1 x=1"}]},' +
-      '{"server":2,"accepted":[{"slot":1,"ballot":2,"value":"b1 x=1"}]}]',
-    'story.votes-conflict',
-    '2:175 #/state/2/accepted/0',
-  ],
-  ['a step that is nothing', steps('{"to":1}'), 'story.step', '2:10 #/steps/0'],
-  ['a step that is two things', steps('{"crash":1,"recover":1}'), 'story.step', '2:10 #/steps/0'],
-  ['a request without a receiver', steps('{"request":"a1 x=1"}'), 'story.step', '2:10 #/steps/0'],
-  ['a crash with a receiver', steps('{"crash":1,"to":2}'), 'story.step', '2:10 #/steps/0'],
-  [
-    'a message that was not sent',
-    steps('{"campaign":0}', '{"deliver":{"kind":"chosen"}}'),
-    'story.no-message',
-    '2:25 #/steps/1',
-  ],
-  [
-    'the loss of what has arrived',
-    steps('{"campaign":0}', '{"deliver":{"to":1}}', '{"lose":{"to":1}}'),
-    'story.no-message',
-    '2:46 #/steps/2',
-  ],
-  ['a second crash', steps('{"crash":1}', '{"crash":1}'), 'story.is-down', '2:22 #/steps/1'],
-  [
-    'a leader that is down',
-    `${steps('{"campaign":0}')},"state":[{"server":0,"down":true}]`,
-    'story.is-down',
-    '2:10 #/steps/0',
-  ],
-  ['a recovery of a server that is up', steps('{"recover":1}'), 'story.is-up', '2:10 #/steps/0'],
-  [
-    'a leader that is none',
-    `${steps('{"campaign":2}')},"leaders":2`,
-    'story.no-leader',
-    '2:10 #/steps/0',
-  ],
-  [
-    'too many events to read: here 1,996 messages are lost again and again',
-    `"chosen":{"999":"a1 x=1"},${steps(
-      '{"campaign":0}',
-      '{"deliver":{"kind":"prepare"}}',
-      '{"deliver":{"kind":"promise"}}',
-      ...Array.from({ length: 11 }, () => '{"lose":"all"},{"resend":0}'),
-    )}`,
-    'story.too-large',
-    '2:393 #/steps/23',
-  ],
-];
+});
 
 describe('a story is refused', () => {
   refusals('because', REJECTS, async (fields) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LogOptions } from '../../../src/run/format/log/read-log.js';
 import { readRun } from '../../../src/run/format/read.js';
-import { codesWithoutRow, found, type Refusal, refusals } from '../../refusals.js';
+import { byCode, codesWithoutRow, found, type Refusal, refusals } from '../../refusals.js';
 
 const LOG: LogOptions = { crash: /crash/i };
 
@@ -90,92 +90,79 @@ const json = (messages: string, events: string): string =>
   `{"format":"sameview/run","version":1,\n"messages":${messages},\n"events":${events}}`;
 const AB = '[{"from":0,"to":1}]';
 
-const AS_JSON: readonly Refusal<string>[] = [
-  [
-    'fewer names than processes',
-    `{"format":"sameview/run","version":1,"names":["a"],"messages":[],"events":[[],[]]}`,
-    'run.names',
-    '1:46 #/names',
+const AS_JSON = byCode({
+  'run.names': [
+    [
+      'fewer names than processes',
+      `{"format":"sameview/run","version":1,"names":["a"],"messages":[],"events":[[],[]]}`,
+      '1:46 #/names',
+    ],
   ],
-  ['no processes', json('[]', '[]'), 'run.empty', '3:10 #/events'],
-  ['another version', '{"format":"sameview/run","version":2}', 'format.version', '1:36 #/version'],
-  ['no messages', '{"format":"sameview/run","version":1,"events":[]}', 'format.schema', '1:1 #'],
-  [
-    'a kind of event that there is not',
-    json('[]', '[[{"kind":"sleep"}]]'),
-    'format.schema',
-    '3:20 #/events/0/0/kind',
+  'run.empty': [['no processes', json('[]', '[]'), '3:10 #/events']],
+  'format.version': [
+    ['another version', '{"format":"sameview/run","version":2}', '1:36 #/version'],
   ],
-  [
-    'a send without its message',
-    json('[]', '[[{"kind":"send"}]]'),
-    'format.schema',
-    '3:12 #/events/0/0',
+  'format.schema': [
+    ['no messages', '{"format":"sameview/run","version":1,"events":[]}', '1:1 #'],
+    [
+      'a kind of event that there is not',
+      json('[]', '[[{"kind":"sleep"}]]'),
+      '3:20 #/events/0/0/kind',
+    ],
+    ['a send without its message', json('[]', '[[{"kind":"send"}]]'), '3:12 #/events/0/0'],
+    [
+      'a field that this kind of event has not',
+      json('[]', '[[{"kind":"crash","value":"1"}]]'),
+      '3:36 #/events/0/0/value',
+    ],
+    ['round 0', json('[]', '[[{"kind":"compute","round":0}]]'), '3:38 #/events/0/0/round'],
+    ['a message from p−1', json('[{"from":-1,"to":1}]', '[[],[]]'), '2:21 #/messages/0/from'],
   ],
-  [
-    'a field that this kind of event has not',
-    json('[]', '[[{"kind":"crash","value":"1"}]]'),
-    'format.schema',
-    '3:36 #/events/0/0/value',
+  'format.duplicate-key': [['a key twice', json('[{"from":0,"to":1,"to":0}]', '[[],[]]'), '2:30']],
+  'run.process-range': [
+    [
+      'a message to a process that is not there',
+      json('[{"from":0,"to":2}]', '[[],[]]'),
+      '2:28 #/messages/0/to',
+    ],
+    [
+      'a message from a process that is not there',
+      json('[{"from":2,"to":0}]', '[[],[]]'),
+      '2:21 #/messages/0/from',
+    ],
   ],
-  [
-    'round 0',
-    json('[]', '[[{"kind":"compute","round":0}]]'),
-    'format.schema',
-    '3:38 #/events/0/0/round',
+  'run.to-itself': [
+    ['a message to itself', json('[{"from":0,"to":0}]', '[[],[]]'), '2:13 #/messages/0'],
   ],
-  [
-    'a message from p−1',
-    json('[{"from":-1,"to":1}]', '[[],[]]'),
-    'format.schema',
-    '2:21 #/messages/0/from',
+  'run.never-sent': [['a message that is never sent', json(AB, '[[],[]]'), '2:13 #/messages/0']],
+  'run.message-range': [
+    [
+      'an event of a message that is not in the list',
+      json(AB, '[[{"kind":"send","message":1}],[]]'),
+      '3:37 #/events/0/0/message',
+    ],
+    [
+      'an event of a message, and there is none',
+      json('[]', '[[{"kind":"send","message":0}]]'),
+      '3:37 #/events/0/0/message',
+    ],
   ],
-  ['a key twice', json('[{"from":0,"to":1,"to":0}]', '[[],[]]'), 'format.duplicate-key', '2:30'],
-  [
-    'a message to a process that is not there',
-    json('[{"from":0,"to":2}]', '[[],[]]'),
-    'run.process-range',
-    '2:28 #/messages/0/to',
+  'run.wrong-sender': [
+    [
+      'a message sent by another',
+      json(AB, '[[],[{"kind":"send","message":0}]]'),
+      '3:40 #/events/1/0/message',
+    ],
   ],
-  [
-    'a message from a process that is not there',
-    json('[{"from":2,"to":0}]', '[[],[]]'),
-    'run.process-range',
-    '2:21 #/messages/0/from',
+  'run.processes': [
+    [
+      'too many processes in a document',
+      json('[]', `[${'[],'.repeat(10_000)}[]]`),
+      '3:30011 #/events/10000',
+    ],
   ],
-  [
-    'a message to itself',
-    json('[{"from":0,"to":0}]', '[[],[]]'),
-    'run.to-itself',
-    '2:13 #/messages/0',
-  ],
-  ['a message that is never sent', json(AB, '[[],[]]'), 'run.never-sent', '2:13 #/messages/0'],
-  [
-    'an event of a message that is not in the list',
-    json(AB, '[[{"kind":"send","message":1}],[]]'),
-    'run.message-range',
-    '3:37 #/events/0/0/message',
-  ],
-  [
-    'an event of a message, and there is none',
-    json('[]', '[[{"kind":"send","message":0}]]'),
-    'run.message-range',
-    '3:37 #/events/0/0/message',
-  ],
-  [
-    'a message sent by another',
-    json(AB, '[[],[{"kind":"send","message":0}]]'),
-    'run.wrong-sender',
-    '3:40 #/events/1/0/message',
-  ],
-  [
-    'too many processes in a document',
-    json('[]', `[${'[],'.repeat(10_000)}[]]`),
-    'run.processes',
-    '3:30011 #/events/10000',
-  ],
-  ['text that ends too early', '{"format":"sameview/run","version":1,', 'format.syntax', '1:38'],
-];
+  'format.syntax': [['text that ends too early', '{"format":"sameview/run","version":1,', '1:38']],
+});
 
 const event = (text: string, host: string, clock: string): string => `${text}\n${host} ${clock}\n`;
 const SENT = event('send', 'a', '{"a":1}');
@@ -186,76 +173,63 @@ const STATES = [2, 4]
   .join('');
 const UPLOADED = '(?<host>\\S+) (?<clock>{.*}) (?<event>.*)';
 
-const LOGGED: readonly Refusal<string>[] = [
-  ['a log without events', 'nothing\nto see', 'log.no-event', '1:1'],
-  ['the first or last event cut off', 'a {"a":1}\nx\na   {"a":2}', 'log.layout', '1:1'],
-  ['an expression without a host', '(?<clock>.*) (?<event>.*)\n\n{}', 'log.expression', '1:1'],
-  ['a NUL byte', 'a {"a":1}\nx\0', 'format.encoding', '2:2'],
-  ['a clock without numbers', SENT + event('oops', 'b', '{b:one}'), 'log.clock', '4:3'],
-  ['numbers that count no events', event('x', 'a', '[1, 0]').repeat(2), 'log.clock', '2:3'],
-  [
-    'clocks with and without names',
-    event('x', 'a', '{"a":1}') + event('y', 'a', '{2}'),
-    'log.clock',
-    '4:3',
+const LOGGED = byCode({
+  'log.no-event': [
+    ['a log without events', 'nothing\nto see', '1:1'],
+    ['an expression and no log', `${UPLOADED}\n`, '2:1'],
   ],
-  ['a clock with a fraction', event('oops', 'b', '{"b":1.5}'), 'log.clock', '2:3'],
-  ['a clock without its own host', SENT + event('oops', 'b', '{"a":1}'), 'log.clock', '4:3'],
-  [
-    'a clock that leaves a number out',
-    SENT + event('again', 'a', '{"a":3}'),
-    'log.clock-gap',
-    '4:3',
+  'log.layout': [['the first or last event cut off', 'a {"a":1}\nx\na   {"a":2}', '1:1']],
+  'log.expression': [
+    ['an expression without a host', '(?<clock>.*) (?<event>.*)\n\n{}', '1:1'],
+    ['an expression that is none', `${UPLOADED})\n\na {"a":1} x`, '1:1'],
+    ['a separator that is no expression', `${UPLOADED}\n(\na {"a":1} x`, '2:1'],
   ],
-  ['two events with the same count', SENT + event('again', 'a', '{"a":1}'), 'log.clock-gap', '4:3'],
-  [
-    'a clock that forgets',
-    SENT + event('r', 'b', '{"b":1,"a":1}') + event('s', 'b', '{"b":2}'),
-    'log.clock-gap',
-    '6:3',
+  'format.encoding': [['a NUL byte', 'a {"a":1}\nx\0', '2:2']],
+  'log.clock': [
+    ['a clock without numbers', SENT + event('oops', 'b', '{b:one}'), '4:3'],
+    ['numbers that count no events', event('x', 'a', '[1, 0]').repeat(2), '2:3'],
+    ['clocks with and without names', event('x', 'a', '{"a":1}') + event('y', 'a', '{2}'), '4:3'],
+    ['a clock with a fraction', event('oops', 'b', '{"b":1.5}'), '2:3'],
+    ['a clock without its own host', SENT + event('oops', 'b', '{"a":1}'), '4:3'],
+    [
+      'numbers that another host has for itself',
+      event('x', 'a', '[1]') + event('x', 'b', '[1]'),
+      '2:3',
+    ],
+    [
+      'clocks in JSON, with and without names',
+      '{"host":"a","clock":{"a":1}}\n{"host":"a","clock":[2]}',
+      '2:13',
+    ],
   ],
-  [
-    'a clock that has seen what is not there',
-    SENT + event('r', 'b', '{"b":1,"a":2}'),
-    'log.unknown-event',
-    '4:3',
+  'log.clock-gap': [
+    ['a clock that leaves a number out', SENT + event('again', 'a', '{"a":3}'), '4:3'],
+    ['two events with the same count', SENT + event('again', 'a', '{"a":1}'), '4:3'],
+    [
+      'a clock that forgets',
+      SENT + event('r', 'b', '{"b":1,"a":1}') + event('s', 'b', '{"b":2}'),
+      '6:3',
+    ],
+    ['a clock in JSON that leaves a number out', LINES, '2:12'],
+    ['a clock of TLC that leaves a number out', STATES, '6:12'],
   ],
-  [
-    'a clock that knows a host that is not there',
-    event('r', 'b', '{"b":1,"c":1}'),
-    'log.unknown-event',
-    '2:3',
+  'log.unknown-event': [
+    ['a clock that has seen what is not there', SENT + event('r', 'b', '{"b":1,"a":2}'), '4:3'],
+    ['a clock that knows a host that is not there', event('r', 'b', '{"b":1,"c":1}'), '2:3'],
   ],
-  [
-    'three clocks that all know each other',
-    ['a', 'b', 'c'].map((host) => event('x', host, '{"a":1,"b":1,"c":1}')).join(''),
-    'run.cycle',
-    '2:3',
+  'run.cycle': [
+    [
+      'three clocks that all know each other',
+      ['a', 'b', 'c'].map((host) => event('x', host, '{"a":1,"b":1,"c":1}')).join(''),
+      '2:3',
+    ],
+    [
+      'clocks that know each other',
+      event('r', 'a', '{"a":1,"b":1}') + event('s', 'b', '{"a":1,"b":1}'),
+      '2:3',
+    ],
   ],
-  [
-    'numbers that another host has for itself',
-    event('x', 'a', '[1]') + event('x', 'b', '[1]'),
-    'log.clock',
-    '2:3',
-  ],
-  ['a clock in JSON that leaves a number out', LINES, 'log.clock-gap', '2:12'],
-  ['a clock of TLC that leaves a number out', STATES, 'log.clock-gap', '6:12'],
-  [
-    'clocks in JSON, with and without names',
-    '{"host":"a","clock":{"a":1}}\n{"host":"a","clock":[2]}',
-    'log.clock',
-    '2:13',
-  ],
-  ['an expression that is none', `${UPLOADED})\n\na {"a":1} x`, 'log.expression', '1:1'],
-  ['a separator that is no expression', `${UPLOADED}\n(\na {"a":1} x`, 'log.expression', '2:1'],
-  ['an expression and no log', `${UPLOADED}\n`, 'log.no-event', '2:1'],
-  [
-    'clocks that know each other',
-    event('r', 'a', '{"a":1,"b":1}') + event('s', 'b', '{"a":1,"b":1}'),
-    'run.cycle',
-    '2:3',
-  ],
-];
+});
 
 const reading = (log?: LogOptions) => async (text: string) => {
   const result = await readRun([Buffer.from(text)], log);

@@ -5,7 +5,7 @@ import { formatResult } from '../../../../src/lower-bound/chain/shard/format-res
 import { merge } from '../../../../src/lower-bound/chain/shard/merge.js';
 import { readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
 import type { ShardResult } from '../../../../src/lower-bound/chain/shard/result.js';
-import { codesWithoutRow, found, placeOf, type Refusal, refusals } from '../../../refusals.js';
+import { byCode, codesWithoutRow, found, placeOf, refusals } from '../../../refusals.js';
 import { type Fields, fieldsOf, filed, forged, resultsOf, TOOL } from './results.js';
 
 const MODEL = { n: 4, f: 2, rounds: 2 };
@@ -14,131 +14,77 @@ const [FIRST, SECOND, THIRD] = RESULTS as [ShardResult, ShardResult, ShardResult
 const TEXT = formatResult(SECOND);
 
 /** A file that is refused by itself, and where: line:column #pointer. */
-const ALONE: readonly Refusal<string>[] = [
-  ['nothing of it was written', '', 'format.syntax', '1:1'],
-  [
-    'the disk was full in the middle of it',
-    TEXT.slice(0, TEXT.indexOf('"links"') + 10),
-    'format.syntax',
-    '17:13',
+const ALONE = byCode({
+  'format.syntax': [
+    ['nothing of it was written', '', '1:1'],
+    ['the disk was full in the middle of it', TEXT.slice(0, TEXT.indexOf('"links"') + 10), '17:13'],
+    ['it is the chain, not the result', 'sameview/chain 1\nn=3 f=1 rounds=1\n', '1:1'],
+    ['an execution is cut off', forged(SECOND, { start: '1000 p0@' }), '18:21 #/start'],
   ],
-  [
-    'it is the chain, not the result',
-    'sameview/chain 1\nn=3 f=1 rounds=1\n',
-    'format.syntax',
-    '1:1',
+  'format.other': [
+    [
+      'it is a chain in JSON',
+      '{"format":"sameview/chain","version":1,"model":{"n":3,"f":1,"rounds":1}}',
+      '1:11 #/format',
+    ],
   ],
-  [
-    'it is a chain in JSON',
-    '{"format":"sameview/chain","version":1,"model":{"n":3,"f":1,"rounds":1}}',
-    'format.other',
-    '1:11 #/format',
+  'format.encoding': [['the disk lost a block', TEXT.replace('textbook', 'text\0ook'), '12:22']],
+  'format.version': [
+    ['it is of a later format', TEXT.replace('"version": 1', '"version": 2'), '3:14 #/version'],
+    [
+      'it is written in a later version of the format',
+      forged(SECOND, { version: 2 }),
+      '3:14 #/version',
+    ],
   ],
-  ['the disk lost a block', TEXT.replace('textbook', 'text\0ook'), 'format.encoding', '12:22'],
-  [
-    'it is of a later format',
-    TEXT.replace('"version": 1', '"version": 2'),
-    'format.version',
-    '3:14 #/version',
+  'format.duplicate-key': [
+    ['a field is named twice', TEXT.replace('"tool"', '"version": 1, "tool"'), '4:3'],
   ],
-  [
-    'a field is named twice',
-    TEXT.replace('"tool"', '"version": 1, "tool"'),
-    'format.duplicate-key',
-    '4:3',
+  'format.schema': [
+    ['a field was added', TEXT.replace('"tool"', '"host": "n17", "tool"'), '4:11 #/host'],
+    [
+      'a number was written as one',
+      TEXT.replace(/"links": "(\d+)"/, '"links": $1'),
+      '17:12 #/links',
+    ],
+    ['it says complete, but not what', forged(SECOND, { start: undefined }), '1:1 #'],
+    ['it says rejected, but not why', forged(SECOND, { state: 'rejected' }), '1:1 #'],
   ],
-  [
-    'a field was added',
-    TEXT.replace('"tool"', '"host": "n17", "tool"'),
-    'format.schema',
-    '4:11 #/host',
+  'shard.digest': [
+    [
+      'the number of links was edited',
+      TEXT.replace(/"links": "\d+"/, '"links": "50"'),
+      '20:13 #/digest',
+    ],
+    ['the last execution was edited', TEXT.replace(/"end": "./, '"end": "0'), '20:13 #/digest'],
   ],
-  [
-    'a number was written as one',
-    TEXT.replace(/"links": "(\d+)"/, '"links": $1'),
-    'format.schema',
-    '17:12 #/links',
+  'shard.index': [['there is no shard 4 of 3', forged(SECOND, { shard: '4/3' }), '10:12 #/shard']],
+  'model.faulty': [
+    ['its model is none', forged(SECOND, { model: { n: 4, f: 5, rounds: 2 } }), '7:10 #/model/f'],
   ],
-  [
-    'it says complete, but not what',
-    forged(SECOND, { start: undefined }),
-    'format.schema',
-    '1:1 #',
+  'execution.inputs-length': [
+    ['an execution is of other processes', forged(SECOND, { start: '10000' }), '18:13 #/start'],
   ],
-  [
-    'it says rejected, but not why',
-    forged(SECOND, { state: 'rejected' }),
-    'format.schema',
-    '1:1 #',
+  'execution.too-many-crashes': [
+    ['too many crash', forged(SECOND, { end: '1000 p0@1 p1@1 p2@1' }), '19:26 #/end'],
   ],
-  [
-    'the number of links was edited',
-    TEXT.replace(/"links": "\d+"/, '"links": "50"'),
-    'shard.digest',
-    '20:13 #/digest',
+  'execution.reaches-itself': [
+    ['a process reaches itself', forged(SECOND, { end: '1000 p0@1-p0' }), '19:21 #/end'],
   ],
-  [
-    'the last execution was edited',
-    TEXT.replace(/"end": "./, '"end": "0'),
-    'shard.digest',
-    '20:13 #/digest',
+  'shard.links': [
+    ['its links are not those of its stretch', forged(SECOND, { links: '48' }), '17:12 #/links'],
+    [
+      'its stretch ends before it begins',
+      forged(SECOND, { generated: { strategy: 'textbook', from: '98', to: '49' } }),
+      '17:12 #/links',
+    ],
+    [
+      'a part has more links than the whole',
+      forged(SECOND, { state: 'partial', links: '50' }),
+      '17:12 #/links',
+    ],
   ],
-  [
-    'it is written in a later version of the format',
-    forged(SECOND, { version: 2 }),
-    'format.version',
-    '3:14 #/version',
-  ],
-  ['there is no shard 4 of 3', forged(SECOND, { shard: '4/3' }), 'shard.index', '10:12 #/shard'],
-  [
-    'its model is none',
-    forged(SECOND, { model: { n: 4, f: 5, rounds: 2 } }),
-    'model.faulty',
-    '7:10 #/model/f',
-  ],
-  [
-    'an execution is cut off',
-    forged(SECOND, { start: '1000 p0@' }),
-    'format.syntax',
-    '18:21 #/start',
-  ],
-  [
-    'an execution is of other processes',
-    forged(SECOND, { start: '10000' }),
-    'execution.inputs-length',
-    '18:13 #/start',
-  ],
-  [
-    'too many crash',
-    forged(SECOND, { end: '1000 p0@1 p1@1 p2@1' }),
-    'execution.too-many-crashes',
-    '19:26 #/end',
-  ],
-  [
-    'a process reaches itself',
-    forged(SECOND, { end: '1000 p0@1-p0' }),
-    'execution.reaches-itself',
-    '19:21 #/end',
-  ],
-  [
-    'its links are not those of its stretch',
-    forged(SECOND, { links: '48' }),
-    'shard.links',
-    '17:12 #/links',
-  ],
-  [
-    'its stretch ends before it begins',
-    forged(SECOND, { generated: { strategy: 'textbook', from: '98', to: '49' } }),
-    'shard.links',
-    '17:12 #/links',
-  ],
-  [
-    'a part has more links than the whole',
-    forged(SECOND, { state: 'partial', links: '50' }),
-    'shard.links',
-    '17:12 #/links',
-  ],
-];
+});
 
 refusals('a result is refused because', ALONE, async (text) => {
   const read = await readShardResult([Buffer.from(text)], TOOL);
