@@ -14,6 +14,7 @@ import { mutants } from '../../lower-bound/proof/mutants.js';
 import { check, proofOf, resolvedOf, shipped } from '../../lower-bound/proof/read.js';
 import { x } from '../../notation.js';
 import { unroll } from '../../oracle/unroll.js';
+import { SILENCE } from './silence.js';
 
 const proofs = await shipped();
 const written = proofs.map(({ read }) => read.written);
@@ -135,16 +136,169 @@ describe(
   },
 );
 
+function page(...lines: string[]): string {
+  return `sameview/proof 1\n${lines.join('\n')}\n`;
+}
+
+const HUSH = `lemma hush(p) from round k:
+  from: nobody fails
+  to: p is silent from round k
+  for each other q, lowest first:
+    remove p→q in round k`;
+
+const MISS = `lemma miss(p, q) from round k:
+  from: nobody fails
+  to: p reaches all but q in round k
+  remove p→q in round k`;
+
+const SPEAK = page(
+  'lemma speak(p) from round k:',
+  '  from: p is silent from round k',
+  '  to: nobody fails',
+  '  for each other q, lowest first:',
+  '    restore p→q in round k',
+  'theorem:',
+  '  let p be the lowest other',
+  '  undo speak(p) from round rounds',
+  '  speak(p) from round rounds',
+);
+
+const REACH = page(
+  MISS,
+  'lemma only(p, q) from round k:',
+  '  from: p reaches all but q in round k',
+  '  to: p reaches q in round k',
+  '  let s be the highest other',
+  '  remove p→others in round k, witness s',
+  '  restore p→q in round k, witness s',
+  '  remove p→s in round k',
+  'theorem:',
+  '  let p be the lowest other',
+  '  let q be the highest other',
+  '  miss(p, q) from round rounds',
+  '  only(p, q) from round rounds',
+  '  undo only(p, q) from round rounds',
+  '  undo miss(p, q) from round rounds',
+);
+
+const COUNT = page(
+  'lemma shiver(p; m) from round k:',
+  '  from: nobody fails',
+  '  to: nobody fails',
+  '  if m > 0:',
+  '    for each q of the lowest m others, highest first:',
+  '      remove p→q in round k',
+  '      restore p→q in round k',
+  '    shiver(p; m-1) from round k',
+  'theorem:',
+  '  for each p of others but the lowest, lowest first:',
+  '    shiver(p; alive-2) from round rounds',
+);
+
+const TWO = page(
+  HUSH,
+  'lemma both(p, q) from round k:',
+  '  from: nobody fails',
+  '  to: p is silent from round k and q is silent from round k',
+  '  hush(p) from round k',
+  '  hush(q) from round k',
+  'theorem:',
+  '  let p be the lowest other',
+  '  let q be the lowest other',
+  '  both(p, q) from round rounds',
+  '  undo:',
+  '    hush(q) from round rounds',
+  '    hush(p) from round rounds',
+);
+
+const PARTLY = page(
+  HUSH,
+  'theorem:',
+  '  let p be the lowest other',
+  '  let q be the lowest other',
+  '  let w be the highest other',
+  '  let s be the highest other',
+  '  hush(p) from round rounds',
+  '  remove q→w in round rounds',
+  '  remove p→q in round rounds-1, witness w',
+  '  restore p→q in round rounds-1, witness w',
+  '  restore q→w in round rounds',
+  '  undo hush(p) from round rounds',
+);
+
+const WITNESSED = page(
+  'lemma miss(w, p, q) from round k:',
+  '  from: nobody fails',
+  '  to: p reaches all but q in round k',
+  '  remove p→q in round k, witness w',
+  'lemma hear(w, p, q) from round k:',
+  '  from: p reaches all but q in round k',
+  '  to: nobody fails',
+  '  restore p→q in round k, witness w',
+  'theorem:',
+  '  let w be the lowest other',
+  '  let p be the lowest other',
+  '  let q be the lowest other',
+  '  miss(w, p, q) from round rounds',
+  '  hear(w, p, q) from round rounds',
+);
+
+const BOTH = page(
+  'lemma both(p, q, r) from round k:',
+  '  from: nobody fails',
+  '  to: p reaches all but r in round k and q reaches all but r in round k',
+  '  remove p→r in round k',
+  '  remove q→r in round k',
+  'theorem:',
+  '  let p be the lowest other',
+  '  let q be the lowest other',
+  '  let r be the lowest other',
+  '  both(p, q, r) from round rounds',
+  '  undo both(p, q, r) from round rounds',
+);
+
+const LATER = page(
+  SILENCE,
+  'lemma later(p, q, r) from round k:',
+  '  from: nobody fails',
+  '  to: p is silent from round k and q reaches all but r in round k+1',
+  '  silence(p) from round k',
+  '  remove q→r in round k+1',
+  'theorem:',
+  '  let p be the lowest other',
+  '  let q be the lowest other',
+  '  let r be the lowest other',
+  '  later(p, q, r) from round rounds-1',
+  '  undo later(p, q, r) from round rounds-1',
+);
+
+/**
+ * After `miss` in the presence of w, which is silent, p has its message to q back, but not the one
+ * to w: it still fails.
+ */
+const DEAD = page(
+  HUSH,
+  MISS,
+  'theorem:',
+  '  let w be the lowest other',
+  '  hush(w) from round rounds',
+  '  let p be the lowest other',
+  '  let q be the lowest other',
+  '  miss(p, q) from round rounds',
+  '  restore p→q in round rounds',
+  '  hush(p) from round rounds',
+);
+
 describe('lemmas that speak of more than silence', () => {
   test.each([
-    ['a lemma that starts where one is silent and ends where it is not', SPEAK()],
-    ['a lemma that names the processes reached', REACH()],
-    ['a lemma with a number', COUNT()],
-    ['two processes that are silent at once', TWO()],
-    ['one that tells all but the witness in the last round', PARTLY()],
-    ['one that fails after another, and sends nothing to it', LATER()],
-    ['one that still reaches the witness, whose name comes first', WITNESSED()],
-    ['two processes that fail in one round, and still reach each other', BOTH()],
+    ['a lemma that starts where one is silent and ends where it is not', SPEAK],
+    ['a lemma that names the processes reached', REACH],
+    ['a lemma with a number', COUNT],
+    ['two processes that are silent at once', TWO],
+    ['one that tells all but the witness in the last round', PARTLY],
+    ['one that fails after another, and sends nothing to it', LATER],
+    ['one that still reaches the witness, whose name comes first', WITNESSED],
+    ['two processes that fail in one round, and still reach each other', BOTH],
   ])('%s', async (_, text) => {
     const { written, proof } = await proofOf(text);
     const model = { n: 5, f: 3, rounds: 2 };
@@ -156,7 +310,7 @@ describe('lemmas that speak of more than silence', () => {
 });
 
 test('to those who are silent no message is sent that a lemma speaks of', async () => {
-  const { written, proof } = await proofOf(DEAD());
+  const { written, proof } = await proofOf(DEAD);
   for (const rounds of [1, 2]) {
     const model = { n: 5, f: 3, rounds };
     expect(check(proof, model)).toMatchObject({ kind: 'rejected', fault: { code: 'proof.start' } });
@@ -195,11 +349,7 @@ test('a lemma that does not hold is not taken for another one with more processe
       'lemma idle(p) from round k:',
       '  from: nobody fails',
       '  to: nobody fails',
-      'lemma hush(p) from round k:',
-      '  from: nobody fails',
-      '  to: p is silent from round k',
-      '  for each other q, lowest first:',
-      '    remove p→q in round k',
+      HUSH,
       'lemma wrong(p) from round k:',
       '  from: nobody fails',
       '  to: nobody fails',
@@ -326,189 +476,3 @@ describe('what no file can hold is the mistake of the caller', () => {
     );
   });
 });
-
-function page(...lines: string[]): string {
-  return `sameview/proof 1\n${lines.join('\n')}\n`;
-}
-
-function SPEAK(): string {
-  return page(
-    'lemma speak(p) from round k:',
-    '  from: p is silent from round k',
-    '  to: nobody fails',
-    '  for each other q, lowest first:',
-    '    restore p→q in round k',
-    'theorem:',
-    '  let p be the lowest other',
-    '  undo speak(p) from round rounds',
-    '  speak(p) from round rounds',
-  );
-}
-
-function REACH(): string {
-  return page(
-    'lemma miss(p, q) from round k:',
-    '  from: nobody fails',
-    '  to: p reaches all but q in round k',
-    '  remove p→q in round k',
-    'lemma only(p, q) from round k:',
-    '  from: p reaches all but q in round k',
-    '  to: p reaches q in round k',
-    '  let s be the highest other',
-    '  remove p→others in round k, witness s',
-    '  restore p→q in round k, witness s',
-    '  remove p→s in round k',
-    'theorem:',
-    '  let p be the lowest other',
-    '  let q be the highest other',
-    '  miss(p, q) from round rounds',
-    '  only(p, q) from round rounds',
-    '  undo only(p, q) from round rounds',
-    '  undo miss(p, q) from round rounds',
-  );
-}
-
-function COUNT(): string {
-  return page(
-    'lemma shiver(p; m) from round k:',
-    '  from: nobody fails',
-    '  to: nobody fails',
-    '  if m > 0:',
-    '    for each q of the lowest m others, highest first:',
-    '      remove p→q in round k',
-    '      restore p→q in round k',
-    '    shiver(p; m-1) from round k',
-    'theorem:',
-    '  for each p of others but the lowest, lowest first:',
-    '    shiver(p; alive-2) from round rounds',
-  );
-}
-
-function TWO(): string {
-  return page(
-    'lemma hush(p) from round k:',
-    '  from: nobody fails',
-    '  to: p is silent from round k',
-    '  for each other q, lowest first:',
-    '    remove p→q in round k',
-    'lemma both(p, q) from round k:',
-    '  from: nobody fails',
-    '  to: p is silent from round k and q is silent from round k',
-    '  hush(p) from round k',
-    '  hush(q) from round k',
-    'theorem:',
-    '  let p be the lowest other',
-    '  let q be the lowest other',
-    '  both(p, q) from round rounds',
-    '  undo:',
-    '    hush(q) from round rounds',
-    '    hush(p) from round rounds',
-  );
-}
-
-function PARTLY(): string {
-  return page(
-    'lemma hush(p) from round k:',
-    '  from: nobody fails',
-    '  to: p is silent from round k',
-    '  for each other q, lowest first:',
-    '    remove p→q in round k',
-    'theorem:',
-    '  let p be the lowest other',
-    '  let q be the lowest other',
-    '  let w be the highest other',
-    '  let s be the highest other',
-    '  hush(p) from round rounds',
-    '  remove q→w in round rounds',
-    '  remove p→q in round rounds-1, witness w',
-    '  restore p→q in round rounds-1, witness w',
-    '  restore q→w in round rounds',
-    '  undo hush(p) from round rounds',
-  );
-}
-
-function WITNESSED(): string {
-  return page(
-    'lemma miss(w, p, q) from round k:',
-    '  from: nobody fails',
-    '  to: p reaches all but q in round k',
-    '  remove p→q in round k, witness w',
-    'lemma hear(w, p, q) from round k:',
-    '  from: p reaches all but q in round k',
-    '  to: nobody fails',
-    '  restore p→q in round k, witness w',
-    'theorem:',
-    '  let w be the lowest other',
-    '  let p be the lowest other',
-    '  let q be the lowest other',
-    '  miss(w, p, q) from round rounds',
-    '  hear(w, p, q) from round rounds',
-  );
-}
-
-function BOTH(): string {
-  return page(
-    'lemma both(p, q, r) from round k:',
-    '  from: nobody fails',
-    '  to: p reaches all but r in round k and q reaches all but r in round k',
-    '  remove p→r in round k',
-    '  remove q→r in round k',
-    'theorem:',
-    '  let p be the lowest other',
-    '  let q be the lowest other',
-    '  let r be the lowest other',
-    '  both(p, q, r) from round rounds',
-    '  undo both(p, q, r) from round rounds',
-  );
-}
-
-function LATER(): string {
-  return page(
-    'lemma silence(p) from round k:',
-    '  from: nobody fails',
-    '  to: p is silent from round k',
-    '  if k ≤ rounds:',
-    '    silence(p) from round k+1',
-    '    for each other q, highest first:',
-    '      silence(q) from round k+1',
-    '      remove p→q in round k',
-    '      undo silence(q) from round k+1',
-    'lemma later(p, q, r) from round k:',
-    '  from: nobody fails',
-    '  to: p is silent from round k and q reaches all but r in round k+1',
-    '  silence(p) from round k',
-    '  remove q→r in round k+1',
-    'theorem:',
-    '  let p be the lowest other',
-    '  let q be the lowest other',
-    '  let r be the lowest other',
-    '  later(p, q, r) from round rounds-1',
-    '  undo later(p, q, r) from round rounds-1',
-  );
-}
-
-/**
- * After `miss` in the presence of w, which is silent, p has its message to q back, but not the one
- * to w: it still fails.
- */
-function DEAD(): string {
-  return page(
-    'lemma hush(p) from round k:',
-    '  from: nobody fails',
-    '  to: p is silent from round k',
-    '  for each other q, lowest first:',
-    '    remove p→q in round k',
-    'lemma miss(p, q) from round k:',
-    '  from: nobody fails',
-    '  to: p reaches all but q in round k',
-    '  remove p→q in round k',
-    'theorem:',
-    '  let w be the lowest other',
-    '  hush(w) from round rounds',
-    '  let p be the lowest other',
-    '  let q be the lowest other',
-    '  miss(p, q) from round rounds',
-    '  restore p→q in round rounds',
-    '  hush(p) from round rounds',
-  );
-}

@@ -71,11 +71,6 @@ test.each<[string, string]>([
   ['00000 p4@2 p0@1', '00000 p0@1 p4@2'],
   ['0 p0@1-', '0 p0@1'],
   ['0000 p01@002:p03', '0000 p1@2:p3'],
-])('%s is printed as %s', (written, printed) => {
-  expect(formatExecution(x(written))).toBe(printed);
-});
-
-test.each<[string, string]>([
   ['0000 p0!1', '0000 p0!1'],
   ['0000 p0!1-p3', '0000 p0!1-p3'],
   ['0000 p3?1-p0', '0000 p3?1-p0'],

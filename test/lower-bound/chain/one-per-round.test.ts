@@ -6,7 +6,9 @@ import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { onePerRound } from '../../../src/lower-bound/chain/one-per-round.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { check } from '../../kernel/chain/judged.js';
 import { x } from '../../notation.js';
+import { stepsOf } from './steps.js';
 
 test.each([
   ['0000 p0@2 p1@2', '0000 p0@1- p1@2'],
@@ -37,16 +39,7 @@ describe.each(SIZES)('the textbook chain for n=%i, f=%i, %i rounds', (n, f, roun
   test('is a chain of the model in which no two processes crash in the same round', () => {
     const model = { n, f, rounds, failures: 'one-per-round' } as const;
     const chain = textbook(model);
-    const checker = new Checker(model, 'bound');
-    for (
-      let [walk, step] = [new Walk(chain), undefined as ReturnType<Walk['next']>];
-      ;
-      step = walk.next()
-    ) {
-      if (step === undefined && checker.count > 0) break;
-      expect(checker.push((step ?? walk.current).execution, step?.witness)).toBeUndefined();
-    }
-    expect(checker.verdict()).toMatchObject({
+    expect(check(model, stepsOf(chain), 'bound')).toMatchObject({
       kind: 'accepted',
       claim: 'bound',
       links: Number(length(chain.derivation)),

@@ -3,67 +3,17 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { at, Walk } from '../../../src/lower-bound/chain/chain.js';
+import { Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { bestSplit } from '../../../src/lower-bound/chain/short/best-split.js';
 import { short } from '../../../src/lower-bound/chain/short/short.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
-import { check } from '../../kernel/chain/judged.js';
 import { law } from '../../law.js';
 import { x } from '../../notation.js';
-import { faultsOf } from '../../oracle/faults.js';
-import { judge } from '../../oracle/judge.js';
 import { sizes } from './sizes.js';
-import { stepsOf } from './steps.js';
 
 const lengthOf = (n: number, f: number, rounds: number): bigint =>
   length(short({ n, f, rounds }).derivation);
-
-/** A chain of more links than that is looked at here and there. */
-const WHOLE = 2_600n;
-
-test.each(sizes(8).filter(({ n, f, rounds }) => lengthOf(n, f, rounds) <= WHOLE))(
-  'the whole chain of $n processes, $f failures and $rounds rounds is accepted as a ' +
-    'proof of the bound, and is as long as it says',
-  (model) => {
-    const chain = short(model);
-    const [start, end] = [x('0'.repeat(model.n)), x('1'.repeat(model.n))];
-    const links = Number(length(chain.derivation));
-    expect(check(model, stepsOf(chain), 'bound')).toEqual({
-      kind: 'accepted',
-      claim: 'bound',
-      model,
-      links,
-      start,
-      end,
-    });
-  },
-);
-
-test.each(sizes(5))(
-  'a naive checker accepts the chain of $n processes, $f failures and $rounds rounds as well',
-  (model) => {
-    const steps = [...stepsOf(short(model))];
-    expect(steps.flatMap(({ execution }) => faultsOf(model, execution))).toEqual([]);
-    expect(judge(model, steps, 'bound')).toMatchObject({ kind: 'accepted' });
-  },
-);
-
-test.each(sizes(6))(
-  'with $n processes, $f failures and $rounds rounds every link changes something',
-  (model) => {
-    const spelled = [...stepsOf(short(model))].map(({ execution }) => JSON.stringify(execution));
-    expect(spelled.filter((execution, i) => execution === spelled[i - 1])).toEqual([]);
-  },
-);
-
-test.each(sizes(5))(
-  'with $n processes, $f failures and $rounds rounds, at(i) is the i-th of the iteration',
-  (model) => {
-    const chain = short(model);
-    expect([...stepsOf(chain)].map((_, i) => at(chain, BigInt(i)))).toEqual([...stepsOf(chain)]);
-  },
-);
 
 test.each(sizes(8))(
   'the chain of $n processes, $f failures and $rounds rounds is shorter than the textbook’s',

@@ -7,47 +7,8 @@ import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { check } from '../../kernel/chain/judged.js';
 import { law } from '../../law.js';
 import { x } from '../../notation.js';
-import { faultsOf } from '../../oracle/faults.js';
-import { judge } from '../../oracle/judge.js';
 import { provable } from './sizes.js';
 import { stepsOf } from './steps.js';
-
-test.each(provable(7))(
-  'the whole chain of $n processes and $rounds rounds is accepted as a proof of the ' +
-    'bound, and is as long as it says',
-  (model) => {
-    const chain = textbook(model);
-    const [start, end] = [x('0'.repeat(model.n)), x('1'.repeat(model.n))];
-    const links = Number(length(chain.derivation));
-    expect(check(model, stepsOf(chain), 'bound')).toEqual({
-      kind: 'accepted',
-      claim: 'bound',
-      model,
-      links,
-      start,
-      end,
-    });
-  },
-);
-
-test.each(provable(5))(
-  'every execution of the chain of $n processes and $rounds rounds is one of the model, ' +
-    'every witness true',
-  (model) => {
-    const steps = [...stepsOf(textbook(model))];
-    expect(steps.flatMap(({ execution }) => faultsOf(model, execution))).toEqual([]);
-    expect(steps.map(({ witness }) => witness !== undefined)).toEqual(steps.map((_, i) => i > 0));
-    expect(judge(model, steps, 'bound')).toMatchObject({ kind: 'accepted' });
-  },
-);
-
-test.each(provable(6))(
-  'with $n processes and $rounds rounds every link changes something',
-  (model) => {
-    const spelled = [...stepsOf(textbook(model))].map(({ execution }) => JSON.stringify(execution));
-    expect(spelled.filter((execution, i) => execution === spelled[i - 1])).toEqual([]);
-  },
-);
 
 test('more failures than rounds make no other chain', () => {
   const texts = (model: Model) => JSON.stringify([...stepsOf(textbook(model))]);

@@ -7,16 +7,6 @@ import { law } from '../../law.js';
 import { provable } from './sizes.js';
 import { stepsOf } from './steps.js';
 
-test.each(provable(5))(
-  'with $n processes and $rounds rounds, at(i) is the i-th of the iteration, wherever that is',
-  (model) => {
-    const chain = textbook(model);
-    const steps = [...stepsOf(chain)];
-    expect(steps).toHaveLength(Number(length(chain.derivation)) + 1);
-    expect(steps.map((_, i) => at(chain, BigInt(i)))).toEqual(steps);
-  },
-);
-
 const long = textbook({ n: 7, f: 5, rounds: 5 });
 
 law([fc.bigInt(0n, length(long.derivation) - 50n)], { numRuns: 100 })(

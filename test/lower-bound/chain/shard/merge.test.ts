@@ -1,17 +1,17 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
-import { Checker } from '../../../../src/kernel/chain/checker.js';
+import { expect, test } from 'vitest';
 import type { Model } from '../../../../src/kernel/model/model.js';
-import { Walk } from '../../../../src/lower-bound/chain/chain.js';
 import { formatResult } from '../../../../src/lower-bound/chain/shard/format-result.js';
 import { merge } from '../../../../src/lower-bound/chain/shard/merge.js';
 import { readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
 import type { ShardResult } from '../../../../src/lower-bound/chain/shard/result.js';
 import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
 import { normalizeModel } from '../../../../src/lower-bound/chain/variant.js';
+import { check } from '../../../kernel/chain/judged.js';
 import { law } from '../../../law.js';
 import { PROCESS_FAILURES } from '../../../process-failures.js';
 import { provable } from '../sizes.js';
+import { stepsOf } from '../steps.js';
 import { type Fields, fieldsOf, filed, forged, resultsOf, TOOL } from './results.js';
 
 /** With other failures and more values, too: the textbook's chain is one of all these models. */
@@ -31,15 +31,6 @@ const cuts = fc.record({
   isGenerated: fc.boolean(),
 });
 
-/** The verdict on the whole chain, checked in one go. */
-function wholeVerdict(model: Model) {
-  const [checker, walk] = [new Checker(model, 'bound'), new Walk(textbook(model))];
-  checker.push(walk.current.execution);
-  for (let step = walk.next(); step !== undefined; step = walk.next())
-    checker.push(step.execution, step.witness);
-  return checker.verdict();
-}
-
 law([cuts, fc.infiniteStream(fc.nat())])(
   'the results of all shards, in any order, prove what the whole chain does, with as many links',
   async ({ model, of, isGenerated }, order) => {
@@ -51,7 +42,7 @@ law([cuts, fc.infiniteStream(fc.nat())])(
     const merged = merge(await filed(shuffled));
     expect(merged).toMatchObject({ kind: 'accepted', claim: 'bound' });
     expect({ ...merged, links: merged.kind === 'accepted' && Number(merged.links) }).toEqual({
-      ...wholeVerdict(model),
+      ...check(model, stepsOf(textbook(model)), 'bound'),
       results: of,
     });
   },
@@ -127,17 +118,19 @@ async function isAccepted(texts: readonly string[]): Promise<boolean> {
   return shards.length === texts.length && merge(shards, 'bound').kind === 'accepted';
 }
 
-describe.each(Object.entries(MUTATIONS))('of a complete set, one result %s', (_name, mutate) => {
-  law([
-    fc.constantFrom(...provable(5).filter(({ n, f }) => f > 0 && f < n)),
-    fc.integer({ min: 2, max: 5 }),
-    fc.nat(),
-  ])('makes the set refused', async (model, of, which) => {
+law([
+  fc.constantFrom(...provable(5).filter(({ n, f }) => f > 0 && f < n)),
+  fc.integer({ min: 2, max: 5 }),
+  fc.nat(),
+])(
+  'a complete set is refused after any of these changes to one result',
+  async (model, of, which) => {
     const results = resultsOf(model, of);
     expect(await isAccepted(results.map(formatResult))).toBe(true);
-    expect(await isAccepted(mutate(results, which % of))).toBe(false);
-  });
-});
+    for (const [name, mutate] of Object.entries(MUTATIONS))
+      expect(await isAccepted(mutate(results, which % of)), name).toBe(false);
+  },
+);
 
 law([fc.constantFrom(...provable(4)), fc.nat(), fc.integer({ min: 32, max: 126 })], {
   numRuns: 300,
