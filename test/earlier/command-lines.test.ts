@@ -1,15 +1,14 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { pipeline } from '../cli/pipeline.js';
+import { sharedFolder } from '../folder.js';
 
 /** Files that commit `be407ac`, the first release, has written, or that its documentation shows. */
 const FILES = fileURLToPath(new URL('files', import.meta.url));
-const out = mkdtempSync(join(tmpdir(), 'sameview-earlier-'));
-afterAll(() => rmSync(out, { recursive: true }));
+const out = sharedFolder();
 
 /**
  * Command lines that it ran, with all options that its commands had. Before each stand the exit

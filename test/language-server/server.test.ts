@@ -1,24 +1,23 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { unzipSync } from 'fflate';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { CodeAction, CompletionItem } from 'vscode-languageserver';
 import { createMessageConnection } from 'vscode-languageserver/node';
 import { serve } from '../../src/language-server/server.js';
 import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
 import { sameview } from '../cli/sameview.js';
+import { sharedFolder } from '../folder.js';
 import { Editor, type RunningServer } from './editor.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const PROGRAM = join(ROOT, 'bin/sameview.js');
 const JITI = join(ROOT, 'node_modules/jiti/lib/jiti-cli.mjs');
-const folder = mkdtempSync(join(tmpdir(), 'sameview-editor-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 const HEAD = 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n';
 

@@ -1,11 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'sameview-demands-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 const head = (n: number, f: number, rounds = f) =>
   `sameview/chain 1\nn=${n} f=${f} rounds=${rounds}\n\n`;

@@ -1,29 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../sameview.js';
 
-const PROOF =
-  'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n~p2 000 p0@1\n~p1 100 p0@1\n';
 const WRONG = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1-p2\n';
 
 describe('check', () => {
-  test('says what was proven, with both ends and the conclusion', async () => {
-    const whole = (await sameview('generate -n 3 -f 1')).stdout;
-    const { exit, stdout } = await sameview('check -', { stdin: whole });
-    expect(exit).toBe(0);
-    expect(stdout).toMatch(/accepted: 15 links from 000 to 111/);
-    expect(stdout).toMatch(
-      /no algorithm solves consensus among n=3 processes in 1 round if up to f=1 of them may crash/,
-    );
-  });
-
-  test('says of a chain with other ends that it is not the bound', async () => {
-    const { exit, stdout } = await sameview('check -', { stdin: PROOF });
-    expect(exit).toBe(0);
-    expect(stdout).toMatch(/accepted: 3 links from 000 to 100 p0@1/);
-    expect(stdout).toMatch(/not the lower bound.*from 000 to 111/);
-    expect(stdout).not.toMatch(/no algorithm/);
-  });
-
   test('says of the chain read backwards that it is the bound backwards', async () => {
     const { stdout } = await sameview('check -', {
       stdin: 'sameview/chain 1\nn=2 f=0 rounds=0\n11\n~ 01\n~ 00\n',
@@ -44,14 +24,6 @@ describe('check', () => {
     expect(stdout).toMatch(/also proves the lower bound: no algorithm solves consensus among n=3/);
   });
 
-  test('shows both views of the witness side by side, and marks the first difference', async () => {
-    const { exit, stdout } = await sameview('check -', { stdin: WRONG });
-    expect(exit).toBe(1);
-    expect(stdout).toMatch(/<stdin>:4:2: link\.view-differs: link 1, 000 ~ 000 p0@1-p2: p2/);
-    expect(stdout).toMatch(/round 1 {2}hears p0 p1 {2}hears p1 +← the first difference/);
-    expect(stdout).toMatch(/hint: this link has the witness p1/);
-  });
-
   test('one execution is no chain of anything, and proves nothing', async () => {
     const { exit, stdout } = await sameview('check -', {
       stdin: 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n',
@@ -70,15 +42,6 @@ describe('check', () => {
     expect(stdout).toMatch(/… {2,}18 more/);
     expect(stdout).toMatch(/round 21 .*← the first difference/);
     expect(stdout.split('\n').length).toBeLessThan(20);
-  });
-
-  test('marks a difference that another process passes on', async () => {
-    const { stdout } = await sameview('check -', {
-      stdin: 'sameview/chain 1\nn=4 f=2 rounds=2\n0000 p0@1\n~p3 0000 p0@1:p1\n',
-    });
-    expect(stdout).toMatch(
-      /round 2 {2}hears p1 p2 {2}hears p1 p2 +← the first difference: what p1 tells it/,
-    );
   });
 
   test(

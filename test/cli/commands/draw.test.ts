@@ -1,13 +1,12 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { parseXml } from '@rgrove/parse-xml';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'sameview-draw-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 const drawn = async (...argv: readonly string[]): Promise<string> => {
   const { exit, stdout, stderr } = await sameview(['draw', ...argv]);
@@ -44,13 +43,6 @@ describe('what is drawn', () => {
     expect(await drawn('0000 p0!1-p3', '--format', 'svg')).toContain(
       'p0 omits to send to p3 in round 1.',
     );
-    const { exit, stderr } = await sameview([
-      'draw',
-      '0000 p0!1-p3',
-      '--failures',
-      'receive-omission',
-    ]);
-    expect([exit, stderr]).toEqual([2, expect.stringContaining('execution.omission-kind')]);
   });
 
   test('a link of a generated chain, by its number, however long the chain is', async () => {

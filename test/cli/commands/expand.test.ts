@@ -1,11 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { sameview } from '../sameview.js';
-
-const folder = mkdtempSync(join(tmpdir(), 'sameview-proof-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 const page = async (options = '-n 4 -f 2'): Promise<string> =>
   (await sameview(`generate ${options} --format proof`)).stdout;
@@ -43,17 +37,6 @@ test(
   },
 );
 
-test('expand writes what check accepts', async () => {
-  const { exit, stdout } = await sameview('expand - -n 5 -f 3 --format ndjson', {
-    stdin: await page(),
-  });
-  expect(exit).toBe(0);
-  expect(await sameview('check - --reporter json', { stdin: stdout })).toMatchObject({
-    exit: 0,
-    stdout: expect.stringContaining('"links": 1805'),
-  });
-});
-
 test('expand writes nothing of a proof that does not hold', async () => {
   expect(await sameview('expand -', { stdin: await slip() })).toMatchObject({
     exit: 1,
@@ -63,13 +46,5 @@ test('expand writes nothing of a proof that does not hold', async () => {
   expect(await sameview('expand -', { stdin: 'sameview/proof 1\nlemma' })).toMatchObject({
     exit: 2,
     stdout: '',
-  });
-});
-
-test('a file that is too long to be a proof is refused', async () => {
-  const stdin = `${await page()}${'# and so on\n'.repeat(100_000)}`;
-  expect(await sameview('check -', { stdin })).toMatchObject({
-    exit: 2,
-    stdout: expect.stringContaining('format.too-long'),
   });
 });

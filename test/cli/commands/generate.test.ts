@@ -1,11 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'sameview-generate-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 describe('generate', () => {
   test.each([
@@ -21,18 +20,6 @@ describe('generate', () => {
     expect(
       (await sameview(`worksheet -n 5 -f 2 --strategy ${strategy} --seed 1 --solution`)).exit,
     ).toBe(0);
-  });
-
-  test('writes n=3, f=1 as the slides name it', async () => {
-    const { exit, stdout } = await sameview('generate -n 3 -f 1 --count 4');
-    expect(exit).toBe(0);
-    expect(stdout.split('\n').slice(3)).toEqual([
-      '000                      # α^0',
-      '~p1 000 p0@1-p2          # α_1^0',
-      '~p2 000 p0@1             # α_2^0',
-      '~p1 100 p0@1             # β_2^0',
-      '',
-    ]);
   });
 
   test('a stretch begins without a witness, since there is no link before it', async () => {

@@ -6,18 +6,16 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { parse } from 'csv-parse/sync';
 import { zipSync } from 'fflate';
-import { afterAll, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { gradeAll } from '../../../src/exercises/grading/grade.js';
 import { gradebookOf } from '../../../src/exercises/grading/gradebook.js';
 import { gradebookCsv } from '../../../src/exercises/grading/gradebook-csv.js';
@@ -28,13 +26,13 @@ import { invalid } from '../../../src/input/diagnostic.js';
 import { bytesOf } from '../../../src/input/utf8.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { PLAIN } from '../../../src/present/style.js';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
 
 const CLASS = fileURLToPath(new URL('../../../scenarios/grade-a-class', import.meta.url));
 const SHEET = join(CLASS, 'homework.json');
 
-const root = mkdtempSync(join(tmpdir(), 'sameview-grade-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = sharedFolder();
 
 let folder = '';
 beforeEach(() => {

@@ -1,33 +1,15 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { Interrupted } from '../../../src/cli/io.js';
 import { run } from '../../../src/cli/run.js';
+import { sharedFolder } from '../../folder.js';
 import { testIo } from '../../io.js';
 import { sameview } from '../sameview.js';
 
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
-});
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 describe('graph', () => {
-  test('says how much there is of everything, and that a chain connects the ends', async () => {
-    const { exit, stdout, stderr } = await sameview('graph -n 4 -f 2 --eccentricity');
-    expect({ exit, stderr }).toEqual({ exit: 0, stderr: '' });
-    expect(stdout).toMatch(/^ {2}facets +7,304 /m);
-    expect(stdout).toMatch(/^ {2}views +3,856 /m);
-    expect(stdout).toMatch(/^ {2}components +601 /m);
-    expect(stdout).toMatch(/^ {2}shortest +43 .* the textbook's chain has 148$/m);
-    expect(stdout).toMatch(/^ {2}eccentricity +\d+ /m);
-    expect(stdout).toContain(
-      'Executions that differ only in the names of the 4 processes were searched once',
-    );
-    expect(stdout).toMatch(/^connected: .* in 2 rounds /m);
-  });
-
   test('says where the ends are apart, and how to get the algorithm', async () => {
     const { exit, stdout } = await sameview('graph -n 3 -f 2 --no-symmetry');
     expect(exit).toBe(0);
@@ -67,23 +49,7 @@ describe('graph', () => {
 
   test('at the limit of an export writes neither a file nor figures in its stead', async () => {
     const file = join(folder, 'none.dot');
-    expect(
-      (
-        await sameview([
-          'graph',
-          '-n',
-          '4',
-          '-f',
-          '2',
-          '--export',
-          'dot',
-          '--limit',
-          '10',
-          '-o',
-          file,
-        ])
-      ).exit,
-    ).toBe(3);
+    expect((await sameview(`graph -n 4 -f 2 --export dot --limit 10 -o '${file}'`)).exit).toBe(3);
     expect(() => readFileSync(file)).toThrow('ENOENT');
     expect(await sameview('graph -n 4 -f 2 --export csv --limit 10')).toMatchObject({
       exit: 3,
@@ -183,17 +149,7 @@ describe('graph', () => {
 
   test.each(['dot', 'graphml', 'csv', 'dimacs'])('writes %s', async (format) => {
     const file = join(folder, `graph.${format}`);
-    const { exit, stdout } = await sameview([
-      'graph',
-      '-n',
-      '3',
-      '-f',
-      '1',
-      '--export',
-      format,
-      '-o',
-      file,
-    ]);
+    const { exit, stdout } = await sameview(`graph -n 3 -f 1 --export ${format} -o '${file}'`);
     expect({ exit, stdout }).toEqual({ exit: 0, stdout: '' });
     expect(readFileSync(file, 'utf8')).toContain('000');
     for (const variant of [

@@ -3,32 +3,25 @@ import {
   copyFileSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { version } from '../../../src/answers/version.js';
 import { Interrupted } from '../../../src/cli/io.js';
 import { at as executionAt } from '../../../src/lower-bound/chain/chain.js';
 import { digestOf, formatResult } from '../../../src/lower-bound/chain/shard/format-result.js';
-
 import { WHOLE } from '../../../src/lower-bound/chain/shard/shard.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { emptyFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
 
 const PROGRAM = fileURLToPath(new URL('../../../bin/sameview.js', import.meta.url));
 
-let folder = '';
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-shards-'));
-});
-afterEach(() => rmSync(folder, { recursive: true }));
+const folder = emptyFolder();
 
 const at = (name: string): string => join(folder, name);
 const textOf = (name: string): string => readFileSync(at(name), 'utf8');

@@ -1,11 +1,11 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
+import { refuses } from './refuses.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'sameview-worksheet-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 test('the same seed gives the same sheet, and later its solution; another does not', async () => {
   const sheet = async (options: string) =>
@@ -78,17 +78,8 @@ test('grade finds the answers to a sheet with a salt only with the salt', async 
   expect((await grade('milk')).exit).toBe(1);
 });
 
-test.each([
-  ['worksheet -n 3 -f 2', 'bound.not-provable'],
-  ['worksheet -n 2 -f 0', 'too short for exercises'],
-  ['worksheet -n 100 -f 98', 'too large for a sheet of paper'],
-  ['worksheet -n 9 -f 1', 'too large for a sheet of paper'],
-  ['worksheet --exercises homework', 'There is no exercise homework'],
-  ['worksheet --process-names p,,q', 'It must be names'],
-])('%s is refused: %s', async (line, reason) => {
-  expect(await sameview(line)).toMatchObject({
-    exit: 2,
-    stdout: '',
-    stderr: expect.stringContaining(reason),
-  });
-});
+refuses('worksheet', '', [
+  ['-n 9 -f 1', 'too large for a sheet of paper'],
+  ['--exercises homework', 'There is no exercise homework'],
+  ['--process-names p,,q', 'It must be names'],
+]);

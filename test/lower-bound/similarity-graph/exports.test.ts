@@ -1,9 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseXml } from '@rgrove/parse-xml';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
 import { CONSENSUS } from '../../../src/lower-bound/refute/property.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
@@ -15,6 +14,7 @@ import { outline } from '../../../src/lower-bound/similarity-graph/outline.js';
 import { ruleOf } from '../../../src/lower-bound/similarity-graph/rule.js';
 import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
+import { sharedFolder } from '../../folder.js';
 import { largest } from '../../law.js';
 import { x } from '../../notation.js';
 import { witnessesOf } from '../../oracle/similar.js';
@@ -94,11 +94,7 @@ test('CSV has a line per node, and both ends of every edge', () => {
 });
 
 describe('the rule that the components give', () => {
-  let folder = '';
-  beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'sameview-rule-'));
-  });
-  afterAll(() => rmSync(folder, { recursive: true }));
+  const folder = sharedFolder();
 
   const APART = [
     [1, 0, 0],

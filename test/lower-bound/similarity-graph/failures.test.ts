@@ -1,8 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { Checker } from '../../../src/kernel/chain/checker.js';
+import { describe, expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
@@ -22,6 +20,8 @@ import {
 } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { type Survey, shortest, survey } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
+import { sharedFolder } from '../../folder.js';
+import { check } from '../../kernel/chain/judged.js';
 import { tried } from '../../law.js';
 import {
   correctViews,
@@ -126,7 +126,7 @@ describe.each(tried(PROCESS_FAILURES))('a shortest chain despite %s', (failures)
     (n, f, rounds, values, length) => {
       const model: Model = { n, f, rounds, failures, values };
       const chain = runToEnd(shortest(model))!;
-      expect(verdict(model, chain)).toMatchObject({
+      expect(check(model, chain, 'bound')).toMatchObject({
         kind: 'accepted',
         claim: 'bound',
         links: length,
@@ -135,7 +135,7 @@ describe.each(tried(PROCESS_FAILURES))('a shortest chain despite %s', (failures)
         const without = chain
           .toSpliced(i, 1)
           .map(({ execution }) => ({ execution, witness: undefined }));
-        expect(verdict(model, without)).toMatchObject({ kind: 'rejected' });
+        expect(check(model, without, 'bound')).toMatchObject({ kind: 'rejected' });
       }
     },
   );
@@ -169,11 +169,7 @@ describe.each(
 });
 
 describe('the rule that the components give', () => {
-  let folder = '';
-  beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'sameview-rules-'));
-  });
-  afterAll(() => rmSync(folder, { recursive: true }));
+  const folder = sharedFolder();
 
   test.each(NAMED.filter(([, model]) => model.n > 1 && notProvable(model) !== undefined))(
     'for %s solves consensus in every execution',
@@ -299,13 +295,4 @@ function plain({ facets, views, components, own, shortest, eccentricity }: Omit<
     own: Number(own.facets),
     eccentricity,
   };
-}
-
-function verdict(
-  model: Model,
-  chain: NonNullable<ReturnType<typeof shortest> extends Generator<number, infer T> ? T : never>,
-) {
-  const checker = new Checker(model, 'bound');
-  for (const { execution, witness } of chain) checker.push(execution, witness);
-  return checker.verdict();
 }

@@ -1,14 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { modelText } from '../../../src/lower-bound/chain/variant.js';
 import { dimacs } from '../../../src/lower-bound/similarity-graph/export/dimacs.js';
 import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { survey } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { runToEnd } from '../../../src/work.js';
+import { sharedFolder } from '../../folder.js';
 import { isRefutedBy, parseDimacs } from '../../oracle/propagation.js';
 import { PROCESS_FAILURES } from '../../process-failures.js';
 import { tool } from '../../tool.js';
@@ -67,11 +67,7 @@ const MODELS: readonly Model[] = [
   ...VARIANTS,
 ];
 
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-sat-'));
-});
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 const formulaOf = (model: Model): string => [...dimacs(runToEnd(similarityGraph(model)))].join('');
 

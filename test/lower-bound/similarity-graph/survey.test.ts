@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import {
   componentsOf,
@@ -14,6 +13,7 @@ import {
   survey,
 } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
+import { check } from '../../kernel/chain/judged.js';
 import { largest } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { figuresOf } from '../../oracle/graph.js';
@@ -78,7 +78,7 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
     (n, f, rounds) => {
       const model = { n, f, rounds };
       const chain = runToEnd(shortest(model, options))!;
-      expect(verdict(model, chain)).toMatchObject({
+      expect(check(model, chain, 'bound')).toMatchObject({
         kind: 'accepted',
         claim: 'bound',
         links: runToEnd(survey(model, options)).shortest,
@@ -87,14 +87,14 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
         const without = chain
           .toSpliced(i, 1)
           .map(({ execution }) => ({ execution, witness: undefined }));
-        expect(verdict(model, without)).toMatchObject({ kind: 'rejected' });
+        expect(check(model, without, 'bound')).toMatchObject({ kind: 'rejected' });
       }
     },
   );
 
   test('a chain of three rounds is accepted', () => {
     const model = { n: 5, f: 3, rounds: 3 };
-    expect(verdict(model, runToEnd(shortest(model, options))!)).toMatchObject({
+    expect(check(model, runToEnd(shortest(model, options))!, 'bound')).toMatchObject({
       kind: 'accepted',
       links: 313,
     });
@@ -204,13 +204,4 @@ function listed(model: Model) {
     shortest: distances[graph.one]! < 0 ? undefined : distances[graph.one],
     eccentricity: Math.max(...distances),
   };
-}
-
-function verdict(
-  model: Model,
-  chain: NonNullable<ReturnType<typeof shortest> extends Generator<number, infer T> ? T : never>,
-) {
-  const checker = new Checker(model, 'bound');
-  for (const { execution, witness } of chain) checker.push(execution, witness);
-  return checker.verdict();
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 import { DOMINO } from './domino.js';
 
 const judged = (line: string) => sameview(`recover cut ${line}`, { stdin: DOMINO });
@@ -29,16 +30,10 @@ test('the initial states are strongly consistent; programs can read the answer',
   ]);
 });
 
-test.each([
+refuses('recover cut', DOMINO, [
   ['-', "missing required argument 'checkpoints'"],
   ['- p0', '"p0" is not a checkpoint'],
   ['- p7.1', 'there is no process "p7"'],
   ['- p0.3', 'there is no checkpoint p0.3: p0 has 2 checkpoints'],
   ['- p0.1 --format svg', 'Allowed choices are text, json'],
-])('recover cut %s is refused', async (line, message) => {
-  expect(await judged(line)).toMatchObject({
-    exit: 2,
-    stdout: '',
-    stderr: expect.stringContaining(message),
-  });
-});
+]);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readRun } from '../../../../src/run/format/read.js';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 import { DOMINO } from './domino.js';
 
 function recover(line: string, stdin: string = DOMINO) {
@@ -93,30 +94,15 @@ describe('recover line', () => {
     expect(await recover('-')).toEqual(await recover('line -'));
   });
 
-  test.each([
+  refuses('recover', DOMINO, [
     ['line', "missing required argument 'file'"],
     ['- --crash p7', 'there is no process "p7": the processes are p0 and p1'],
+    ['- --checkpoint-event (', 'Invalid regular expression'],
+    ['- --parser (?<host>.)', 'It lacks the group (?<event>…) and (?<clock>…)'],
     ['- --logged z', 'the run has no message "z"'],
     ['- --log --execution 2', 'the log has no execution 2; its executions: 1'],
     ['- -o nowhere.mmd --format mermaid', 'Allowed choices are text, svg'],
-  ])('refuses %s', async (line, message) => {
-    expect(await recover(line)).toMatchObject({
-      exit: 2,
-      stdout: '',
-      stderr: expect.stringContaining(message),
-    });
-  });
-
-  test('a regular expression that is none, or lacks its groups, is refused', async () => {
-    expect(await recover('- --checkpoint-event (')).toMatchObject({
-      exit: 2,
-      stderr: expect.stringContaining('Invalid regular expression'),
-    });
-    expect(await recover('- --parser (?<host>.)')).toMatchObject({
-      exit: 2,
-      stderr: expect.stringContaining('It lacks the group (?<event>…) and (?<clock>…)'),
-    });
-  });
+  ]);
 });
 
 describe('pictures', () => {

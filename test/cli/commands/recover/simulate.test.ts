@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readRun } from '../../../../src/run/format/read.js';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 
 const simulate = (line: string) => sameview(`recover simulate ${line}`);
 
@@ -37,16 +38,10 @@ test('the comparison is plotted, with every crash', async () => {
   expect(stdout.match(/<circle|class="sv blank/g)?.length).toBe(60);
 });
 
-test.each([
+refuses('recover simulate', '', [
   ['--policy best', 'There is no policy best.'],
   ['--processes 1001', 'It must be from 1 to 1000.'],
   ['--interval 0', 'It must be from 1 to'],
   ['--format run', 'choose it with --policy'],
   ['--format dot', 'Allowed choices are text, svg, json, run'],
-])('recover simulate %s is refused', async (line, message) => {
-  expect(await simulate(line)).toMatchObject({
-    exit: 2,
-    stdout: '',
-    stderr: expect.stringContaining(message),
-  });
-});
+]);

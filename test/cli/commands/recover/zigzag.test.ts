@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 import { DOMINO } from './domino.js';
 
 const listed = (line: string) => sameview(`recover zigzag ${line}`, { stdin: DOMINO });
@@ -42,14 +43,8 @@ test('no path is a good answer', async () => {
   });
 });
 
-test.each([
+refuses('recover zigzag', DOMINO, [
   ['-', "missing required argument 'from'"],
   ['- p0.1 p0.2 p1.1', 'too many arguments'],
   ['- p0.1 --format dot', 'Allowed choices are text, json'],
-])('recover zigzag %s is refused', async (line, message) => {
-  expect(await listed(line)).toMatchObject({
-    exit: 2,
-    stdout: '',
-    stderr: expect.stringContaining(message),
-  });
-});
+]);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 
 test('with two leaders: a lasso, in words, as JSON and drawn', async () => {
   const { exit, stdout } = await sameview('replicate duel');
@@ -25,13 +26,10 @@ test('with two leaders: a lasso, in words, as JSON and drawn', async () => {
   });
 });
 
-test.each([
+refuses('replicate duel', '', [
   ['--servers 2', 'It must be from 3 to 20.'],
   ['--leaders 1', 'It must be from 2 to 6.'],
   ['--leaders 4', '4 of 3 servers cannot lead'],
   ['--limit 24 --format svg', 'no loop was found in 24 actions'],
   ['--no-symmetry', 'unknown option'],
-])('replicate duel %s is refused', async (line, message) => {
-  const { exit, stdout, stderr } = await sameview(`replicate duel ${line}`);
-  expect([exit, stdout, stderr]).toEqual([2, '', expect.stringContaining(message)]);
-});
+]);

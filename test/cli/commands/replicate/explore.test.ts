@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { BREAKABLE_RULES } from '../../../../src/replication/protocol/rule.js';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 
 test('says what it looks at and how many states there are', async () => {
   const { exit, stdout } = await sameview('replicate explore --slots 1 --crashes 0');
@@ -39,14 +40,11 @@ test('is interrupted by Ctrl-C', async () => {
   expect((await sameview('replicate explore', { signal: abort.signal })).exit).not.toBe(0);
 });
 
-test.each([
+refuses('replicate explore', '', [
   ['x.json', 'too many arguments'],
   ['--servers 8', 'It must be from 1 to 7.'],
   ['--servers 2 --leaders 3', '3 of 2 servers cannot lead'],
   ['--slots 0', 'It must be from 1 to 99.'],
   ['--slots 1 --crashes 0 --format svg', 'no violation was found'],
   ['--break everything', 'Allowed choices are'],
-])('replicate explore %s is refused', async (line, message) => {
-  const { exit, stdout, stderr } = await sameview(`replicate explore ${line}`);
-  expect([exit, stdout, stderr]).toEqual([2, '', expect.stringContaining(message)]);
-});
+]);

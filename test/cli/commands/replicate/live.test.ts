@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 
 test('with a stable leader', async () => {
   const { exit, stdout } = await sameview('replicate live --slots 1 --crashes 0');
@@ -12,10 +13,7 @@ test('with a stable leader', async () => {
   expect((await sameview('replicate live --limit 100')).exit).toBe(3);
 });
 
-test.each([
+refuses('replicate live', '', [
   ['--format svg', 'Allowed choices are text, json'],
   ['--seed 3', "unknown option '--seed'"],
-])('replicate live %s is refused', async (line, message) => {
-  const { exit, stdout, stderr } = await sameview(`replicate live ${line}`);
-  expect([exit, stdout, stderr]).toEqual([2, '', expect.stringContaining(message)]);
-});
+]);

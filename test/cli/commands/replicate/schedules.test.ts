@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 
 test('replicate schedules counts what happened, and names the seed of a violation', async () => {
   const { exit, stdout } = await sameview('replicate schedules --count 50 --seed 1');
@@ -14,13 +15,10 @@ test('replicate schedules counts what happened, and names the seed of a violatio
   ]);
 });
 
-test.each([
+refuses('replicate schedules', '', [
   ['--format svg', 'Allowed choices are text, json, trace'],
   ['--count many', 'It must be a whole number'],
   ['--count 0', 'It must be from 1'],
   ['--slots 0', 'It must be from 1'],
   ['--crashes 3', "unknown option '--crashes'"],
-])('replicate schedules %s is refused', async (line, message) => {
-  const { exit, stdout, stderr } = await sameview(`replicate schedules ${line}`);
-  expect([exit, stdout, stderr]).toEqual([2, '', expect.stringContaining(message)]);
-});
+]);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 
 test('in a simulation, as a table, JSON and a plot', async () => {
   const { exit, stdout } = await sameview('replicate simulate --trials 20 --horizon 30');
@@ -14,11 +15,8 @@ test('in a simulation, as a table, JSON and a plot', async () => {
   );
 });
 
-test.each([
+refuses('replicate simulate', '', [
   ['--trials 0', 'It must be from 1'],
   ['--format tikz', 'Allowed choices are text, json, svg'],
   ['--break own-value', "unknown option '--break'"],
-])('replicate simulate %s is refused', async (line, message) => {
-  const { exit, stdout, stderr } = await sameview(`replicate simulate ${line}`);
-  expect([exit, stdout, stderr]).toEqual([2, '', expect.stringContaining(message)]);
-});
+]);

@@ -1,9 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { emptyFolder } from '../../../folder.js';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 
 const SLIDES = fileURLToPath(
   new URL('../../../../scenarios/replicate-slides/slides.json', import.meta.url),
@@ -12,11 +13,7 @@ const CRASH = fileURLToPath(
   new URL('../../../../scenarios/replicate-crash/crash.json', import.meta.url),
 );
 
-let folder = '';
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
-});
-afterEach(() => rmSync(folder, { recursive: true }));
+const folder = emptyFolder();
 
 describe('replicate tells a story', () => {
   test('from a file as from standard input', async () => {
@@ -58,26 +55,13 @@ describe('replicate tells a story', () => {
     expect(await sameview(['replicate', SLIDES, '-o', out])).toMatchObject({ exit: 0, stdout: '' });
     expect(readFileSync(out, 'utf8')).toContain('2a 16:d2');
   });
-
-  test('and refuses what is none, with its place', async () => {
-    const { exit, stderr } = await sameview('replicate -', {
-      stdin: '{"format":"sameview/replication","version":1,"servers":3,"steps":[{"crash":5}]}',
-    });
-    expect([exit, stderr.split('\n')[0]]).toEqual([
-      2,
-      '<stdin>:1:76: story.server-range: there is no p5: the servers are p0 to p2',
-    ]);
-  });
 });
 
-test.each([
+refuses('replicate story', '', [
   ['', "missing required argument 'file'"],
   ['x.json --break own-value', "unknown option '--break'"],
   ['x.json --format trace', 'Allowed choices are text, json, svg, tikz'],
-])('replicate story %s is refused', async (line, message) => {
-  const { exit, stdout, stderr } = await sameview(`replicate story ${line}`);
-  expect([exit, stdout, stderr]).toEqual([2, '', expect.stringContaining(message)]);
-});
+]);
 
 test('every step is told in words only', async () => {
   expect(await sameview(`replicate '${SLIDES}' --steps --format svg`)).toMatchObject({

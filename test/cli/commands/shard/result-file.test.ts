@@ -1,14 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { sharedFolder } from '../../../folder.js';
 
 const PROGRAM = fileURLToPath(new URL('../../../../bin/sameview.js', import.meta.url));
-const folder = mkdtempSync(join(tmpdir(), 'sameview-result-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 const shardIn = (name: string): string =>
   JSON.parse(readFileSync(join(folder, name), 'utf8')).shard;
