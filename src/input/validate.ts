@@ -24,7 +24,8 @@ export function validator(schema: object, hint: string): Validate {
 /** Ajv is loaded when it is needed: that takes longer than to load all else of the library. */
 function compile(schema: object): ValidateFunction {
   const ajv: typeof import('ajv/dist/2020.js') = createRequire(import.meta.url)('ajv/dist/2020.js');
-  return new ajv.Ajv2020({ strict: true }).compile(schema);
+  // The schemas are ours, and a test validates them: compiling the meta-schema takes longest.
+  return new ajv.Ajv2020({ strict: true, validateSchema: false }).compile(schema);
 }
 
 function explain(json: Located, error: ErrorObject, hint: string): Diagnostic {
