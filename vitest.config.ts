@@ -15,6 +15,9 @@ export default defineConfig({
     // Laws make many small values that are soon forgotten: with room for them (in mebibytes) they
     // are collected less often.
     execArgv: ['--max-semi-space-size=64'],
+    // Tests start Node hundreds of times and open no TLS connection. Where this is set, each start
+    // parses all certificates, which triples its time.
+    env: { NODE_EXTRA_CA_CERTS: '' },
     sequence: { sequencer: SlowFilesFirst },
     reporters: ['default', new SkippedTests()],
     coverage: {
