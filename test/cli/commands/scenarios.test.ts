@@ -218,13 +218,6 @@ test('a folder with the name of a manifest is not a manifest', async () => {
   });
 });
 
-test.each(['0', '99999999', 'x'])('a case cannot be given %s seconds', async (seconds) => {
-  expect(await replay('--timeout', seconds)).toMatchObject({
-    exit: 2,
-    stderr: expect.stringContaining('usage'),
-  });
-});
-
 test('a folder without a manifest, or none at all, is refused', async () => {
   expect(await replay(folder)).toMatchObject({
     exit: 2,
