@@ -74,11 +74,15 @@ function isLast(place: Place | undefined): boolean {
   return place !== undefined && place.index === partsOf(place.derivation).length - 1;
 }
 
-/** α^i between two turns; else what the link to the execution changes, however deep it lies. */
+/**
+ * Like `pathName` without the lemmas on the way: `α^0 · lose p1→p0 in round 2`. It is for turns
+ * that flip the input in the middle one of three parts, at every depth.
+ */
 export function changeName(path: readonly Place[]): string {
   const [turn, ...below] = path;
   if (turn === undefined || turn.index < 0) return 'α^0';
   if (below.every(isLast)) return `α^${turn.index + 1}`;
   const { derivation, index } = path.at(-1)!;
-  return title(partsOf(derivation).at(index)!);
+  const start = below.find((place) => place.index !== 1)?.index === 0 ? 'α' : 'β';
+  return `${start}^${turn.index} · ${title(partsOf(derivation).at(index)!)}`;
 }

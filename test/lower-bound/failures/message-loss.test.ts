@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { at, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
+import { at, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { mended } from '../../../src/lower-bound/chain/format/syntax-hint.js';
 import { notProvable } from '../../../src/lower-bound/chain/provable.js';
@@ -148,4 +148,14 @@ test.each([
 
 test('draw finds the model of lost messages by itself', async () => {
   expect((await sameview("draw '000 p0/2 p1/2'")).stdout).toMatch(/round 2.*× lost/s);
+});
+
+test('an execution is named by its turn, and by what its link changes', () => {
+  expect([0n, 4n, 5n, 6n, 9n].map((i) => new Walk(textbook(lossy(2, 1, 2)), i).name)).toEqual([
+    'α^0',
+    'α^0 · lose p0→p1 in round 2',
+    'β^0 · p0 proposes 1',
+    'β^0 · restore p0→p1 in round 2',
+    'α^1',
+  ]);
 });
