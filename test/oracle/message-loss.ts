@@ -52,7 +52,7 @@ function viewsOf({ rounds }: Model, execution: Execution): readonly string[] {
   return views;
 }
 
-function after(views: readonly unknown[], lost: readonly string[]): string[] {
+function after(views: readonly string[], lost: readonly string[]): string[] {
   return views.map(
     (_, to) => `${to}(${views.map((it, from) => (lost.includes(`${from}>${to}`) ? '' : it))})`,
   );
@@ -60,57 +60,77 @@ function after(views: readonly unknown[], lost: readonly string[]): string[] {
 
 /** The figures of the similarity graph, from a list of all executions. */
 export function searchLosses(model: Model) {
+  const { n } = model;
   const all = everyOutcome(model);
-  const having = new Map<number, number[]>();
-  for (const [i, views] of all.entries())
-    for (const view of views) having.get(view)?.push(i) ?? having.set(view, [i]);
-  const views = having.size;
-  const distances = new Map<number, number>();
-  const spread = (start: number): void => {
+  // The places of each view in `all`, as a linked list. A view that was followed is taken out.
+  const last = new Map<number, number>();
+  const previous = all.map((view, place) => {
+    const before = last.get(view) ?? -1;
+    last.set(view, place);
+    return before;
+  });
+  const [facets, views] = [all.length / n, last.size];
+  const distances = new Int32Array(facets).fill(-1);
+  const spread = (start: number): readonly number[] => {
     const queue = [start];
-    distances.set(start, 0);
+    distances[start] = 0;
     for (const i of queue)
-      for (const view of all[i]!) {
-        for (const next of having.get(view)?.filter((it) => !distances.has(it)) ?? []) {
-          distances.set(next, distances.get(i)! + 1);
+      for (const view of all.subarray(i * n, (i + 1) * n)) {
+        for (let place = last.get(view) ?? -1; place >= 0; place = previous[place]!) {
+          const next = Math.floor(place / n);
+          if (distances[next]! >= 0) continue;
+          distances[next] = distances[i]! + 1;
           queue.push(next);
         }
-        having.delete(view);
+        last.delete(view);
       }
+    return queue;
   };
-  spread(0);
-  const shortest = distances.get(all.length - all.length / 2 ** model.n);
-  const eccentricity = [...distances.values()].at(-1);
-  const own = { facets: BigInt(distances.size), views: BigInt(views - having.size) };
+  const reached = spread(0);
+  const toOnes = distances[facets - facets / 2 ** n]!;
+  const own = { facets: BigInt(reached.length), views: BigInt(views - last.size) };
   let components = 1n;
-  for (const i of all.keys()) {
-    if (distances.has(i)) continue;
+  for (let i = distances.indexOf(-1); i >= 0; i = distances.indexOf(-1, i)) {
     spread(i);
     components++;
   }
-  return {
-    facets: BigInt(all.length),
-    views: BigInt(views),
-    components,
-    own,
-    shortest,
-    eccentricity,
-  };
+  const [shortest, eccentricity] = [toOnes < 0 ? undefined : toOnes, distances[reached.at(-1)!]];
+  return { facets: BigInt(facets), views: BigInt(views), components, own, shortest, eccentricity };
 }
 
-/** The numbered views of every execution, by its inputs; the one that loses nothing comes first. */
-function everyOutcome({ n, f, rounds }: Model): readonly (readonly number[])[] {
+/** n numbered views for every execution, by its inputs; the one that loses nothing comes first. */
+function everyOutcome({ n, f, rounds }: Model): Int32Array {
   const processes = [...new Array(n).keys()];
-  const messages = processes.flatMap((p) => processes.flatMap((q) => (p === q ? [] : `${p}>${q}`)));
-  const losses = Array.from({ length: 2 ** messages.length }, (_, set) =>
+  const messages = processes.flatMap((from) =>
+    processes.flatMap((to) => (from === to ? [] : { from, to })),
+  );
+  // For each way to lose messages, and each receiver: the senders that it misses, as bits.
+  const missed = Array.from({ length: 2 ** messages.length }, (_, set) =>
     messages.filter((_, i) => (set >> i) & 1),
-  ).filter((lost) => lost.length <= f);
+  )
+    .filter((lost) => lost.length <= f)
+    .flatMap((lost) =>
+      processes.map((p) => lost.reduce((set, it) => set + (it.to === p ? 2 ** it.from : 0), 0)),
+    );
   const numbers = new Map<string, number>();
   const numberOf = (view: string) => numbers.get(view) ?? numbers.set(view, numbers.size).size - 1;
-  let all = Array.from({ length: 2 ** n }, (_, ones) =>
-    processes.map((p) => numberOf(`${p}=${(ones >> p) & 1}`)),
+  let all = new Int32Array(n * 2 ** n).map((_, i) =>
+    numberOf(`${i % n}=${(Math.floor(i / n) >> (i % n)) & 1}`),
   );
-  for (let round = 1; round <= rounds; round++)
-    all = all.flatMap((views) => losses.map((lost) => after(views, lost).map(numberOf)));
+  for (let round = 1; round <= rounds; round++) {
+    const next = new Int32Array((all.length / n) * missed.length);
+    for (let i = 0; i < all.length / n; i++) {
+      const views = [...all.subarray(i * n, (i + 1) * n)];
+      const known: number[] = [];
+      for (const [k, set] of missed.entries()) {
+        const p = k % n;
+        known[set * n + p] ??= numberOf(
+          `${p}(${views.map((it, q) => ((set >> q) & 1 ? '' : it))})`,
+        );
+        next[i * missed.length + k] = known[set * n + p]!;
+      }
+    }
+    all = next;
+  }
   return all;
 }
