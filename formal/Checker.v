@@ -21,7 +21,7 @@ Definition check_crash (m : model) (c : crash) : bool :=
   && check_peers m (process c) (reaches c).
 
 Definition check_omission (m : model) (o : omission) : bool :=
-  may_omit (kind m) (sending o)
+  may_omit (kind m) o
   && (who o <? size m) && (1 <=? at_round o) && (at_round o <=? rounds m)
   && check_peers m (who o) (peers o).
 
@@ -35,10 +35,18 @@ Fixpoint omit_once (l : list omission) : bool :=
   | o :: rest => negb (existsb (same_occasion o) rest) && omit_once rest
   end.
 
+(** Where the network fails, no process crashes, and no round loses more than f messages. *)
+Definition check_losses (m : model) (e : execution) : bool :=
+  match kind m, crashes e with
+  | MessageLoss, [] => forallb (fun k => lost_in e k <=? faults m) (seq 1 (rounds m))
+  | MessageLoss, _ => false
+  | _, _ => true
+  end.
+
 Definition check_execution (m : model) (e : execution) : bool :=
   (length (inputs e) =? size m) && (length (faulty e) <=? faults m)
   && forallb (check_crash m) (crashes e) && distinct (map process (crashes e))
-  && forallb (check_omission m) (omissions e) && omit_once (omissions e).
+  && forallb (check_omission m) (omissions e) && omit_once (omissions e) && check_losses m e.
 
 (** Whether all propose [v] and nobody is faulty. *)
 Definition is_unanimous (e : execution) (v : bool) : bool :=
@@ -67,9 +75,15 @@ Fixpoint check_links (m : model) (a : execution) (links : list (option nat * exe
       check_execution m b && check_link m a b witness && check_links m b rest
   end.
 
+Definition most_faults (m : model) : nat :=
+  match kind m with
+  | MessageLoss => size m * (size m - 1)
+  | _ => size m
+  end.
+
 (** Whether this is a chain from α^0 to α^n. *)
 Definition check (m : model) (start : execution) (links : list (option nat * execution)) : bool :=
-  (1 <=? size m) && (faults m <=? size m)
+  (1 <=? size m) && (faults m <=? most_faults m)
   && check_execution m start && is_unanimous start false && check_links m start links.
 
 (** ** What it accepts is true *)
@@ -87,13 +101,16 @@ Lemma check_execution_sound : forall m e, check_execution m e = true -> is_execu
 Proof.
   intros m e accepted. unfold check_execution in accepted.
   rewrite !andb_true_iff, Nat.eqb_eq, Nat.leb_le, !forallb_forall in accepted.
-  destruct accepted as [[[[[inputs_ok few] in_range] once] allowed] _].
+  destruct accepted as [[[[[[inputs_ok few] in_range] once] allowed] _] losses].
   split; try assumption.
   - exact (distinct_sound _ once).
   - intros c here. specialize (in_range c here). unfold check_crash in in_range.
     rewrite !andb_true_iff, Nat.ltb_lt, !Nat.leb_le in in_range. tauto.
   - intros o here. specialize (allowed o here). unfold check_omission in allowed.
     rewrite !andb_true_iff in allowed. tauto.
+  - intros lossy. unfold check_losses in losses. rewrite lossy in losses.
+    destruct (crashes e); [| discriminate losses]. split; [reflexivity |].
+    intros k in_time. rewrite forallb_forall in losses. apply Nat.leb_le, losses, in_seq. lia.
 Qed.
 
 Lemma is_witness_sound : forall m a b p,

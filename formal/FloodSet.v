@@ -224,6 +224,6 @@ Proof.
   intros n f r. split.
   - intros solvable. destruct (le_lt_dec (Nat.min (f + 1) (n - 1)) r) as [enough | fewer].
     + exact enough.
-    + destruct (no_algorithm Crashes n f r); [lia | lia | exact solvable].
+    + destruct (no_algorithm Crashes n f r); [lia | lia | discriminate | exact solvable].
   - intros enough. exists flood_set. exact (flood_set_solves n f r enough).
 Qed.

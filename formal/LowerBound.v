@@ -10,6 +10,7 @@ Section Bound.
   Variables (kind : failures) (n f r : nat).
   Hypothesis few_rounds : r <= f.
   Hypothesis two_more : r + 2 <= n.
+  Hypothesis may_crash : kind <> MessageLoss.
   Let m := Failing kind n f r.
 
   (** From [e] to [e] with [p] silent from round [k]: by induction from the last round back. *)
@@ -110,14 +111,15 @@ End Bound.
 (** No algorithm solves consensus in [r] rounds if r <= f and r <= n-2, whether the faulty processes
     only crash or also omit messages. *)
 Theorem no_algorithm : forall kind n f r,
-  r <= f -> r + 2 <= n -> ~ exists A, solves_consensus A (Failing kind n f r).
+  r <= f -> r + 2 <= n -> kind <> MessageLoss ->
+  ~ exists A, solves_consensus A (Failing kind n f r).
 Proof.
-  intros kind n f r few_rounds two_more. apply impossible; [simpl; lia |].
-  exists (textbook n r). exact (textbook_links kind n f r few_rounds two_more).
+  intros kind n f r few_rounds two_more may_crash. apply impossible; [simpl; lia |].
+  exists (textbook n r). exact (textbook_links kind n f r few_rounds two_more may_crash).
 Qed.
 
 (** The slides' theorem: in the presence of f crash failures there is no algorithm that solves
     consensus in fewer than f+1 rounds, if n >= f+2. *)
 Theorem lower_bound : forall n f r,
   r < f + 1 -> f + 2 <= n -> ~ exists A, solves_consensus A (Model n f r).
-Proof. intros n f r fewer enough. apply no_algorithm; lia. Qed.
+Proof. intros n f r fewer enough. apply no_algorithm; discriminate || lia. Qed.

@@ -26,6 +26,7 @@ Section Bound.
   Variables (kind : failures) (n f r : nat).
   Hypothesis few_rounds : r <= f.
   Hypothesis two_more : r + 2 <= n.
+  Hypothesis may_crash : kind <> MessageLoss.
   Let m := Failing kind n f r.
 
   Lemma ready_later : forall e k, ready m e k -> ready m e (S k).
@@ -38,7 +39,7 @@ Section Bound.
     is_execution m e -> length (crashes e) < k <= r -> In p (correct e) ->
     is_execution m (crashing e p k reached).
   Proof.
-    intros e p k reached [size_ok few once in_range _] in_time p_correct.
+    intros e p k reached [size_ok few once in_range _ _] in_time p_correct.
     pose proof (correct_never_crashed e p p_correct) as no_crash.
     apply filter_In in p_correct. destruct p_correct as [p_in_range _]. apply in_seq in p_in_range.
     split.
@@ -48,6 +49,7 @@ Section Bound.
     - constructor; [apply not_crashed; exact no_crash | exact once].
     - intros c [<- | here]; [simpl in *; lia | exact (in_range c here)].
     - intros o [].
+    - intros lossy. destruct (may_crash lossy).
   Qed.
 
   (** ** Removing the messages of one round *)

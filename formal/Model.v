@@ -9,8 +9,9 @@ From Coq Require Import List Arith Bool.
 Import ListNotations.
 
 (** What a faulty process may do: stop, and with omissions also lose some of the messages that it
-    sends, or that are sent to it, or both. *)
-Inductive failures := Crashes | SendOmissions | ReceiveOmissions | GeneralOmissions.
+    sends, or that are sent to it, or both. With [MessageLoss] no process is faulty, and [faults]
+    counts the messages that the network may lose in each round. *)
+Inductive failures := Crashes | SendOmissions | ReceiveOmissions | GeneralOmissions | MessageLoss.
 
 Record model := Failing { kind : failures; size : nat; faults : nat; rounds : nat }.
 
@@ -24,10 +25,18 @@ Definition Model (n f r : nat) : model := Failing Crashes n f r.
 Record crash := Crash { process : nat; round : nat; reaches : list nat }.
 
 (** In round [at_round] the process [who] does not send to [peers] if [sending] is true, and does
-    not receive from them if it is false. Then it goes on. *)
-Record omission := Omission { who : nat; at_round : nat; sending : bool; peers : list nat }.
+    not receive from them if it is false. Then it goes on. It is faulty if it is [blamed]. *)
+Record omission := Losing {
+  blamed : bool; who : nat; at_round : nat; sending : bool; peers : list nat
+}.
 
-(** The inputs, p0 first, the crashes and the omissions. A process without either is correct. *)
+Definition Omission := Losing true.
+
+(** The network loses the messages of round [k] from [p] to [peers]. *)
+Definition Loss (p k : nat) (peers : list nat) : omission := Losing false p k true peers.
+
+(** The inputs, p0 first, the crashes and the omissions. A process is correct if it neither
+    crashes nor is blamed. *)
 Record execution := Omitting {
   inputs : list bool;
   crashes : list crash;
@@ -45,7 +54,8 @@ Definition input (e : execution) (p : nat) : bool := nth p (inputs e) false.
 Definition crash_of (e : execution) (p : nat) : option crash :=
   find (fun c => process c =? p) (crashes e).
 
-Definition omits (e : execution) (p : nat) : bool := existsb (fun o => who o =? p) (omissions e).
+Definition omits (e : execution) (p : nat) : bool :=
+  existsb (fun o => blamed o && (who o =? p)) (omissions e).
 
 Definition is_correct (e : execution) (p : nat) : bool :=
   match crash_of e p with
@@ -58,13 +68,18 @@ Definition correct (e : execution) : list nat := filter (is_correct e) (processe
 Definition faulty (e : execution) : list nat :=
   filter (fun p => negb (is_correct e p)) (processes e).
 
-Definition may_omit (k : failures) (sending : bool) : bool :=
+Definition may_omit (k : failures) (o : omission) : bool :=
   match k with
   | Crashes => false
-  | SendOmissions => sending
-  | ReceiveOmissions => negb sending
-  | GeneralOmissions => true
+  | SendOmissions => blamed o && sending o
+  | ReceiveOmissions => blamed o && negb (sending o)
+  | GeneralOmissions => blamed o
+  | MessageLoss => negb (blamed o) && sending o
   end.
+
+(** How many messages of round [k] the omissions name. *)
+Definition lost_in (e : execution) (k : nat) : nat :=
+  length (flat_map peers (filter (fun o => at_round o =? k) (omissions e))).
 
 (** The executions of a model. *)
 Record is_execution (m : model) (e : execution) : Prop := {
@@ -72,7 +87,9 @@ Record is_execution (m : model) (e : execution) : Prop := {
   few_faulty : length (faulty e) <= faults m;
   crash_once : NoDup (map process (crashes e));
   crash_in_range : forall c, In c (crashes e) -> process c < size m /\ 1 <= round c <= rounds m;
-  omissions_allowed : forall o, In o (omissions e) -> may_omit (kind m) (sending o) = true
+  omissions_allowed : forall o, In o (omissions e) -> may_omit (kind m) o = true;
+  few_lost : kind m = MessageLoss ->
+    crashes e = [] /\ forall k, 1 <= k <= rounds m -> lost_in e k <= faults m
 }.
 
 (** ** Who hears whom *)

@@ -136,6 +136,7 @@ Proof.
   - constructor.
   - intros c [].
   - intros o [].
+  - intros _. split; [reflexivity |]. intros k _. apply Nat.le_0_l.
 Qed.
 
 (** Where all propose [v] and nobody is faulty, the decision is [v]. *)

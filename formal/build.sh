@@ -63,3 +63,5 @@ wrong 'D_k forgets who is told' Difference.v \
   '(fun q => member q before) (heard a k p)' '(fun q => member q before) []' outside_after_step
 wrong 'the last execution is not looked at' Checker.v \
   '[] => is_unanimous a true' '[] => true' check_links_sound
+wrong 'lost messages of the last round are not counted' Checker.v \
+  '(seq 1 (rounds m))' '(seq 0 (rounds m))' check_execution_sound

@@ -93,13 +93,14 @@ let crash_of_json json =
 let omission_of_json json =
   let fields = fields json in
   only [ "process"; "round"; "kind"; "peers" ] fields;
-  { who = number fields "process";
+  { blamed = List.assoc_opt "kind" fields <> Some (Text "network");
+    who = number fields "process";
     at_round = number fields "round";
     sending =
       (match List.assoc_opt "kind" fields with
-      | Some (Text "send") -> true
+      | Some (Text ("send" | "network")) -> true
       | Some (Text "receive") -> false
-      | _ -> raise (Unreadable "an omission is neither to send nor to receive"));
+      | _ -> raise (Unreadable "unknown kind of omission"));
     peers = List.map process (array (List.assoc_opt "peers" fields)) }
 
 (* An execution, with the witness of the link from the one before it. *)
@@ -120,6 +121,7 @@ let failures = function
   | Some (Text "send-omission") -> SendOmissions
   | Some (Text "receive-omission") -> ReceiveOmissions
   | Some (Text "general-omission") -> GeneralOmissions
+  | Some (Text "message-loss") -> MessageLoss
   | _ -> raise (Unreadable "unknown failures")
 
 let model_of_json header =

@@ -13,6 +13,7 @@ import { aMutation, mutate } from '../kernel/chain/mutation.js';
 import { IN_CI } from '../law.js';
 import { read, written } from '../lower-bound/chain/format/reading.js';
 import { stepsOf } from '../lower-bound/chain/steps.js';
+import { lossMutants } from '../lower-bound/failures/loss-mutants.js';
 import { CASES } from '../rejects/cases.js';
 import { formal } from '../tool.js';
 
@@ -80,3 +81,11 @@ test('it says the same of every bundled chain that it can read', async (context)
   expect(chains.length).toBeGreaterThan(50);
   expect(judged(judge, chains)).toEqual(accepted(chains));
 });
+
+test('it says the same of changed chains of message loss', (context) => {
+  const judge = formal('judge', context);
+  const mutants = lossMutants(IN_CI ? 20_000 : 2000);
+  const expected = accepted(mutants);
+  expect(judged(judge, mutants)).toEqual(expected);
+  expect(new Set(expected).size).toBe(2);
+}, 600_000);

@@ -27,6 +27,7 @@ test.for([
   '-n 4 -f 2',
   '-n 5 -f 3',
   '-n 4 -f 2 --failures general-omission --strategy shortest',
+  '-n 2 -f 1 -r 3 --failures message-loss',
 ])('Coq proves the theorem from the chain: %s', async (model, context) => {
   const proofs = dirname(formal('Checker.vo', context));
   const { stdout } = await sameview(`generate ${model} --format coq`);

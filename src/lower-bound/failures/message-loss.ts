@@ -32,6 +32,7 @@ export const MESSAGE_LOSS: FailureKind = {
   ),
   chain: lossChain,
   unbuilt,
+  coq: 'Failing MessageLoss',
 };
 
 /**

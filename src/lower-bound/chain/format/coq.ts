@@ -1,6 +1,7 @@
 import type { Crash, Execution, Omission } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
+import { isFault } from '../../failures/omissions.js';
 import { ByteWriter } from './byte-writer.js';
 
 const HEAD = `(* "sameview generate --format coq" wrote this. Coq checks the chain. *)
@@ -79,6 +80,7 @@ function crashTerm({ process, round, reaches }: Crash): string {
 }
 
 function omissionTerm({ process, round, kind, peers }: Omission): string {
+  if (!isFault(kind)) return `Loss ${process} ${round} ${list(peers)}`;
   return `Omission ${process} ${round} ${kind === 'send'} ${list(peers)}`;
 }
 
