@@ -1,13 +1,17 @@
 import { Option } from '@commander-js/extra-typings';
+import { svg } from '../../draw/svg.js';
 import { sourceOf } from '../../lower-bound/refute/reference.js';
 import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
-import type { Answer } from '../../present/answer.js';
 import { judgementAnswer } from '../../present/refute/answer.js';
+import { trialsPlot } from '../../present/refute/trials.js';
 import type { Context } from '../context.js';
 import {
   algorithmArgument,
+  coinOption,
   demandsOf,
   type LimitOptions,
+  TAKES_NO_COIN,
+  trialsOption,
   withLimits,
   withProblem,
 } from '../options/algorithm.js';
@@ -20,10 +24,10 @@ import {
 } from '../options/model.js';
 import { wholeNumber } from '../options/number.js';
 import { seedOption } from '../options/random.js';
-import type { Declare } from '../question.js';
+import type { Declare, Reply } from '../question.js';
 import { jsonReporterOption, reporterOption } from '../reporters/report.js';
 import { judge } from './algorithm/judgement.js';
-import { againCommand, againLine } from './refute/again.js';
+import { againCommand, againLine, runCommand } from './refute/again.js';
 import { type MethodOptions, methodOf } from './refute/method.js';
 
 const HELP = `
@@ -59,6 +63,16 @@ export const declare: Declare = (command, context, answering) => {
       ).conflicts('random'),
     )
     .option('--random', 'try random executions')
+    .addOption(coinOption('try eight coins'))
+    .addOption(
+      trialsOption('in each execution of the chain').conflicts([
+        'exhaustive',
+        'random',
+        'limit',
+        'property',
+      ]),
+    )
+    .option('--plot <file>', 'with --trials: draw the failures beside the bound 1/(L+1), as SVG')
     .addOption(seedOption())
     .option(
       '--limit <count>',
@@ -82,21 +96,21 @@ export const declare: Declare = (command, context, answering) => {
 };
 
 interface RefuteOptions extends ModelOptions, MethodOptions, LimitOptions {
+  readonly coin?: number | undefined;
   readonly shrink: number;
   readonly smallest?: true | undefined;
   readonly acceptUnproven?: true | undefined;
 }
 
-async function refute(
-  context: Context,
-  reference: string,
-  options: RefuteOptions,
-): Promise<Answer> {
+async function refute(context: Context, reference: string, options: RefuteOptions): Promise<Reply> {
   const { processes: n, faulty: f, rounds, failures, shrink, smallest = false } = options;
-  const model = { n, f, rounds, failures, ...demandsOf(options) };
+  const model = { n, f, rounds, failures, coin: options.coin, ...demandsOf(options) };
   const method = methodOf(options);
   const request = { ...model, shrinkLimit: shrink, smallest, ...(method && { method }) };
   const judgement = await judge(context, reference, request, options);
+  const usesCoin = 'coin' in judgement || 'coins' in judgement;
+  if ((options.coin ?? options.trials) !== undefined && !usesCoin)
+    await context.note(TAKES_NO_COIN);
   const again = (refuted: Refuted) => againCommand(reference, refuted, options);
   const remarks = {
     source: sourceOf(reference, context.files.directory),
@@ -105,12 +119,21 @@ async function refute(
     remark: (refuted: Refuted) => againLine(again(refuted), refuted),
     acceptUnproven: options.acceptUnproven ?? false,
   };
-  return judgementAnswer(judgement, remarks);
+  if (judgement.kind !== 'refuted' || !judgement.trials) return judgementAnswer(judgement, remarks);
+  const { algorithm, trials } = judgement;
+  const command = runCommand(reference, trials.worst.execution, judgement, options);
+  const notes = [`Count again: ${command} --trials ${trials.count} --seed ${trials.seed}`];
+  const answer = judgementAnswer(judgement, { ...remarks, notes });
+  if (options.plot === undefined) return answer;
+  const document = svg(trialsPlot(algorithm, trials));
+  return { ...answer, attachment: { outcome: 'fails', document, form: { output: options.plot } } };
 }
 
 /** Explains why a search was run that the user did not ask for. */
-function notesOn({ kind, notByProof }: Judgement): readonly string[] {
+function notesOn(judgement: Judgement): readonly string[] {
+  const { notByProof } = judgement;
   if (notByProof === undefined) return [];
-  const more = kind === 'not-found' ? ['With --exhaustive the search has no limit.'] : [];
+  const isLimited = judgement.kind === 'not-found' && !judgement.isCompleteForCoins;
+  const more = isLimited ? ['With --exhaustive the search has no limit.'] : [];
   return [`This was a search of all executions: ${notByProof}.`, ...more];
 }

@@ -7,12 +7,16 @@ import type { Replayed } from '../../lower-bound/refute/replay.js';
 import { outcomePicture } from '../../present/pictures/outcome-picture.js';
 import { PICTURE_FORMATS } from '../../present/pictures/render.js';
 import { replayAnswer } from '../../present/refute/answer.js';
+import { coinWords } from '../../present/refute/judgement.js';
 import type { Context } from '../context.js';
 import {
   algorithmArgument,
+  coinOption,
   demandsOf,
   type LimitOptions,
   type ProblemOptions,
+  TAKES_NO_COIN,
+  trialsOption,
   withLimits,
   withProblem,
 } from '../options/algorithm.js';
@@ -25,6 +29,7 @@ import {
   roundsOption,
 } from '../options/model.js';
 import { formatOption } from '../options/output.js';
+import { anySeed, seedOption } from '../options/random.js';
 import type { Declare } from '../question.js';
 import { Refusal, usageError } from '../refusal.js';
 import { jsonReporterOption, reporterOption } from '../reporters/report.js';
@@ -39,6 +44,7 @@ Examples:
   sameview run floodset '0111 p0@1:p1 p1@2:p2' -f 2 -r 2
   sameview run floodset '0111 p0@1:p1' -f 1 --trace
   sameview run floodset '0111 p0!1 p0!2-p3' -f 1 --failures send-omission
+  sameview run random-threshold 01 -f 1 --trials 1000 --seed 1
 `;
 
 export const declare: Declare = (command, context, answering) => {
@@ -54,6 +60,9 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(failuresOption());
   withLimits(withProblem(ofAlgorithm))
     .option('--trace', 'show the messages and the state of each process, round by round')
+    .addOption(coinOption('0.5'))
+    .addOption(trialsOption('in this execution'))
+    .addOption(seedOption())
     .addOption(reporterOption())
     .addOption(jsonReporterOption())
     .addOption(formatOption(PICTURE_FORMATS))
@@ -84,6 +93,9 @@ interface RunOptions
     LimitOptions,
     ProblemOptions {
   readonly trace?: true | undefined;
+  readonly coin?: number | undefined;
+  readonly trials?: number | undefined;
+  readonly seed?: number | undefined;
 }
 
 async function replay(
@@ -92,9 +104,12 @@ async function replay(
   text: string,
   options: RunOptions,
 ): Promise<Replayed> {
-  const { faulty: f, rounds, failures, trace: isTraced } = options;
+  const { faulty: f, rounds, failures, trace: isTraced, coin, trials } = options;
+  if (options.seed !== undefined && trials === undefined)
+    throw usageError('--seed is for --trials');
+  const coins = { coin, trials, seed: options.seed ?? anySeed() };
   const { execution, refusal } = parseArgument(text, 'the execution');
-  const setting = { execution, f, rounds, failures, isTraced, ...demandsOf(options) };
+  const setting = { execution, f, rounds, failures, isTraced, ...coins, ...demandsOf(options) };
   const result = await performIsolated(context, reference, options, (limits) =>
     replayIsolated(reference, context.files.directory, setting, limits),
   );
@@ -111,11 +126,14 @@ async function replay(
     case 'faulty':
       throw new Refusal(diagnose(result.fault), sourceOf(reference, context.files.directory));
     default:
+      if ((coin ?? trials) !== undefined && result.coin === undefined)
+        await context.note(TAKES_NO_COIN);
       return result;
   }
 }
 
-function drawing({ algorithm, model, outcome, trace }: Replayed): Picture {
-  const name = `${algorithm} in ${formatExecution(outcome.execution)}`;
+function drawing(replayed: Replayed): Picture {
+  const { algorithm, model, outcome, trace } = replayed;
+  const name = `${algorithm} in ${formatExecution(outcome.execution)}${coinWords(replayed)}`;
   return outcomePicture(outcome, model, { name, trace });
 }

@@ -1,8 +1,14 @@
-import { Argument, type Command, Option, type OptionValues } from '@commander-js/extra-typings';
+import {
+  Argument,
+  type Command,
+  InvalidArgumentError,
+  Option,
+  type OptionValues,
+} from '@commander-js/extra-typings';
 import { bundled } from '../../lower-bound/refute/bundled.js';
 import { DEMANDS, VALIDITIES, type Validity } from '../../lower-bound/refute/property.js';
 import { agreementOption, valuesOption } from './model.js';
-import { wholeNumber } from './number.js';
+import { numberBetween, wholeNumber } from './number.js';
 import { offering } from './offered.js';
 
 export function algorithmArgument() {
@@ -74,3 +80,24 @@ export function demandsOf({ property, agreement, validity, values }: ProblemOpti
   );
   return { properties, agreement, validity, values };
 }
+
+export function coinOption(otherwise: string) {
+  return new Option(
+    '--coin <number>',
+    `the common coin of a randomised algorithm, from 0 to below 1 (default: ${otherwise})`,
+  ).argParser((text) => {
+    if (/^\d*\.?\d+(e-\d+)?$/.test(text) && Number(text) < 1) return Number(text);
+    throw new InvalidArgumentError('It must be a number from 0 to below 1, such as 0.25.');
+  });
+}
+
+export function trialsOption(where: string) {
+  return new Option('--trials <count>', `count the failures ${where} with this many random coins`)
+    .argParser(numberBetween(1, 100_000_000))
+    .conflicts('coin');
+}
+
+/** Tells a user who gives or draws coins that the algorithm takes none. */
+export const TAKES_NO_COIN =
+  'The algorithm takes no coin, so every coin gives the same result. To take it, write ' +
+  'init(p, n, f, input, coin).\n';

@@ -41,6 +41,11 @@ export interface Algorithm<State = unknown, Message = unknown> {
    */
   readonly early?: boolean;
   /**
+   * Whether `init` gets the common coin. Left out: it does if its fifth parameter has no default
+   * value, or is called `coin`.
+   */
+  readonly usesCoin?: boolean;
+  /**
    * How many rounds it takes among `n` processes of which at most `f` are faulty: a whole number
    * from 0.
    */
@@ -48,8 +53,9 @@ export interface Algorithm<State = unknown, Message = unknown> {
   /**
    * The state in which process `p` begins, proposing `input`. States are never copied: a function
    * may change its own, but no other process's.
+   * @param coin from 0 to below 1, the same for all processes, drawn after the failures are fixed
    */
-  init(p: number, n: number, f: number, input: Value): State;
+  init(p: number, n: number, f: number, input: Value, coin?: number): State;
   /**
    * What it sends to process `to` (never itself) in `round`: null, booleans, numbers, strings, and
    * arrays and plain objects of these. Undefined: nothing, and then `to` receives nothing from it.
@@ -78,7 +84,8 @@ export function shapeFault(candidate: unknown): string | undefined {
   if (typeof fields.name !== 'string') return 'it has no "name"';
   const missing = FUNCTIONS.find((name) => typeof fields[name] !== 'function');
   if (missing !== undefined) return `it has no function "${missing}"`;
-  return fields.early === undefined || typeof fields.early === 'boolean'
-    ? undefined
-    : '"early" is not true or false';
+  const wrong = (['early', 'usesCoin'] as const).find(
+    (name) => fields[name] !== undefined && typeof fields[name] !== 'boolean',
+  );
+  return wrong && `"${wrong}" is not true or false`;
 }

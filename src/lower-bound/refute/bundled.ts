@@ -10,6 +10,7 @@ import { hastyFloodset } from './algorithms/hasty-floodset.js';
 import { majority } from './algorithms/majority.js';
 import { ownTieBreak } from './algorithms/own-tie-break.js';
 import { ownValue } from './algorithms/own-value.js';
+import { randomThreshold } from './algorithms/random-threshold.js';
 import { rotatingCoordinator } from './algorithms/rotating-coordinator.js';
 import { silentDecider } from './algorithms/silent-decider.js';
 import { staleFloodset } from './algorithms/stale-floodset.js';
@@ -36,4 +37,5 @@ export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm
   ['absent-is-zero', absentIsZero],
   ['waits-for-all', waitsForAll],
   ['handshake', handshake],
+  ['random-threshold', randomThreshold],
 ]);

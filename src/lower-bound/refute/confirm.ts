@@ -22,7 +22,8 @@ export async function performConfirmed(
   const begun = { executions: answer.runs, states: 0, unit: 'executions', isFound: true } as const;
   const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
   for (const { model, outcome } of counterexamplesOf(answer)) {
-    const job = { kind: 'replay', execution: outcome.execution, setting: model } as const;
+    const setting = { ...model, coin: answer.coin };
+    const job = { kind: 'replay', execution: outcome.execution, setting } as const;
     const difference = differenceOf(outcome, await perform({ ...task, job }, quiet));
     if (difference) return difference;
   }

@@ -11,7 +11,8 @@ import { DEMANDS } from './property.js';
 /** Why an algorithm cannot be judged: what it did, in which call, and in which execution. */
 export function diagnose(fault: AlgorithmFault): Diagnostic {
   const { message, hint } = words(fault);
-  return diagnosticOf(fault.code, undefined, visible(message), hint && visible(hint));
+  const coin = fault.coin !== undefined && 'execution' in fault ? `, with coin ${fault.coin}` : '';
+  return diagnosticOf(fault.code, undefined, visible(message + coin), hint && visible(hint));
 }
 
 type Words = Pick<Diagnostic, 'message' | 'hint'>;

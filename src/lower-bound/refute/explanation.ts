@@ -57,6 +57,12 @@ function failingWords(process: number, execution: Execution): string {
  * tables and pictures.
  */
 export function explainRefutation(refuted: Refuted): readonly string[] {
+  const { coin } = refuted;
+  const fixed = `The common coin is fixed at ${coin}; with other coins this execution may go well.`;
+  return [...(coin === undefined ? [] : [fixed]), ...explainSearch(refuted)];
+}
+
+function explainSearch(refuted: Refuted): readonly string[] {
   const { model, problem, found, runs, counterexample } = refuted;
   if (found.method === 'random')
     return [`It is number ${grouped(found.tried)} of those that seed ${found.seed} draws.`];

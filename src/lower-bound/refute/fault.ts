@@ -12,9 +12,9 @@ export interface Call {
 
 /**
  * What keeps an algorithm from being judged at all. It is no counterexample: the algorithm did not
- * play by the rules of the model.
+ * play by the rules of the model. `coin` is the common coin of that run, if it uses one.
  */
-export type AlgorithmFault =
+export type AlgorithmFault = { readonly coin?: number } & (
   | { readonly code: 'algorithm.unloadable'; readonly reason: string; readonly hint?: string }
   | { readonly code: 'algorithm.shape'; readonly reason: string; readonly hint: string }
   | { readonly code: 'algorithm.rounds'; readonly found: string }
@@ -22,7 +22,8 @@ export type AlgorithmFault =
   | PropertyFault
   | { readonly code: 'algorithm.not-comparable'; readonly reason: string }
   | MisbehaviourFault
-  | StoppedFault;
+  | StoppedFault
+);
 
 /** A property of its own that it does not have (`known` are those that it has), or that fails. */
 export type PropertyFault = { readonly code: 'algorithm.property'; readonly name: string } & (

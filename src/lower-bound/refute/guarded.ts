@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import type { Algorithm } from './algorithm.js';
+import { NO_COIN, takesCoin } from './coin.js';
 import { describe, ThrownByAlgorithm } from './describe.js';
 import type { AlgorithmFault } from './fault.js';
 import { safeSnippet } from './safe-snippet.js';
@@ -13,12 +14,15 @@ const known = new WeakSet<Algorithm>();
 export function guarded(algorithm: Algorithm): Algorithm {
   if (known.has(algorithm)) return algorithm;
   const { early, properties } = algorithm;
+  const usesCoin = takesCoin(algorithm);
+  const init = guard(algorithm, algorithm.init);
   const its: Algorithm = {
     ...(early === undefined ? {} : { early }),
     ...(properties === undefined ? {} : { properties }),
     name: safeSnippet(() => algorithm.name),
     rounds: guard(algorithm, algorithm.rounds),
-    init: guard(algorithm, algorithm.init),
+    usesCoin: usesCoin === true,
+    init: usesCoin === undefined ? (p, n, f, input) => init(p, n, f, input, NO_COIN) : init,
     send: guard(algorithm, algorithm.send),
     receive: guard(algorithm, algorithm.receive),
     decide: guard(algorithm, algorithm.decide),

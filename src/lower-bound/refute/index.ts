@@ -45,4 +45,5 @@ export { type Replay, type Replayed, type ReplaySetting, replay } from './replay
 export type { Shrunk } from './shrink.js';
 export type { Tipping } from './tipping.js';
 export type { TracedMessage, TracedRound, TracedStep } from './trace.js';
+export type { ChainTrials, Trials } from './trials.js';
 export type { UncountedAnswer } from './uncounted-answer.js';

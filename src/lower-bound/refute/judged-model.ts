@@ -37,6 +37,8 @@ export interface Setting {
   /** How many values can be proposed; left out: one more than may be decided, so 0 and 1. */
   readonly values?: number | undefined;
   readonly agreement?: number | undefined;
+  /** For an algorithm that uses the common coin: from 0 to below 1. Left out: some fixed ones. */
+  readonly coin?: number | undefined;
 }
 
 /**
@@ -70,4 +72,9 @@ function ownRounds(algorithm: Algorithm, n: number, f: number): number | Algorit
       found: thrown === PROMISE ? thrown : `an exception: ${thrown}`,
     };
   }
+}
+
+/** The same fault, with the coin that led to it. */
+export function faultWithCoin(unjudged: Unjudged, coin: number | undefined): Unjudged {
+  return coin === undefined ? unjudged : { ...unjudged, fault: { coin, ...unjudged.fault } };
 }

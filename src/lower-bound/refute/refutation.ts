@@ -6,6 +6,7 @@ import type { Counterexample } from './property.js';
 import type { NotByProof } from './refute-along-proof.js';
 import type { Shrunk } from './shrink.js';
 import type { Sample, Tipping } from './tipping.js';
+import type { ChainTrials } from './trials.js';
 import type { UncountedAnswer } from './uncounted-answer.js';
 
 /**
@@ -60,6 +61,9 @@ export interface Refuted extends Judged {
   readonly shrunk: Shrunk;
   /** `none`: with fewer processes the chain does not refute it. */
   readonly smallest: Refuted | 'none' | 'not-asked';
+  /** The common coin with which it fails, if it uses one. */
+  readonly coin?: number;
+  readonly trials?: ChainTrials;
 }
 
 /**
@@ -81,6 +85,10 @@ export interface Proven extends Judged {
 /** The search ended at its limit, and nothing broke a property until then. */
 export interface NotFound extends Judged {
   readonly kind: 'not-found';
+  /** If it uses the common coin: those that were tried. `looked` is about one of them. */
+  readonly coins?: readonly number[];
+  /** With each of these coins, all executions were searched. */
+  readonly isCompleteForCoins?: boolean;
   readonly looked:
     | SearchExtent
     | { readonly kind: 'random'; readonly tried: number; readonly seed: number };

@@ -3,19 +3,28 @@ import { textbook } from '../chain/textbook.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import type { Algorithm } from './algorithm.js';
 import { countCanonical, hasCanonical } from './canonical.js';
+import { COINS, checkedCoin, withCoin } from './coin.js';
 import { judgeAll } from './exhaustive/judge-all.js';
 import { guarded } from './guarded.js';
-import { modelOf, type Setting, type Unjudged } from './judged-model.js';
+import { faultWithCoin, modelOf, type Setting, type Unjudged } from './judged-model.js';
 import { answered, type Demands, named, problemFor } from './problem.js';
 import { CONSENSUS, type Counterexample, type Problem } from './property.js';
 import { randomExecutions } from './random.js';
 import type { Recorder } from './recorder.js';
-import type { Judgement, Refutation, Refuted, TooSlow, WhereFound } from './refutation.js';
-import { type NotByProof, refuteAlongProof } from './refute-along-proof.js';
+import type {
+  Judgement,
+  NotFound,
+  Refutation,
+  Refuted,
+  TooSlow,
+  WhereFound,
+} from './refutation.js';
+import { beyondProof, type NotByProof, refuteAlongProof } from './refute-along-proof.js';
 import { search } from './search.js';
 import { shrink } from './shrink.js';
 import { Simulator } from './simulator.js';
 import { samplesAlong } from './tipping.js';
+import { trialsAlongChain } from './trials.js';
 import { uncountedAnswer } from './uncounted-answer.js';
 
 /**
@@ -24,8 +33,16 @@ import { uncountedAnswer } from './uncounted-answer.js';
  * `random`: in executions drawn at random.
  */
 export type Method =
-  /** With `samples`, it also says what is decided in so many executions along the chain. */
-  | { readonly kind: 'proof'; readonly samples?: number }
+  /**
+   * With `samples`, it also says what is decided in so many executions along the chain. With
+   * `trials`, how often each execution of the chain fails with so many coins from `seed`.
+   */
+  | {
+      readonly kind: 'proof';
+      readonly samples?: number;
+      readonly trials?: number;
+      readonly seed?: number;
+    }
   /** `limit`: at most so many states, or executions where these cannot be merged; default: all. */
   | { readonly kind: 'exhaustive'; readonly limit?: number | undefined }
   /** `limit`: so many executions, default 10,000. The same seed draws the same ones; default 1. */
@@ -58,27 +75,65 @@ export function refute(algorithm: Algorithm, request: Request, recorder?: Record
   if ('kind' in model) return model;
   return answered(() => {
     const problem = problemFor(its, request);
-    return Simulator.withTables(its, model, recorder, (it) => refuteIn(it, problem, request));
+    const inquiry = { simulator: new Simulator(its, model, recorder), problem, request };
+    const trials = trialsFor(inquiry);
+    if (trials && 'kind' in trials)
+      return trials.kind === 'faulty' ? trials : { ...trials, ...subjectOf(inquiry) };
+    const found = its.usesCoin ? refuteWithCoins(inquiry) : refuteWithCoin(inquiry, undefined);
+    return trials && found.kind === 'refuted' ? { ...found, trials } : found;
   });
+}
+
+/** Undefined if the request asks for no trials, or there is no chain. */
+function trialsFor({ simulator, problem, request: { method } }: Inquiry) {
+  if (method?.kind !== 'proof' || method.trials === undefined) return undefined;
+  if (beyondProof(simulator.algorithm.name, simulator.model, problem.agreement)) return undefined;
+  const consensus = { ...problem, properties: CONSENSUS.properties };
+  return trialsAlongChain(simulator, consensus, { count: method.trials, seed: method.seed ?? 1 });
+}
+
+/** Searches with one coin after the other. What holds for these coins is not proven. */
+function refuteWithCoins(inquiry: Inquiry): Refutation {
+  const coins = inquiry.request.coin === undefined ? COINS : [checkedCoin(inquiry.request.coin)];
+  let last: NotFound | undefined;
+  let limited: NotFound | undefined;
+  for (const coin of coins) {
+    const found = refuteWithCoin(inquiry, coin);
+    if (found.kind === 'refuted') return { ...found, coin };
+    if (found.kind === 'faulty') return faultWithCoin(found, coin);
+    if (found.kind === 'not-found') limited = found;
+    else if (found.kind === 'proven') {
+      const { coverage, lastDecisions: _, ...judged } = found;
+      last = { ...judged, kind: 'not-found', looked: coverage };
+    } else return found;
+  }
+  return { ...(limited ?? last!), coins, isCompleteForCoins: limited === undefined };
+}
+
+function refuteWithCoin({ simulator, problem, request }: Inquiry, coin: number | undefined) {
+  const algorithm = withCoin(simulator.algorithm, () => coin);
+  return Simulator.withTables(algorithm, simulator.model, simulator.recorder, (it) =>
+    refuteIn(it, problem, { ...request, coin }),
+  );
 }
 
 function refuteIn(simulator: Simulator, problem: Problem, request: Request): Refutation {
   const { method } = request;
-  const trial: Trial = { simulator, problem, request };
+  const inquiry: Inquiry = { simulator, problem, request };
   switch (method?.kind) {
     case undefined:
-      return refuteFittingly(trial);
+      return refuteFittingly(inquiry);
     case 'proof':
-      return refuteByProof(trial, method.samples);
+      return refuteByProof(inquiry, method.samples);
     case 'exhaustive':
-      return refuteExhaustively(trial, method.limit ?? Number.POSITIVE_INFINITY);
+      return refuteExhaustively(inquiry, method.limit ?? Number.POSITIVE_INFINITY);
     case 'random':
-      return refuteAtRandom(trial, method.limit ?? 10_000, method.seed ?? 1);
+      return refuteAtRandom(inquiry, method.limit ?? 10_000, method.seed ?? 1);
   }
 }
 
-/** An algorithm before its judges. */
-interface Trial {
+/** An algorithm, and what the caller wants to know about it. */
+interface Inquiry {
   readonly simulator: Simulator;
   readonly problem: Problem;
   readonly request: Request;
@@ -88,10 +143,11 @@ interface Trial {
 const MOST_STATES = 100_000;
 
 /** By the proof, or where that does not help, in all executions. */
-function refuteFittingly(trial: Trial): Refutation {
-  const byProof = trial.request.properties === undefined ? refuteByProof(trial) : OTHER_PROPERTIES;
+function refuteFittingly(inquiry: Inquiry): Refutation {
+  const byProof =
+    inquiry.request.properties === undefined ? refuteByProof(inquiry) : OTHER_PROPERTIES;
   if (byProof.kind !== 'too-slow') return byProof;
-  const searched = refuteExhaustively(trial, MOST_STATES);
+  const searched = refuteExhaustively(inquiry, MOST_STATES);
   return searched.kind === 'faulty' ? searched : { ...searched, notByProof: byProof.because };
 }
 
@@ -101,66 +157,66 @@ const OTHER_PROPERTIES: NotByProof = {
 };
 
 /** The proof is about agreement, validity and termination, whatever else is asked. */
-function refuteByProof(asked: Trial, samples?: number): Refuted | TooSlow | Unjudged {
+function refuteByProof(asked: Inquiry, samples?: number): Refuted | TooSlow | Unjudged {
   const { model } = asked.simulator;
   const problem = { ...asked.problem, properties: CONSENSUS.properties };
-  const trial = { ...asked, problem };
-  const caught = refuteAlongProof(trial.simulator, problem);
-  if (caught.kind === 'too-slow') return { ...caught, ...subjectOf(trial) };
+  const inquiry = { ...asked, problem };
+  const caught = refuteAlongProof(inquiry.simulator, problem);
+  if (caught.kind === 'too-slow') return { ...caught, ...subjectOf(inquiry) };
   if (caught.kind === 'faulty') return caught;
   const tipping = caught.kind === 'tipped' ? caught.tipping : undefined;
-  const refuted = refutedIn(trial, { method: 'proof', tipping }, caught.counterexample);
+  const refuted = refutedIn(inquiry, { method: 'proof', tipping }, caught.counterexample);
   if (samples === undefined || refuted.kind === 'faulty') return refuted;
-  const along = samplesAlong(trial.simulator, textbook(model), samples);
+  const along = samplesAlong(inquiry.simulator, textbook(model), samples);
   return { ...refuted, found: { method: 'proof', tipping, samples: along } };
 }
 
-function refuteExhaustively(trial: Trial, limit: number): Judgement | Unjudged {
-  const all = judgeAll(trial.simulator, trial.problem, limit);
+function refuteExhaustively(inquiry: Inquiry, limit: number): Judgement | Unjudged {
+  const all = judgeAll(inquiry.simulator, inquiry.problem, limit);
   if (all.kind === 'faulty') return all;
   const { coverage } = all;
-  const { model } = trial.simulator;
+  const { model } = inquiry.simulator;
   const executions = isCountable(model) ? countCanonical(model) : undefined;
   if (all.kind === 'found')
-    return refutedIn(trial, { method: 'exhaustive', coverage, executions }, all.counterexample);
+    return refutedIn(inquiry, { method: 'exhaustive', coverage, executions }, all.counterexample);
   return all.kind === 'limit'
-    ? { kind: 'not-found', ...judgedIn(trial), looked: coverage, executions }
+    ? { kind: 'not-found', ...judgedIn(inquiry), looked: coverage, executions }
     : {
         kind: 'proven',
-        ...judgedIn(trial),
+        ...judgedIn(inquiry),
         coverage,
         executions,
         lastDecisions: all.lastDecisions,
       };
 }
 
-function refuteAtRandom(trial: Trial, limit: number, seed: number): Refutation {
-  const executions = randomExecutions(trial.simulator.model, seed);
-  const result = search(trial.simulator, executions, trial.problem, limit);
+function refuteAtRandom(inquiry: Inquiry, limit: number, seed: number): Refutation {
+  const executions = randomExecutions(inquiry.simulator.model, seed);
+  const result = search(inquiry.simulator, executions, inquiry.problem, limit);
   if (result.kind === 'faulty') return result;
   const { tried } = result;
   if (result.kind === 'found')
-    return refutedIn(trial, { method: 'random', tried, seed }, result.counterexample);
+    return refutedIn(inquiry, { method: 'random', tried, seed }, result.counterexample);
   const looked = { kind: 'random', tried, seed } as const;
-  return { kind: 'not-found', ...judgedIn(trial), looked, executions: undefined };
+  return { kind: 'not-found', ...judgedIn(inquiry), looked, executions: undefined };
 }
 
-function subjectOf({ simulator: { algorithm, model }, problem }: Trial) {
+function subjectOf({ simulator: { algorithm, model }, problem }: Inquiry) {
   return { algorithm: algorithm.name, model, problem: named(problem) };
 }
 
-function judgedIn(trial: Trial, counterexample?: Counterexample) {
-  const { simulator, problem } = trial;
+function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
+  const { simulator, problem } = inquiry;
   const some = counterexample ? [counterexample.execution] : randomExecutions(simulator.model, 1);
-  return { ...subjectOf(trial), uncounted: uncountedAnswer(simulator, problem, some) };
+  return { ...subjectOf(inquiry), uncounted: uncountedAnswer(simulator, problem, some) };
 }
 
 function refutedIn(
-  trial: Trial,
+  inquiry: Inquiry,
   found: WhereFound,
   counterexample: Counterexample,
 ): Refuted | Unjudged {
-  const { simulator, problem, request } = trial;
+  const { simulator, problem, request } = inquiry;
   simulator.recorder.noteFound();
   const { runs } = simulator;
   const shrunk = shrink(simulator, problem, counterexample, request.shrinkLimit ?? 1000);
@@ -170,7 +226,7 @@ function refutedIn(
   if (fault) return fault;
   return {
     kind: 'refuted',
-    ...judgedIn(trial, shrunk.counterexample),
+    ...judgedIn(inquiry, shrunk.counterexample),
     found,
     runs,
     counterexample,
@@ -184,8 +240,8 @@ function faultIn(
   { algorithm, model, recorder }: Simulator,
   { execution }: Counterexample,
 ): Unjudged | undefined {
-  const trial = new Simulator(algorithm, model, recorder).run(execution);
-  return trial.kind === 'faulty' ? trial : undefined;
+  const run = new Simulator(algorithm, model, recorder).run(execution);
+  return run.kind === 'faulty' ? run : undefined;
 }
 
 /** Counting takes time polynomial in all three, which for hundreds of processes is too long. */

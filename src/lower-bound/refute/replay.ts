@@ -2,14 +2,22 @@ import type { Execution, ExecutionFault } from '../../kernel/model/execution.js'
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Algorithm } from './algorithm.js';
+import { COINS, checkedCoin, withCoin } from './coin.js';
 import { guarded } from './guarded.js';
-import { modelOf, type NoModel, type Setting, type Unjudged } from './judged-model.js';
+import {
+  faultWithCoin,
+  modelOf,
+  type NoModel,
+  type Setting,
+  type Unjudged,
+} from './judged-model.js';
 import type { Outcome } from './outcome.js';
 import { answered, type Demands, type NamedProblem, named, problemFor } from './problem.js';
 import { counterexample, type Violation } from './property.js';
 import type { Recorder } from './recorder.js';
 import { Simulator } from './simulator.js';
 import { type TracedRound, trace } from './trace.js';
+import { runTrials, type Trials } from './trials.js';
 import { type UncountedAnswer, uncountedAnswer } from './uncounted-answer.js';
 
 /** What an algorithm does in one execution, and each property of the problem that this breaks. */
@@ -24,11 +32,18 @@ export interface Replayed {
   readonly uncounted: UncountedAnswer | undefined;
   /** What happened, round by round; undefined if the caller did not ask for it. */
   readonly trace: readonly TracedRound[] | undefined;
+  /** The common coin of this outcome, if the algorithm uses one. */
+  readonly coin?: number;
+  /** With trials, the outcome is that of the first one that fails, or else of the last one. */
+  readonly trials?: Trials;
 }
 
 /** What to run an algorithm in, and whether to note every step. */
 export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
   readonly isTraced?: boolean | undefined;
+  /** Counts the failures with so many coins, drawn from `seed` (default 1). */
+  readonly trials?: number | undefined;
+  readonly seed?: number | undefined;
 }
 
 /** `no-execution`: it is none of the model. */
@@ -52,9 +67,20 @@ export function replay(
   if (fault) return { kind: 'no-execution', model, fault };
   return answered(() => {
     const problem = problemFor(its, setting);
-    const simulator = new Simulator(its, model, recorder);
+    const { trials: count, seed = 1 } = setting;
+    const counted =
+      count === undefined
+        ? undefined
+        : runTrials(new Simulator(its, model, recorder), execution, problem, { count, seed });
+    if (counted?.kind === 'faulty') return counted;
+    const coin = its.usesCoin ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0]) : undefined;
+    const simulator = new Simulator(
+      withCoin(its, () => coin),
+      model,
+      recorder,
+    );
     const trial = simulator.run(execution);
-    if (trial.kind === 'faulty') return trial;
+    if (trial.kind === 'faulty') return faultWithCoin(trial, coin);
     const outcome: Outcome = { execution, decisions: trial.decisions };
     const violations = problem.properties.flatMap(
       (it) => counterexample(outcome, { ...problem, properties: [it] })?.violation ?? [],
@@ -67,6 +93,8 @@ export function replay(
       problem: named(problem),
       outcome,
       violations,
+      ...(coin !== undefined && { coin }),
+      ...(counted && { trials: counted.trials }),
       uncounted: uncountedAnswer(simulator, problem, [execution]),
       trace: setting.isTraced ? trace(simulator, execution) : undefined,
     };

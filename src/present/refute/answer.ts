@@ -10,7 +10,14 @@ import type { Replayed } from '../../lower-bound/refute/replay.js';
 import type { UncountedAnswer } from '../../lower-bound/refute/uncounted-answer.js';
 import type { Answer, Finding } from '../answer.js';
 import { judgementData, replayData } from './json.js';
-import { lookedWords, propertyNames, renderJudgement, scopeOf, setting } from './judgement.js';
+import {
+  coinWords,
+  lookedWords,
+  propertyNames,
+  renderJudgement,
+  scopeOf,
+  setting,
+} from './judgement.js';
 import { renderReplay } from './replay.js';
 
 /** What the report on a judgement says besides. */
@@ -49,7 +56,8 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     const { counterexample } = judgement.shrunk;
     const message =
       `${subject} breaks ${brokenProperty(counterexample.violation)}: ` +
-      `${explainViolation(counterexample)}, in ${formatExecution(counterexample.execution)}`;
+      `${explainViolation(counterexample)}, in ${formatExecution(counterexample.execution)}` +
+      coinWords(judgement);
     return { source, diagnostic: wrong(message) };
   }
   const satisfies = `${subject} satisfies ${propertyNames(problem.properties)}`;
@@ -69,7 +77,7 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
 export function replayAnswer(replayed: Replayed, source: string): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
   const notes = uncountedNote(replayed);
-  const where = `in ${formatExecution(outcome.execution)}`;
+  const where = `in ${formatExecution(outcome.execution)}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem.properties)} ${where}.`;
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',

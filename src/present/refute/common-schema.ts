@@ -11,6 +11,16 @@ export const texts = { type: 'array', items: text } as const;
 /** How many executions, links or states. */
 export const counted = { type: 'string', pattern: '^(0|[1-9][0-9]*)$' } as const;
 
+export const coin = {
+  type: 'number',
+  minimum: 0,
+  exclusiveMaximum: 1,
+  description: 'The common coin, if the algorithm uses one.',
+} as const;
+
+/** How often an execution failed with coins drawn from a seed. */
+export const trials = { count: counted, seed: number, failures: counted };
+
 /** An object with these fields; all of them are required but those in `optional`. */
 export function object(required: object, optional: object = {}, more: object = {}) {
   return {

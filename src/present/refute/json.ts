@@ -9,6 +9,7 @@ import type {
   SearchExtent,
 } from '../../lower-bound/refute/refutation.js';
 import type { Replayed } from '../../lower-bound/refute/replay.js';
+import type { Trials } from '../../lower-bound/refute/trials.js';
 import { earliestGoal } from './deciding.js';
 import { earlierFound, earlierSearch, earlierViolation } from './earlier.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
@@ -31,7 +32,7 @@ export function judgementData(
   const { executions } = judgement;
   const searched = { ...judged, executions, ...earlierSearch(judgement) };
   if (judgement.kind === 'not-found')
-    return { ...searched, coverage: coverageData(judgement.looked) };
+    return { ...searched, coverage: coverageData(judgement.looked), coins: judgement.coins };
   const lastDecisions = judgement.lastDecisions?.map((round, faulty) => ({
     faulty,
     round,
@@ -58,11 +59,13 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     ...outcomeData(outcome),
     violations: violations.map((violation) => violationData({ ...outcome, violation })),
     trace,
+    coin: replayed.coin,
+    trials: replayed.trials && trialsData(replayed.trials),
   };
 }
 
 function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): object {
-  const { algorithm, found, runs, counterexample, shrunk, smallest } = refuted;
+  const { algorithm, found, runs, counterexample, shrunk, smallest, coin, trials } = refuted;
   const tipping = found.method === 'proof' ? found.tipping : undefined;
   return {
     property: propertyOf(counterexample.violation),
@@ -85,11 +88,24 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       minimal: shrunk.minimal,
     },
     again: again(refuted),
+    coin,
+    trials: trials && {
+      ...trialsData(trials),
+      along: trials.along.map(String),
+      worst: {
+        index: String(trials.worst.index),
+        execution: formatExecution(trials.worst.execution),
+      },
+    },
     smallest:
       typeof smallest === 'string'
         ? undefined
         : { algorithm, model: smallest.model, ...refutedData(smallest, again) },
   };
+}
+
+function trialsData({ count, seed, failures }: Trials): object {
+  return { count: String(count), seed, failures: String(failures) };
 }
 
 function foundAfter(found: Refuted['found']): object | undefined {

@@ -20,6 +20,7 @@ import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import { renderLastDecisions } from './deciding.js';
 import { renderDecisions } from './decisions.js';
+import { chainTrialsWords } from './trials.js';
 
 /** Adds a line below a refutation, such as how to run the counterexample again. */
 type Remark = (refuted: Refuted) => string;
@@ -41,13 +42,15 @@ function renderRefuted(refuted: Refuted, style: Style, remark?: Remark): string 
   const property = brokenProperty(counterexample.violation);
   const tipping = found.method === 'proof' ? found.tipping : undefined;
   const paragraphs = [
-    `${style.bad('refuted')}: ${algorithm}, ${setting(model)}, breaks ${property}.`,
+    `${style.bad('refuted')}: ${algorithm}, ${setting(model)}, breaks ${property}` +
+      `${coinWords(refuted)}.`,
     explainRefutation(refuted).join('\n'),
     ...(tipping === undefined ? [] : [renderLink(tipping, counterexample).trimEnd()]),
     renderCounterexample(counterexample, model, style),
     shrinkingWords(refuted),
     ...(isShrunk(refuted) ? [renderCounterexample(shrunk.counterexample, model, style)] : []),
     ...(remark === undefined ? [] : [remark(refuted)]),
+    ...(refuted.trials === undefined ? [] : [chainTrialsWords(refuted.trials).join('\n')]),
   ];
   return `${paragraphs.join('\n\n')}\n${renderSmallest(refuted, style, remark)}`;
 }
@@ -142,7 +145,20 @@ function renderNotFound(notFound: NotFound, style: Style): string {
   );
 }
 
-export function lookedWords({ looked, executions }: NotFound): string {
+/** Nothing for an algorithm that uses no coin. */
+export function coinWords({ coin }: { readonly coin?: number }): string {
+  return coin === undefined ? '' : ` with coin ${coin}`;
+}
+
+export function lookedWords(notFound: NotFound): string {
+  const { coins, isCompleteForCoins } = notFound;
+  const where = isCompleteForCoins ? 'in every execution' : extentWords(notFound);
+  if (coins === undefined) return where;
+  const tried = `${coins.length === 1 ? 'coin' : 'the coins'} ${list(coins.map(String))}`;
+  return `${where}, with ${tried}; other coins were not tried`;
+}
+
+function extentWords({ looked, executions }: NotFound): string {
   if (looked.kind === 'random')
     return `in ${groupedCount(looked.tried, 'execution')} drawn at random with seed ${looked.seed}`;
   if (looked.kind === 'merged') return `up to the limit of ${groupedCount(looked.states, 'state')}`;

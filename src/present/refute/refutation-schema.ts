@@ -1,5 +1,6 @@
 import { modelSchema } from '../../lower-bound/chain/format/schema.js';
 import {
+  coin,
   counted,
   DIALECT,
   header,
@@ -10,6 +11,7 @@ import {
   outcome,
   text,
   texts,
+  trials,
   violation,
 } from './common-schema.js';
 import { EARLIER } from './earlier.js';
@@ -89,9 +91,19 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
       {
         tipping,
+        coin,
+        trials: object(
+          {
+            ...trials,
+            along: { type: 'array', items: counted },
+            worst: object({ index: counted, execution: text }),
+          },
+          {},
+          { description: 'The failures in the worst execution of the chain, and in each one.' },
+        ),
         smallest: object(
           { model: modelSchema, ...refuted },
-          { algorithm: text, tipping },
+          { algorithm: text, tipping, coin },
           { description: 'The same for the fewest processes.' },
         ),
       },
@@ -110,7 +122,7 @@ export const refutationSchema = {
     ),
     object(
       { ...header(REFUTATION), verdict: { const: 'not-found' }, ...judged, coverage },
-      { executions, ...EARLIER.search },
+      { executions, coins: { type: 'array', items: coin }, ...EARLIER.search },
     ),
     invalid(REFUTATION),
   ],

@@ -1,4 +1,5 @@
 import {
+  coin,
   DIALECT,
   header,
   invalid,
@@ -7,6 +8,7 @@ import {
   object,
   outcome,
   text,
+  trials,
   violation,
 } from './common-schema.js';
 import { RUN_RESULT } from './formats.js';
@@ -49,7 +51,7 @@ export const runResultSchema = {
         ...outcome,
         violations: { type: 'array', items: violation },
       },
-      { trace },
+      { trace, coin, trials: object(trials) },
     ),
     invalid(RUN_RESULT),
   ],

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
@@ -22,6 +22,7 @@ beforeAll(() => {
   const write = (name: string, change: string) =>
     writeFileSync(join(folder, name), `export default { ${parts}, ${change} };\n`);
   write('throws.mjs', "decide: () => { throw new Error('\\nrefuted: \\u001b[31m'); }");
+  write('coin.mjs', 'init: (p, n, f, input, coin) => (coin > 0.8 ? 0 : input)');
   write('own.mjs', "properties: { fair: () => 'it is\\nnot fair' }");
   write(
     'hides.mjs',
@@ -48,6 +49,10 @@ test.each([
   ['refute floodset -n 3', 2, 'invalid'],
   ["run floodset '0111 p0@1:p1' -f 1 --trace", 0, 'holds'],
   ["run floodset '0111 p0@1:p1' -f 1 -r 1", 1, 'violated'],
+  ['refute FOLDER/coin.mjs -n 4 -f 1 --trials 5 --smallest', 1, 'refuted'],
+  ['refute FOLDER/coin.mjs -n 3 -f 1 --property termination', 3, 'not-found'],
+  ['run FOLDER/coin.mjs 00 -f 1 --trials 5', 0, 'holds'],
+  ['run FOLDER/coin.mjs 00 -f 1 --coin 1', 2, 'invalid'],
   ['run floodset 00x -f 1', 2, 'invalid'],
   ["run floodset '000 p0@7' -f 1", 2, 'invalid'],
   ['run FOLDER/throws.mjs 000 -f 1', 2, 'invalid'],
@@ -103,4 +108,20 @@ test('programs that were written for the first release find its fields', async (
   expect(await answerTo("run floodset '0111 p0@1:p1' -f 1 -r 1")).toMatchObject({
     violations: [violation],
   });
+});
+
+async function dataOf(line: string) {
+  return JSON.parse((await sameview(`${line.replace(/^.*?sameview /, '')} --json`)).stdout);
+}
+
+test('the line that repeats a counterexample has its coin', async () => {
+  const { again } = await dataOf(`refute ${folder}/coin.mjs -n 3 -f 1 --property validity`);
+  expect(await dataOf(again)).toMatchObject({ verdict: 'violated', coin: 0.999999 });
+});
+
+test('the worst execution of the chain is drawn, and can be counted again', async () => {
+  const generals = 'random-threshold -n 2 -f 1 --failures message-loss --validity weak';
+  const { trials, notes } = await dataOf(`refute ${generals} --trials 300 --plot ${folder}/a.svg`);
+  expect(trials).toMatchObject((await dataOf(notes[0])).trials);
+  expect(readFileSync(`${folder}/a.svg`, 'utf8')).toContain(`worst is ${trials.worst.execution}.`);
 });

@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
 import { floodmin } from '../../../src/lower-bound/refute/algorithms/floodmin.js';
 import { bundled } from '../../../src/lower-bound/refute/bundled.js';
 import { countCanonical } from '../../../src/lower-bound/refute/canonical.js';
-import { DEMANDS } from '../../../src/lower-bound/refute/property.js';
+import { CONSENSUS, DEMANDS } from '../../../src/lower-bound/refute/property.js';
 import type { Refutation } from '../../../src/lower-bound/refute/refutation.js';
 import { type Request, refute } from '../../../src/lower-bound/refute/refute.js';
+import { everyLoss } from '../../oracle/every-loss.js';
+import { isBroken, run } from '../../oracle/run.js';
 import { byProof, exhaustive } from './request.js';
 
 const RIGHT = ['floodset', 'floodmin', 'eig', 'early-floodset', 'rotating-coordinator'];
@@ -76,9 +79,28 @@ test.each([1, 2, 3, 10])('a handshake of %i rounds fails if its last message is 
     ]);
 });
 
+test.each([0, 1, 2, 3])(
+  'in %i rounds, one of L+1 thresholds fails in every execution',
+  (rounds) => {
+    const model = { n: 2, f: 1, rounds, failures: 'message-loss' } as const;
+    const algorithm = bundled.get('random-threshold')!;
+    const thresholds = 2 * 3 ** rounds + 1;
+    const fixed = Array.from(
+      { length: thresholds },
+      (_, i): Algorithm => ({
+        ...algorithm,
+        init: (p, n, f, input) => algorithm.init(p, n, f, input, (i + 0.5) / thresholds),
+      }),
+    );
+    const weak = { ...CONSENSUS, validity: 'weak' } as const;
+    for (const it of everyLoss(model))
+      expect(fixed.filter((one) => isBroken(it, run(one, it, model), weak))).toHaveLength(1);
+  },
+);
+
 test('nothing is bundled that is not tried here', () => {
   expect([...bundled.keys()].sort()).toEqual(
-    [...RIGHT, ...COMMIT, 'handshake', ...WRONG.map(([name]) => name)].sort(),
+    [...RIGHT, ...COMMIT, 'handshake', 'random-threshold', ...WRONG.map(([name]) => name)].sort(),
   );
 });
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Execution, Omission } from '../../../src/kernel/model/execution.js';
+import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
@@ -19,33 +19,13 @@ import { Recorder } from '../../../src/lower-bound/refute/recorder.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
 import { executions } from '../../../src/testing/executions.js';
 import { law } from '../../law.js';
+import { everyLoss } from '../../oracle/every-loss.js';
 import { isBroken, run } from '../../oracle/run.js';
 import { aDraw, inStyle } from './exhaustive/styles.js';
 
 function lossy(size: string): Model {
   const [n, f, rounds] = size.split(' ').map(Number) as [number, number, number];
   return { n, f, rounds, failures: 'message-loss' };
-}
-
-/** All inputs, and in each round every set of at most f messages. */
-function everyExecution({ n, f, rounds }: Model): readonly Execution[] {
-  const processes = [...new Array(n).keys()];
-  const subsets = Array.from({ length: 2 ** n }, (_, set) =>
-    processes.filter((p) => (set >> p) & 1),
-  );
-  let all: Omission[][] = [[]];
-  for (let round = 1; round <= rounds; round++)
-    for (const process of processes)
-      all = all.flatMap((before) => {
-        const lost = before.flatMap((it) => (it.round === round ? it.peers : [])).length;
-        return subsets
-          .filter((peers) => !peers.includes(process) && lost + peers.length <= f)
-          .map((peers): Omission[] =>
-            peers.length === 0 ? before : [...before, { process, round, kind: 'network', peers }],
-          );
-      });
-  const inputs = subsets.map((ones) => processes.map((p) => (ones.includes(p) ? 1 : 0)));
-  return all.flatMap((omissions) => inputs.map((it) => ({ inputs: it, crashes: [], omissions })));
 }
 
 function expectCounterexample(
@@ -73,9 +53,7 @@ law([aDraw, aModel, aProblem], { numRuns: 300 })(
   (draw, model, problem) => {
     const algorithm = inStyle(draw, model.rounds);
     const merged = exhaust(algorithm, model, problem, 1e6, Recorder.sized(model));
-    const isWrong = everyExecution(model).some((it) =>
-      isBroken(it, run(algorithm, it, model), problem),
-    );
+    const isWrong = everyLoss(model).some((it) => isBroken(it, run(algorithm, it, model), problem));
     expect(merged.kind).toBe(isWrong ? 'broken' : 'through');
     if (merged.kind === 'broken') expectCounterexample(algorithm, merged.execution, model, problem);
   },
@@ -93,7 +71,7 @@ law([aDraw, aModel], { numRuns: 100 })(
     };
     const [merged, naive] = [new Set<string>(), new Set<string>()];
     exhaust(algorithm, model, noting(merged), 1e6, Recorder.sized(model));
-    for (const it of everyExecution(model)) isBroken(it, run(algorithm, it, model), noting(naive));
+    for (const it of everyLoss(model)) isBroken(it, run(algorithm, it, model), noting(naive));
     expect(merged).toEqual(naive);
   },
 );
@@ -125,7 +103,7 @@ test.each(['2 1 2', '2 2 2', '3 2 1'])(
     const model = lossy(size);
     const texts = (all: readonly Execution[]) => new Set(all.map((it) => formatExecution(it)));
     const random = randomExecutions(model, 1);
-    const all = texts(everyExecution(model));
+    const all = texts(everyLoss(model));
     expect(texts(Array.from({ length: 30_000 }, () => random.next().value))).toEqual(all);
     expect(texts(fc.sample(executions(model), { numRuns: 10_000, seed: 1 }))).toEqual(all);
   },

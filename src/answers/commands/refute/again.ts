@@ -1,3 +1,4 @@
+import type { Execution } from '../../../kernel/model/execution.js';
 import { formatExecution } from '../../../lower-bound/chain/notation.js';
 import { CONSENSUS } from '../../../lower-bound/refute/property.js';
 import type { Refuted } from '../../../lower-bound/refute/refutation.js';
@@ -7,12 +8,23 @@ import type { LimitOptions } from '../../options/algorithm.js';
 
 /** The command that runs the counterexample again, and finds the same property broken. */
 export function againCommand(reference: string, refuted: Refuted, limits: LimitOptions): string {
-  const { model, shrunk } = refuted;
-  const execution = formatExecution(shrunk.counterexample.execution);
+  const { coin, shrunk } = refuted;
+  const command = runCommand(reference, shrunk.counterexample.execution, refuted, limits);
+  return coin === undefined ? command : `${command} --coin ${coin}`;
+}
+
+/** The command that runs an execution in the model of a refutation, and for its problem. */
+export function runCommand(
+  reference: string,
+  execution: Execution,
+  refuted: Refuted,
+  limits: LimitOptions,
+): string {
+  const { model } = refuted;
   // What begins with a hyphen looks like an option.
   const algorithm = reference.replace(/^-/, './-');
   return [
-    `sameview run ${shellWord(algorithm)} ${shellWord(execution)}`,
+    `sameview run ${shellWord(algorithm)} ${shellWord(formatExecution(execution))}`,
     `-f ${model.f} -r ${model.rounds}`,
     ...(model.failures === undefined ? [] : [`--failures ${model.failures}`]),
     ...problemOptions(refuted),

@@ -8,6 +8,8 @@ export interface MethodOptions extends ProblemOptions {
   readonly random?: true | undefined;
   readonly seed?: number | undefined;
   readonly limit?: number | undefined;
+  readonly trials?: number | undefined;
+  readonly plot?: string | undefined;
 }
 
 /**
@@ -15,8 +17,13 @@ export interface MethodOptions extends ProblemOptions {
  * @throws Refusal for options that do not go together
  */
 export function methodOf(options: MethodOptions): Method | undefined {
-  const { exhaustive, random, seed = anySeed(), limit } = options;
-  if (options.seed !== undefined && !random) throw usageError('--seed is for --random');
+  const { exhaustive, random, seed = anySeed(), limit, trials, plot } = options;
+  if (plot !== undefined && trials === undefined) throw usageError('--plot is for --trials');
+  if (plot !== undefined && !/\.svg$/i.test(plot))
+    throw usageError('--plot writes SVG', 'name a file such as plot.svg');
+  if (trials !== undefined) return { kind: 'proof', trials, seed };
+  if (options.seed !== undefined && !random)
+    throw usageError('--seed is for --random and --trials');
   if (random) return { kind: 'random', limit: limit ?? 10_000, seed };
   if (exhaustive) return { kind: 'exhaustive', limit };
   if (limit !== undefined)

@@ -166,7 +166,9 @@ const PROBLEMS: readonly Problem[] = [
   ...VALIDITIES.map((validity): Problem => ({ ...CONSENSUS, properties: ['validity'], validity })),
 ];
 
-test.each([...bundled])('so they do with %s, whatever fails and whatever is asked', (_, it) => {
+const DETERMINISTIC = [...bundled].filter(([name]) => name !== 'random-threshold');
+
+test.each(DETERMINISTIC)('so they do with %s, whatever fails and whatever is asked', (_, it) => {
   const rounds = it.rounds(3, 1);
   // With omissions the number of executions doubles with each message.
   for (const failures of rounds > 2 ? (['crash', 'one-per-round'] as const) : PROCESS_FAILURES) {

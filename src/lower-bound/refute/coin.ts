@@ -1,0 +1,43 @@
+import type { Algorithm } from './algorithm.js';
+
+/*
+ * With its coin fixed, a randomised algorithm is deterministic, and every method applies to it. A
+ * counterexample then holds for that coin. No search proves it right, since it tries few coins.
+ */
+
+/** The coins that a search tries unless it is given one. A single run takes the first. */
+export const COINS = [0.5, 0, 0.999999, 0.25, 0.75, 0.1, 0.4, 0.9] as const;
+
+/** The algorithm whose processes get the coin that `coin` returns, if they use one. */
+export function withCoin(algorithm: Algorithm, coin: () => number | undefined): Algorithm {
+  if (!algorithm.usesCoin) return algorithm;
+  return { ...algorithm, init: (p, n, f, input) => algorithm.init(p, n, f, input, coin()) };
+}
+
+/** @throws RangeError unless 0 ≤ coin < 1 */
+export function checkedCoin(coin: number): number {
+  if (coin >= 0 && coin < 1) return coin;
+  throw new RangeError(`a coin must be from 0 to below 1, not ${coin}`);
+}
+
+/**
+ * Whether `init` takes the coin; undefined if it takes any number of arguments. A fifth parameter
+ * with a default value and another name keeps that value, as it did before there was a coin.
+ */
+export function takesCoin({ usesCoin, init }: Algorithm): boolean | undefined {
+  if (usesCoin !== undefined) return usesCoin;
+  const source = Function.prototype.toString.call(init).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '');
+  const [parameters = ''] = source.split(/\)|=>/, 1);
+  if (init.length > 4 || /coin/i.test(parameters.split(',')[4] ?? '')) return true;
+  return parameters.includes('...') || /\barguments\b/.test(source) ? undefined : false;
+}
+
+/**
+ * What such an `init` gets instead of a coin. A calculation with undefined would go unnoticed, and
+ * the verdict would be about another algorithm. A function cannot be sent in a message, either.
+ */
+export const NO_COIN = Object.assign(() => undefined, {
+  [Symbol.toPrimitive]() {
+    throw new Error('an algorithm that reads the coin this way must say "usesCoin: true"');
+  },
+}) as unknown as number;
