@@ -291,15 +291,34 @@ test.each(Object.keys(MARKS))('one of 16,048 executions is found by %s', (name) 
   expect(refute(noticing(MARKS[name]!, when), exhaustive(4, 2)).kind).toBe('refuted');
 });
 
-test.each(['one of two constants', 'a constant among new objects', 'two views of one buffer'])(
-  'and so is one of 4,553,632, all merged, by %s',
-  (name) => {
-    const when = { process: 0, round: 1, heard: 1 << 4, seen: 1 };
-    expect(refute(noticing(MARKS[name]!, when), exhaustive(5, 3))).toMatchObject({
+law(
+  [
+    fc.constantFrom(
+      'one of two constants',
+      'a constant among new objects',
+      'two views of one buffer',
+    ),
+    fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 5 }),
+  ],
+  { numRuns: 12 },
+)(
+  'and so is a state that about 100 of 4,553,632 executions have, all merged',
+  (name, order) => {
+    // One process proposes 0 and hears only one other: the rest crash at once.
+    const [process, other, ...rest] = order as [number, number, ...number[]];
+    const algorithm = noticing(MARKS[name]!, { process, round: 1, heard: 1 << other, seen: 1 });
+    const execution = {
+      inputs: [1, 1, 1, 1, 1].with(process, 0),
+      crashes: rest.map((it) => ({ process: it, round: 1, reaches: [] })),
+    };
+    const decisions = run(algorithm, execution, { n: 5, f: 3, rounds: 4 });
+    expect(isBroken(execution, decisions, CONSENSUS)).toBe(true);
+    expect(refute(algorithm, exhaustive(5, 3))).toMatchObject({
       kind: 'refuted',
       found: { coverage: { kind: 'merged' } },
     });
   },
+  600_000,
 );
 
 test('a text of its inbox tells an algorithm the senders', () => {
