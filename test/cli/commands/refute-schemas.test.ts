@@ -121,7 +121,11 @@ test('the line that repeats a counterexample has its coin', async () => {
 
 test('the worst execution of the chain is drawn, and can be counted again', async () => {
   const generals = 'random-threshold -n 2 -f 1 --failures message-loss --validity weak';
-  const { trials, notes } = await dataOf(`refute ${generals} --trials 300 --plot ${folder}/a.svg`);
+  const { trials, notes } = await dataOf(
+    `refute ${generals} --trials 2000 --seed 1 --plot ${folder}/a.svg`,
+  );
   expect(trials).toMatchObject((await dataOf(notes[0])).trials);
-  expect(readFileSync(`${folder}/a.svg`, 'utf8')).toContain(`worst is ${trials.worst.execution}.`);
+  await expect(readFileSync(`${folder}/a.svg`, 'utf8')).toMatchFileSnapshot(
+    join(process.cwd(), 'docs/pictures/trials.svg'),
+  );
 });
