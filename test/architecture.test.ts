@@ -11,6 +11,7 @@ const BUDGETS = [
   { what: 'model and chain', folders: ['kernel/model/', 'kernel/chain/'], most: 720 },
   { what: 'proof', folders: ['kernel/proof/'], most: 750 },
   { what: 'set-agreement', folders: ['kernel/set-agreement/'], most: 250 },
+  { what: 'liars', folders: ['kernel/lying/'], most: 120 },
 ];
 
 /** Biome breaks code, but not texts; these still have some that are too long. */
@@ -80,7 +81,7 @@ test('no file or folder is called utils or helpers', () => {
 test.each(BUDGETS)('the kernel for $what has at most $most lines of code', ({ folders, most }) => {
   const files = [...sources].filter(([file]) => folders.some((it) => file.startsWith(it)));
   const lines = files.map(([, source]) => codeLines(source).size);
-  expect(lines.length).toBeGreaterThan(2);
+  expect(folders.filter((it) => !files.some(([file]) => file.startsWith(it)))).toEqual([]);
   expect(lines.reduce((sum, count) => sum + count, 0)).toBeLessThanOrEqual(most);
 });
 

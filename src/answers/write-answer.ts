@@ -1,8 +1,6 @@
-import type { ChainOutline } from '../draw/outline.js';
-import type { Picture } from '../draw/picture.js';
 import type { Answer, Content, Pieces, Screen } from '../present/answer.js';
 import { colourText } from '../present/pictures/colour-text.js';
-import type { PictureFormat } from '../present/pictures/render.js';
+import type { Drawable, PictureFormat } from '../present/pictures/render.js';
 import { PLAIN } from '../present/style.js';
 import { jsonDocument } from '../words/json.js';
 import type { AsyncWork } from '../work.js';
@@ -77,16 +75,12 @@ function wordsOf(answer: Answer, format: string, screen: Screen): Content | unde
   return data && jsonDocument(data);
 }
 
-async function rendered(
-  picture: Picture | ChainOutline,
-  form: Form,
-  screen: Screen,
-): Promise<string> {
-  const { renderOutline, renderPicture } = await import('../present/pictures/render.js');
+async function rendered(picture: Drawable, form: Form, screen: Screen): Promise<string> {
+  const { render } = await import('../present/pictures/render.js');
   const format = form.format as PictureFormat;
   const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
   const how = { ...form, format, width, naming: namingOf(form) };
-  const text = 'parts' in picture ? renderOutline(picture, how) : renderPicture(picture, how);
+  const text = render(picture, how);
   return format === 'text' ? colourText(text, screen.style) : text;
 }
 

@@ -6,6 +6,8 @@ import { omissionWords } from './omission.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from './outline.js';
 import type { Picture, PictureCell } from './picture.js';
 import { signOf } from './relation.js';
+import type { Ring } from './ring.js';
+import { edgesOf, nodeName } from './ring.js';
 
 /**
  * A picture as a Mermaid sequence diagram, for issues and wikis. Time runs downwards there, so the
@@ -133,4 +135,23 @@ export function mermaidOutline(outline: ChainOutline): string {
     `  note["${OPENED_NOTE}; at most five levels"]`,
     '',
   ].join('\n');
+}
+
+/** A ring as a Mermaid flowchart, once for each window. */
+export function mermaidRing(ring: Ring): string {
+  const windows = ring.windows.flatMap(({ title, members }, w) => [
+    `  subgraph w${w}["${escapeMermaid(title)}"]`,
+    ...ring.nodes.map(
+      (it, i) =>
+        `    w${w}n${i}(["${escapeMermaid(nodeName(it))}"])${members.includes(i) ? ':::lit' : ''}`,
+    ),
+    ...edgesOf(ring).map(
+      (it) => `    w${w}n${it.from} ${it.isMutual ? '<' : ''}--> w${w}n${it.to}`,
+    ),
+    '  end',
+  ]);
+  const lit = '  classDef lit stroke:#005f9e,stroke-width:4px';
+  return ['flowchart TB', `  accTitle: ${escapeMermaid(ring.title)}`, ...windows, lit, ''].join(
+    '\n',
+  );
 }

@@ -25,5 +25,5 @@ const ours = StreamLanguage.define({
 
 /** The colours of our own formats; other texts, such as logs, have none. */
 export function languageOf(name: string): Extension {
-  return /\.(?:chain|proof|run|simplices|json)$/.test(name) ? ours : [];
+  return /\.(?:chain|proof|run|simplices|windows|json)$/.test(name) ? ours : [];
 }

@@ -8,7 +8,7 @@ const MOST = 1000n;
 
 /** Whether the chain of a page is short enough to edit. */
 export function isEditable(subject: PageSubject): boolean {
-  if (subject.kind === 'run') return false;
+  if ('steps' in subject) return false;
   if (subject.kind === 'given') return subject.total === subject.executions.length;
   const { first, last } = embeddedChain(subject);
   return last - first < MOST;
@@ -16,7 +16,7 @@ export function isEditable(subject: PageSubject): boolean {
 
 /** The chain of a page as a file, with the names of its executions. */
 export function editableText(subject: PageSubject): string {
-  if (subject.kind === 'run') return '';
+  if ('steps' in subject) return '';
   const { model, first, last, at } = embeddedChain(subject);
   const writer = chainWriter('chain');
   writer.begin(model);

@@ -181,6 +181,17 @@ export const CODES = {
   'bound.not-provable':
     'the bound does not hold in this model: rounds > min(f, n−2), or for k-set agreement ' +
     'rounds > ⌊min(f, n−k−1)/k⌋',
+  'double.range': 'a double is of a process that the model lacks, or its input is not 0 or 1',
+  'double.unknown': 'a double hears one that is not declared',
+  'double.hears-twice': 'a double hears a process twice, or its own process',
+  'double.hears-none': 'a double hears no double of another process',
+  'window.unknown': 'a window has a double that is not declared',
+  'window.process-twice': 'a window has two doubles of one process',
+  'window.too-small': 'a window leaves out more than f processes, or all',
+  'window.hears-outside': 'a double hears another double of a process than the one in its window',
+  'window.not-shared': 'two neighbouring windows share no double',
+  'window.end': 'the first window does not propose only 0, or the last one only 1',
+  'window.missing': 'there is no window',
   'simplices.agreement': 'k is not from 1 to 9',
   'simplices.model-size': 'an execution of the model has too many messages',
   'simplices.empty': 'there is no simplex',

@@ -19,6 +19,7 @@ export const FORMATS = {
   chain: { title: 'a chain', latest: 2, readBy: ['check', 'draw', 'explore'] },
   proof: { title: 'a proof', latest: 1, readBy: ['check', 'expand', 'explore'] },
   simplices: { title: 'a list of simplices for k-set agreement', latest: 1, readBy: ['check'] },
+  windows: { title: 'a proof in windows', latest: 1, readBy: ['check', 'draw', 'explore'] },
   run: { title: 'a run', latest: 1, readBy: ['recover', 'explore'] },
   replication: { title: 'a story of replication', latest: 1, readBy: ['replicate', 'explore'] },
   'replication-trace': {

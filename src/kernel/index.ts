@@ -1,7 +1,7 @@
 /**
  * The checkers that the words "accepted" and "proven" rest on, for chains, for proofs
- * in lemmas and for the simplices of k-set agreement. They import nothing and trust nothing that is
- * said about views. Processes count from 0, rounds from 1.
+ * in lemmas, for the simplices of k-set agreement and for windows of lying processes. They import
+ * nothing and trust nothing that is said about views. Processes count from 0, rounds from 1.
  *
  * @module sameview/kernel
  */
@@ -16,6 +16,7 @@ export type {
   Side,
 } from './chain/standing.js';
 export * from './chain/verdict.js';
+export * from './lying/checker.js';
 export * from './model/execution.js';
 export * from './model/model.js';
 export * from './model/view.js';

@@ -95,6 +95,8 @@ export type {
   /** @deprecated Now called RoundOutcome. */ RoundOutcome as Ways,
 } from './failures/failure-kind.js';
 export { FAILURES, failuresOf as failureModelOf } from './failures/failure-kinds.js';
+export { lyingProof, type NamedWindows } from './lying/construction.js';
+export { type CheckedWindows, checkWindows, formatWindows } from './lying/format.js';
 export { expand } from './proof/expand.js';
 export { readProof } from './proof/format/read.js';
 export type { ProofResult, ReadProof } from './proof/format/result.js';

@@ -37,7 +37,11 @@ function plainDrawing(
           ]
         : [...before, ['draw', rest[0] ?? '-']];
     case 'generate':
-      return [...before, [name, ...rest, ...BEGINNING], ['draw', '-']];
+      return [
+        ...before,
+        [name, ...rest, ...(rest.includes('lying') ? [] : BEGINNING)],
+        ['draw', '-'],
+      ];
     case 'recover':
     case 'replicate':
     case 'run':

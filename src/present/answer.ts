@@ -1,7 +1,6 @@
-import type { ChainOutline } from '../draw/outline.js';
-import type { Picture } from '../draw/picture.js';
 import type { Diagnostic } from '../input/diagnostic.js';
 import type { TaskDescription } from '../work.js';
+import type { Drawable } from './pictures/render.js';
 import type { PictureWidth } from './pictures/width.js';
 import type { Style } from './style.js';
 
@@ -18,7 +17,7 @@ export interface Answer {
   readonly data?: object;
   /** For tools that collect results: one for each file, algorithm or case that was judged. */
   readonly findings?: readonly Finding[];
-  readonly picture?: () => Picture | ChainOutline;
+  readonly picture?: () => Drawable;
   /** What the command has made, already in the format that was asked for. */
   readonly document?: Content;
   /** The same for a web page, which can be printed as PDF. */

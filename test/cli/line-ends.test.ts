@@ -9,7 +9,7 @@ import { SAMPLES } from '../run/format/log/samples.js';
 import { sameview } from './sameview.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-const INPUT = /\.(chain|proof|simplices|run|json|ndjson|log)$/;
+const INPUT = /\.(chain|proof|simplices|windows|run|json|ndjson|log)$/;
 
 /** Every input that comes with the project and is text in UTF-8. */
 const inputs = ['scenarios', 'proofs'].map((folder) => ({

@@ -14,6 +14,7 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
     'kernel/set-agreement/checker.ts',
     'lower-bound/set-agreement/format/read.ts',
   ],
+  '`check` of windows': ['lower-bound/lying/format.ts'],
   '`merge`': ['lower-bound/chain/shard/merge.ts', 'lower-bound/chain/shard/read.ts'],
   '`graph`': ['lower-bound/similarity-graph/survey.ts'],
   '`recover`': ['rollback-recovery/recovery.ts', 'run/format/read.ts'],

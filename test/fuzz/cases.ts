@@ -22,6 +22,7 @@ const READERS: Readonly<Record<string, readonly string[]>> = {
     EXPLORE,
   ],
   ndjson: ['check -', 'check - --all --reporter json'],
+  windows: ['check -', 'draw -', 'draw - --format svg', EXPLORE],
   simplices: ['check -', 'check - --reporter github'],
   proof: ['check -', 'check - -n 4 -f 2', `expand - -n 4 -f 2 --count 5 -o ${OUTPUT}`],
   run: [

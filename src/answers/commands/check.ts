@@ -5,8 +5,9 @@ import type { Context } from '../context.js';
 import { strategyOption } from '../options/chain.js';
 import { claimOption } from '../options/claim.js';
 import { withDemands } from '../options/demands.js';
+import type { OrLying } from '../options/model.js';
 import {
-  failuresOption,
+  failuresOrLyingOption,
   faultyOption,
   processesOption,
   roundsOption,
@@ -39,11 +40,11 @@ export const declare: Declare = (command, context, answering) => {
         'agreement, and says what that proves. It computes all views itself, whatever the ' +
         'file says about them.',
     )
-    .argument('[file...]', 'chains, proofs or simplices; - is standard input')
+    .argument('[file...]', 'chains, proofs, simplices or windows; - is standard input')
     .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption())
-    .addOption(failuresOption())
+    .addOption(failuresOrLyingOption())
     .addOption(valuesOption())
     .addOption(strategyOption())
     .addOption(claimOption())
@@ -73,7 +74,7 @@ function withShard<A extends unknown[], O extends Record<string, unknown>>(comma
 async function check(
   context: Context,
   files: readonly string[],
-  options: CheckOptions,
+  options: OrLying<CheckOptions>,
 ): Promise<Answer> {
   assertShardOptions(options);
   if (files.length > 1 && (options.shard ?? options.result) !== undefined)

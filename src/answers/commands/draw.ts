@@ -1,21 +1,23 @@
 import { Option } from '@commander-js/extra-typings';
-import type { ChainOutline } from '../../draw/outline.js';
-import type { Picture } from '../../draw/picture.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
-import type { Answer } from '../../present/answer.js';
 import { type Arrangement, chainPicture } from '../../present/pictures/chain-picture.js';
 import { lemmasOf } from '../../present/pictures/lemmas.js';
+import type { Drawable } from '../../present/pictures/render.js';
 import { PICTURE_FORMATS } from '../../present/pictures/render.js';
 import { range } from '../../words/range.js';
 import type { Context } from '../context.js';
+import type { InputFile } from '../input.js';
+import { openFor } from '../input.js';
 import { chainFor, strategyOption } from '../options/chain.js';
+import type { OrLying } from '../options/model.js';
 import {
-  failuresOption,
+  failuresOrLyingOption,
   faultyOption,
   modelOf,
   processesOption,
   roundsOption,
+  withoutLying,
 } from '../options/model.js';
 import { bigNumber, processNumber } from '../options/number.js';
 import { withPicture } from '../options/picture.js';
@@ -33,6 +35,7 @@ Examples:
   sameview draw '0000 p0@1-p3' '0000 p0@1:p1'
   sameview draw '0120 p0!1-p3' '0120 p3?1-p0'
   sameview draw -n 4 -f 1 --strip 0..7
+  sameview draw -n 3 -f 1 --failures lying
   sameview draw -n 6 -f 4 --link 20000 --format svg
 `;
 
@@ -49,7 +52,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(processesOption('draw the generated chain for this many processes'))
     .addOption(faultyOption())
     .addOption(roundsOption())
-    .addOption(failuresOption())
+    .addOption(failuresOrLyingOption())
     .addOption(strategyOption())
     .addOption(
       new Option('--at <index>', 'only this execution of the chain; 0 is the first')
@@ -74,20 +77,33 @@ export const declare: Declare = (command, context, answering) => {
     .option('--no-marks', 'do not mark what changes from one execution to the next')
     .option('--blank', 'draw only the lines, to be filled in by hand')
     .addHelpText('after', EXAMPLES)
-    .action(answering((what, options) => draw(context, what, options)));
+    .action(
+      answering(async (what, options) => {
+        const picture = await draw(context, what, options);
+        return { outcome: 'holds', picture: () => picture };
+      }),
+    );
 };
 
 async function draw(
   context: Context,
   what: readonly string[],
-  options: DrawOptions,
-): Promise<Answer> {
+  given: OrLying<DrawOptions>,
+): Promise<Drawable> {
+  const options = withoutLying(given);
+  if (options === undefined) {
+    if (what.length > 0) throw usageError('--failures lying is for the proof that -n and -f name');
+    return drawWindows(given);
+  }
   const { processes } = options;
-  const picture =
-    processes === undefined
-      ? await drawGiven(context, what, options)
-      : await drawGenerated(context, what, { ...options, processes });
-  return { outcome: 'holds', picture: () => picture };
+  return processes === undefined
+    ? drawGiven(context, what, options)
+    : drawGenerated(context, what, { ...options, processes });
+}
+
+async function drawWindows(options: OrLying<DrawOptions>, file?: InputFile): Promise<Drawable> {
+  const { ringOf, windowsOf } = await import('./lying.js');
+  return ringOf(await windowsOf(options, file), file?.name);
 }
 
 /** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
@@ -97,7 +113,7 @@ async function drawGenerated(
   context: Context,
   what: readonly string[],
   options: DrawOptions & { readonly processes: number },
-): Promise<Picture | ChainOutline> {
+): Promise<Drawable> {
   const { processes, faulty, rounds, failures, strategy = 'textbook' } = options;
   if (what.length > 0) throw usageError('-n draws a generated chain: give nothing else to draw');
   if (faulty === undefined) throw usageError('-n needs -f: how many processes may be faulty');
@@ -114,7 +130,7 @@ async function drawGiven(
   context: Context,
   what: readonly string[],
   options: DrawOptions,
-): Promise<Picture> {
+): Promise<Drawable> {
   const [first, ...others] = what;
   if (first === undefined)
     throw usageError(
@@ -129,7 +145,9 @@ async function drawGiven(
   if ((options.faulty ?? options.rounds ?? options.failures) !== undefined)
     throw usageError('-f, -r and --failures are not for files: a file names its own model');
   const selection = selectionOf(options);
-  const excerpt = await fileExcerpt(context, first, selection?.from ?? 0n, selection?.to);
+  const file = await openFor(context, first, 'draw');
+  if (file.input.format?.name === 'windows') return drawWindows(options, file);
+  const excerpt = await fileExcerpt(file, selection?.from ?? 0n, selection?.to);
   return drawExcerpt(context, excerpt, selection?.arrangement ?? 'strip', options);
 }
 
@@ -143,7 +161,7 @@ async function drawExcerpt(
   excerpt: Excerpt,
   arrangement: Arrangement,
   options: DrawOptions,
-): Promise<Picture> {
+): Promise<Drawable> {
   const { n } = excerpt.model;
   const { highlight } = options;
   if (highlight !== undefined && highlight >= n)

@@ -4,7 +4,7 @@ import { ALGORITHMS, withLimits } from '../options/algorithm.js';
 import { strategyOption } from '../options/chain.js';
 import { withLogOptions } from '../options/log.js';
 import {
-  failuresOption,
+  failuresOrLyingOption,
   faultyOption,
   processesOption,
   roundsOption,
@@ -39,7 +39,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(processesOption('show the generated chain, or the proof, for this many processes'))
     .addOption(faultyOption())
     .addOption(roundsOption())
-    .addOption(failuresOption())
+    .addOption(failuresOrLyingOption())
     .addOption(valuesOption())
     .addOption(strategyOption())
     .addOption(

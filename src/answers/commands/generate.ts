@@ -3,7 +3,17 @@ import { STRATEGIES, STRATEGY_NAMES } from '../../lower-bound/chain/strategy.js'
 import type { Content } from '../../present/answer.js';
 import type { Context } from '../context.js';
 import { assertBuilt, withExecutions } from '../options/chain.js';
-import { agreementOption, modelOf, withModel } from '../options/model.js';
+import type { OrLying } from '../options/model.js';
+import {
+  agreementOption,
+  failuresOrLyingOption,
+  faultyOption,
+  modelOf,
+  processesOption,
+  roundsOption,
+  valuesOption,
+  withoutLying,
+} from '../options/model.js';
 import { formatOf, formatOption, outputOption } from '../options/output.js';
 import { shardOption } from '../options/shard.js';
 import type { Declare } from '../question.js';
@@ -22,10 +32,16 @@ Examples:
   sameview generate -n 100 -f 98 --from 123456789012345678901234567890 --count 5
   sameview generate -n 100 -f 98 --format proof
   sameview generate -n 5 -f 2 --agreement 2
+  sameview generate -n 3 -f 1 --failures lying
 `;
 
 export const declare: Declare = (command, context, answering) => {
-  const ofModel = withModel(command)
+  const ofModel = command
+    .addOption(processesOption().makeOptionMandatory())
+    .addOption(faultyOption().makeOptionMandatory())
+    .addOption(roundsOption())
+    .addOption(failuresOrLyingOption())
+    .addOption(valuesOption())
     .description(
       'Writes a chain of executions from α^0 (all propose 0) to α^n (all propose 1). Two ' +
         'neighbours always look the same to some process that is correct in both.',
@@ -51,7 +67,9 @@ export const declare: Declare = (command, context, answering) => {
     );
 };
 
-async function generate(context: Context, options: GenerateOptions): Promise<Content> {
+async function generate(context: Context, given: OrLying<GenerateOptions>): Promise<Content> {
+  const options = withoutLying(given);
+  if (options === undefined) return (await import('./lying.js')).windowsText(given);
   const { agreement = 1, strategy } = options;
   if (agreement !== 1) {
     const { simplicesText } = await import('./generate/simplices-text.js');

@@ -66,6 +66,22 @@ export function failuresOption() {
   return new Option('--failures <kind>', 'what may fail (default: crash)').choices(FAILURES);
 }
 
+/** The same for commands that also know proofs about processes that lie. */
+export function failuresOrLyingOption() {
+  return failuresOption().choices([...FAILURES, 'lying'] as const);
+}
+
+export type OrLying<O> = Omit<O, 'failures'> & {
+  readonly failures?: Failures | 'lying' | undefined;
+};
+
+/** The options for a chain; undefined if they are about liars. */
+export function withoutLying<O extends OrLying<object>>({ failures, ...others }: O) {
+  return failures === 'lying'
+    ? undefined
+    : { ...others, failures: failures as Failures | undefined };
+}
+
 export function valuesOption() {
   return new Option(
     '--values <count>',

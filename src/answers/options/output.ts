@@ -77,8 +77,8 @@ function formatByEnding<F extends string>(formats: readonly F[], output: string)
   return formats.find((it) => meant.includes(it));
 }
 
-/** Endings that say nothing of the format. */
-const PLAIN = ['', '.txt'];
+/** Endings that say nothing of the format, or name one that other options choose. */
+const PLAIN = ['', '.txt', '.simplices', '.windows'];
 
 interface OutputOptions {
   readonly format?: string;

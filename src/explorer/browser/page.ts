@@ -10,7 +10,8 @@ import { listenTo } from './help.js';
 import { toggleGlossary } from './lessons/glossary-panel.js';
 import { TryPage } from './lessons/try-page.js';
 import { type Mode, type ModeBuilders, ModeSwitch } from './mode-switch.js';
-import { RunPage } from './run-page.js';
+import { StepPage } from './step-page.js';
+import { ringView, runView } from './step-views.js';
 import { TourView } from './tour/tour-view.js';
 import { serve } from './worker.js';
 
@@ -33,12 +34,14 @@ function open(): void {
 
 /** A page about the lower bound opens with the tour, every other one with its subject. */
 function modesOf(subject: PageSubject, addressBar: AddressBar): ModeBuilders {
-  const proof = (): Mode =>
-    subject.kind === 'run' ? new RunPage(subject, addressBar) : new ChainPage(subject, addressBar);
-  const edit: readonly (readonly [string, () => Mode])[] =
-    subject.kind !== 'run' && hasEditor()
-      ? [['edit', () => new EditPage(subject, addressBar)]]
-      : [];
+  if ('steps' in subject) {
+    const view = subject.kind === 'run' ? runView(subject) : ringView(subject);
+    return new Map([['proof', () => new StepPage(subject, view, addressBar)]]);
+  }
+  const proof = (): Mode => new ChainPage(subject, addressBar);
+  const edit: readonly (readonly [string, () => Mode])[] = hasEditor()
+    ? [['edit', () => new EditPage(subject, addressBar)]]
+    : [];
   if (subject.kind !== 'generated' || !hasTour(subject.model))
     return new Map([['proof', proof], ...edit]);
   return new Map([

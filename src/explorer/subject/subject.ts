@@ -1,4 +1,5 @@
 import type { Decisions } from '../../draw/execution-diagram.js';
+import type { Ring } from '../../draw/ring.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { SlotState } from '../../present/replication/slot-state.js';
@@ -8,7 +9,7 @@ import type { Run } from '../../run/run.js';
  * What a page is about. The page holds it as plain JSON, so long numbers are their decimal digits,
  * and executions stand in their notation.
  */
-export type PageSubject = GeneratedChain | GivenChain | AnnotatedRun;
+export type PageSubject = GeneratedChain | GivenChain | AnnotatedRun | RingSubject;
 
 /** A chain that the page generates itself, each part of it when it is shown. */
 export interface GeneratedChain {
@@ -94,12 +95,22 @@ export interface DecisionSample {
   readonly decides: '0' | '1' | 'broken';
 }
 
-/** A run that is shown step by step. */
-export interface AnnotatedRun {
-  readonly kind: 'run';
+/** Something that is shown step by step. */
+export interface SteppedSubject {
   readonly file: string;
   readonly title: string;
   readonly verdict: { readonly tone: 'good' | 'bad' | 'neutral'; readonly words: string };
+  readonly steps: readonly { readonly words: string }[];
+}
+
+/** A proof about liars. Step 0 shows all doubles, and step i window i. */
+export interface RingSubject extends SteppedSubject {
+  readonly kind: 'ring';
+  readonly ring: Ring;
+}
+
+export interface AnnotatedRun extends SteppedSubject {
+  readonly kind: 'run';
   readonly run: Run;
   readonly steps: readonly RunStep[];
   readonly remarks: readonly string[];

@@ -32,7 +32,9 @@ export function checkAnswer(result: CheckResult): Answer {
 const OUTCOMES = {
   accepted: 'holds',
   simplices: 'holds',
+  windows: 'holds',
   rejected: 'fails',
+  'rejected-windows': 'fails',
   invalid: 'invalid',
   incomplete: 'incomplete',
 } as const;
@@ -46,6 +48,8 @@ function textOf(result: CheckResult, style: Style): string {
       const expected = result.expected ?? 'a chain';
       return `${diagnostic}${style.bad(`not ${expected}`)}: nothing was judged.\n`;
     }
+    case 'rejected-windows':
+      return `${diagnostic}${style.bad('rejected')}: nothing is proven.\n`;
     case 'incomplete':
       return `${diagnostic}${style.warning('incomplete')}: nothing is proven.\n`;
     case 'rejected':
@@ -72,6 +76,7 @@ function allFaultsText(
 }
 
 function sentences(result: Extract<CheckResult, { verdict: object }>): readonly string[] {
+  if (result.kind === 'windows') return result.sentences;
   return result.kind === 'simplices'
     ? simplicesConclusion(result.verdict)
     : conclusion(result.verdict, { withChance: true });
@@ -97,6 +102,12 @@ function dataOf(result: CheckResult): object {
       return { verdict, file, ...provenData(result.verdict), diagnostics: [] };
     case 'simplices':
       return { verdict: 'accepted', file, ...simplicesData(result.verdict), diagnostics: [] };
+    case 'windows': {
+      const data = { ...result.verdict, conclusion: result.sentences.join(' ') };
+      return { verdict: 'accepted', file, ...data, diagnostics: [] };
+    }
+    case 'rejected-windows':
+      return { verdict: 'rejected', file, model: result.model, diagnostics: [result.diagnostic] };
     case 'rejected': {
       const { model, links, all } = result;
       const extent = all && { of: all.links, moreDiagnostics: all.more };

@@ -16,6 +16,19 @@ export type CheckResult =
   | { readonly kind: 'accepted'; readonly file: string; readonly verdict: ProvenChain }
   /** Simplices were accepted, not a chain. */
   | { readonly kind: 'simplices'; readonly file: string; readonly verdict: SimplicesAccepted }
+  /** A proof about processes that lie was accepted, or rejected. */
+  | {
+      readonly kind: 'windows';
+      readonly file: string;
+      readonly verdict: object;
+      readonly sentences: readonly string[];
+    }
+  | {
+      readonly kind: 'rejected-windows';
+      readonly file: string;
+      readonly model: object;
+      readonly diagnostic: Diagnostic;
+    }
   | RejectedFile
   /** The file is not a chain, or not what `expected` names. Nothing was judged. */
   | {

@@ -1,5 +1,6 @@
 import type { Diagram, Row } from '../../draw/diagram.js';
 import type { Picture, PictureCell } from '../../draw/picture.js';
+import type { Ring } from '../../draw/ring.js';
 
 /**
  * Other names for processes, p0 first, and for values, 0 first. What is left out keeps its name.
@@ -66,5 +67,21 @@ function renameDiagram(diagram: Diagram, naming: Naming): Diagram {
         ? { ...mark, text: valueName(naming, mark.text) }
         : mark,
     ),
+  };
+}
+
+export function renameRing({ title, nodes, windows }: Ring, naming: Naming): Ring {
+  const renamed = (text: string) =>
+    renameProcesses(text, naming).replace(/(?<=(?:propose|decide) )\d/g, (it) =>
+      valueName(naming, it),
+    );
+  return {
+    title,
+    nodes: nodes.map((it) => ({
+      ...it,
+      name: renamed(it.name),
+      value: valueName(naming, it.value),
+    })),
+    windows: windows.map((it) => ({ ...it, title: renamed(it.title), note: renamed(it.note) })),
   };
 }

@@ -2,15 +2,18 @@ import { beamer } from '../../draw/beamer.js';
 import type { Figure } from '../../draw/figure.js';
 import { frames } from '../../draw/frames.js';
 import { layOutPicture } from '../../draw/lay-out-picture.js';
-import { mermaid, mermaidOutline } from '../../draw/mermaid.js';
+import { mermaid, mermaidOutline, mermaidRing } from '../../draw/mermaid.js';
 import type { ChainOutline } from '../../draw/outline.js';
 import { overview } from '../../draw/overview.js';
 import type { Picture } from '../../draw/picture.js';
+import type { Ring } from '../../draw/ring.js';
+import { ringFigure } from '../../draw/ring.js';
 import { svg } from '../../draw/svg.js';
 import { text } from '../../draw/text.js';
 import { textOutline } from '../../draw/text-outline.js';
+import { textRing } from '../../draw/text-ring.js';
 import { tikz, UNIT } from '../../draw/tikz.js';
-import { type Naming, renamePicture } from './naming.js';
+import { type Naming, renamePicture, renameRing } from './naming.js';
 import {
   type PictureWidth,
   pixels,
@@ -46,6 +49,14 @@ export interface Rendering {
   readonly height?: number | undefined;
 }
 
+/** Everything that can be written in all of these formats. */
+export type Drawable = Picture | ChainOutline | Ring;
+
+export function render(it: Drawable, how: Rendering): string {
+  if ('windows' in it) return renderRing(it, how);
+  return 'parts' in it ? renderOutline(it, how) : renderPicture(it, how);
+}
+
 export function renderPicture(original: Picture, how: Rendering): string {
   const { format, naming } = how;
   const picture = naming === undefined ? original : renamePicture(original, naming);
@@ -66,6 +77,17 @@ export function renderOutline(outline: ChainOutline, how: Rendering): string {
   return format === 'beamer'
     ? slides(outline.title, () => [overview(outline)], how)
     : renderFigure((width) => overview(outline, { width }), how);
+}
+
+function renderRing(original: Ring, how: Rendering): string {
+  const { format, naming = {} } = how;
+  const ring = renameRing(original, naming);
+  if (format === 'text' || format === 'ascii') return textRing(ring, { ascii: format === 'ascii' });
+  if (format === 'mermaid') return mermaidRing(ring);
+  const steps = () => ring.windows.map((it) => ringFigure({ ...ring, windows: [it] }));
+  return format === 'beamer'
+    ? slides(ring.title, steps, how)
+    : renderFigure((width) => ringFigure(ring, width), how);
 }
 
 function charactersOf({ width }: Rendering): number | undefined {

@@ -8,6 +8,8 @@ import type { CheckResult, RejectedFile } from '../../../present/chain/check-res
 import type { Context } from '../../context.js';
 import { openFile, otherCommand } from '../../input.js';
 import { demandsFrom } from '../../options/demands.js';
+import type { OrLying } from '../../options/model.js';
+import { withoutLying } from '../../options/model.js';
 import { usageError } from '../../refusal.js';
 import { version } from '../../version.js';
 import { type CheckOptions, demandedOf } from './options.js';
@@ -16,7 +18,7 @@ import { type CheckOptions, demandedOf } from './options.js';
 export async function checkFile(
   context: Context,
   path: string,
-  options: CheckOptions,
+  options: OrLying<CheckOptions>,
 ): Promise<CheckResult> {
   refuseGeneratedOptions(options);
   const { shard, result: kept } = options;
@@ -28,7 +30,7 @@ export async function checkFile(
     : result;
 }
 
-function refuseGeneratedOptions({ strategy, resume }: CheckOptions): void {
+function refuseGeneratedOptions({ strategy, resume }: OrLying<CheckOptions>): void {
   if (strategy !== undefined)
     throw usageError('--strategy is for a chain that is generated here, with -n and -f');
   if (resume)
@@ -41,7 +43,7 @@ function refuseGeneratedOptions({ strategy, resume }: CheckOptions): void {
 async function checkByFormat(
   context: Context,
   path: string,
-  options: CheckOptions,
+  given: OrLying<CheckOptions>,
 ): Promise<CheckResult> {
   const opened = await openFile(context, path);
   const { name: file, input } = opened;
@@ -49,6 +51,9 @@ async function checkByFormat(
   const expected = 'a chain, a proof or a list of simplices';
   if (other) return { kind: 'invalid', file, expected, diagnostic: other };
   const format = input.format?.name;
+  const options = withoutLying(given);
+  if (format === 'windows' || options === undefined)
+    return (await import('../lying.js')).windowsResult(given, opened);
   if (format !== 'proof' && format !== 'simplices')
     return checkChainFile(file, input, { ...demandsFrom(options), claim: options.claim }, options);
   refuseChainOptions(options);

@@ -22,7 +22,8 @@ import type { Context } from '../../context.js';
 import type { ResultFile } from '../../files.js';
 import { openFile } from '../../input.js';
 import { chainFor } from '../../options/chain.js';
-import { modelOf } from '../../options/model.js';
+import type { OrLying } from '../../options/model.js';
+import { modelOf, withoutLying } from '../../options/model.js';
 import { perform } from '../../perform.js';
 import { Refusal, usageError } from '../../refusal.js';
 import { version } from '../../version.js';
@@ -35,8 +36,10 @@ const SOURCE = '<generated>';
 /** Generates a chain, or a part of it, and checks every link on the way. */
 export async function checkGeneratedChain(
   context: Context,
-  options: CheckOptions,
+  given: OrLying<CheckOptions>,
 ): Promise<CheckResult> {
+  const options = withoutLying(given);
+  if (options === undefined) return (await import('../lying.js')).windowsResult(given);
   const chain = chainOf(options);
   const demanded = demandedOf(options);
   if (demanded !== undefined) throw usageError(`${demanded} is for a chain in a file`);

@@ -3,7 +3,7 @@ import type { Hints } from '../../../lower-bound/chain/explain-fault.js';
 import type { Shard } from '../../../lower-bound/chain/shard/shard.js';
 import type { Strategy } from '../../../lower-bound/chain/strategy.js';
 import type { DemandOptions } from '../../options/demands.js';
-import type { ModelOptions } from '../../options/model.js';
+import type { ModelOptions, OrLying } from '../../options/model.js';
 import { usageError } from '../../refusal.js';
 
 export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
@@ -22,7 +22,7 @@ export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
 }
 
 /** @throws Refusal for options about shards and results that do not go together */
-export function assertShardOptions(options: CheckOptions): void {
+export function assertShardOptions(options: OrLying<CheckOptions>): void {
   const { claim, shard, result, resume } = options;
   if (result === '-')
     throw usageError(
@@ -42,7 +42,7 @@ export function assertShardOptions(options: CheckOptions): void {
 }
 
 /** The first of the options that are for a whole chain in a file. */
-export function demandedOf(options: CheckOptions): string | undefined {
+export function demandedOf(options: OrLying<CheckOptions>): string | undefined {
   const { from, to, requireWitnesses, minLinks, all } = options;
   const given = Object.entries({
     '--from': from,

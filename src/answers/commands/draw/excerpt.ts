@@ -2,9 +2,8 @@ import type { Chain } from '../../../lower-bound/chain/chain.js';
 import { length } from '../../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt } from '../../../lower-bound/chain/excerpt.js';
 import { readExcerpt } from '../../../lower-bound/chain/format/read-excerpt.js';
-import type { Context } from '../../context.js';
 import { assertChainDrawable, MOST_EXECUTIONS, tooManyExecutions } from '../../drawable.js';
-import { openFor } from '../../input.js';
+import type { InputFile } from '../../input.js';
 import { Refusal, usageError } from '../../refusal.js';
 
 /**
@@ -23,12 +22,10 @@ export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerp
  * @throws Refusal if the file does not have them, or if one picture cannot show them
  */
 export async function fileExcerpt(
-  context: Context,
-  path: string,
+  { name, input }: InputFile,
   from: bigint,
   to: bigint | undefined,
 ): Promise<Excerpt> {
-  const { name, input } = await openFor(context, path, 'draw');
   const read = await readExcerpt(input, from, to, MOST_EXECUTIONS);
   switch (read.kind) {
     case 'invalid':

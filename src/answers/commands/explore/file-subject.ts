@@ -14,7 +14,10 @@ import { groupedCount } from '../../../words/count.js';
 import type { Context } from '../../context.js';
 import { type InputFile, openFor } from '../../input.js';
 import { logOptions } from '../../options/log.js';
+import type { OrLying } from '../../options/model.js';
+import { withoutLying } from '../../options/model.js';
 import { Refusal, usageError } from '../../refusal.js';
+import { windowsSubject } from '../lying.js';
 import { checkProof } from '../proof/check-proof.js';
 import { type ProofModelOptions, proofModel } from '../proof/proof-model.js';
 import { crashedRun } from '../recover/names.js';
@@ -26,9 +29,12 @@ import type { SubjectOptions } from './options.js';
 export async function fileSubject(
   context: Context,
   path: string,
-  options: SubjectOptions,
+  given: OrLying<SubjectOptions>,
 ): Promise<PageSubject> {
-  const file = await openFor(context, path, logOptions(options) ? 'explore --log' : 'explore');
+  const file = await openFor(context, path, logOptions(given) ? 'explore --log' : 'explore');
+  const options = withoutLying(given);
+  if (file.input.format?.name === 'windows' || options === undefined)
+    return windowsSubject(given, file);
   refuseChainOptions(options, file.input.format?.name === 'proof');
   const result = await subjectOf(context, file, options);
   if (result.kind === 'invalid') throw new Refusal(result.diagnostic, file.name);

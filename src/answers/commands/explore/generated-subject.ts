@@ -4,16 +4,20 @@ import type { Refuted } from '../../../lower-bound/refute/refutation.js';
 import type { Context } from '../../context.js';
 import { assertBuilt } from '../../options/chain.js';
 import { logOptionIn } from '../../options/log.js';
-import { type ModelOptions, modelOf } from '../../options/model.js';
+import type { OrLying } from '../../options/model.js';
+import { type ModelOptions, modelOf, withoutLying } from '../../options/model.js';
 import { usageError } from '../../refusal.js';
 import { judge } from '../algorithm/judgement.js';
+import { windowsSubject } from '../lying.js';
 import type { SubjectOptions } from './options.js';
 
 /** A generated chain, and what an algorithm decides along it. @throws Refusal */
 export async function generatedSubject(
   context: Context,
-  options: SubjectOptions,
+  given: OrLying<SubjectOptions>,
 ): Promise<PageSubject> {
+  const options = withoutLying(given);
+  if (options === undefined) return windowsSubject(given);
   const { processes, faulty, strategy = 'textbook', algorithm, crash } = options;
   if (processes === undefined || faulty === undefined)
     throw usageError(

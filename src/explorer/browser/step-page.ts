@@ -1,37 +1,31 @@
-import { layOutPicture } from '../../draw/lay-out-picture.js';
-import { rollback } from '../../draw/rollback.js';
 import { formatAddress, parseAddress } from '../address.js';
 import { clamp, type PositionRange } from '../position.js';
-import type { AnnotatedRun, RunStep } from '../subject/subject.js';
+import type { SteppedSubject } from '../subject/subject.js';
 import type { AddressBar, Movement } from './address-bar.js';
 import { fill, h, label, set } from './dom.js';
-import type { Downloadable } from './download.js';
 import { header } from './header.js';
 import { listenTo, openHelp } from './help.js';
 import { explained } from './lessons/glossary-panel.js';
-import { Dominoes, RunDrawing } from './lessons/run-drawing.js';
-import { SlotTable } from './lessons/slot-table.js';
 import type { Mode } from './mode-switch.js';
 import { PositionBar } from './position-bar.js';
+import type { StepView } from './step-views.js';
 
 /** Left and right of the diagram, in pixels. */
 const PADDING = 40;
 
-/** The page of a run, which shows it step by step. */
-export class RunPage implements Mode {
+/** The page of a run, or of a proof in windows, which shows it step by step. */
+export class StepPage implements Mode {
   readonly element = h('div', { class: 'mode' });
   readonly #steps: PositionRange;
   readonly #bar: PositionBar;
-  readonly #drawing: RunDrawing;
-  readonly #dominoes: Dominoes;
-  readonly #slots: SlotTable | undefined;
   readonly #title = h('h2', { class: 'link-title', 'aria-live': 'polite' });
   readonly #main: HTMLElement;
   readonly #buttons: readonly HTMLElement[];
   #current = 0n;
 
   constructor(
-    readonly subject: AnnotatedRun,
+    readonly subject: SteppedSubject,
+    readonly view: StepView,
     readonly addressBar: AddressBar,
   ) {
     this.#steps = { first: 0n, last: BigInt(subject.steps.length - 1) };
@@ -42,18 +36,11 @@ export class RunPage implements Mode {
     this.#buttons = subject.steps.map(({ words }, i) =>
       h('button', { type: 'button', onclick: () => this.#go(BigInt(i)) }, ...label(words)),
     );
-    const isLog = subject.steps.some(({ learned }) => learned !== undefined);
-    this.#drawing = new RunDrawing(subject);
-    this.#dominoes = new Dominoes(subject.steps);
-    this.#slots = isLog ? new SlotTable(subject.steps) : undefined;
     this.#main = h(
       'main',
       { id: 'stage', tabindex: -1 },
       h('div', { class: 'head' }, this.#title),
-      this.#dominoes.element,
-      this.#slots?.element,
-      h('figure', {}, this.#drawing.element),
-      ...subject.remarks.map((remark) => h('p', { class: 'notes' }, ...explained(remark))),
+      view.elements,
     );
     this.#build();
     this.#listen();
@@ -74,7 +61,10 @@ export class RunPage implements Mode {
         verdict: h('div', { class: 'verdict', 'data-tone': verdict.tone }, words),
         facts: [file],
         help: 'run',
-        picture: () => this.#picture(),
+        picture: () => ({
+          name: `step-${this.#current}`,
+          figure: () => this.view.figure(Number(this.#current)),
+        }),
       }),
       h('div', { class: 'columns run' }, this.#outline(), this.#main),
       this.#bar.element,
@@ -96,10 +86,6 @@ export class RunPage implements Mode {
     new ResizeObserver(() => this.#draw()).observe(this.#main);
   }
 
-  #step(): RunStep {
-    return this.subject.steps[Number(this.#current)]!;
-  }
-
   #go(step: bigint, how: Movement = 'push'): void {
     this.#current = step;
     this.#render();
@@ -107,9 +93,8 @@ export class RunPage implements Mode {
   }
 
   #render(): void {
-    fill(this.#title, ...label(this.#step().words));
-    this.#slots?.show(Number(this.#current));
-    this.#dominoes.show(Number(this.#current));
+    fill(this.#title, ...label(this.subject.steps[Number(this.#current)]!.words));
+    this.view.show(Number(this.#current));
     for (const [i, button] of this.#buttons.entries())
       set(button, 'aria-current', BigInt(i) === this.#current ? 'step' : undefined);
     this.#bar.show(this.#current);
@@ -120,17 +105,7 @@ export class RunPage implements Mode {
 
   #draw(): void {
     const width = this.#main.clientWidth - PADDING;
-    if (width > 0) this.#drawing.show(Number(this.#current), width);
-  }
-
-  #picture(): Downloadable {
-    const { words, kept, blamed } = this.#step();
-    const { run, title } = this.subject;
-    const picture = () => rollback(run, [{ kept, orphan: blamed, name: words }], title);
-    return {
-      name: `step-${this.#current}`,
-      figure: () => layOutPicture(picture(), { size: 'full', width: 1600 }),
-    };
+    if (width > 0) this.view.draw?.(Number(this.#current), width);
   }
 }
 

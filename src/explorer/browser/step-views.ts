@@ -1,0 +1,83 @@
+import type { Figure } from '../../draw/figure.js';
+import { layOutPicture } from '../../draw/lay-out-picture.js';
+import { nodeName, ringDrawing, ringFigure } from '../../draw/ring.js';
+import { rollback } from '../../draw/rollback.js';
+import { elements } from '../../draw/svg.js';
+import { list } from '../../words/list.js';
+import type { AnnotatedRun, RingSubject } from '../subject/subject.js';
+import type { Child } from './dom.js';
+import { fill, h, label, set, svgElement } from './dom.js';
+import { explained } from './lessons/glossary-panel.js';
+import { Dominoes, RunDrawing } from './lessons/run-drawing.js';
+import { SlotTable } from './lessons/slot-table.js';
+/** What a page shows of its subject in each step. */
+export interface StepView {
+  readonly elements: readonly Child[];
+  show(step: number): void;
+  /** For what depends on the width, in pixels. */
+  draw?(step: number, width: number): void;
+  /** The picture to download. */
+  figure(step: number): Figure;
+}
+
+export function runView(subject: AnnotatedRun): StepView {
+  const { run, title, steps, remarks } = subject;
+  const [drawing, dominoes] = [new RunDrawing(subject), new Dominoes(steps)];
+  const slots = steps.some((it) => it.learned !== undefined) ? new SlotTable(steps) : undefined;
+  return {
+    elements: [
+      dominoes.element,
+      slots?.element,
+      h('figure', {}, drawing.element),
+      remarks.map((remark) => h('p', { class: 'notes' }, ...explained(remark))),
+    ],
+    show(step) {
+      slots?.show(step);
+      dominoes.show(step);
+    },
+    draw: (step, width) => drawing.show(step, width),
+    figure(step) {
+      const { words, kept, blamed } = steps[step]!;
+      const picture = rollback(run, [{ kept, orphan: blamed, name: words }], title);
+      return layOutPicture(picture, { size: 'full', width: 1600 });
+    },
+  };
+}
+
+const DOUBLES =
+  'A double is a copy of a process with an input. Each runs the algorithm honestly, and hears ' +
+  'one double of every other process.';
+
+const WINDOW =
+  'This is a real execution: the blue doubles are its correct processes. A liar plays all the ' +
+  'others in its head, and sends what they would send (dashed).';
+
+export function ringView({ ring }: RingSubject): StepView {
+  const picture = svgElement('svg', { role: 'img', width: '100%', height: '360' });
+  const words = h('div', { 'aria-live': 'polite' });
+  return {
+    elements: [h('figure', {}, picture), words],
+    show(step) {
+      const lit = ring.windows[step - 1];
+      const { width, height, items } = ringDrawing(ring, lit?.members ?? []);
+      const heard = ring.nodes.map(
+        (it) => `${nodeName(it)} hears ${list(it.hears.map((i) => nodeName(ring.nodes[i]!)))}.`,
+      );
+      set(picture, 'viewBox', `0 0 ${width} ${height}`);
+      set(
+        picture,
+        'aria-label',
+        heard.filter((_, i) => lit?.members.includes(i) ?? true).join(' '),
+      );
+      picture.innerHTML = elements(items);
+      // The windows of a rejected proof have no note, and need not be executions.
+      const sentences = lit?.note ? [WINDOW, lit.note] : [DOUBLES];
+      fill(
+        words,
+        sentences.map((it) => h('p', {}, ...label(it))),
+      );
+    },
+    figure: (step) =>
+      ringFigure(step === 0 ? ring : { ...ring, windows: [ring.windows[step - 1]!] }),
+  };
+}

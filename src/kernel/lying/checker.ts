@@ -1,0 +1,113 @@
+/*
+ * Proofs that no algorithm solves consensus among n processes of which f may lie (Fischer, Lynch
+ * and Merritt, 1986). Run all doubles together, for any number of rounds. Each window then is a
+ * real execution: its doubles are the correct processes, and every other process sends each of them
+ * what the double that it hears would send. So the doubles of a window decide alike, a shared
+ * double carries the decision to the next window, and validity demands 0 first and 1 last.
+ */
+
+/** A copy of a process with an input. `hears` has one double of each other process, by index. */
+export interface Double {
+  readonly process: number;
+  readonly input: number;
+  readonly hears: readonly number[];
+}
+
+/** A window lists, by index, doubles that could be the correct processes of one execution. */
+export interface WindowProof {
+  readonly n: number;
+  readonly f: number;
+  readonly doubles: readonly Double[];
+  readonly windows: readonly (readonly number[])[];
+}
+
+/** `index` is that of the double or window, as the code begins; `item` is a place in its list. */
+export type WindowFault = { readonly index: number } & (
+  | { readonly code: 'double.range' | 'window.too-small' | 'window.not-shared' | 'window.missing' }
+  | { readonly code: 'double.hears-none'; readonly process: number }
+  | {
+      readonly code:
+        | 'double.unknown'
+        | 'double.hears-twice'
+        | 'window.unknown'
+        | 'window.process-twice';
+      readonly item: number;
+    }
+  | { readonly code: 'window.hears-outside'; readonly item: number; readonly heard: number }
+  | { readonly code: 'window.end'; readonly item: number; readonly value: number }
+);
+
+/** The first reason why this is not a proof; undefined if it is one. */
+export function windowProofFault(proof: WindowProof): WindowFault | undefined {
+  const { doubles, windows } = proof;
+  const last = windows.length - 1;
+  return (
+    firstFault(doubles, (index) => rangeFault(proof, index)) ??
+    firstFault(doubles, (index) => hearingFault(proof, index)) ??
+    firstFault(windows, (index) => windowFault(proof, index)) ??
+    endFault(proof, 0, 0) ??
+    endFault(proof, last, 1)
+  );
+}
+
+function firstFault(
+  items: readonly unknown[],
+  faultAt: (index: number) => WindowFault | undefined,
+): WindowFault | undefined {
+  for (const index of items.keys()) {
+    const fault = faultAt(index);
+    if (fault) return fault;
+  }
+  return undefined;
+}
+
+function isBelow(number: number, end: number): boolean {
+  return Number.isInteger(number) && number >= 0 && number < end;
+}
+
+function rangeFault({ n, doubles }: WindowProof, index: number): WindowFault | undefined {
+  const { process, input } = doubles[index]!;
+  return isBelow(process, n) && isBelow(input, 2) ? undefined : { code: 'double.range', index };
+}
+
+function hearingFault({ n, doubles }: WindowProof, index: number): WindowFault | undefined {
+  const known = new Set([doubles[index]!.process]);
+  for (const [item, heard] of doubles[index]!.hears.entries()) {
+    if (!isBelow(heard, doubles.length)) return { code: 'double.unknown', index, item };
+    if (known.has(doubles[heard]!.process)) return { code: 'double.hears-twice', index, item };
+    known.add(doubles[heard]!.process);
+  }
+  let process = 0;
+  while (known.has(process)) process++;
+  return process === n ? undefined : { code: 'double.hears-none', index, process };
+}
+
+function windowFault(
+  { n, f, doubles, windows }: WindowProof,
+  index: number,
+): WindowFault | undefined {
+  const members = windows[index]!;
+  const doubleOf: number[] = [];
+  for (const [item, member] of members.entries()) {
+    if (!isBelow(member, doubles.length)) return { code: 'window.unknown', index, item };
+    const { process } = doubles[member]!;
+    if (process in doubleOf) return { code: 'window.process-twice', index, item };
+    doubleOf[process] = member;
+  }
+  const isEnough = members.length >= Math.max(1, n - f);
+  if (!isEnough) return { code: 'window.too-small', index };
+  for (const [item, member] of members.entries()) {
+    const heard = doubles[member]!.hears.find(
+      (it) => (doubleOf[doubles[it]!.process] ?? it) !== it,
+    );
+    if (heard !== undefined) return { code: 'window.hears-outside', index, item, heard };
+  }
+  const isShared = index === 0 || windows[index - 1]!.some((it) => members.includes(it));
+  return isShared ? undefined : { code: 'window.not-shared', index };
+}
+
+function endFault(proof: WindowProof, index: number, value: number): WindowFault | undefined {
+  const item = proof.windows[index]?.findIndex((it) => proof.doubles[it]!.input !== value);
+  if (item === undefined) return { code: 'window.missing', index };
+  return item < 0 ? undefined : { code: 'window.end', index, item, value };
+}

@@ -1,0 +1,45 @@
+import type { WindowProof } from '../../kernel/lying/checker.js';
+
+/** A proof with the names that its doubles have in a file, as in `p1=0`. */
+export interface NamedWindows extends WindowProof {
+  readonly names: readonly string[];
+}
+
+/**
+ * For the groups a, b and c with an input, the groups that they hear. The short form does without
+ * the two corners of the hexagon that are in no window.
+ */
+const SHAPES = {
+  hexagon: { a0: 'b0 c1', b0: 'a0 c0', c0: 'a1 b0', a1: 'b1 c0', b1: 'a1 c1', c1: 'a0 b1' },
+  short: { b0: 'a1 c0', c0: 'a1 b0', a1: 'b1 c0', b1: 'a1 c0' },
+};
+
+const WINDOWS = ['b0 c0', 'c0 a1', 'a1 b1'];
+
+/**
+ * The proof that n processes cannot solve consensus if f may lie: three groups of at most f
+ * processes lie in turn. Undefined unless 2 ≤ n ≤ 3f, since otherwise there is an algorithm.
+ */
+export function lyingProof(
+  { n, f }: { readonly n: number; readonly f: number },
+  shape: 'hexagon' | 'short' = 'hexagon',
+): NamedWindows | undefined {
+  if (n < 2 || n > 3 * f) return undefined;
+  // Neighbouring windows share c and a, so only b may be empty.
+  const [a, b] = [Math.ceil(n / 3), Math.floor(n / 3)];
+  const letters = Array.from({ length: n }, (_, p) => (p < a ? 'a' : p < a + b ? 'b' : 'c'));
+  const copies = Object.entries(SHAPES[shape]).flatMap(([group, heard]) =>
+    letters.flatMap((letter, process) => (letter === group[0] ? [{ group, heard, process }] : [])),
+  );
+  const among = (groups: string): number[] =>
+    [...copies.keys()].filter((it) => groups.includes(copies[it]!.group));
+  const doubles = copies.map(({ group, heard, process }, index) => ({
+    process,
+    input: Number(group[1]),
+    hears: among(`${group} ${heard}`)
+      .filter((it) => it !== index)
+      .sort((one, other) => copies[one]!.process - copies[other]!.process),
+  }));
+  const names = doubles.map(({ process, input }) => `p${process}=${input}`);
+  return { n, f, doubles, windows: WINDOWS.map(among), names };
+}

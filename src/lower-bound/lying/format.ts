@@ -1,0 +1,139 @@
+import type { Diagnostic, Invalid, Position } from '../../input/diagnostic.js';
+import { diagnosticOf, invalid } from '../../input/diagnostic.js';
+import { firstLine } from '../../input/format.js';
+import type { Chunks } from '../../input/input.js';
+import type { ModelGrammar, ModelLine } from '../../input/model-line.js';
+import { read } from '../../input/reader.js';
+import type { TextLine } from '../../input/text-line.js';
+import type { Meant, TextGrammar } from '../../input/text-reader.js';
+import { TextReader } from '../../input/text-reader.js';
+import type { WindowFault } from '../../kernel/lying/checker.js';
+import { windowProofFault } from '../../kernel/lying/checker.js';
+import { modelFault } from '../../kernel/model/model.js';
+import { lookalikeIn } from '../../words/lookalike.js';
+import { quote } from '../../words/quote.js';
+import { explainModelFault } from '../chain/explain-execution.js';
+import type { NamedWindows } from './construction.js';
+import { explainWindowFault, liarWords } from './explain.js';
+/** A proof as it was read. `fault` says where and why the kernel rejects it. */
+export interface CheckedWindows {
+  readonly kind: 'windows';
+  readonly proof: NamedWindows;
+  readonly fault: Diagnostic | undefined;
+}
+
+/** The hexagon for 1,000 processes has 14 MB, and one window of it takes n² steps to check. */
+const [MOST_BYTES, MOST_WINDOWS] = [32 << 20, 1000];
+
+/** Reads a file in the format `sameview/windows`, and checks the proof in it. */
+export function checkWindows(chunks: Chunks): Promise<CheckedWindows | Invalid> {
+  return read(chunks, ({ reading }) => new TextReader(new WindowsGrammar(), MOST_BYTES, reading));
+}
+
+/** A proof as such a file. */
+export function formatWindows(proof: NamedWindows): string {
+  const { n, f, doubles, windows, names } = proof;
+  const named = (all: readonly number[]): string => all.map((it) => names[it]).join(' ');
+  return [
+    `${firstLine('windows')}\nn=${n} f=${f}\n`,
+    ...doubles.map(({ hears }, i) => `${names[i]} hears ${named(hears)}`),
+    '',
+    ...windows.map((it) => `${named(it)}  # ${liarWords(proof, it)}`),
+    '',
+  ].join('\n');
+}
+
+/** A letter tells apart doubles of one process with the same input. */
+const NAME = /^p(0|[1-9]\d{0,8})=(\d)[a-z]?$/;
+const WORDS = /[^ \t,]+/g;
+
+const HINT = 'a double is written as in "p1=0 hears p0=1 p2=0", a window as in "p1=0 p2=0"';
+
+/** Doubles and windows may stand in any order, so names are looked up at the end. */
+class WindowsGrammar implements TextGrammar<CheckedWindows> {
+  readonly format = 'windows';
+  #model = { n: 0, f: 0 };
+  readonly #indexes = new Map<string, number>();
+  readonly #doubles: TextLine[] = [];
+  readonly #windows: TextLine[] = [];
+
+  modelLine(): ModelGrammar {
+    return { needed: ['n', 'f'], optional: [], words: [], example: 'n=3 f=1' };
+  }
+
+  model(line: ModelLine): Diagnostic | undefined {
+    this.#model = { n: line.number('n')!, f: line.number('f')! };
+    const model = { ...this.#model, rounds: 0 };
+    const fault = modelFault(model);
+    if (fault === undefined) return undefined;
+    return {
+      code: fault.code,
+      at: line.at(String(fault.path[0])),
+      ...explainModelFault(fault, model),
+    };
+  }
+
+  line(written: TextLine, meant: Meant): Invalid | undefined {
+    const line = meant(written) ?? written;
+    const words = wordsOf(line);
+    const [name = '', verb] = words;
+    const wrong = words.findIndex((it, i) => !NAME.test(it) && !(i === 1 && it === 'hears'));
+    if (wrong >= 0) {
+      const found = words[wrong]!;
+      const message = lookalikeIn(found)?.message ?? `expected a double, found ${quote(found)}`;
+      return invalid('format.syntax', placeOf(line, wrong), message, HINT);
+    }
+    if (verb === 'hears') return this.#declare(name, line);
+    if (this.#windows.push(line) <= MOST_WINDOWS) return undefined;
+    return invalid('format.too-long', placeOf(line), `a proof has at most ${MOST_WINDOWS} windows`);
+  }
+
+  end(end: Position): CheckedWindows {
+    const doubles = this.#doubles.map((line) => {
+      const [name = '', , ...heard] = wordsOf(line);
+      const [, process, input] = NAME.exec(name)!;
+      return { process: Number(process), input: Number(input), hears: heard.map(this.#indexOf) };
+    });
+    const windows = this.#windows.map((line) => wordsOf(line).map(this.#indexOf));
+    const proof = { ...this.#model, doubles, windows, names: [...this.#indexes.keys()] };
+    const found = windowProofFault(proof);
+    const fault =
+      found &&
+      diagnosticOf(found.code, this.#placeOf(found) ?? end, ...explainWindowFault(found, proof));
+    return { kind: 'windows', proof, fault };
+  }
+
+  #declare(name: string, line: TextLine): Invalid | undefined {
+    if (this.#indexes.has(name)) {
+      const hint = 'a letter tells apart doubles with the same input, as in p1=0 and p1=0b';
+      return invalid('format.duplicate-key', placeOf(line), `${name} is declared twice`, hint);
+    }
+    this.#indexes.set(name, this.#doubles.push(line) - 1);
+    return undefined;
+  }
+
+  /** A name that was not declared gets an index behind all doubles, which the kernel rejects. */
+  readonly #indexOf = (name: string): number => {
+    if (!this.#indexes.has(name)) this.#indexes.set(name, this.#indexes.size);
+    return this.#indexes.get(name)!;
+  };
+
+  #placeOf(fault: WindowFault): Position | undefined {
+    const [lines, first] = fault.code.startsWith('double.')
+      ? [this.#doubles, 2]
+      : [this.#windows, 0];
+    const line = lines[fault.index];
+    return line && placeOf(line, 'item' in fault ? first + fault.item : 0);
+  }
+}
+
+function wordsOf({ text }: TextLine): readonly string[] {
+  return text.match(WORDS) ?? [];
+}
+
+function placeOf({ text, number }: TextLine, word = 0): Position {
+  let before = word;
+  for (const { index } of text.matchAll(WORDS))
+    if (before-- === 0) return { line: number, column: index + 1 };
+  return { line: number, column: 1 };
+}
