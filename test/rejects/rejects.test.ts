@@ -72,6 +72,8 @@ const OTHER_FILES: readonly string[] = [
   'picture',
   'shard',
   'merge',
+  'double',
+  'window',
   'trace',
   'story',
   'graph',
