@@ -44,7 +44,7 @@ export function audience({ inputs, crashes }: Execution, crash: Crash): readonly
   const gone = new Set(
     crashes.filter((other) => other.round <= crash.round).map((other) => other.process),
   );
-  return inputs.flatMap((_, p) => (gone.has(p) ? [] : [p]));
+  return [...inputs.keys()].filter((p) => !gone.has(p));
 }
 
 /** All ways for exactly `left` of `alive` to crash in `round` or later. */

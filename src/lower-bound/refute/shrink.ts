@@ -157,7 +157,7 @@ class Shrinker {
    */
   #inPieces<T>(list: () => readonly T[], without: (piece: readonly T[]) => Execution): void {
     for (let size = list().length; size >= 1; size = Math.floor(size / 2)) {
-      for (let from = 0; from < list().length; ) {
+      for (let from = 0; this.runs < this.limit && from < list().length; ) {
         if (!this.#try(without(list().slice(from, from + size)))) from += size;
       }
     }
