@@ -1,5 +1,7 @@
+import { PassThrough } from 'node:stream';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { serve } from '../../../src/language-server/server.js';
 import { at, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { mended } from '../../../src/lower-bound/chain/format/syntax-hint.js';
@@ -10,6 +12,7 @@ import { estimate, shortest, survey } from '../../../src/lower-bound/similarity-
 import { LimitReached, runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';
 import { check } from '../../kernel/chain/judged.js';
+import { Editor } from '../../language-server/editor.js';
 import { IN_CI, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { judgeLosses, searchLosses } from '../../oracle/message-loss.js';
@@ -158,4 +161,14 @@ test('an execution is named by its turn, and by what its link changes', () => {
     'β^0 · restore p0→p1 in round 2',
     'α^1',
   ]);
+});
+
+test('an editor is told that the sender of a lost message is the witness', async () => {
+  const [input, output] = [new PassThrough(), new PassThrough()];
+  const editor = await Editor.open('a.chain', { input, output, isOver: serve(input, output) });
+  await editor.write('sameview/chain 2\nn=2 f=1 rounds=1 failures=message-loss\n00\n~p1 00 p0/1\n');
+  await editor.askAt('hover', 3, 8);
+  await editor.askAt('codeAction', 3, 1);
+  await editor.close();
+  expect(editor.transcript).toMatch(/view-differs.*to p1 in round 1 is lost.*its witness is p0/s);
 });

@@ -58,6 +58,8 @@ const VARIANTS: readonly Model[] = [
     { n: 3, f: 1, rounds: 1, failures, values: 3 },
     { n: 2, f: 1, rounds: 1, failures, values: 4 },
   ]),
+  { n: 2, f: 1, rounds: 3, failures: 'message-loss' },
+  { n: 3, f: 1, rounds: 2, failures: 'message-loss' },
   { n: 4, f: 2, rounds: 2, failures: 'one-per-round' },
   { n: 4, f: 2, rounds: 2, failures: 'send-omission' },
 ];
