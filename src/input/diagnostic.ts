@@ -1,3 +1,4 @@
+import { countedFrom } from '../words/process-names.js';
 import type { Code } from './codes.js';
 
 /**
@@ -43,4 +44,11 @@ export function diagnosticOf(
   hint?: string,
 ): Diagnostic {
   return { code, at, message, ...(hint === undefined ? {} : { hint }) };
+}
+
+/** The same with processes counted from `first`. A syntax error quotes the text, so it stays. */
+export function renumbered(first: number | undefined, diagnostic: Diagnostic): Diagnostic {
+  const { code, at, message, hint } = diagnostic;
+  if (!first || code.startsWith('format.')) return diagnostic;
+  return diagnosticOf(code, at, countedFrom(first, message), hint && countedFrom(first, hint));
 }

@@ -13,7 +13,11 @@ export interface ReadingNote {
 export class Reading {
   readonly #notes = new Map<string, ReadingNote>();
 
-  constructor(readonly isStrict = false) {}
+  /** @param first the number of the first process, until the text itself says it */
+  constructor(
+    readonly isStrict = false,
+    public first = 0,
+  ) {}
 
   /** The first of each kind, in the order in which they were met. */
   get notes(): readonly ReadingNote[] {

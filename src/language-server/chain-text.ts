@@ -34,8 +34,13 @@ export interface LinkInText {
   readonly witnesses: readonly number[];
 }
 
+/** A model, and the number that its first process has in the text. */
+export interface TextModel extends Model {
+  readonly first: number;
+}
+
 /** The model of a chain, which stands at its beginning; undefined if that cannot be read. */
-export function modelIn(document: TextDocument): Model | undefined {
+export function modelIn(document: TextDocument): TextModel | undefined {
   let model: Model | undefined;
   const sink: ChainSink = {
     model: (it) => {
@@ -43,21 +48,22 @@ export function modelIn(document: TextDocument): Model | undefined {
     },
     execution: () => [],
   };
-  const reader = new TextReader(new ChainGrammar(sink));
+  const grammar = new ChainGrammar(sink);
+  const reader = new TextReader(grammar);
   for (let line = 0; line < document.lineCount && model === undefined; line++)
     if (reader.write(new TextEncoder().encode(`${lineOf(document, line)}\n`))) break;
-  return model;
+  return model && { ...model, first: grammar.reading.first };
 }
 
 /** The execution in a line, if one of this model stands there. */
 export function executionIn(
   document: TextDocument,
-  model: Model,
+  model: TextModel,
   line: number,
 ): ExecutionLine | undefined {
   const { text = '' } = textLine(lineOf(document, line), line) ?? {};
   const start = LINK.exec(text)?.[0].length ?? 0;
-  const notation = parseExecution(text.slice(start), start);
+  const notation = parseExecution(text.slice(start), start, undefined, model.first);
   if (notation.kind === 'invalid') return undefined;
   const { execution, columnOf } = notation;
   if (new PackedExecution(model).load(execution)) return undefined;
@@ -67,7 +73,7 @@ export function executionIn(
 /** The nearest execution above a line. */
 export function executionAbove(
   document: TextDocument,
-  model: Model,
+  model: TextModel,
   line: number,
 ): ExecutionLine | undefined {
   for (let above = line - 1; above >= 0; above--)
@@ -88,7 +94,11 @@ export function witnessIn(document: TextDocument, line: number): WitnessPlace | 
 const LINK = /^(\s*~)(p\d*)?[ \t]*/;
 
 /** The link that leads to the execution in a line, if both its executions can be read. */
-export function linkTo(document: TextDocument, model: Model, line: number): LinkInText | undefined {
+export function linkTo(
+  document: TextDocument,
+  model: TextModel,
+  line: number,
+): LinkInText | undefined {
   const after = executionIn(document, model, line)?.execution;
   const before = after && executionAbove(document, model, line)?.execution;
   if (after === undefined || before === undefined) return undefined;

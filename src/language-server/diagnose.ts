@@ -5,11 +5,12 @@ import { type Input, openInput } from '../input/input.js';
 import { Reading } from '../input/reading.js';
 import { ProofChecker } from '../kernel/proof/checker.js';
 import { judgeChain } from '../lower-bound/chain/chain-judge.js';
-import { explainFault } from '../lower-bound/chain/explain-fault.js';
+import { explainFaults } from '../lower-bound/chain/explain-fault.js';
 import { linkName } from '../lower-bound/chain/explain-rejection.js';
 import { explainVerdict } from '../lower-bound/proof/explain-verdict.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
 import { readRun } from '../run/format/read.js';
+import { countedFrom } from '../words/process-names.js';
 import { repeat } from '../work.js';
 import { lineOf } from './chain-text.js';
 import type { EditedFormat } from './edited-format.js';
@@ -33,9 +34,11 @@ export async function diagnose(
 async function ofChain(input: Input): Promise<readonly Diagnostic[]> {
   const judgement = await judgeChain(input, {}, true);
   if (judgement.kind === 'accepted') return [];
-  return judgement.faults.map((it) => {
-    const diagnostic = explainFault(it, judgement.model, {}, 'all');
-    return it.kind === 'rejected' ? atItsPlace(diagnostic, linkName(it.rejected)) : diagnostic;
+  return explainFaults(judgement, {}, 'all').map((diagnostic, i) => {
+    const it = judgement.faults[i]!;
+    return it.kind === 'rejected'
+      ? atItsPlace(diagnostic, countedFrom(judgement.first, linkName(it.rejected)))
+      : diagnostic;
   });
 }
 

@@ -1,6 +1,5 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
-import type { Model } from '../kernel/model/model.js';
 import { knownInputs } from '../present/chain/known-inputs.js';
 import { processView, renderProcessView } from '../present/chain/process-view.js';
 import { similarityWords } from '../present/chain/similarity.js';
@@ -10,6 +9,8 @@ import { PLAIN } from '../present/style.js';
 import { withCrashes } from '../rollback-recovery/crash.js';
 import { recover } from '../rollback-recovery/recovery.js';
 import { readRun } from '../run/format/read.js';
+import { countedFrom } from '../words/process-names.js';
+import type { TextModel } from './chain-text.js';
 import { type ExecutionLine, executionIn, linkTo, modelIn, witnessIn } from './chain-text.js';
 import { formatOf } from './edited-format.js';
 import { inSteps, pieces } from './in-steps.js';
@@ -45,22 +46,25 @@ async function chainWords(
   return process === undefined ? undefined : viewWords(here!, model, process, signal);
 }
 
-function linkWords(document: TextDocument, model: Model, line: number): string | undefined {
+function linkWords(document: TextDocument, model: TextModel, line: number): string | undefined {
   const link = linkTo(document, model, line);
   if (link === undefined) return undefined;
   const { before, after, standings } = link;
   const table = renderStandings(before, after, standings, PLAIN);
-  return `${table}\n${similarityWords(model, { kind: 'compared', ...link }, PLAIN)}`;
+  return countedFrom(
+    model.first,
+    `${table}\n${similarityWords(model, { kind: 'compared', ...link }, PLAIN)}`,
+  );
 }
 
 async function viewWords(
   { execution }: ExecutionLine,
-  model: Model,
+  model: TextModel,
   process: number,
   signal: AbortSignal,
 ): Promise<string> {
   const known = await inSteps(knownInputs(model, execution), signal);
-  return renderProcessView(processView(model, execution, known, process));
+  return countedFrom(model.first, renderProcessView(processView(model, execution, known, process)));
 }
 
 /** The process whose input or failure stands in this column. */

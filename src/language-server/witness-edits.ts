@@ -8,8 +8,8 @@ import {
   type TextEdit,
 } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
-import type { Model } from '../kernel/model/model.js';
 import { faultyIn } from '../lower-bound/failures/omissions.js';
+import type { TextModel } from './chain-text.js';
 import { executionAbove, linkTo, modelIn, type WitnessPlace, witnessIn } from './chain-text.js';
 
 /**
@@ -26,16 +26,18 @@ export function completeWitness(
   const link = linkTo(document, model, line);
   const detail = link ? 'sees the same in both executions' : 'is correct in the execution above';
   const processes = link ? link.witnesses : correctAbove(document, model, line);
-  return processes.map((process, i) => ({
-    label: `p${process}`,
-    kind: CompletionItemKind.Value,
-    detail,
-    sortText: String(i).padStart(4, '0'),
-    textEdit: replacement(place, `p${process}`),
-  }));
+  return processes
+    .map((it) => it + model.first)
+    .map((process, i) => ({
+      label: `p${process}`,
+      kind: CompletionItemKind.Value,
+      detail,
+      sortText: String(i).padStart(4, '0'),
+      textEdit: replacement(place, `p${process}`),
+    }));
 }
 
-function correctAbove(document: TextDocument, model: Model, line: number): readonly number[] {
+function correctAbove(document: TextDocument, model: TextModel, line: number): readonly number[] {
   const execution = executionAbove(document, model, line)?.execution;
   if (execution === undefined) return [];
   const faulty = faultyIn(execution);
@@ -55,8 +57,13 @@ export function repairLink(document: TextDocument, { start }: Range): readonly C
   return model ? repairs(document, model, place) : [];
 }
 
-function repairs(document: TextDocument, model: Model, place: WitnessPlace): readonly CodeAction[] {
-  const { witnesses = [] } = linkTo(document, model, place.line) ?? {};
+function repairs(
+  document: TextDocument,
+  model: TextModel,
+  place: WitnessPlace,
+): readonly CodeAction[] {
+  const link = linkTo(document, model, place.line);
+  const witnesses = link?.witnesses.map((it) => it + model.first) ?? [];
   const isWrong = place.witness !== undefined;
   if (isWrong && witnesses.includes(place.witness)) return [];
   return witnesses.slice(0, MOST_OFFERED).map((process, i) => ({

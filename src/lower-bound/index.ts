@@ -40,7 +40,7 @@ export {
   explainExecutionFault,
   explainModelFault,
 } from './chain/explain-execution.js';
-export { explainFault, type Hints } from './chain/explain-fault.js';
+export { explainFault, explainFaults, type Hints } from './chain/explain-fault.js';
 export { explainRejection } from './chain/explain-rejection.js';
 export { explainStanding } from './chain/explain-standing.js';
 export { readChain } from './chain/format/read.js';

@@ -27,7 +27,6 @@ const IN_BROWSER: Readonly<Record<string, string>> = {
   'node:util': 'values.ts',
   './import-module.js': 'import-module.ts',
   './own-process.js': 'own-process.ts',
-  './own-thread.js': 'own-thread.ts',
 };
 
 /**

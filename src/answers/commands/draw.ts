@@ -19,6 +19,7 @@ import {
   roundsOption,
   withoutLying,
 } from '../options/model.js';
+import { firstOption } from '../options/naming.js';
 import { bigNumber, processNumber } from '../options/number.js';
 import { withPicture } from '../options/picture.js';
 import { perform } from '../perform.js';
@@ -54,6 +55,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(roundsOption())
     .addOption(failuresOrLyingOption())
     .addOption(strategyOption())
+    .addOption(firstOption())
     .addOption(
       new Option('--at <index>', 'only this execution of the chain; 0 is the first')
         .argParser(bigNumber)
@@ -79,17 +81,24 @@ export const declare: Declare = (command, context, answering) => {
     .addHelpText('after', EXAMPLES)
     .action(
       answering(async (what, options) => {
-        const picture = await draw(context, what, options);
-        return { outcome: 'holds', picture: () => picture };
+        const { picture, first } = await draw(context, what, options);
+        const form = { ...options, firstProcess: options.firstProcess ?? (first || undefined) };
+        return { outcome: 'holds', picture: () => picture, form };
       }),
     );
 };
+
+/** A picture counts the processes as its input does: from `first`. */
+interface Drawn {
+  readonly picture: Drawable;
+  readonly first?: number | undefined;
+}
 
 async function draw(
   context: Context,
   what: readonly string[],
   given: OrLying<DrawOptions>,
-): Promise<Drawable> {
+): Promise<Drawn> {
   const options = withoutLying(given);
   if (options === undefined) {
     if (what.length > 0) throw usageError('--failures lying is for the proof that -n and -f name');
@@ -101,9 +110,9 @@ async function draw(
     : drawGenerated(context, what, { ...options, processes });
 }
 
-async function drawWindows(options: OrLying<DrawOptions>, file?: InputFile): Promise<Drawable> {
+async function drawWindows(options: OrLying<DrawOptions>, file?: InputFile): Promise<Drawn> {
   const { ringOf, windowsOf } = await import('./lying.js');
-  return ringOf(await windowsOf(options, file), file?.name);
+  return { picture: ringOf(await windowsOf(options, file), file?.name) };
 }
 
 /** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
@@ -113,14 +122,15 @@ async function drawGenerated(
   context: Context,
   what: readonly string[],
   options: DrawOptions & { readonly processes: number },
-): Promise<Drawable> {
+): Promise<Drawn> {
   const { processes, faulty, rounds, failures, strategy = 'textbook' } = options;
   if (what.length > 0) throw usageError('-n draws a generated chain: give nothing else to draw');
   if (faulty === undefined) throw usageError('-n needs -f: how many processes may be faulty');
   const selection = selectionOf(options);
   const chain = chainFor(strategy, modelOf({ processes, faulty, rounds, failures }));
   const last = length(chain.derivation);
-  if (selection === undefined && last > LONGEST_STRIP) return lemmasOf(chain.derivation);
+  if (selection === undefined && last > LONGEST_STRIP)
+    return { picture: lemmasOf(chain.derivation) };
   const { arrangement, from, to } = selection ?? { arrangement: 'strip', from: 0n, to: last };
   return drawExcerpt(context, generatedExcerpt(chain, from, to), arrangement, options);
 }
@@ -130,7 +140,7 @@ async function drawGiven(
   context: Context,
   what: readonly string[],
   options: DrawOptions,
-): Promise<Drawable> {
+): Promise<Drawn> {
   const [first, ...others] = what;
   if (first === undefined)
     throw usageError(
@@ -147,8 +157,13 @@ async function drawGiven(
   const selection = selectionOf(options);
   const file = await openFor(context, first, 'draw');
   if (file.input.format?.name === 'windows') return drawWindows(options, file);
+  const { reading } = file.input;
+  reading.first = options.first ?? 0;
   const excerpt = await fileExcerpt(file, selection?.from ?? 0n, selection?.to);
-  return drawExcerpt(context, excerpt, selection?.arrangement ?? 'strip', options);
+  return drawExcerpt(context, excerpt, selection?.arrangement ?? 'strip', {
+    ...options,
+    first: reading.first,
+  });
 }
 
 /** A file with such a name can be drawn as ./0110. */
@@ -161,11 +176,13 @@ async function drawExcerpt(
   excerpt: Excerpt,
   arrangement: Arrangement,
   options: DrawOptions,
-): Promise<Drawable> {
+): Promise<Drawn> {
   const { n } = excerpt.model;
-  const { highlight } = options;
-  if (highlight !== undefined && highlight >= n)
-    throw usageError(`--highlight p${highlight}: ${range('process', 0, n - 1)}`);
+  const { first = 0, highlight: named } = options;
+  const highlight = named === undefined ? undefined : named - first;
+  if (highlight !== undefined && (highlight < 0 || highlight >= n))
+    throw usageError(`--highlight p${named}: ${range('process', first, first + n - 1)}`);
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
-  return perform(context, task, chainPicture(excerpt, arrangement, options));
+  const work = chainPicture(excerpt, arrangement, { ...options, highlight });
+  return { picture: await perform(context, task, work), first };
 }

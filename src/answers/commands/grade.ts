@@ -12,6 +12,7 @@ import { gradingAnswer } from '../../exercises/grading/grading-answer.js';
 import { readAssignment } from '../../exercises/grading/read-assignment.js';
 import { sheetAssignment } from '../../exercises/grading/sheet-assignment.js';
 import { type SubmittedFile, submissionsIn } from '../../exercises/grading/submission.js';
+import { Reading } from '../../input/reading.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { Answer } from '../../present/answer.js';
@@ -27,6 +28,7 @@ import {
   processesOption,
   roundsOption,
 } from '../options/model.js';
+import { firstOption } from '../options/naming.js';
 import { type SheetChoice, sheetFor, sheetOptions } from '../options/sheet.js';
 import { perform } from '../perform.js';
 import type { Declare } from '../question.js';
@@ -61,6 +63,8 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(strategyOption())
+    .addOption(firstOption())
+    .option('--strict', 'read answers to the letter, not as their writers meant them')
     .addOption(reporterOption())
     .option('-o, --output <file>', 'keep the grades in this file')
     .addOption(
@@ -95,6 +99,8 @@ export const declare: Declare = (command, context, answering) => {
 
 interface GradeOptions extends Partial<ModelOptions>, SheetChoice {
   readonly strategy?: Strategy | undefined;
+  readonly first?: number | undefined;
+  readonly strict?: true | undefined;
   readonly reporter: Reporter;
   readonly output?: string | undefined;
   readonly format?: (typeof FORMATS)[number] | undefined;
@@ -112,7 +118,12 @@ async function grade(
   if (path === undefined) throw usageError('nothing to grade: name a folder or a zip archive');
   const { output = '-', hints = assignment.hints } = options;
   if (output !== '-') await context.files.assertWritable(output);
-  return graded(context, { ...assignment, hints }, path);
+  return graded(
+    context,
+    { ...assignment, hints },
+    path,
+    () => new Reading(options.strict, options.first),
+  );
 }
 
 function gradesTable(outcome: Answer['outcome'], book: Gradebook): Answer {
@@ -123,7 +134,12 @@ function gradesTable(outcome: Answer['outcome'], book: Gradebook): Answer {
   };
 }
 
-async function graded(context: Context, assignment: Assignment, path: string): Promise<Gradebook> {
+async function graded(
+  context: Context,
+  assignment: Assignment,
+  path: string,
+  reading: () => Reading,
+): Promise<Gradebook> {
   const { parts } = assignment;
   const submissions = submissionsIn(
     await submittedIn(context.files, path),
@@ -132,7 +148,10 @@ async function graded(context: Context, assignment: Assignment, path: string): P
   );
   if (submissions.length === 0) throw usageError(`there is nothing to grade in ${path}`);
   const task = { doing: 'graded', unit: 'submissions', total: submissions.length };
-  return gradebookOf(assignment, await perform(context, task, gradeAll(submissions, parts)));
+  return gradebookOf(
+    assignment,
+    await perform(context, task, gradeAll(submissions, parts, reading)),
+  );
 }
 
 async function assignmentOf(

@@ -113,7 +113,7 @@ function otherModel({ n, f }: WindowProof, options: LyingOptions): Diagnostic | 
 }
 
 const CHAIN_OPTIONS = [
-  ...['rounds', 'agreement', 'from', 'to', 'count', 'shard', 'result', 'minLinks'],
+  ...['first', 'rounds', 'agreement', 'from', 'to', 'count', 'shard', 'result', 'minLinks'],
   ...['requireWitnesses', 'at', 'link', 'strip', 'highlight', 'blank', 'algorithm', 'crash'],
 ];
 

@@ -4,8 +4,10 @@ import type { Answer } from '../../present/answer.js';
 import { similarityWords } from '../../present/chain/similarity.js';
 import { renderStandings } from '../../present/chain/standings.js';
 import { count } from '../../words/count.js';
+import { countedFrom } from '../../words/process-names.js';
 import { executionArgument } from '../options/execution.js';
 import { type ModelOptions, withExecutionModel } from '../options/model.js';
+import { firstOption } from '../options/naming.js';
 import { jsonOption } from '../options/output.js';
 import type { Declare } from '../question.js';
 import { Refusal } from '../refusal.js';
@@ -30,13 +32,14 @@ export const declare: Declare = (command, _, answering) => {
     )
     .argument('<execution>', 'the other one');
   withExecutionModel(ofExecutions)
+    .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
     .action(answering((first, second, options) => similar([first, second], options)));
 };
 
 interface SimilarOptions extends Omit<ModelOptions, 'processes'> {
-  readonly json?: true | undefined;
+  readonly first?: number | undefined;
 }
 
 function similar([one, other]: readonly [string, string], options: SimilarOptions): Answer {
@@ -54,8 +57,11 @@ function similar([one, other]: readonly [string, string], options: SimilarOption
   return {
     outcome: isSimilar ? 'holds' : 'fails',
     text: ({ style }) =>
-      `${renderStandings(first, second, processes, style)}\n` +
-      `${similarityWords(model, result, style)}\n`,
+      countedFrom(
+        options.first,
+        `${renderStandings(first, second, processes, style)}\n` +
+          `${similarityWords(model, result, style)}\n`,
+      ),
     data: { similar: isSimilar, model, witnesses, processes: processes.map(withParting) },
   };
 }

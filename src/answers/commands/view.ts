@@ -9,10 +9,12 @@ import {
 import { groupedCount } from '../../words/count.js';
 import { grouped } from '../../words/grouped.js';
 import { jsonPieces } from '../../words/json.js';
+import { countedFrom } from '../../words/process-names.js';
 import { range } from '../../words/range.js';
 import type { Context } from '../context.js';
 import { executionArgument } from '../options/execution.js';
 import { type ModelOptions, withExecutionModel } from '../options/model.js';
+import { firstOption } from '../options/naming.js';
 import { processNumber } from '../options/number.js';
 import { jsonOption } from '../options/output.js';
 import { perform } from '../perform.js';
@@ -34,6 +36,7 @@ export const declare: Declare = (command, context, answering) => {
     .argument('<execution>', 'as in "0000 p0@1-p3"');
   withExecutionModel(ofExecution)
     .option('-p, --process <process>', 'only this process, as in p2', processNumber)
+    .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', EXAMPLES)
     .action(answering((text, options) => view(context, text, options)));
@@ -41,14 +44,15 @@ export const declare: Declare = (command, context, answering) => {
 
 interface ViewOptions extends Omit<ModelOptions, 'processes'> {
   readonly process?: number | undefined;
-  readonly json?: true | undefined;
+  readonly first?: number | undefined;
 }
 
 async function view(context: Context, text: string, options: ViewOptions): Promise<Answer> {
-  const { process } = options;
+  const { first = 0, process: named } = options;
+  const process = named === undefined ? undefined : named - first;
   const { execution, model } = executionArgument(text, 'the execution', options);
-  if (process !== undefined && process >= model.n)
-    throw usageError(`--process ${process}: ${range('process', 0, model.n - 1)}`);
+  if (process !== undefined && (process < 0 || process >= model.n))
+    throw usageError(`--process ${named}: ${range('process', first, first + model.n - 1)}`);
   const processes = process === undefined ? [...execution.inputs.keys()] : [process];
   assertReadable(model, processes.length);
   const measuring = { doing: 'computed', unit: 'rounds', total: model.rounds };
@@ -56,7 +60,7 @@ async function view(context: Context, text: string, options: ViewOptions): Promi
   const views = () => lazily(processes, (p) => processView(model, execution, known, p));
   const task = { doing: 'written', unit: 'processes', total: processes.length };
   const words = (view: ProcessView): string =>
-    (view.process > processes[0]! ? '\n' : '') + renderProcessView(view);
+    (view.process > processes[0]! ? '\n' : '') + countedFrom(first, renderProcessView(view));
   return {
     outcome: 'holds',
     text: () => ({ task, pieces: lazily(views(), words) }),

@@ -5,10 +5,12 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf } from './model.js';
+import { firstOption } from './naming.js';
 import { wholeNumber } from './number.js';
 
 /** What the command line demands of a chain, besides its model and its claim. */
 export interface DemandOptions {
+  readonly first?: number | undefined;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
   readonly requireWitnesses?: true | undefined;
@@ -19,6 +21,7 @@ export function withDemands<A extends unknown[], O extends OptionValues, G exten
   command: Command<A, O, G>,
 ) {
   return command
+    .addOption(firstOption())
     .option('--from <execution>', 'the chain must start here')
     .option('--to <execution>', 'the chain must end here')
     .option('--require-witnesses', 'every link must name its witness')
@@ -35,8 +38,8 @@ export function demandsFrom(options: DemandOptions & Partial<ModelOptions>): Cha
   const model = modelDemand(options);
   return {
     model,
-    from: endOf(from, '--from', model),
-    to: endOf(to, '--to', model),
+    from: endOf(from, '--from', options.first, model),
+    to: endOf(to, '--to', options.first, model),
     witnesses,
     links,
   };
@@ -55,10 +58,11 @@ function modelDemand(options: Partial<ModelOptions>): Partial<Model> | undefined
 function endOf(
   text: string | undefined,
   source: string,
+  first: number | undefined,
   model: Partial<Model> = {},
 ): Execution | undefined {
   if (text === undefined) return undefined;
-  const { execution, refusal } = parseArgument(text, source);
+  const { execution, refusal } = parseArgument(text, source, first);
   const { n, f, rounds } = model;
   if (n === undefined || f === undefined || rounds === undefined) return execution;
   const whole = { ...model, n, f, rounds };

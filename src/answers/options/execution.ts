@@ -1,3 +1,4 @@
+import { renumbered } from '../../input/diagnostic.js';
 import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
@@ -18,11 +19,15 @@ export interface ExecutionArgument {
 }
 
 /** Reads an argument, which diagnostics call `source`. No model has judged it yet. */
-export function parseArgument(text: string, source: string): ExecutionArgument {
-  const notation = parseAsMeant(text);
+export function parseArgument(text: string, source: string, first = 0): ExecutionArgument {
+  const notation = parseAsMeant(text, first);
   const refusal = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
     new Refusal(
-      { code: fault.code, at: { line: 1, column }, ...explainExecutionFault(fault, model) },
+      renumbered(first, {
+        code: fault.code,
+        at: { line: 1, column },
+        ...explainExecutionFault(fault, model),
+      }),
       source,
     );
   if (notation.kind === 'parsed') {
@@ -37,11 +42,16 @@ export function parseArgument(text: string, source: string): ExecutionArgument {
 }
 
 /** Signs that a text was copied with are read as the plain ones. */
-function parseAsMeant(text: string): Notation {
-  const notation = parseExecution(text);
+function parseAsMeant(text: string, first: number): Notation {
+  const notation = parseExecution(text, 0, undefined, first);
   if (notation.kind === 'parsed' || notation.fault.kind === 'execution') return notation;
   const meant = asMeant(text, () => undefined);
-  const plain = parseExecution(meant.trim(), meant.length - meant.trimStart().length);
+  const plain = parseExecution(
+    meant.trim(),
+    meant.length - meant.trimStart().length,
+    undefined,
+    first,
+  );
   return plain.kind === 'parsed' ? plain : notation;
 }
 
@@ -51,9 +61,9 @@ const HINT = 'an execution is written as in "0000 p0@1-p3"';
 export function executionArgument(
   text: string,
   source: string,
-  options: Omit<ModelOptions, 'processes'>,
+  options: Omit<ModelOptions, 'processes'> & { readonly first?: number | undefined },
 ): { readonly execution: Execution; readonly model: Model } {
-  const { execution, refusal } = parseArgument(text, source);
+  const { execution, refusal } = parseArgument(text, source, options.first);
   const model = modelOf({ ...options, processes: execution.inputs.length });
   const fault = new PackedExecution(model).load(execution);
   if (fault) throw refusal(fault, model);

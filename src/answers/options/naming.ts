@@ -28,6 +28,13 @@ export function firstProcessOption() {
   );
 }
 
+/** The same for what a command reads. */
+export function firstOption() {
+  return new Option('--first <number>', 'with 1, the input calls its processes p1 … pn').argParser(
+    numberBetween(0, 1),
+  );
+}
+
 export function valueNamesOption() {
   return new Option('--value-names <names>', 'words for the values, as in abort,commit').argParser(
     namesOf,

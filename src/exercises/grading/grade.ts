@@ -1,6 +1,8 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
+import { openInput } from '../../input/input.js';
+import { Reading } from '../../input/reading.js';
 import { type ChainJudgement, judgeChain } from '../../lower-bound/chain/chain-judge.js';
-import { explainFault, type Hints } from '../../lower-bound/chain/explain-fault.js';
+import { explainFaults, type Hints } from '../../lower-bound/chain/explain-fault.js';
 import { list } from '../../words/list.js';
 import { quote } from '../../words/quote.js';
 import type { AsyncWork } from '../../work.js';
@@ -25,6 +27,7 @@ interface NotJudged {
 export async function* gradeAll(
   submissions: readonly Submission[],
   parts: readonly Part[],
+  reading = () => new Reading(),
 ): AsyncWork<readonly Grade[]> {
   const grades: Grade[] = [];
   for (const { student, part, files } of submissions) {
@@ -32,7 +35,7 @@ export async function* gradeAll(
     const result =
       part === undefined || file === undefined || more.length > 0
         ? notJudged(faultOf(part, files, parts))
-        : await judge(file, part, parts);
+        : await judge(file, part, parts, reading);
     grades.push({ student, part, file: more.length > 0 ? undefined : file?.path, result });
     yield grades.length;
   }
@@ -71,13 +74,15 @@ async function judge(
   file: SubmittedFile,
   part: Part,
   parts: readonly Part[],
+  reading: () => Reading,
 ): Promise<Grade['result']> {
   const read = await file.read();
   if (read.kind === 'invalid') return notJudged(read.diagnostic);
-  const judgement = await judgeChain([read.bytes], part.demands, true);
+  const open = () => openInput([read.bytes], reading());
+  const judgement = await judgeChain(await open(), part.demands, true);
   if (judgement.kind === 'accepted' || judgement.faults[0].kind !== 'demand') return judgement;
   for (const other of parts) {
-    const isOther = other !== part && (await judgeChain([read.bytes], other.demands)).kind;
+    const isOther = other !== part && (await judgeChain(await open(), other.demands)).kind;
     if (isOther === 'accepted')
       return notJudged(
         diagnosticOf('submission.other-part', undefined, `this is an answer to ${other.name}`),
@@ -97,7 +102,7 @@ export function pointsOf({ part, result }: Grade): number | undefined {
 export function diagnosticsOf({ part, result }: Grade, hints: Hints): readonly Diagnostic[] {
   if (result.kind === 'accepted') return [];
   if (result.kind === 'not judged') return [result.diagnostic];
-  return result.faults.map((it) => explainFault(it, result.model, part?.demands ?? {}, hints));
+  return explainFaults(result, part?.demands ?? {}, hints);
 }
 
 /** The same for the student, who is to find the rest. */

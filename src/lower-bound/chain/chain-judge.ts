@@ -1,5 +1,6 @@
 import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import type { Chunks } from '../../input/input.js';
+import { openInput } from '../../input/input.js';
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Accepted, Rejected } from '../../kernel/chain/verdict.js';
 import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
@@ -20,11 +21,13 @@ export type ChainFault =
 
 /** What came of judging a chain. */
 export type ChainJudgement =
-  | { readonly kind: 'accepted'; readonly verdict: Accepted }
+  | { readonly kind: 'accepted'; readonly verdict: Accepted; readonly first?: number }
   | FaultyChain;
 
 export interface FaultyChain {
   readonly kind: 'faulty';
+  /** The number of the first process in the text, if that is not 0. */
+  readonly first?: number;
   /** Undefined if the text is wrong before it names the model, or there. */
   readonly model: Model | undefined;
   /** The first faults. */
@@ -49,10 +52,12 @@ export async function judgeChain(
   all = false,
 ): Promise<ChainJudgement> {
   const judge = new ChainJudge(demands, all);
-  const read = await readChain(chunks, judge, wholeModel(demands.model));
+  const input = await openInput(chunks);
+  const read = await readChain(input, judge, wholeModel(demands.model));
   if (read.kind === 'complete') judge.end(read.at);
   if (read.kind === 'invalid' && !judge.isOver) judge.skip(read.diagnostic);
-  return judge.judgement;
+  const { first } = input.reading;
+  return first === 0 ? judge.judgement : { ...judge.judgement, first };
 }
 
 /** The model that a chain must be for, if the demands say all of it. */

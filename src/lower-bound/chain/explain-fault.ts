@@ -1,13 +1,29 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
+import { renumbered } from '../../input/diagnostic.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { ChainFault } from './chain-judge.js';
+import type { ChainFault, FaultyChain } from './chain-judge.js';
 import { type ChainDemands, explainDemand } from './demands.js';
 import type { Explanation } from './explain-execution.js';
 import { explainRejection, linkName } from './explain-rejection.js';
 
 /** `few`: the reader is to find out why a link does not hold. */
 export type Hints = 'all' | 'few';
+
+/** All faults of a chain, with the numbers that its processes have in its text. */
+export function explainFaults(
+  { faults, model, first }: FaultyChain,
+  demands: ChainDemands,
+  hints: Hints,
+): readonly Diagnostic[] {
+  return faults.map((fault) => {
+    const it = explainFault(fault, model, demands, hints);
+    const isOneTooHigh =
+      !first && !it.at?.pointer && it.message.includes(`there is no p${model?.n}:`);
+    const hint = `if you call them p1 to p${model?.n}, add first=1 to the line with the model`;
+    return isOneTooHigh ? { ...it, hint } : renumbered(first, it);
+  });
+}
 
 /** What is wrong with a chain, in words, at its place. */
 export function explainFault(

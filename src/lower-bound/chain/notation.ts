@@ -81,10 +81,19 @@ function formatPeers(reached: readonly number[], lost: readonly number[]): strin
  * Reads an execution off `text`, in which it stands from column `offset` + 1. Processes and rounds
  * are left for the model to judge, save that "all but p9" needs to know p9. If p9 does not exist
  * because there are not as many inputs as `processes`, the inputs are what is wrong.
+ * @param first the number that the first process has in the text
  */
-export function parseExecution(text: string, offset = 0, processes?: number): Notation {
-  return new Parser(text, offset, [], processes).execution();
+export function parseExecution(text: string, offset = 0, processes?: number, first = 0): Notation {
+  const zero = first === 0 ? -1 : text.search(/p0+\b/);
+  if (zero >= 0)
+    return {
+      kind: 'invalid',
+      fault: { kind: 'syntax', column: offset + zero + 1, expected: FROM_ONE },
+    };
+  return new Parser(text, offset, first, [], processes).execution();
 }
+
+export const FROM_ONE = 'p1 or a later process (they count from 1 here)';
 
 class Parser {
   #at = 0;
@@ -98,6 +107,7 @@ class Parser {
   constructor(
     readonly text: string,
     readonly offset: number,
+    readonly first: number,
     readonly wanted: Path = [],
     readonly processes?: number,
   ) {
@@ -126,7 +136,7 @@ class Parser {
     return {
       kind: 'parsed',
       execution,
-      columnOf: (path) => columnOf(this.text, this.offset, path),
+      columnOf: (path) => columnOf(this, path),
     };
   }
 
@@ -201,7 +211,7 @@ class Parser {
 
   #process(): number | undefined {
     const name = this.#take(/p\d+/y);
-    return name === undefined ? undefined : Number(name.slice(1));
+    return name === undefined ? undefined : Number(name.slice(1)) - this.first;
   }
 
   #take(pattern: RegExp): string | undefined {
@@ -235,9 +245,7 @@ class Parser {
 
   #invalid(fault: ExecutionFault): Notation {
     const isHere = fault.path.length === 0 || this.wanted.length > 0;
-    const column = isHere
-      ? this.offset + this.#at + 1
-      : columnOf(this.text, this.offset, fault.path);
+    const column = isHere ? this.offset + this.#at + 1 : columnOf(this, fault.path);
     return { kind: 'invalid', fault: { kind: 'execution', column, fault } };
   }
 
@@ -251,8 +259,8 @@ class Parser {
  * Where in the text something stands, found by reading it again: columns are only wanted where
  * something is wrong.
  */
-function columnOf(text: string, offset: number, path: Path): number {
-  const parser = new Parser(text, offset, path);
+function columnOf({ text, offset, first }: Parser, path: Path): number {
+  const parser = new Parser(text, offset, first, path);
   parser.execution();
   return parser.column;
 }

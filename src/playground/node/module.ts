@@ -4,6 +4,6 @@ import * as ajv from 'ajv/dist/2020.js';
 declare const PACKAGE: Readonly<Record<string, object>>;
 
 /** Finds what is loaded by name only when it is needed. */
-export function createRequire(): (id: string) => unknown {
-  return (id) => (id === 'ajv/dist/2020.js' ? ajv : PACKAGE[id]);
+export function createRequire(_from: string) {
+  return <Loaded>(id: string) => (id === 'ajv/dist/2020.js' ? ajv : PACKAGE[id]) as Loaded;
 }

@@ -9,6 +9,7 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { count, plural } from '../../words/count.js';
 import { exactNumber } from '../../words/json.js';
+import { countedFrom } from '../../words/process-names.js';
 import type { Answer, Finding } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import { simplicesConclusion, simplicesData } from '../set-agreement/conclusion.js';
@@ -53,7 +54,7 @@ function textOf(result: CheckResult, style: Style): string {
     case 'incomplete':
       return `${diagnostic}${style.warning('incomplete')}: nothing is proven.\n`;
     case 'rejected':
-      return diagnostic + rejectedText(result, style);
+      return diagnostic + countedFrom(result.first, rejectedText(result, style));
   }
 }
 
@@ -79,7 +80,7 @@ function sentences(result: Extract<CheckResult, { verdict: object }>): readonly 
   if (result.kind === 'windows') return result.sentences;
   return result.kind === 'simplices'
     ? simplicesConclusion(result.verdict)
-    : conclusion(result.verdict, { withChance: true });
+    : conclusion(result.verdict, { withChance: true }).map((it) => countedFrom(result.first, it));
 }
 
 function findingsOf(result: CheckResult): readonly Finding[] {

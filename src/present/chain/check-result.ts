@@ -13,7 +13,12 @@ export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
 
 /** The result of checking a file, or of merging several. */
 export type CheckResult =
-  | { readonly kind: 'accepted'; readonly file: string; readonly verdict: ProvenChain }
+  | {
+      readonly kind: 'accepted';
+      readonly file: string;
+      readonly verdict: ProvenChain;
+      readonly first?: number;
+    }
   /** Simplices were accepted, not a chain. */
   | { readonly kind: 'simplices'; readonly file: string; readonly verdict: SimplicesAccepted }
   /** A proof about processes that lie was accepted, or rejected. */
@@ -51,6 +56,8 @@ export interface RejectedFile {
   readonly model: Model;
   readonly rejected: Rejected | undefined;
   readonly links: number;
+  /** The number of the first process in the file. */
+  readonly first?: number | undefined;
   /** Given if the whole chain was judged, not only up to the first fault. */
   readonly all?: AllFaults;
 }

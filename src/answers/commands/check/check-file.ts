@@ -1,6 +1,6 @@
 import { type FaultyChain, judgeChain } from '../../../lower-bound/chain/chain-judge.js';
 import type { ChainDemands } from '../../../lower-bound/chain/demands.js';
-import { explainFault } from '../../../lower-bound/chain/explain-fault.js';
+import { explainFaults } from '../../../lower-bound/chain/explain-fault.js';
 import { formatResult } from '../../../lower-bound/chain/shard/format-result.js';
 import type { ShardOutcome } from '../../../lower-bound/chain/shard/result.js';
 import { type Shard, WHOLE } from '../../../lower-bound/chain/shard/shard.js';
@@ -51,6 +51,7 @@ async function checkByFormat(
   const expected = 'a chain, a proof or a list of simplices';
   if (other) return { kind: 'invalid', file, expected, diagnostic: other };
   const format = input.format?.name;
+  input.reading.first = given.first ?? 0;
   const options = withoutLying(given);
   if (format === 'windows' || options === undefined)
     return (await import('../lying.js')).windowsResult(given, opened);
@@ -118,14 +119,22 @@ async function checkChainFile(
 ): Promise<CheckResult> {
   const judgement = await judgeChain(chunks, demands, all);
   if (judgement.kind === 'accepted') return { ...judgement, file };
-  const { model, faults, more, links, right } = judgement;
-  const explained = faults.map((it) => explainFault(it, model, demands, hints));
+  const { model, faults, more, links, right, first } = judgement;
+  const explained = explainFaults(judgement, demands, hints);
   const diagnostic = explained[0]!;
   if (model === undefined || (!all && !isJudged(judgement)))
     return { kind: 'invalid', file, diagnostic };
   const [fault] = faults;
   const rejected = hints === 'all' && fault.kind === 'rejected' ? fault.rejected : undefined;
-  const result = { kind: 'rejected', file, model, diagnostic, rejected, links: right } as const;
+  const result = {
+    kind: 'rejected',
+    file,
+    model,
+    diagnostic,
+    rejected,
+    links: right,
+    first,
+  } as const;
   return all ? { ...result, all: { diagnostics: explained, more, links } } : result;
 }
 

@@ -50,6 +50,7 @@ export function demandedOf(options: OrLying<CheckOptions>): string | undefined {
     '--require-witnesses': requireWitnesses,
     '--min-links': minLinks,
     '--all': all,
+    '--first': options.first,
   });
   return given.find(([, value]) => value !== undefined)?.[0];
 }

@@ -1,3 +1,4 @@
+import { renumbered } from '../../../input/diagnostic.js';
 import type { Chain } from '../../../lower-bound/chain/chain.js';
 import { length } from '../../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt } from '../../../lower-bound/chain/excerpt.js';
@@ -29,7 +30,7 @@ export async function fileExcerpt(
   const read = await readExcerpt(input, from, to, MOST_EXECUTIONS);
   switch (read.kind) {
     case 'invalid':
-      throw new Refusal(read.diagnostic, name);
+      throw new Refusal(renumbered(input.reading.first, read.diagnostic), name);
     case 'too-long':
       throw tooManyExecutions();
     case 'beyond-end':

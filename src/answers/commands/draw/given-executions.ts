@@ -1,5 +1,6 @@
 import type { Failures } from '../../../kernel/model/model.js';
 import type { Excerpt, NumberedStep } from '../../../lower-bound/chain/excerpt.js';
+import { formatExecution } from '../../../lower-bound/chain/notation.js';
 import { FAILURES, failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import {
   FAILURE_SIGN,
@@ -26,7 +27,7 @@ export function givenExecutions(texts: readonly string[], options: DrawOptions):
   const size = smallestModel(texts, options);
   const read = texts.map((text, i) => {
     const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
-    return { text, ...executionArgument(text, source, size) };
+    return { text, ...executionArgument(text, source, { ...size, first: options.first }) };
   });
   const { model } = read[0]!;
   assertChainDrawable(model, read.length);
@@ -37,7 +38,7 @@ export function givenExecutions(texts: readonly string[], options: DrawOptions):
       index: BigInt(i),
       execution,
       witness: undefined,
-      name: text,
+      name: options.first ? formatExecution(execution) : text,
     }),
   );
   return { model, steps };

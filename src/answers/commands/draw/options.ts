@@ -10,6 +10,7 @@ export interface DrawOptions
     SelectionOptions,
     ChainPictureOptions,
     PictureSize {
+  readonly first?: number | undefined;
   readonly strategy?: Strategy | undefined;
   readonly format?: PictureFormat | undefined;
   readonly output: string;

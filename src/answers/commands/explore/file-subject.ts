@@ -5,6 +5,7 @@ import { replicationSubject } from '../../../explorer/subject/replication.js';
 import type { SubjectResult } from '../../../explorer/subject/result.js';
 import type { PageSubject } from '../../../explorer/subject/subject.js';
 import { traceSubject } from '../../../explorer/subject/trace.js';
+import { renumbered } from '../../../input/diagnostic.js';
 import { type Chain, stepsFrom } from '../../../lower-bound/chain/chain.js';
 import { chainWriter } from '../../../lower-bound/chain/format/write.js';
 import { expand } from '../../../lower-bound/proof/expand.js';
@@ -37,7 +38,9 @@ export async function fileSubject(
     return windowsSubject(given, file);
   refuseChainOptions(options, file.input.format?.name === 'proof');
   const result = await subjectOf(context, file, options);
-  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, file.name);
+  const { first } = file.input.reading;
+  if (result.kind === 'invalid') throw new Refusal(renumbered(first, result.diagnostic), file.name);
+  if (first === 1) await context.note('The page counts from 0: p1 of this chain is p0 there.\n');
   return result.subject;
 }
 

@@ -13,6 +13,6 @@ export function readChain(chunks: Chunks, sink: ChainSink, known?: Model): Promi
   return read<ReadResult>(chunks, async ({ isJson, reading }) =>
     isJson
       ? new (await import('./json.js')).JsonReader(sink)
-      : new TextReader(new ChainGrammar(sink, known), undefined, reading),
+      : new TextReader(new ChainGrammar(sink, known, reading), undefined, reading),
   );
 }

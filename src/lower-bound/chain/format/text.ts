@@ -1,10 +1,17 @@
-import { type Diagnostic, invalid, type Position, refused } from '../../../input/diagnostic.js';
+import {
+  type Diagnostic,
+  diagnosticOf,
+  invalid,
+  type Position,
+  refused,
+} from '../../../input/diagnostic.js';
 import type { ModelGrammar, ModelLine } from '../../../input/model-line.js';
+import { Reading } from '../../../input/reading.js';
 import type { TextLine } from '../../../input/text-line.js';
 import type { Meant, TextGrammar } from '../../../input/text-reader.js';
 import { type Failures, type Model, modelFault } from '../../../kernel/model/model.js';
 import { explainExecution, explainModelFault } from '../explain-execution.js';
-import { type NotationFault, parseExecution } from '../notation.js';
+import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
 import type { ChainSink, ReadResult } from './result.js';
 import { syntaxHintAt } from './syntax-hint.js';
 import { unexpected } from './unexpected.js';
@@ -14,13 +21,13 @@ type Stop = Exclude<ReadResult, { readonly kind: 'complete' }>;
 
 const MODEL: ModelGrammar = {
   needed: ['n', 'f', 'rounds'],
-  optional: ['failures', 'values'],
+  optional: ['failures', 'values', 'first'],
   words: ['failures'],
   example: 'n=3 f=1 rounds=1',
 };
 
 /** In the first version a model says less. */
-const FIRST_MODEL: ModelGrammar = { ...MODEL, optional: [], later: MODEL.optional };
+const FIRST_MODEL: ModelGrammar = { ...MODEL, optional: ['first'], later: ['failures', 'values'] };
 
 /**
  * The text format of chains. After the model, `n=3 f=1 rounds=1`, stands one execution per line.
@@ -37,6 +44,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   constructor(
     sink: ChainSink,
     readonly known?: Model,
+    readonly reading = new Reading(),
   ) {
     this.#sink = sink;
   }
@@ -58,6 +66,9 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
         at: line.at(String(fault.path[0])),
         ...explainModelFault(fault, model),
       };
+    const first = line.number('first') ?? this.reading.first;
+    if (first > 1) return diagnosticOf('format.schema', line.at('first'), 'first must be 0 or 1');
+    this.reading.first = first;
     this.#model = model;
     this.#sink.model(model, (path) => line.at(String(path[0])));
     return undefined;
@@ -116,12 +127,15 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     start: number,
     name: string | undefined,
   ): Stop | undefined {
-    const notation = parseExecution(text.slice(start), start, this.#model?.n);
+    const { first } = this.reading;
+    const witness = name === undefined ? undefined : Number(name.slice(1)) - first;
+    if (witness === -1)
+      return invalid('format.syntax', { line, column: indent + 2 }, `expected ${FROM_ONE}`);
+    const notation = parseExecution(text.slice(start), start, this.#model?.n, first);
     if (notation.kind === 'invalid')
       return refused(this.#notationFault(notation.fault, text, line));
     this.#last = { line, column: start + 1 };
     this.#count++;
-    const witness = name === undefined ? undefined : Number(name.slice(1));
     const path = this.#sink.execution(notation.execution, witness);
     if (path === undefined) return undefined;
     const column =
