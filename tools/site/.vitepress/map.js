@@ -31,7 +31,9 @@ function modulesOf(layer, level) {
 }
 
 function connect(layers, from, to) {
-  const [start, end] = [from, to].map((module) => layers.flat().find(({ name }) => name === module));
+  const [start, end] = [from, to].map((module) =>
+    layers.flat().find(({ name }) => name === module),
+  );
   let place = start;
   while (place !== end) {
     const level = place.level + 1;
