@@ -8,7 +8,7 @@ const WITHOUT_PACKAGES: readonly string[] = ['kernel', 'collections', 'words', '
 
 /** What the word "accepted" rests on: the most lines of code, types included. */
 const BUDGETS = [
-  { what: 'model and chain', folders: ['kernel/model/', 'kernel/chain/'], most: 720 },
+  { what: 'model and chain', folders: ['kernel/model/', 'kernel/chain/'], most: 700 },
   { what: 'proof', folders: ['kernel/proof/'], most: 750 },
   { what: 'set-agreement', folders: ['kernel/set-agreement/'], most: 250 },
   { what: 'liars', folders: ['kernel/lying/'], most: 120 },
