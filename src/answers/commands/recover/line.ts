@@ -1,6 +1,6 @@
 import type { Picture } from '../../../draw/picture.js';
 import type { Answer, Screen } from '../../../present/answer.js';
-import { renderPicture } from '../../../present/pictures/render.js';
+import { FIGURE_FORMATS, renderPicture } from '../../../present/pictures/render.js';
 import { recoveryDot } from '../../../present/rollback-recovery/dot.js';
 import { recoveryFinding } from '../../../present/rollback-recovery/findings.js';
 import { recoveryData } from '../../../present/rollback-recovery/json.js';
@@ -23,7 +23,7 @@ import { crashedRun, messagesNamed } from './names.js';
 import { runCommand } from './run-command.js';
 import { readRunFile } from './run-file.js';
 
-const FORMATS = ['text', 'svg', 'tikz', 'beamer', 'png', 'pdf', 'json', 'dot', 'run'] as const;
+const FORMATS = ['text', ...FIGURE_FORMATS, 'json', 'dot', 'run'] as const;
 
 const HELP = `
 Example:

@@ -1,4 +1,5 @@
 import type { Answer } from '../../../present/answer.js';
+import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
 import { duelPicture, duelRun, duelText } from '../../../present/replication/duel.js';
 import { duel, type Lasso, LONGEST } from '../../../replication/search/duel.js';
 import { assertDrawable } from '../../drawable.js';
@@ -9,7 +10,7 @@ import type { Declare } from '../../question.js';
 import { usageError } from '../../refusal.js';
 import { assertLeaders, fillOption, leadersOption, serversOption } from './cluster-options.js';
 
-const FORMATS = ['text', 'json', 'svg', 'tikz', 'beamer', 'png', 'pdf'] as const;
+const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
 /** With more leaders, the search for a loop takes too long. */
 const MAX_LEADERS = 6;

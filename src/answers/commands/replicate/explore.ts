@@ -1,4 +1,5 @@
 import type { Answer } from '../../../present/answer.js';
+import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
 import {
   counterexamplePicture,
   counterexampleRun,
@@ -23,7 +24,7 @@ import { usageError } from '../../refusal.js';
 import { reporterOption } from '../../reporters/report.js';
 import { instanceCommand, instanceOf } from './instance-command.js';
 
-const FORMATS = ['text', 'json', 'svg', 'tikz', 'beamer', 'png', 'pdf', 'story', 'trace'] as const;
+const FORMATS = ['text', 'json', ...FIGURE_FORMATS, 'story', 'trace'] as const;
 
 const OUTCOMES = { holds: 'holds', violated: 'fails', limit: 'incomplete' } as const;
 

@@ -1,4 +1,5 @@
 import type { Answer } from '../../../present/answer.js';
+import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
 import { storyFinding } from '../../../present/replication/findings.js';
 import { storyData, storyPicture, storyText } from '../../../present/replication/story.js';
 import { lastSlot } from '../../../replication/protocol/server.js';
@@ -15,7 +16,7 @@ import type { Declare, Form } from '../../question.js';
 import { Refusal, usageError } from '../../refusal.js';
 import { reporterOption } from '../../reporters/report.js';
 
-const FORMATS = ['text', 'json', 'svg', 'tikz', 'beamer', 'png', 'pdf'] as const;
+const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
 const HELP = `
 Example:

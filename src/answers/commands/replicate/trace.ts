@@ -1,6 +1,7 @@
 import { refused } from '../../../input/diagnostic.js';
 import type { Answer } from '../../../present/answer.js';
 import { renamePicture } from '../../../present/pictures/naming.js';
+import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
 import { runPicture } from '../../../present/replication/picture.js';
 import { traceAnswer } from '../../../present/replication/trace-answer.js';
 import { checkTrace, readTraceHeader, recordTrace } from '../../../replication/trace/check.js';
@@ -23,7 +24,7 @@ Exit codes: 0 the trace keeps all rules, 1 it breaks one, 2 bad input or usage,
 3 it has no event, so nothing was checked.`;
 
 /** The formats of a picture; a report has its own option. */
-const FORMATS = ['text', 'svg', 'tikz', 'beamer', 'png', 'pdf'] as const;
+const FORMATS = ['text', ...FIGURE_FORMATS] as const;
 
 export const declareTrace: Declare = (replicate, context, answering) => {
   const ofTrace = replicate
