@@ -27,7 +27,7 @@ export interface CommandOptions {
 /** The answer to a command line. */
 export interface CommandResult extends Captured {
   /** The files that were written, if `files` was given. */
-  readonly written: ReadonlyMap<string, Uint8Array>;
+  readonly written: Readonly<Record<string, Uint8Array>>;
 }
 
 /**
@@ -39,7 +39,7 @@ export async function sameview(
   line: string | readonly string[],
   { files, stdin = '', signal = new AbortController().signal }: CommandOptions = {},
 ): Promise<CommandResult> {
-  const fault = typeof line === 'string' ? commandLineFault(line) : undefined;
+  const fault = typeof line === 'string' && line.trim() !== '' ? commandLineFault(line) : undefined;
   if (fault !== undefined) throw new SyntaxError(fault);
   signal.throwIfAborted();
   const memory = files && new MemoryFiles(Object.entries(files));
@@ -50,5 +50,5 @@ export async function sameview(
     (argv) => ({ ...nodeHost(surroundings, argv), ...(memory && { files: memory }) }),
     bytes instanceof Uint8Array ? [bytes] : bytes,
   );
-  return Object.assign(captured, { written: memory?.written ?? new Map() });
+  return Object.assign(captured, { written: Object.fromEntries(memory?.written ?? []) });
 }

@@ -101,6 +101,8 @@ function inText(text: string, isStrict: boolean): Recognized | undefined | 'uncl
   const name = /^\s*(sameview\/\S*)/.exec(line)?.[1];
   if (name !== undefined) return declared(name, at);
   if (/^\s*p\d+\s*:/.test(line)) return { name: 'run', at, isDeclared: false };
+  if (!text.includes('sameview/') && /^[ \t]*p\d+=\d[a-z]? hears /m.test(text))
+    return { name: 'windows', at, isDeclared: false };
   // A damaged document of ours has a model, which looks like a clock.
   const isLog = CLOCK.test(text) && !text.includes('"sameview/');
   if (isLog) return { name: 'log', at: START, isDeclared: false };

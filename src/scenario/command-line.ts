@@ -19,8 +19,7 @@ export function commandLineFault(run: string): string | undefined {
   const [quote] = /['"]/.exec(plain) ?? [];
   if (quote !== undefined) return `the quote ${quote} is not closed`;
   const [sign] = /&&|\|\||>>|[<>;&`]|\$\(/.exec(plain) ?? [];
-  if (sign !== undefined)
-    return `${sign} is for a shell: here only quotes and | have a meaning, and output is compared`;
+  if (sign !== undefined) return `${sign} is for a shell: here only quotes and | have a meaning`;
   return commandsOf(run).some((words) => words.length === 0)
     ? 'a command is missing beside |'
     : undefined;

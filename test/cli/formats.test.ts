@@ -20,7 +20,9 @@ const FILES: Readonly<Record<FormatName, Readonly<Record<string, string>>>> = {
     'proof.json': `${head('proof')},"theorem":[]}\n`,
   },
   simplices: { 'a.simplices': 'sameview/simplices 1\nn=3 f=1 rounds=1 agreement=1\np0,p2 100\n' },
-  windows: { 'a.windows': 'sameview/windows 1\nn=1 f=0\np0=0 hears\np0=0\n' },
+  windows: {
+    'a.windows': 'sameview/windows 1\nn=1 f=0\np0=0 hears\np0=0\n',
+  },
   run: {
     'a.run': 'sameview/run 1\np0: [] a!\np1: a?\n',
     'short.run': '# without the first line\np0: []\n',

@@ -19,7 +19,7 @@ test.each([
 test('with files in memory, the disk is neither read nor written, and no module runs', async () => {
   const made = await sameview('generate -n 3 -f 1 -o in-memory.chain', { files: {} });
   expect(existsSync('in-memory.chain')).toBe(false);
-  const files = Object.fromEntries(made.written);
+  const files = made.written;
   expect((await sameview('check ./in-memory.chain', { files })).exit).toBe(0);
   for (const [line, code] of [
     ['check examples/first-steps/hurry.chain', 'file.unreadable'],

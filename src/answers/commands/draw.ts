@@ -1,6 +1,7 @@
 import { Option } from '@commander-js/extra-typings';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
+import { renderDiagnostic } from '../../present/diagnostic.js';
 import { type Arrangement, chainPicture } from '../../present/pictures/chain-picture.js';
 import { lemmasOf } from '../../present/pictures/lemmas.js';
 import type { Drawable } from '../../present/pictures/render.js';
@@ -102,7 +103,7 @@ async function draw(
   const options = withoutLying(given);
   if (options === undefined) {
     if (what.length > 0) throw usageError('--failures lying is for the proof that -n and -f name');
-    return drawWindows(given);
+    return drawWindows(context, given);
   }
   const { processes } = options;
   return processes === undefined
@@ -110,9 +111,16 @@ async function draw(
     : drawGenerated(context, what, { ...options, processes });
 }
 
-async function drawWindows(options: OrLying<DrawOptions>, file?: InputFile): Promise<Drawn> {
+async function drawWindows(
+  context: Context,
+  options: OrLying<DrawOptions>,
+  file?: InputFile,
+): Promise<Drawn> {
   const { ringOf, windowsOf } = await import('./lying.js');
-  return { picture: ringOf(await windowsOf(options, file), file?.name) };
+  const checked = await windowsOf(options, file);
+  const [picture, { fault }] = [ringOf(checked, file?.name), checked];
+  if (fault) await context.note((style) => `${renderDiagnostic(fault, file?.name, style)}\n`);
+  return { picture };
 }
 
 /** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
@@ -156,7 +164,7 @@ async function drawGiven(
     throw usageError('-f, -r and --failures are not for files: a file names its own model');
   const selection = selectionOf(options);
   const file = await openFor(context, first, 'draw');
-  if (file.input.format?.name === 'windows') return drawWindows(options, file);
+  if (file.input.format?.name === 'windows') return drawWindows(context, options, file);
   const { reading } = file.input;
   reading.first = options.first ?? 0;
   const excerpt = await fileExcerpt(file, selection?.from ?? 0n, selection?.to);

@@ -1,10 +1,12 @@
 import { basename } from 'node:path';
 import type { Ring } from '../../draw/ring.js';
 import type { RingSubject } from '../../explorer/subject/subject.js';
+import { CODES } from '../../input/codes.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { diagnosticOf } from '../../input/diagnostic.js';
 import { bytesOf } from '../../input/utf8.js';
 import type { WindowProof } from '../../kernel/lying/checker.js';
+import type { Hints } from '../../lower-bound/chain/explain-fault.js';
 import { lyingProof } from '../../lower-bound/lying/construction.js';
 import { windowsConclusion } from '../../lower-bound/lying/explain.js';
 import type { CheckedWindows } from '../../lower-bound/lying/format.js';
@@ -13,7 +15,9 @@ import type { CheckResult } from '../../present/chain/check-result.js';
 import { MOST_ON_RING, windowsPicture } from '../../present/pictures/windows-picture.js';
 import type { InputFile } from '../input.js';
 import { modelOf } from '../options/model.js';
+import { formatOf } from '../options/output.js';
 import { Refusal, usageError } from '../refusal.js';
+import { FORMATS } from './generate/options.js';
 
 /*
  * What generate, check, draw and explore do about processes that lie. Such a proof holds for all
@@ -25,6 +29,7 @@ interface LyingOptions {
   readonly faulty?: number | undefined;
   readonly failures?: string | undefined;
   readonly strategy?: string | undefined;
+  readonly hints?: Hints;
 }
 
 /** The proof in a file, or else the generated one, with the kernel's verdict. @throws Refusal */
@@ -35,7 +40,9 @@ export async function windowsOf(options: LyingOptions, file?: InputFile): Promis
   return { ...read, fault: otherModel(read.proof, options) ?? read.fault };
 }
 
-export function windowsText(options: LyingOptions): string {
+export function windowsText(options: LyingOptions & { readonly output: string }): string {
+  if (formatOf(FORMATS, { output: options.output }) !== FORMATS[0])
+    throw usageError('a proof about liars is written only as text', 'call the file NAME.windows');
   refuseChainOptions(options, ['format', 'names', 'values']);
   return generated(options);
 }
@@ -46,10 +53,14 @@ export async function windowsResult(
 ): Promise<CheckResult> {
   const file = opened?.name ?? '<generated>';
   try {
-    refuseChainOptions(options, ['values']);
+    refuseChainOptions(options, ['values', 'all']);
     const { proof, fault } = await windowsOf(options, opened);
     const model = { n: proof.n, f: proof.f, failures: 'lying' };
-    if (fault) return { kind: 'rejected-windows', file, model, diagnostic: fault };
+    const diagnostic =
+      fault && options.hints === 'few'
+        ? diagnosticOf(fault.code, fault.at, CODES[fault.code])
+        : fault;
+    if (diagnostic) return { kind: 'rejected-windows', file, model, diagnostic };
     const verdict = { claim: 'bound', model, windows: proof.windows.length };
     return { kind: 'windows', file, verdict, sentences: windowsConclusion(proof) };
   } catch (error) {

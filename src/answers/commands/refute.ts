@@ -25,6 +25,7 @@ import {
 import { wholeNumber } from '../options/number.js';
 import { seedOption } from '../options/random.js';
 import type { Declare, Reply } from '../question.js';
+import { usageError } from '../refusal.js';
 import { jsonReporterOption, reporterOption } from '../reporters/report.js';
 import { judge } from './algorithm/judgement.js';
 import { againCommand, againLine, runCommand } from './refute/again.js';
@@ -109,8 +110,12 @@ async function refute(context: Context, reference: string, options: RefuteOption
   const request = { ...model, shrinkLimit: shrink, smallest, ...(method && { method }) };
   const judgement = await judge(context, reference, request, options);
   const usesCoin = 'coin' in judgement || 'coins' in judgement;
-  if ((options.coin ?? options.trials) !== undefined && !usesCoin)
+  if ((options.coin ?? options.trials) !== undefined && !usesCoin) {
+    // The user expects a coin, so a proof without one would be about another algorithm.
+    if (judgement.kind === 'proven')
+      throw usageError('the algorithm got no coin', TAKES_NO_COIN.trim());
     await context.note(TAKES_NO_COIN);
+  }
   const again = (refuted: Refuted) => againCommand(reference, refuted, options);
   const remarks = {
     source: sourceOf(reference, context.files.directory),

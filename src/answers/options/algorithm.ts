@@ -100,4 +100,4 @@ export function trialsOption(where: string) {
 /** Tells a user who gives or draws coins that the algorithm takes none. */
 export const TAKES_NO_COIN =
   'The algorithm takes no coin, so every coin gives the same result. To take it, write ' +
-  'init(p, n, f, input, coin).\n';
+  'init(p, n, f, input, coin), or add usesCoin: true.\n';

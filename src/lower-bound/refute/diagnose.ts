@@ -112,7 +112,7 @@ function notDeterministic({
 }: NotDeterministicFault): Words {
   const hint =
     'what a process does may depend on nothing but what it is given: no random numbers, ' +
-    'no clock, no variable that outlives the run';
+    'no clock, no variable that outlives the run; for chance, init can take a coin';
   const message =
     execution === other
       ? `the same execution run twice: p${process} decides ${one}, then ${two}, ${where(execution)}`

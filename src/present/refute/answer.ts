@@ -60,7 +60,7 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
       coinWords(judgement);
     return { source, diagnostic: wrong(message) };
   }
-  const satisfies = `${subject} satisfies ${propertyNames(problem.properties)}`;
+  const satisfies = `${subject} satisfies ${propertyNames(problem)}`;
   if (judgement.kind === 'proven')
     return {
       source,
@@ -78,7 +78,7 @@ export function replayAnswer(replayed: Replayed, source: string): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
   const notes = uncountedNote(replayed);
   const where = `in ${formatExecution(outcome.execution)}${coinWords(replayed)}`;
-  const conclusion = `${algorithm} satisfies ${propertyNames(problem.properties)} ${where}.`;
+  const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
     text: ({ style }) => renderReplay(replayed, style) + notesText(notes),

@@ -105,7 +105,7 @@ function renderProven(proven: Proven, style: Style): string {
   const { algorithm, model, problem, lastDecisions } = proven;
   return (
     `${style.good('proven')}: in every execution, ${setting(model)}, ${algorithm} satisfies ` +
-    `${propertyNames(problem.properties)}.\n${coverageWords(proven)}\n` +
+    `${propertyNames(problem)}.\n${coverageWords(proven)}\n` +
     `${scopeOf(model).join('\n')}\n` +
     (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`)
   );
@@ -141,7 +141,7 @@ function renderNotFound(notFound: NotFound, style: Style): string {
   const { algorithm, model, problem } = notFound;
   return (
     `${style.warning('not refuted')}: ${algorithm}, ${setting(model)}, satisfies ` +
-    `${propertyNames(problem.properties)} ${lookedWords(notFound)}.\nNothing is proven.\n`
+    `${propertyNames(problem)} ${lookedWords(notFound)}.\nNothing is proven.\n`
   );
 }
 
@@ -170,6 +170,9 @@ export function setting(model: Model): string {
   return `in ${count(model.rounds, 'round')} among n=${model.n} processes if ${crashes(model)}`;
 }
 
-export function propertyNames(properties: readonly string[]): string {
-  return list(properties.map(propertyName));
+export function propertyNames({ properties, agreement }: Judgement['problem']): string {
+  const kind = agreement > 1 ? `${agreement}-set ` : '';
+  return list(
+    properties.map((it) => propertyName(it).replace(/^(uniform )?(?=agreement$)/, `$&${kind}`)),
+  );
 }

@@ -19,7 +19,7 @@ export function renderReplay(replayed: Replayed, style: Style): string {
       `${explainViolation({ ...outcome, violation })}.`,
   );
   const holds =
-    `${style.good('holds')}: ${propertyNames(problem.properties)} in this ` +
+    `${style.good('holds')}: ${propertyNames(problem)} in this ` +
     `execution${coinWords(replayed)}.`;
   const shown = broken.length === 0 ? 'The last trial is shown.' : 'The first failure is shown.';
   const paragraphs = [

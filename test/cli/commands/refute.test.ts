@@ -200,3 +200,11 @@ describe('refute', () => {
     );
   });
 });
+
+test.each([
+  ['-n 3 -f 1 --coin 0.9', 2, 'usesCoin: true'],
+  ['-n 4 -f 2 -r 2 --agreement 2', 0, 'satisfies 2-set agreement'],
+])('with %s, no more is called proven than is', async (options, code, words) => {
+  const { exit, stdout, stderr } = await sameview(`refute floodset ${options}`);
+  expect([exit, stdout + stderr]).toEqual([code, expect.stringContaining(words)]);
+});
