@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { createReadStream, type Dirent, type Stats } from 'node:fs';
 import {
   access,
@@ -106,7 +105,7 @@ export class DiskFiles implements Files {
       return opened(path, path, 'w', async () => undefined);
     const place = known === undefined ? path : await realpath(path);
     // The name cannot be guessed. If it is taken, even by a link, opening the file fails.
-    const temporary = join(dirname(place), `.sameview-${randomUUID()}.tmp`);
+    const temporary = join(dirname(place), `.sameview-${crypto.randomUUID()}.tmp`);
     return whenWritten(this.io, () =>
       opened(path, temporary, 'wx', async (isWhole) => {
         if (!isWhole) return rm(temporary, { force: true });

@@ -10,14 +10,14 @@ import { ProgressLine } from './progress-line.js';
 import { styleFor } from './style.js';
 
 /** The host of a command line in a shell. */
-export function shellHost(io: Io, argv: readonly string[] = []): CommandHost {
+export async function shellHost(io: Io, argv: readonly string[] = []): Promise<CommandHost> {
   return {
     ...nodeHost(io, argv),
     progress: (task) => new ProgressLine(io, task),
     stdin: io.stdin,
     stdinIsTerminal: io.stdinIsTerminal,
-    stdout: streamOf(io, io.stdout),
-    stderr: streamOf(io, io.stderr),
+    stdout: await streamOf(io, io.stdout),
+    stderr: await streamOf(io, io.stderr),
     commands: {
       scenarios: async () => ({ declare: (await import('./commands/scenarios.js')).question(io) }),
       lsp: async () => ({ declare: (await import('./commands/lsp.js')).question(io) }),
@@ -37,10 +37,10 @@ export function nodeHost(io: Surroundings, argv: readonly string[]): QuietHost {
   };
 }
 
-function streamOf(io: Io, output: Output): Stream {
+async function streamOf(io: Io, output: Output): Promise<Stream> {
   const { isTerminal, columns } = output;
   const width = { kind: 'plain', value: columns } as const;
-  const screen = { style: styleFor(io, output), ...(isTerminal && { width }) };
+  const screen = { style: await styleFor(io, output), ...(isTerminal && { width }) };
   return { isTerminal, screen, write: (text) => output.write(text) };
 }
 

@@ -16,7 +16,7 @@ export async function run(argv: readonly string[], world: Io): Promise<Exit> {
   const io = isProducer
     ? { ...world, signal: AbortSignal.any([world.signal, world.closed]) }
     : world;
-  const host = shellHost(io, argv);
+  const host = await shellHost(io, argv);
   try {
     const { answer } = await respond(argv, host);
     await yieldToEventLoop();

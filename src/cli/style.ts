@@ -1,10 +1,11 @@
-import { Chalk } from 'chalk';
 import type { Style } from '../present/style.js';
+import { PLAIN } from '../present/style.js';
 import type { Io, Output } from './io.js';
 
-/** The colours of an output, if it wants any. */
-export function styleFor(io: Io, output: Output): Style {
-  const chalk = new Chalk({ level: hasColours(io, output) ? 1 : 0 });
+/** The colours of an output, if it wants any. Scripts start faster without loading them. */
+export async function styleFor(io: Io, output: Output): Promise<Style> {
+  if (!hasColours(io, output)) return PLAIN;
+  const chalk = new (await import('chalk')).Chalk({ level: 1 });
   return {
     good: chalk.green,
     bad: chalk.red,

@@ -24,7 +24,7 @@ beforeEach(async (context) => {
 });
 afterAll(() => browser?.close());
 
-const { found } = await findScenarios(contextOf(shellHost(testIo())), []);
+const { found } = await findScenarios(contextOf(await shellHost(testIo())), []);
 
 test.each(found.map((it) => [it.name, it] as const))(
   'a browser prints what the command line prints: %s',

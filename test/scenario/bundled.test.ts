@@ -7,7 +7,7 @@ import { differences } from '../../src/scenario/differences.js';
 import { pipeline } from '../cli/pipeline.js';
 import { testIo } from '../io.js';
 
-const { found: bundled } = await findScenarios(contextOf(shellHost(testIo())), []);
+const { found: bundled } = await findScenarios(contextOf(await shellHost(testIo())), []);
 
 test.each(bundled.map((found) => [found.name, found.scenario.title, found] as const))(
   '%s: %s',

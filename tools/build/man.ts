@@ -14,7 +14,7 @@ import { shellHost } from '../../src/cli/node-host.js';
 
 const program = new Command('sameview');
 const names = COMMANDS.map(({ name }) => name);
-const host = shellHost(nodeIo());
+const host = await shellHost(nodeIo());
 await declareProgram(program, names, host.commands, (question, command) =>
   question(command, contextOf(host), () => async () => undefined),
 );

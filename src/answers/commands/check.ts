@@ -19,7 +19,6 @@ import type { Declare } from '../question.js';
 import { usageError } from '../refusal.js';
 import { reporterOption } from '../reporters/report.js';
 import { checkFile } from './check/check-file.js';
-import { checkGeneratedChain } from './check/generated-chain.js';
 import { assertShardOptions, type CheckOptions } from './check/options.js';
 
 const HELP = `
@@ -83,7 +82,7 @@ async function check(
   const answers: [Answer, ...Answer[]] = [
     checkAnswer(
       first === undefined
-        ? await checkGeneratedChain(context, options)
+        ? await (await import('./check/generated-chain.js')).checkGeneratedChain(context, options)
         : await checkFile(context, first, options),
     ),
   ];

@@ -66,7 +66,7 @@ async function replay(
   const tell = async (text: string): Promise<void> => {
     if (isHuman) await io.stdout.write(text);
   };
-  const style = styleFor(io, io.stdout);
+  const style = await styleFor(io, io.stdout);
   for (const it of broken) await tell(brokenText(it, style));
   // Each command leads a process group of its own, which Ctrl-C at a terminal does not reach.
   const release = io.holdInterrupts();
@@ -87,7 +87,7 @@ async function replayEach(
     const [found, outcome] = [scenarios[i]!, await pending];
     io.signal.throwIfAborted();
     replayed.push({ found, outcome });
-    await tell(scenarioText(found, outcome, width, styleFor(io, io.stdout)));
+    await tell(scenarioText(found, outcome, width, await styleFor(io, io.stdout)));
   }
   return replayed;
 }

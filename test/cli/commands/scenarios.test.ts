@@ -45,7 +45,7 @@ const manifest = (name: string, content: object | string): void => {
 
 test('any number of scenarios is read without a warning', async () => {
   const warning = vi.spyOn(process, 'emitWarning');
-  const { found, broken } = await findScenarios(contextOf(shellHost(testIo())), []);
+  const { found, broken } = await findScenarios(contextOf(await shellHost(testIo())), []);
   expect([found.length > 100, broken]).toEqual([true, []]);
   expect(warning).not.toHaveBeenCalled();
   warning.mockRestore();

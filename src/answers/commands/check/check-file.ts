@@ -1,7 +1,6 @@
 import { type FaultyChain, judgeChain } from '../../../lower-bound/chain/chain-judge.js';
 import type { ChainDemands } from '../../../lower-bound/chain/demands.js';
 import { explainFaults } from '../../../lower-bound/chain/explain-fault.js';
-import { formatResult } from '../../../lower-bound/chain/shard/format-result.js';
 import type { ShardOutcome } from '../../../lower-bound/chain/shard/result.js';
 import { type Shard, WHOLE } from '../../../lower-bound/chain/shard/shard.js';
 import type { CheckResult, RejectedFile } from '../../../present/chain/check-result.js';
@@ -100,6 +99,7 @@ async function keepResult(
   if (result.kind !== 'accepted' && result.kind !== 'rejected') return;
   const { model } = result.kind === 'accepted' ? result.verdict : result;
   const [tool, outcome] = [version(), outcomeOf(result)];
+  const { formatResult } = await import('../../../lower-bound/chain/shard/format-result.js');
   const text = formatResult({ tool, model, shard, generated: undefined, outcome });
   await context.files.resultFile(file).write(text);
 }
