@@ -47,10 +47,11 @@ async function streamOf(io: Io, output: Output): Promise<Stream> {
 /** Scripts and style of the page, as the build leaves them; also if this file runs as source. */
 async function pageAssets(): Promise<PageAssets> {
   const { resolve } = createRequire(import.meta.url);
-  const [script, style, editor] = await Promise.all([
+  const [script, steps, style, editor] = await Promise.all([
     readFile(resolve('#explore-script'), 'utf8'),
+    readFile(resolve('#explore-steps'), 'utf8'),
     readFile(resolve('#explore-style'), 'utf8'),
     readFile(resolve('#explore-editor'), 'utf8'),
   ]);
-  return { script, style, editor };
+  return { script, steps, style, editor };
 }

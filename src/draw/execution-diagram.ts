@@ -225,7 +225,7 @@ function omittedRow({ first, count: omitted }: OmittedProcesses): Row {
 }
 
 /** A message to a process that takes no step in the round is `unseen`, even if it is lost. */
-export function fateOf(
+function fateOf(
   { pattern }: ComparedExecution,
   from: number,
   to: number,

@@ -1,6 +1,6 @@
 /**
  * The mode of the page that an address leads to. An address begins with the name of the mode, as
- * in `#tour=view`; without one it leads into the proof, and an empty address to the first mode.
+ * in `#lesson=trick`; without one it leads into the proof, and an empty address to the first mode.
  */
 export function modeOf(hash: string, modes: readonly string[]): string {
   const [name] = new URLSearchParams(hash.replace(/^#/, '')).keys();

@@ -6,7 +6,9 @@ import type { PageSubject } from './subject/subject.js';
 
 /** The script and the style sheet of the page, as they are built. */
 export interface PageAssets {
+  /** The script for a chain, and the one for a run or a ring. */
   readonly script: string;
+  readonly steps: string;
   readonly style: string;
   /** The script of the editor. The page runs it when the user begins to edit. */
   readonly editor: string;
@@ -17,7 +19,7 @@ export interface PageAssets {
  * but its own, which it names by a fingerprint. So nothing that stands in a chain can do any harm.
  */
 export function explorerPage(subject: PageSubject, assets: PageAssets): string {
-  const script = escapedScript(assets.script);
+  const script = escapedScript('steps' in subject ? assets.steps : assets.script);
   const editor = isEditable(subject) ? escapedScript(assets.editor) : '';
   const style = [colours(), pageStyle(), assets.style.trim()].join('\n');
   return [

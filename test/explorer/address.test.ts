@@ -23,13 +23,13 @@ describe('the address of the page', () => {
   });
 
   test.each([
-    ['', 'tour'],
-    ['#tour=view&link=7', 'tour'],
+    ['', 'lesson'],
+    ['#lesson=view&link=7', 'lesson'],
     ['#proof', 'proof'],
-    ['#link=7&tour=view', 'proof'],
+    ['#link=7&lesson=view', 'proof'],
     ['#nonsense', 'proof'],
   ])('"%s" leads to the mode %s', (hash, mode) => {
-    expect(modeOf(hash, ['tour', 'proof'])).toBe(mode);
+    expect(modeOf(hash, ['lesson', 'proof'])).toBe(mode);
   });
 
   test.each([

@@ -1,10 +1,8 @@
 import { readdir, readFile } from 'node:fs/promises';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { noticeGroups } from '../../src/explorer/lessons/notice-groups.js';
-import { spreadWords } from '../../src/explorer/lessons/spread.js';
 import { processGroups } from '../../src/explorer/process-groups.js';
-import { tourOf } from '../../src/explorer/tour/tour.js';
+import { spreadWords } from '../../src/explorer/views/spread.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { explainExecutionFault } from '../../src/lower-bound/chain/explain-execution.js';
 import { notProvable } from '../../src/lower-bound/chain/provable.js';
@@ -36,7 +34,7 @@ describe('verbs and nouns agree with their number', () => {
     ({ model, a, b }, asked) => {
       const comparison = compare(model, a, b);
       const reason = linkReason(comparison);
-      const groups = [...noticeGroups(comparison), ...processGroups(comparison)];
+      const groups = processGroups(comparison);
       const sentences = [
         ...changeSentences(reason),
         ...newsSentences(reason),
@@ -53,7 +51,7 @@ describe('verbs and nouns agree with their number', () => {
       const refusal = notProvable(model);
       const fault = { code: 'execution.inputs-length', path: [], found: model.f } as const;
       return [
-        ...(refusal ? [refusal.message, refusal.hint ?? ''] : tourOf(model).map(sentenceOf)),
+        ...(refusal ? [refusal.message, refusal.hint ?? ''] : []),
         impossibility(model),
         explainExecutionFault(fault, model).message,
       ];
@@ -76,8 +74,6 @@ describe('verbs and nouns agree with their number', () => {
     expect((await Promise.all(found)).flat()).toEqual([]);
   });
 });
-
-const sentenceOf = ({ sentence }: { readonly sentence: string }): string => sentence;
 
 function smallModels(): readonly Model[] {
   const sizes = [1, 2, 3, 4, 5];

@@ -22,7 +22,7 @@ const [VISITS, STEPS] = [7, 100];
 /** Remembers when the first picture was drawn. */
 function watchFirstPicture(): void {
   new MutationObserver((_, observer) => {
-    if (document.querySelector('.drawing svg path, .stage svg path') === null) return;
+    if (document.querySelector('.drawing svg path, .board svg path') === null) return;
     observer.disconnect();
     performance.mark('picture');
   }).observe(document, { childList: true, subtree: true });

@@ -74,14 +74,27 @@ const textOnly: Plugin = {
   },
 };
 
+/** Of the glossary, a page shows the headings and the first two columns of the tables. */
+const glossary: Plugin = {
+  name: 'short glossary',
+  setup: ({ onLoad }) => {
+    onLoad({ filter: /glossary\.md$/ }, ({ path }) => {
+      const lines = readFileSync(path, 'utf8').match(/^## .*|^\|(?:.*?[^\\]\|){2}/gm)!;
+      return { contents: lines.join('\n').replace(/ {2,}|-{4,}/g, ' '), loader: 'text' };
+    });
+  },
+};
+
 const explorer = {
-  script: await bundled('src/explorer/browser/page.ts', { loader: { '.md': 'text' } }),
+  script: await bundled('src/explorer/browser/page.ts', { plugins: [glossary] }),
+  steps: await bundled('src/explorer/browser/steps-script.ts', { plugins: [glossary] }),
   style: await bundled('src/explorer/browser/page.css'),
   editor: await bundled('src/explorer/browser/editor-script.ts', { plugins: [textOnly] }),
 };
 
 mkdirSync('dist/explorer/browser', { recursive: true });
 writeFileSync('dist/explorer/browser/page.js', explorer.script);
+writeFileSync('dist/explorer/browser/steps.js', explorer.steps);
 writeFileSync('dist/explorer/browser/page.css', explorer.style);
 writeFileSync('dist/explorer/browser/editor.js', explorer.editor);
 
@@ -108,7 +121,7 @@ writeFileSync(
     program,
     page,
     style,
-    explorer: [explorer.script, explorer.editor],
+    explorer: [explorer.script, explorer.steps, explorer.editor],
     examples: examples(),
   }),
 );

@@ -20,12 +20,12 @@ interface Picture {
 
 const PICTURES: readonly Picture[] = [
   {
-    name: 'explorer-tour',
+    name: 'explorer-lesson',
     line: ['-n', '4', '-f', '2'],
-    hash: '#tour=first-message',
+    hash: '#lesson=chain&trick=&chain=6',
     colorScheme: 'light',
     viewport: { width: 1280, height: 760 },
-    complete: '.tour .sentence',
+    complete: '.board svg',
   },
   {
     name: 'explorer-link',

@@ -13,8 +13,11 @@ export class AddressBar {
   #written = location.hash;
   #latest = location.hash;
 
+  /** `current` translates the addresses of earlier releases. */
+  constructor(readonly current = (hash: string): string => hash) {}
+
   read(): string {
-    return location.hash;
+    return this.current(location.hash);
   }
 
   /** The reader goes on, as to the next link. Back does not return to each such place. */

@@ -5,10 +5,10 @@ import { formatAddress, type PageAddress, parseAddress } from '../address.js';
 import type { CheckProgress } from '../chain-check.js';
 import { ComparedLinks } from '../compared-links.js';
 import { embeddedChain } from '../embedded-chain.js';
+import { hasLesson } from '../lesson/scenes.js';
 import { clamp } from '../position.js';
 import { rejectedLink } from '../rejected-link.js';
 import type { GeneratedChain, GivenChain, VerdictWords } from '../subject/subject.js';
-import { hasTour } from '../tour/tour-model.js';
 import type { AddressBar, Movement } from './address-bar.js';
 import { fill, h, label, set } from './dom.js';
 import { fillScreen } from './fill-screen.js';
@@ -95,7 +95,7 @@ export class ChainPage implements Mode {
         facts: factsOf(subject, this.#context.chain.last),
         help: 'chain',
         picture: () => this.#proof.picture(),
-        hasTour: subject.kind === 'generated' && hasTour(subject.model),
+        hasLesson: subject.kind === 'generated' && hasLesson(subject.model),
       }),
       this.#proof.element,
     );

@@ -50,11 +50,12 @@ export function downloadMenu(current: () => Downloadable): HTMLElement {
   return menu;
 }
 
-function svgBlob(content: string): Blob {
+export function svgBlob(content: string): Blob {
   return new Blob([content], { type: 'image/svg+xml' });
 }
 
-function save(name: string, content: Blob): void {
+/** Lets the browser save a file. */
+export function save(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   h('a', { href: url, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(url), 10_000);

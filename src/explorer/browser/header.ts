@@ -2,8 +2,8 @@ import { button } from './button.js';
 import { h, label } from './dom.js';
 import { type Downloadable, downloadMenu } from './download.js';
 import { type HelpPage, openHelp } from './help.js';
-import { wordsButton } from './lessons/glossary-panel.js';
 import { themeButton } from './theme.js';
+import { wordsButton } from './views/glossary-panel.js';
 
 /** Whether the page has the script of the editor. */
 export function hasEditor(): boolean {
@@ -17,16 +17,16 @@ export interface Heading {
   readonly facts: readonly string[];
   readonly help: HelpPage;
   readonly picture: () => Downloadable;
-  /** Whether the page has a tour and exercises, too. */
-  readonly hasTour?: boolean;
+  /** Whether the page has the lesson, too. */
+  readonly hasLesson?: boolean;
 }
 
 /** What the page is about and the verdict; on the right the tools for the whole page. */
-export function header({ title, verdict, facts, help, picture, hasTour }: Heading): HTMLElement {
+export function header({ title, verdict, facts, help, picture, hasLesson }: Heading): HTMLElement {
   const list = facts.map((fact) => h('li', {}, ...label(fact)));
   const tools = [
     ...(hasEditor() ? [modeLink('edit', 'Edit')] : []),
-    ...(hasTour ? [modeLink('tour', 'Tour'), modeLink('try', 'Try it')] : []),
+    ...(hasLesson ? [modeLink('lesson', 'Lesson')] : []),
     downloadMenu(picture),
     wordsButton(),
     themeButton(),

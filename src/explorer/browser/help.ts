@@ -25,17 +25,18 @@ const RUN_KEYS: readonly KeyRow[] = [
   ['?', 'this help'],
 ];
 
-const TOUR_KEYS: readonly KeyRow[] = [
-  ['← →', 'back, next; also PageUp and PageDown, as remote controls send them'],
-  ['Home End', 'to the first step, to the last one'],
-  ['r', 'play the step again'],
+const LESSON_KEYS: readonly KeyRow[] = [
+  ['Tab Enter', 'choose a value or a message, change it'],
+  ['← →', 'previous scene, next scene'],
+  ['PageDown', 'show a step, then the next scene; also → while presenting'],
+  ['s u r', 'show a step, undo, restart the scene'],
   ['p', 'present: one picture and one sentence'],
   ['b', 'hide the picture, show it again'],
   ['g', 'what the pictures and words mean'],
   ['?', 'this help'],
 ];
 
-const KEYS = { chain: CHAIN_KEYS, run: RUN_KEYS, tour: TOUR_KEYS } as const;
+const KEYS = { chain: CHAIN_KEYS, run: RUN_KEYS, lesson: LESSON_KEYS } as const;
 
 /** The pages that have keys of their own. */
 export type HelpPage = keyof typeof KEYS;

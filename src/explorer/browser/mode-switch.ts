@@ -2,7 +2,7 @@ import { modeOf } from '../address.js';
 import type { AddressBar } from './address-bar.js';
 import { set } from './dom.js';
 
-/** A part of the page that fills the window, like the tour and the proof. */
+/** A part of the page that fills the window, like the lesson and the proof. */
 export interface Mode {
   readonly element: HTMLElement;
   /** Shows what the address of the page asks for. */

@@ -6,11 +6,11 @@ import type { RefutedAlgorithm } from '../subject/subject.js';
 import { h, label } from './dom.js';
 import { Drawing } from './drawing.js';
 import { GraphView } from './graph-view.js';
-import { lengthPanel, whoKnowsPanel } from './lessons/panels.js';
-import { ViewTrees } from './lessons/view-trees.js';
 import type { ChainContext, Panel } from './panel.js';
-import { motionPanel } from './tour/motion-panel.js';
 import { ViewPanel } from './view-panel.js';
+import { motionPanel } from './views/motion-panel.js';
+import { lengthPanel, whoKnowsPanel } from './views/panels.js';
+import { ViewTrees } from './views/view-trees.js';
 
 /** The tabs beside the two executions; undefined if there is nothing to show for this chain. */
 export const PANELS: readonly ((page: ChainContext) => Panel | undefined)[] = [

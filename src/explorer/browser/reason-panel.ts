@@ -1,14 +1,14 @@
 import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
 import { processNames } from '../../words/process-names.js';
 import { brokenConclusion, conclusion } from '../decision-sentences.js';
-import { endWords } from '../lessons/spread.js';
 import { positionWords } from '../position.js';
 import { type ProcessGroup, processGroups } from '../process-groups.js';
+import { endWords } from '../views/spread.js';
 import { fill, h, label } from './dom.js';
 import { foldableHeading } from './fold-button.js';
 import { KeyedList } from './keyed-list.js';
-import { explained } from './lessons/glossary-panel.js';
 import type { ShownLink } from './link-view.js';
+import { explained } from './views/glossary-panel.js';
 
 /** A group of more processes than this has no button for each. */
 const MOST_BUTTONS = 14;

@@ -5,10 +5,10 @@ import type { AddressBar, Movement } from './address-bar.js';
 import { fill, h, label, set } from './dom.js';
 import { header } from './header.js';
 import { listenTo, openHelp } from './help.js';
-import { explained } from './lessons/glossary-panel.js';
 import type { Mode } from './mode-switch.js';
 import { PositionBar } from './position-bar.js';
 import type { StepView } from './step-views.js';
+import { explained } from './views/glossary-panel.js';
 
 /** Left and right of the diagram, in pixels. */
 const PADDING = 40;

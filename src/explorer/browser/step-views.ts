@@ -7,9 +7,9 @@ import { list } from '../../words/list.js';
 import type { AnnotatedRun, RingSubject } from '../subject/subject.js';
 import type { Child } from './dom.js';
 import { fill, h, label, set, svgElement } from './dom.js';
-import { explained } from './lessons/glossary-panel.js';
-import { Dominoes, RunDrawing } from './lessons/run-drawing.js';
-import { SlotTable } from './lessons/slot-table.js';
+import { explained } from './views/glossary-panel.js';
+import { Dominoes, RunDrawing } from './views/run-drawing.js';
+import { SlotTable } from './views/slot-table.js';
 /** What a page shows of its subject in each step. */
 export interface StepView {
   readonly elements: readonly Child[];

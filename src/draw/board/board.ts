@@ -1,0 +1,102 @@
+import type { Comparison } from '../../lower-bound/link/comparison.js';
+
+/** One execution, with what differs from the one before, and what the reader can touch. */
+export interface Board {
+  /** The second execution is drawn. */
+  readonly comparison: Comparison;
+  /** What orange shows: nothing, who notices the step, or who hears of the only 0. */
+  readonly marks: 'none' | 'step' | 'zero';
+  /** What each process decides; `?` if only the algorithm knows. */
+  readonly decisions: readonly string[];
+  readonly wrong?: WrongDecisions | undefined;
+  /** The process with the band; left out: every witness. */
+  readonly viewer?: number | undefined;
+  readonly handles?: readonly Handle[];
+}
+
+/** The processes whose decision breaks a rule, and the value that the rule demands. */
+export interface WrongDecisions {
+  readonly processes: readonly number[];
+  readonly demanded: string;
+}
+
+/** A part of the board that can be touched. */
+export type Handle =
+  | { readonly kind: 'input' | 'decision'; readonly process: number }
+  | MessageHandle;
+
+export interface MessageHandle {
+  readonly kind: 'message';
+  /** The sender. */
+  readonly process: number;
+  readonly to: number;
+  readonly round: number;
+}
+
+/** A short name: `i0` is p0's input, `d1` p1's decision, `031` goes from p0 to p3 in round 1. */
+export function handleName(handle: Handle): string {
+  return handle.kind === 'message'
+    ? `${handle.process}${handle.to}${handle.round}`
+    : `${handle.kind[0]}${handle.process}`;
+}
+
+/** A message on the board. `isNews`: it differs from the one in the execution before. */
+export interface BoardMessage extends MessageHandle {
+  readonly arrives: boolean;
+  readonly isNews: boolean;
+}
+
+/** The messages to processes that still listen. Of a crash, only its own round shows losses. */
+export function boardMessages({ comparison, marks }: Board): readonly BoardMessage[] {
+  const { model, processes, first, second, hasParted } = comparison;
+  const between = (process: number, to: number, round: number): readonly BoardMessage[] => {
+    if (process === to || !second.pattern.computes(to, round)) return [];
+    const arrives = second.pattern.hears(to, process, round);
+    const isChanged = arrives !== first.pattern.hears(to, process, round);
+    const isTold = arrives && hasParted(process, round - 1);
+    const isKnown = marks === 'zero' && hasParted(to, round - 1);
+    const isCompared = marks !== 'none' && first.pattern.computes(to, round);
+    const isNews = isCompared && !isKnown && (isChanged || isTold);
+    const isOver = (second.crashOf(process)?.round ?? round) < round;
+    return isOver && !isNews ? [] : [{ kind: 'message', process, to, round, arrives, isNews }];
+  };
+  return Array.from({ length: model.rounds }, (_, k) =>
+    processes.flatMap((from) => processes.flatMap((to) => between(from, to, k + 1))),
+  ).flat();
+}
+
+/** What stands at the end of a process's line. */
+export interface LineEnd {
+  readonly sign: '' | '=' | '≠';
+  readonly words: string;
+}
+
+export function lineEnd({ comparison, marks, wrong }: Board, p: number): LineEnd {
+  const { first, second, standings } = comparison;
+  const { faulty, witness } = standings[p]!;
+  if (second.pattern.isFaulty(p))
+    return { sign: '', words: second.crashOf(p) ? 'crashed' : 'faulty' };
+  if (wrong?.processes.includes(p)) return { sign: '', words: `must be ${wrong.demanded}` };
+  if (marks === 'none') return { sign: '', words: '' };
+  if (marks === 'zero') return { sign: '', words: witness ? 'hears only 1' : 'hears of the 0' };
+  if (faulty) return { sign: '', words: `no longer ${first.crashOf(p) ? 'crashes' : 'faulty'}` };
+  return witness ? { sign: '=', words: 'sees the same' } : { sign: '≠', words: 'notices' };
+}
+
+/** The board for a screen reader. */
+export function boardWords(board: Board): string {
+  const { processes, second } = board.comparison;
+  const lines = processes.map((p) => {
+    const decides =
+      board.decisions[p] === '?' ? 'decision unknown' : `decides ${board.decisions[p]}`;
+    const crash = second.crashOf(p);
+    const end = crash ? [`crashes in round ${crash.round}`] : [decides, lineEnd(board, p).words];
+    return `p${p} proposes ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;
+  });
+  const lost = boardMessages(board).filter(({ arrives }) => !arrives);
+  return [...lines, ...lost.map((it) => `Lost: ${messageWords(it)}.`)].join(' ');
+}
+
+export function messageWords({ process, to, round }: MessageHandle): string {
+  return `the message from p${process} to p${to} in round ${round}`;
+}

@@ -1,0 +1,91 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { properties } from '../svg-style.js';
+import { type BoardSpot, caption, stroke, tag } from './signs.js';
+
+/**
+ * A whole chain at a glance: a row for each process, a column for each execution. A row is as thick
+ * as the share of its messages that are not lost; it is hollow for 0, and solid for 1.
+ */
+export interface ChainStrip {
+  readonly model: Model;
+  readonly executions: readonly Execution[];
+  /** There is room for at least this many executions. */
+  readonly columns?: number;
+  /** Where the reader is, from 0 to 1. */
+  readonly place?: number;
+  /** True if everybody notices the step after the last execution. */
+  readonly isTorn?: boolean;
+  readonly words: string;
+}
+
+const [LEFT, RIGHT] = [30, 16];
+
+/** The strip as an element of a page; `row` is the height of a row. */
+export function stripSvg(strip: ChainStrip, width: number, row: number): string {
+  const viewBox = `0 0 ${width} ${strip.model.n * row + 30}`;
+  const frame = { class: 'signs', role: 'img', 'aria-label': strip.words, viewBox };
+  return tag('svg', frame, ...shapes(strip, width, row));
+}
+
+/** The strip as a file, below a title. */
+export function stripPoster(strip: ChainStrip, title: string): string {
+  const size = { width: 1000, height: strip.model.n * 40 + 100 };
+  const style =
+    `svg{${properties('light')};font:15px sans-serif;fill:var(--sv-ink)}` +
+    '.voice{stroke:var(--sv-ink)}rect,.voice:not(.solid){fill:var(--sv-paper)}' +
+    '.held{stroke:var(--sv-lit);stroke-width:4}.name{font-weight:700}';
+  return tag(
+    'svg',
+    { xmlns: 'http://www.w3.org/2000/svg', ...size },
+    tag('style', {}, style),
+    tag('rect', size),
+    caption('name', [20 + LEFT, 28], title),
+    tag('g', { transform: 'translate(20 54)' }, ...shapes(strip, 960, 40)),
+  );
+}
+
+function shapes(strip: ChainStrip, width: number, row: number): readonly string[] {
+  const { model, executions, columns = 0, place, isTorn, words } = strip;
+  const step = (width - LEFT - RIGHT) / Math.max(columns, executions.length);
+  const [end, base] = [LEFT + step * executions.length, model.n * row + 5];
+  const rows = Array.from({ length: model.n }, (_, p) => {
+    const y = (p + 0.5) * row;
+    const outlines = stretches(executions, p).map((indices) => {
+      const upper = indices.flatMap((i) =>
+        [i, i + 1].map(
+          (at): BoardSpot => [LEFT + at * step, y - voice(model, executions[i]!, p) * row * 0.4],
+        ),
+      );
+      const lower = upper.map(([x, top]): BoardSpot => [x, 2 * y - top]).reverse();
+      const kind = executions[indices[0]!]!.inputs[p] === 1 ? 'voice solid' : 'voice';
+      return stroke(kind, ...upper, ...lower, upper[0]!);
+    });
+    return caption('quiet', [4, y], `p${p}`) + outlines.join('');
+  });
+  const x = LEFT + (place ?? 0) * (end - LEFT);
+  return [
+    ...rows,
+    stroke('held', [LEFT, base], [end, base]),
+    isTorn ? stroke('torn', [end, base - 7], [end, base + 7]) : '',
+    place === undefined ? '' : stroke('held', [x, 0], [x, base]),
+    caption('quiet', [LEFT, base + 16], words),
+  ];
+}
+
+/** The numbers of the executions, divided wherever p changes its input. */
+function stretches(executions: readonly Execution[], p: number): readonly (readonly number[])[] {
+  const found: number[][] = [];
+  for (const [i, { inputs }] of executions.entries()) {
+    if (inputs[p] !== executions[i - 1]?.inputs[p]) found.push([]);
+    found.at(-1)!.push(i);
+  }
+  return found;
+}
+
+function voice({ n, rounds }: Model, { crashes, omissions = [] }: Execution, p: number): number {
+  const all = rounds * (n - 1);
+  const crash = crashes.find(({ process }) => process === p);
+  const sent = crash ? (crash.round - 1) * (n - 1) + crash.reaches.length : all;
+  return (sent - omissions.flatMap((it) => (it.process === p ? it.peers : [])).length) / all;
+}

@@ -1,0 +1,93 @@
+import { handleName } from '../../../draw/board/board.js';
+import { stripPoster } from '../../../draw/board/strip-svg.js';
+import { chainFile } from '../../lesson/own-chain.js';
+import type { LessonProgress } from '../../lesson/progress.js';
+import { ChainRide } from '../../lesson/ride.js';
+import { trick } from '../../lesson/scenes/two-crashes.js';
+import { ENDING, LARGER } from '../../lesson/scenes.js';
+import { type Child, h } from '../dom.js';
+import { save, svgBlob } from '../download.js';
+import { type LessonStage, type SceneView, StripView, textButton } from './stage.js';
+
+const CLAIM = 'No algorithm agrees in 2 rounds if 2 of 4 processes may crash';
+
+/** The reader's proof: to look at, to save and to share; and the ways on. */
+export function endingView(
+  progress: LessonProgress,
+  isShared: boolean,
+  stage: LessonStage,
+): SceneView {
+  const { chain, strip, steps } = new ChainRide(ENDING.chain(progress.solutions));
+  const moves = `${trick.name}=${progress.solutions(trick).map(handleName).join('-')}`;
+  const poster = new StripView(30);
+  const note = h('p', { role: 'status' });
+  const tools = h(
+    'div',
+    { class: 'lesson-row' },
+    textButton('Copy link', () => void copy(`#lesson=end&${moves}`, note)),
+    textButton('Save picture', () => save('my-proof.svg', svgBlob(stripPoster(strip, CLAIM)))),
+    textButton('Save as .chain', () => save('my-proof.chain', new Blob([chainFile(chain)]))),
+    link(`lesson=chain&${moves}`, 'Walk through it'),
+  );
+  const summary = `${origin(progress, isShared)}: ${steps} steps, each with a witness. ${CLAIM}.`;
+  return {
+    content: [
+      h('div', { class: 'ending' }, h('p', {}, summary), poster.element, tools, note, waysOn()),
+    ],
+    buttons: [],
+    open() {
+      stage.say(ENDING.task, false);
+      poster.show(strip);
+    },
+  };
+}
+
+function origin(progress: LessonProgress, isShared: boolean): string {
+  if (progress.play(trick).isDone)
+    return isShared ? 'The proof in this link, checked again' : 'The proof from your trick';
+  return isShared ? 'This link holds no proof. Here is the textbook’s' : 'The textbook’s proof';
+}
+
+/** A browser may refuse the clipboard, so the address is shown, too. */
+async function copy(hash: string, note: HTMLElement): Promise<void> {
+  const address = location.href.split('#')[0] + hash;
+  try {
+    await navigator.clipboard.writeText(address);
+    note.textContent = `Copied: ${address}`;
+  } catch {
+    note.textContent = `Copy this address: ${address}`;
+  }
+}
+
+function waysOn(): HTMLElement {
+  const way = (title: string, ...rest: readonly Child[]): HTMLElement =>
+    h('li', {}, h('b', {}, title), ' ', rest);
+  return h(
+    'ul',
+    {},
+    way(
+      'More crashes.',
+      'The chain grows, the trick stays.',
+      LARGER.map(({ name, title }) => link(`lesson=${name}`, title)),
+    ),
+    way(
+      'Shorter?',
+      'The textbook takes 148 steps, the best trick here 100, the shortest chain 43.',
+      link('lesson=trick', 'Try another trick'),
+    ),
+    way(
+      'As in the lecture.',
+      'Lemmas, views and notation.',
+      link('proof', 'The proof, link by link'),
+    ),
+    way(
+      'Your own algorithm.',
+      'The program that wrote this page finds where it fails. In a clone of sameview:',
+      h('code', {}, 'npm ci && npx sameview help refute'),
+    ),
+  );
+}
+
+function link(address: string, words: string): HTMLElement {
+  return h('a', { href: `#${address}` }, words);
+}

@@ -1,0 +1,195 @@
+import { LessonProgress } from '../../lesson/progress.js';
+import { ChainRide } from '../../lesson/ride.js';
+import type { Scene } from '../../lesson/scene.js';
+import { trick } from '../../lesson/scenes/two-crashes.js';
+import { ENDING, LARGER, SCENES } from '../../lesson/scenes.js';
+import type { AddressBar } from '../address-bar.js';
+import { button } from '../button.js';
+import { type Child, fill, h, set } from '../dom.js';
+import { fillScreen } from '../fill-screen.js';
+import { listenTo, openHelp } from '../help.js';
+import type { Mode } from '../mode-switch.js';
+import { themeButton } from '../theme.js';
+import { endingView } from './ending-view.js';
+import { PuzzleView } from './puzzle-view.js';
+import { RideView } from './ride-view.js';
+import { type LessonStage, type SceneView, textButton } from './stage.js';
+
+/** The lesson: one scene at a time, with one sentence. */
+export class LessonPage implements Mode, LessonStage {
+  readonly element = h('div', { class: 'lesson' });
+  readonly #scenes = h('nav', { 'aria-label': 'Scenes' });
+  readonly #title = h('h1', { tabindex: -1 });
+  readonly #sentence = h('p', { class: 'sentence', role: 'status' });
+  readonly #more = h('p', { class: 'explanation' });
+  readonly #ask = textButton('More', () => this.#explain(Boolean(this.#more.hidden)));
+  readonly #content = h('div', { class: 'mode' });
+  readonly #footer = h('footer', { class: 'lesson-row' });
+  readonly #next = textButton('', () => this.#leave());
+  #progress = new LessonProgress(stored());
+  /** The proof in the address. It leaves the reader's own progress alone. */
+  #shared: LessonProgress | undefined;
+  #scene = SCENES[0]!;
+  #view: SceneView | undefined;
+  #isDone = false;
+  #isPresented = false;
+  #timer: number | undefined;
+
+  /** `links` lead to the other parts of the page. */
+  constructor(
+    readonly addressBar: AddressBar,
+    links: readonly HTMLElement[],
+  ) {
+    const present = (): void => this.#present(!this.#isPresented);
+    const help = (): void => openHelp('lesson');
+    const forKeys = h(
+      'span',
+      { class: 'for-keys' },
+      textButton('Present', present),
+      button('?', 'Keys (?)', help),
+    );
+    this.element.append(
+      h('header', { class: 'lesson-row' }, this.#scenes, links, forKeys, themeButton()),
+      h(
+        'main',
+        {},
+        h('div', { class: 'lesson-row' }, this.#title, this.#ask),
+        this.#sentence,
+        this.#more,
+        this.#content,
+      ),
+      this.#footer,
+    );
+    listenTo(this.element, {
+      ArrowRight: () => (this.#isPresented ? this.#advance() : this.#turn(1)),
+      ArrowLeft: () => this.#turn(-1),
+      PageDown: () => this.#advance(),
+      PageUp: () => this.#turn(-1),
+      Home: () => this.#go(SCENES[0]!),
+      End: () => this.#go(ENDING),
+      s: () => this.#view?.showMe?.(),
+      u: () => this.#view?.undo?.(),
+      r: () => {
+        this.keep([]);
+        this.follow();
+      },
+      b: () => this.element.classList.toggle('blank'),
+      p: present,
+      Escape: () => this.#present(false),
+      '?': help,
+    });
+  }
+
+  readonly follow = (): void => {
+    const address = new URLSearchParams(this.addressBar.read().slice(1));
+    const name = address.get('lesson');
+    const named = [...SCENES, ...LARGER].find((it) => it.name === name) ?? SCENES[Number(name) - 1];
+    this.#scene = named ?? (name === '' ? this.#scene : SCENES[0]!);
+    this.#shared = address.has(trick.name) ? new LessonProgress(String(address)) : undefined;
+    this.#isPresented = address.has('present');
+    set(this.element, 'data-presented', this.#isPresented);
+    this.#showHead();
+    if (this.#view !== undefined) this.#title.focus();
+    this.#view = this.#viewOf(this.#scene);
+    fill(this.#content, this.#view.content);
+    fill(this.#footer, this.#view.buttons, this.#next);
+    this.#view.open();
+  };
+
+  say(words: string, isDone: boolean): void {
+    window.clearTimeout(this.#timer);
+    if (words !== this.#sentence.textContent) fill(this.#sentence, withNames(words));
+    this.#isDone = isDone;
+    const onward = isDone ? 'Next' : 'Skip';
+    const anew = this.#shared ? 'Do it yourself' : 'Start again';
+    this.#next.textContent = this.#scene === ENDING ? anew : onward;
+    set(this.#next, 'data-main', isDone);
+    // The handle that has the focus is about to go.
+    if (isDone && document.activeElement?.closest('.board')) this.#next.focus();
+  }
+
+  keep(actions: readonly string[]): void {
+    (this.#shared ?? this.#progress).keep(this.#scene, actions);
+    stored(String(this.#progress));
+  }
+
+  later(next: () => void, pause: number): void {
+    this.#timer = window.setTimeout(next, pause);
+  }
+
+  #viewOf(scene: Scene): SceneView {
+    const progress = this.#shared ?? this.#progress;
+    if (scene === ENDING) return endingView(progress, this.#shared !== undefined, this);
+    const actions = progress.actions(scene);
+    return 'chain' in scene
+      ? new RideView(new ChainRide(scene.chain(progress.solutions)), scene.task, actions, this)
+      : new PuzzleView(progress.game(scene), actions, this);
+  }
+
+  #showHead(): void {
+    const { title, more } = this.#scene;
+    const number = SCENES.indexOf(this.#scene) + 1;
+    document.title = `sameview: ${title}`;
+    fill(this.#title, number > 0 ? `${number}. ${title}` : title);
+    fill(this.#more, withNames(more));
+    this.#explain(false);
+    const links = SCENES.map((it, i) =>
+      h('a', {
+        href: `#lesson=${it.name}`,
+        title: `${i + 1}. ${it.title}`,
+        'aria-current': it === this.#scene && 'step',
+        'data-played': this.#progress.actions(it).length > 0,
+      }),
+    );
+    fill(this.#scenes, links);
+  }
+
+  #explain(isOpen: boolean): void {
+    set(this.#more, 'hidden', !isOpen);
+    set(this.#ask, 'aria-expanded', String(isOpen));
+  }
+
+  /** One button of a remote control plays the whole lesson. */
+  #advance(): void {
+    if (this.#isDone) this.#turn(1);
+    else this.#view?.showMe?.();
+  }
+
+  #leave(): void {
+    if (this.#scene === ENDING) {
+      if (!this.#shared) this.#progress = new LessonProgress(stored(''));
+      this.#go(SCENES[0]!);
+    } else this.#turn(1);
+  }
+
+  #turn(by: number): void {
+    const index = SCENES.indexOf(this.#scene);
+    this.#go(index < 0 ? ENDING : (SCENES[index + by] ?? this.#scene));
+  }
+
+  #present(isPresented: boolean): void {
+    if (isPresented === this.#isPresented) return;
+    fillScreen(isPresented);
+    this.#isPresented = isPresented;
+    this.#go(this.#scene);
+  }
+
+  #go({ name }: Scene): void {
+    this.addressBar.push(`#lesson=${name}${this.#isPresented ? '&present' : ''}`);
+    this.follow();
+  }
+}
+
+function withNames(words: string): readonly Child[] {
+  return words.split(/\b(p\d)\b/).map((part, i) => (i % 2 === 1 ? h('b', {}, part) : part));
+}
+
+/** The progress in the browser's storage, after `text` has replaced it. A browser may have none. */
+function stored(text?: string): string {
+  try {
+    if (text !== undefined) localStorage.setItem('sameview-lesson', text);
+    return localStorage.getItem('sameview-lesson') ?? '';
+  } catch {
+    return '';
+  }
+}

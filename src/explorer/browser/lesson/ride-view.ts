@@ -1,0 +1,89 @@
+import { grouped } from '../../../words/grouped.js';
+import { type ChainRide, STRIP_KEY } from '../../lesson/ride.js';
+import { BoardView } from '../board-view.js';
+import { button } from '../button.js';
+import { h } from '../dom.js';
+import { type LessonStage, type SceneView, StripView, textButton } from './stage.js';
+
+/** A chain is played in at most this many pictures, each for this many milliseconds. */
+const [PICTURES, PAUSE] = [24, 350];
+
+/** A scene in which the reader carries the decision along a chain. */
+export class RideView implements SceneView {
+  readonly #board = new BoardView(() => this.#go(this.#step + 1));
+  readonly #strip = new StripView();
+  readonly #slider: HTMLInputElement = h('input', {
+    type: 'range',
+    'aria-label': 'Carry the decision 0 along the chain',
+    oninput: () => this.#go(this.#slider.valueAsNumber),
+  });
+  readonly #knob = h('span', { 'aria-hidden': 'true' }, '0');
+  readonly #player = textButton('', () => this.showMe());
+  readonly content = [
+    this.#board.element,
+    this.#board.legend,
+    this.#strip.element,
+    h('div', { class: 'carry' }, this.#slider, this.#knob),
+  ];
+  readonly buttons = [
+    button('‹', 'One step back', () => this.undo()),
+    button('›', 'One step on', () => this.#go(this.#step + 1)),
+    this.#player,
+  ];
+  #step: number;
+  #isPlaying = false;
+
+  constructor(
+    readonly ride: ChainRide,
+    readonly task: string,
+    [step = '']: readonly string[],
+    readonly stage: LessonStage,
+  ) {
+    this.#step = Number.parseInt(step, 10) || 0;
+    this.#slider.max = String(ride.steps);
+  }
+
+  open(): void {
+    this.#go(this.#step);
+  }
+
+  showMe(): void {
+    if (this.#step === this.ride.steps) this.#go(0);
+    else this.#go(this.#step, !this.#isPlaying);
+  }
+
+  undo(): void {
+    this.#go(this.#step - 1);
+  }
+
+  #go(to: number, playsOn = false): void {
+    const { ride, stage } = this;
+    const step = Math.max(0, Math.min(ride.steps, to));
+    const isDone = step === ride.steps;
+    this.#step = step;
+    this.#isPlaying = playsOn && !isDone;
+    stage.keep(step === 0 ? [] : [String(step)]);
+    if (this.#isPlaying) {
+      this.#player.textContent = 'Pause';
+      stage.say('At each step somebody sees the same: still 0, still 0, still 0 …', false);
+      stage.later(() => this.#go(step + Math.ceil(ride.steps / PICTURES), true), PAUSE);
+    } else {
+      this.#player.textContent = isDone ? 'Again' : 'Play the rest';
+      stage.say(step === 0 ? this.task : ride.words(step), isDone);
+    }
+    this.#draw(step);
+  }
+
+  #draw(step: number): void {
+    const { steps, strip } = this.ride;
+    const place = step / steps;
+    this.#slider.value = String(step);
+    this.#knob.style.setProperty('--place', String(place));
+    this.#strip.show({
+      ...strip,
+      place,
+      words: `Step ${grouped(step)} of ${grouped(steps)}. ${STRIP_KEY}`,
+    });
+    this.#board.show(this.ride.board(step));
+  }
+}

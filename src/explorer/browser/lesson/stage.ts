@@ -1,0 +1,45 @@
+import { type ChainStrip, stripSvg } from '../../../draw/board/strip-svg.js';
+import { roomIn } from '../board-view.js';
+import { h } from '../dom.js';
+
+/** What a scene puts on the page, and what the keys do in it. */
+export interface SceneView {
+  readonly content: readonly HTMLElement[];
+  readonly buttons: readonly HTMLElement[];
+  /** Called once the content is on the page. */
+  open(): void;
+  /** Does the next step for the reader. */
+  showMe?(): void;
+  undo?(): void;
+}
+
+/** What the page does for a scene. */
+export interface LessonStage {
+  say(words: string, isDone: boolean): void;
+  /** Keeps what the reader has done in this scene. */
+  keep(actions: readonly string[]): void;
+  /** Runs `next` after some milliseconds, unless something is said first, or the reader leaves. */
+  later(next: () => void, pause: number): void;
+}
+
+export function textButton(words: string, onclick: () => void): HTMLButtonElement {
+  return h('button', { type: 'button', onclick }, words);
+}
+
+/** A strip that is as wide as the page. */
+export class StripView {
+  readonly element = h('div', { class: 'chain-strip' });
+  #strip: ChainStrip | undefined;
+
+  constructor(readonly row = 14) {
+    new ResizeObserver(() => requestAnimationFrame(() => this.show(this.#strip))).observe(
+      this.element,
+    );
+  }
+
+  show(strip: ChainStrip | undefined): void {
+    this.#strip = strip;
+    if (strip === undefined || this.element.clientWidth === 0) return;
+    this.element.innerHTML = stripSvg(strip, roomIn(this.element)[0], this.row);
+  }
+}

@@ -1,0 +1,79 @@
+import { linkReason } from '../../../lower-bound/link/link-reason.js';
+import { changeSentences } from '../../../lower-bound/link/reason-sentences.js';
+import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
+import { BoardView } from '../board-view.js';
+import { fill, h, label } from '../dom.js';
+import type { ShownLink } from '../link-view.js';
+import type { ChainContext, Panel } from '../panel.js';
+
+/** The board of a larger model is unreadable. */
+const MOST_DRAWN = { n: 8, rounds: 5 } as const;
+
+export function motionPanel(page: ChainContext): Panel | undefined {
+  const { n, rounds } = page.chain.model;
+  if (n > MOST_DRAWN.n || rounds > MOST_DRAWN.rounds || rounds === 0) return undefined;
+  const view = new MotionView(page);
+  return {
+    name: 'motion',
+    title: 'In motion',
+    element: view.element,
+    hasViewer: true,
+    show: (link) => view.show(link),
+  };
+}
+
+/**
+ * One picture that moves from link to link, as the position does: what changes is orange, and the
+ * witnesses are blue. The decision of the first execution stays.
+ */
+class MotionView {
+  readonly #sentence = h('p', { class: 'sentence' });
+  readonly #board = new BoardView();
+  readonly #choice = h(
+    'select',
+    { onchange: () => this.#draw() },
+    h('option', { value: '0' }, '0'),
+    h('option', { value: '1' }, '1'),
+  );
+  readonly element: HTMLElement;
+  #link: ShownLink | undefined;
+
+  constructor(readonly page: ChainContext) {
+    const { subject } = page;
+    const isOpen = subject.kind === 'generated' && subject.algorithm === undefined;
+    const words = 'In the first execution of the chain, let everybody decide ';
+    const choice = isOpen ? h('label', { class: 'choice' }, words, this.#choice) : undefined;
+    const picture = [this.#board.element, this.#board.legend];
+    this.element = h('section', { class: 'motion' }, this.#sentence, ...picture, choice);
+  }
+
+  show(link: ShownLink): void {
+    this.#link = link;
+    this.#draw();
+  }
+
+  #draw(): void {
+    if (this.#link === undefined) return;
+    const { after, before, comparison, process } = this.#link;
+    fill(this.#sentence, ...label(linkSentence(this.#link)));
+    const marks = before.index === after.index ? 'none' : 'step';
+    this.#board.show({ comparison, marks, viewer: process, ...this.#decisions(this.#link) });
+  }
+
+  #decisions({ after: { execution, index }, witness }: ShownLink): ShownDecisions {
+    const { subject, chain } = this.page;
+    if (subject.kind === 'given') return { decisions: execution.inputs.map(() => '?') };
+    if (subject.algorithm !== undefined)
+      return algorithmDecisions(subject.algorithm, execution, index, witness);
+    // The first link leads away from the first execution: its rule is told there.
+    const end = index === chain.last ? 'last' : index === chain.first + 1n ? 'first' : undefined;
+    return forcedDecisions(this.#choice.value === '1' ? '1' : '0', execution, end);
+  }
+}
+
+function linkSentence({ comparison, witness }: ShownLink): string {
+  const change = changeSentences(linkReason(comparison)).join(' ');
+  return witness !== undefined && comparison.witnesses.includes(witness)
+    ? `${change} p${witness} sees the same.`
+    : change;
+}

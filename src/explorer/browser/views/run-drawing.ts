@@ -1,0 +1,66 @@
+import type { Diagram } from '../../../draw/diagram.js';
+import type { AnnotatedRun, RunStep } from '../../subject/subject.js';
+import { stepDiagram } from '../../views/step-diagram.js';
+import { isFall, sweepingLine } from '../../views/sweep.js';
+import { h, set } from '../dom.js';
+import { Drawing } from '../drawing.js';
+import { Motion } from './motion.js';
+
+/** A page scrolls anyway, so a diagram takes several panels before it becomes hard to read. */
+const READABLE = 0.92;
+
+/** With more messages than this, a frame takes too long to draw. */
+const MOST_MOVING = 300;
+
+/** The diagram of a run. Where a step undoes something, the recovery line sweeps over it. */
+export class RunDrawing {
+  readonly #drawing = new Drawing(READABLE);
+  readonly element = this.#drawing.element;
+  readonly #motion = new Motion();
+  #step: number | undefined;
+
+  constructor(readonly subject: AnnotatedRun) {}
+
+  show(step: number, width: number): void {
+    const { steps, run } = this.subject;
+    const [before, { kept, words }] = [steps[step - 1], steps[step]!];
+    const diagram = stepDiagram(this.subject, step);
+    const draw = (it: Diagram): void =>
+      this.#drawing.show(it, `Space-time diagram: ${words}`, width);
+    const isNext = this.#step === step - 1;
+    const isMoving = run.messages.length <= MOST_MOVING && isFall(before?.kept, kept);
+    this.#step = step;
+    this.#motion.stop();
+    if (isNext && isMoving) {
+      const start = stepDiagram(this.subject, step - 1);
+      this.#motion.start((share) =>
+        draw(share < 1 ? { ...start, cut: sweepingLine(start, diagram, share) } : diagram),
+      );
+    } else draw(diagram);
+  }
+}
+
+/** More dominoes than this do not fit beside each other. */
+const MOST_DOMINOES = 40;
+
+/** A domino for each rollback. It falls when its process goes back. */
+export class Dominoes {
+  /** The list of steps says the same in words. */
+  readonly element = h('div', { class: 'dominoes', 'aria-hidden': 'true' });
+  readonly #tiles: readonly { readonly step: number; readonly tile: HTMLElement }[];
+
+  constructor(steps: readonly RunStep[]) {
+    this.#tiles = steps.flatMap(({ kept }, step) => {
+      const before = steps[step - 1]?.kept;
+      if (!isFall(before, kept)) return [];
+      const process = kept.findIndex((count, p) => count < before![p]!);
+      return [{ step, tile: h('span', {}, `p${process}`) }];
+    });
+    const isShown = this.#tiles.length > 1 && this.#tiles.length <= MOST_DOMINOES;
+    if (isShown) this.element.append(...this.#tiles.map(({ tile }) => tile));
+  }
+
+  show(current: number): void {
+    for (const { step, tile } of this.#tiles) set(tile, 'data-fallen', step <= current);
+  }
+}

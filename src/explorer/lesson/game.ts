@@ -1,0 +1,117 @@
+import { type Board, type Handle, handleName } from '../../draw/board/board.js';
+import { isSame } from '../../lower-bound/chain/same-execution.js';
+import { compare } from '../../lower-bound/link/comparison.js';
+import { moved } from './move.js';
+import type { Play, Puzzle, SceneReply } from './scene.js';
+
+/** The rules that all puzzles share. An action is `undo`, or the name of a handle. */
+export class Game {
+  readonly start: Play;
+
+  /** `given`: the moves that solve the puzzle which this one continues. */
+  constructor(
+    readonly puzzle: Puzzle,
+    readonly given: readonly Handle[],
+  ) {
+    const { model, start, task } = puzzle;
+    const empty: Play = {
+      runs: [start],
+      moves: [],
+      run: start,
+      comparison: compare(model, start, start),
+      isBroken: false,
+      isRefused: false,
+      isDone: false,
+      mistakes: 0,
+      words: task,
+      previous: undefined,
+      film: [],
+    };
+    const play = given.reduce((it, move) => this.#step(it, move), empty);
+    this.start = { ...play, comparison: compare(model, play.run, play.run) };
+  }
+
+  replay(actions: readonly string[]): Play {
+    return actions.reduce((play, action) => this.act(play, action), this.start);
+  }
+
+  /** The puzzle as the hints solve it. */
+  solved(): Play {
+    let play = this.start;
+    while (!play.isDone) play = this.act(play, this.hint(play));
+    return play;
+  }
+
+  hint(play: Play): string {
+    return this.mustUndo(play) ? 'undo' : handleName(this.puzzle.hint(play));
+  }
+
+  mustUndo({ isBroken, isDone }: Play): boolean {
+    return isBroken && !isDone && !this.puzzle.insists;
+  }
+
+  /** An action that the board does not offer changes nothing. */
+  act(play: Play, action: string): Play {
+    if (action === 'undo') return this.#undo(play);
+    const move = this.#handles(play).find((it) => handleName(it) === action);
+    if (move === undefined) return play;
+    const { model, refusal } = this.puzzle;
+    const next = moved(model, play.run, move);
+    if (next === undefined && !this.mustUndo(play))
+      return replied({ ...play, isRefused: true, film: [] }, refusal!(play, move));
+    if (!play.isBroken) return this.#move(play, move);
+    // A touch after a broken step takes that step back, and then counts as usual.
+    const back = this.#undo(play);
+    return next && isSame(next, back.run, model.rounds) ? back : this.act(back, action);
+  }
+
+  board(play: Play): Board {
+    const { comparison, run, isBroken } = play;
+    return {
+      comparison,
+      marks: comparison.first.execution === run ? 'none' : 'step',
+      decisions: run.inputs.map(() => (isBroken ? '?' : '0')),
+      handles: this.#handles(play),
+      ...this.puzzle.board?.(play),
+    };
+  }
+
+  #handles(play: Play): readonly Handle[] {
+    return play.isDone ? [] : this.puzzle.handles(play);
+  }
+
+  #move(play: Play, move: Handle): Play {
+    const { shortcut, reply } = this.puzzle;
+    const film: Play[] = [];
+    for (const small of shortcut?.(move, this.given) ?? [move])
+      film.push(this.#step(film.at(-1) ?? play, small));
+    const next = { ...film.pop()!, film, previous: play, isRefused: false };
+    return replied(next, reply(next, move));
+  }
+
+  #step(play: Play, move: Handle): Play {
+    if (move.kind === 'decision') return play;
+    const { model, isFree } = this.puzzle;
+    const run = moved(model, play.run, move)!;
+    const next = { ...play, run, comparison: compare(model, play.run, run) };
+    if (!isFree && next.comparison.witnesses.length === 0)
+      return { ...next, isBroken: true, mistakes: play.mistakes + 1 };
+    const known = isFree ? -1 : play.runs.findIndex((it) => isSame(it, run, model.rounds));
+    return known < 0
+      ? { ...next, runs: [...play.runs, run], moves: [...play.moves, move] }
+      : { ...next, runs: play.runs.slice(0, known + 1), moves: play.moves.slice(0, known) };
+  }
+
+  #undo(play: Play): Play {
+    if (play.previous === undefined) return this.start;
+    const back = { ...play.previous, mistakes: play.mistakes, isRefused: false, film: [] };
+    const { retry } = this.puzzle;
+    return play.isBroken && retry ? { ...back, words: retry(back) } : back;
+  }
+}
+
+function replied(play: Play, reply: SceneReply): Play {
+  return typeof reply === 'string'
+    ? { ...play, words: reply }
+    : { ...play, words: reply.done, isDone: true };
+}

@@ -1,0 +1,64 @@
+import type { Board } from '../../draw/board/board.js';
+import type { ChainStrip } from '../../draw/board/strip-svg.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import { compare } from '../../lower-bound/link/comparison.js';
+import { count } from '../../words/count.js';
+import { grouped } from '../../words/grouped.js';
+import { type IndexedChain, indexChain } from '../indexed-chain.js';
+import { purposeOf } from '../purpose.js';
+import { firstToNotice, newsOf, stillZero } from './step-words.js';
+
+/** The strip of a longer chain shows a sample of its executions. */
+const MOST_COLUMNS = 600;
+
+/** A whole chain, with a board and a sentence for each of its steps. */
+export class ChainRide {
+  readonly steps: number;
+  readonly strip: ChainStrip;
+  readonly #indexed: IndexedChain;
+
+  constructor(readonly chain: Chain) {
+    this.#indexed = indexChain(chain);
+    this.steps = Number(this.#indexed.last);
+    const last = Math.min(this.steps, MOST_COLUMNS);
+    const executions = Array.from({ length: last + 1 }, (_, i) =>
+      this.#run(Math.round((i * this.steps) / last)),
+    );
+    this.strip = {
+      model: chain.model,
+      executions,
+      words: `${grouped(this.steps)} steps. ${STRIP_KEY}`,
+    };
+  }
+
+  board(step: number): Board {
+    const comparison = compare(this.chain.model, this.#run(Math.max(0, step - 1)), this.#run(step));
+    const { processes } = comparison;
+    const wrong = step === this.steps ? { processes, demanded: '1' } : undefined;
+    const marks = step === 0 || wrong ? 'none' : 'step';
+    return { comparison, marks, wrong, decisions: processes.map(() => '0') };
+  }
+
+  /** Steps count from 1. */
+  words(step: number): string {
+    const { model, derivation } = this.chain;
+    if (step === this.steps) {
+      const limits = `${count(model.f, 'crash', 'crashes')} in ${count(model.rounds, 'round')}`;
+      return (
+        'Still 0, but all propose 1, so it must be 1: a contradiction. No algorithm survives ' +
+        `${limits}.`
+      );
+    }
+    const { comparison } = this.board(step);
+    const isLate = firstToNotice(comparison)?.round === model.rounds;
+    const purpose = isLate ? purposeOf(derivation, BigInt(step), 'step') : undefined;
+    return `${stillZero(comparison)} ${purpose ?? newsOf(comparison)}`;
+  }
+
+  #run(step: number) {
+    return this.#indexed.at(BigInt(step)).execution;
+  }
+}
+
+/** How to read a strip. */
+export const STRIP_KEY = 'Thin: sends less. Solid: proposes 1.';

@@ -1,0 +1,75 @@
+import type { Board, Handle } from '../../draw/board/board.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import type { Comparison } from '../../lower-bound/link/comparison.js';
+
+/** One screen of the lesson. */
+export type Scene = Puzzle | Ride;
+
+interface SceneWords {
+  /** Stands in the address. */
+  readonly name: string;
+  readonly title: string;
+  readonly task: string;
+  /** The text behind "More". */
+  readonly more: string;
+}
+
+/** The moves that solve a puzzle: the reader's, or else those of the textbook. */
+export type Solutions = (puzzle: Puzzle) => readonly Handle[];
+
+/** A scene in which the reader carries the decision 0 along a whole chain. */
+export interface Ride extends SceneWords {
+  readonly chain: (solutions: Solutions) => Chain;
+}
+
+/** A scene in which the reader changes an execution. */
+export interface Puzzle extends SceneWords {
+  readonly model: Model;
+  readonly start: Execution;
+  /** The puzzle whose solution this one continues. */
+  readonly continues?: Puzzle;
+  /** The columns of the strip; left out: no strip. */
+  readonly columns?: number;
+  /** True if a step needs no witness. */
+  readonly isFree?: boolean;
+  /** True if the reader is asked to mend a step that everybody notices, not to take it back. */
+  readonly insists?: boolean;
+  readonly handles: (play: Play) => readonly Handle[];
+  /** The small steps that one touch stands for; `given` solves the puzzle before. */
+  readonly shortcut?: (move: Handle, given: readonly Handle[]) => readonly Handle[];
+  readonly reply: (play: Play, move: Handle) => SceneReply;
+  /** The answer to a move that takes one failure too many. */
+  readonly refusal?: (play: Play, move: Handle) => SceneReply;
+  /** What to say after a step was taken back; left out: what was said before it. */
+  readonly retry?: (play: Play) => string;
+  /** A move that leads on towards the goal. */
+  readonly hint: (play: Play) => Handle;
+  /** Where the board is not the usual picture of a step. */
+  readonly board?: (play: Play) => Partial<Board>;
+}
+
+/** A sentence; `done` is one that ends the scene. */
+export type SceneReply = string | { readonly done: string };
+
+/** The state of a puzzle. */
+export interface Play {
+  /** The chain so far, without circles: `moves[i]` leads from `runs[i]` to the next one. */
+  readonly runs: readonly Execution[];
+  readonly moves: readonly Handle[];
+  /** The execution on the board, and how it compares with the one before. */
+  readonly run: Execution;
+  readonly comparison: Comparison;
+  /** True if everybody notices the last step. Then it is not part of the chain. */
+  readonly isBroken: boolean;
+  readonly isRefused: boolean;
+  readonly isDone: boolean;
+  /** The number of steps that everybody noticed. */
+  readonly mistakes: number;
+  readonly words: string;
+  /** Where Undo leads. */
+  readonly previous: Play | undefined;
+  /** The small steps of a shortcut that came before this one. */
+  readonly film: readonly Play[];
+}

@@ -1,0 +1,38 @@
+import { isUnanimous } from '../../../kernel/model/execution.js';
+import { input, message } from '../move.js';
+import type { Puzzle } from '../scene.js';
+import { newsOf, stillZero } from '../step-words.js';
+
+/** The same proof in another model, without help. */
+export const generals: Puzzle = {
+  name: 'generals',
+  title: 'Two generals',
+  task:
+    'Two generals never crash, but one message per round may get lost. Lead them to all 1, ' +
+    'nothing lost. Each step needs a witness.',
+  more:
+    'Crashes get used up, but here every round may lose a message. So the trick works for any ' +
+    'number of rounds, and the generals can never be sure to agree.',
+  model: { n: 2, f: 1, rounds: 1, failures: 'message-loss' },
+  start: { inputs: [0, 0], crashes: [] },
+  columns: 7,
+  handles: () => [input(0), input(1), message(0, 1, 1), message(1, 0, 1)],
+  reply({ run, comparison, isBroken }) {
+    if (isBroken) return `${newsOf(comparison)} Both notice. Take it back.`;
+    return isUnanimous(run, 1)
+      ? {
+          done:
+            'Still 0, but both propose 1: a contradiction. More rounds do not help here, since ' +
+            'every round may lose another message.',
+        }
+      : `${stillZero(comparison)} Go on, until both propose 1 and nothing is lost.`;
+  },
+  refusal: () => 'Only one message may get lost. Give the other one back first.',
+  hint({ run: { inputs, omissions = [] } }) {
+    const unheard = omissions[0]?.process;
+    const p = unheard ?? inputs.indexOf(0);
+    return unheard !== undefined && inputs[p] === 0 ? input(p) : message(p, 1 - p, 1);
+  },
+  board: ({ isDone }) =>
+    isDone ? { marks: 'none', wrong: { processes: [0, 1], demanded: '1' } } : {},
+};

@@ -1,0 +1,44 @@
+import type { Comparison } from '../../lower-bound/link/comparison.js';
+import { plural } from '../../words/count.js';
+import { list } from '../../words/list.js';
+
+/* Sentences about a step. They come from the kernel's comparison, as the picture does. */
+
+/** `p1 sees`, `p1 and p2 see`. */
+export function subjectAnd(processes: readonly number[], verb: string): string {
+  return `${names(processes)} ${plural(processes.length, `${verb}s`, verb)}`;
+}
+
+export function stillZero({ witnesses }: Comparison): string {
+  return `${subjectAnd(witnesses, 'see')} the same: still 0.`;
+}
+
+/** The process that notices a step first, and after which round. */
+export function firstToNotice({ standings }: Comparison) {
+  return standings
+    .flatMap(({ process, difference }) => (difference ? [{ process, ...difference }] : []))
+    .sort((a, b) => a.round - b.round)[0];
+}
+
+/** Who notices a step first, and whom it tells. */
+export function newsOf(comparison: Comparison): string {
+  const { model, standings, witnesses, second } = comparison;
+  const first = firstToNotice(comparison);
+  if (first === undefined) return 'Nobody notices.';
+  const { process, round, cause } = first;
+  const event =
+    cause.kind === 'only'
+      ? `p${process} ${cause.side === 'first' ? 'misses' : 'now hears'} p${cause.sender} in ` +
+        `round ${round}`
+      : `p${process} now proposes ${second.execution.inputs[process]}`;
+  if (round === model.rounds) return `${event}, too late to tell anybody.`;
+  const told = standings
+    .filter(({ difference }) => difference?.cause.kind === 'told' && difference.round === round + 1)
+    .map((it) => it.process);
+  if (told.length === 0) return `${event}, but can tell nobody.`;
+  return `${event}, ${witnesses.length > 0 ? 'but can tell only' : 'and tells'} ${names(told)}.`;
+}
+
+function names(processes: readonly number[]): string {
+  return list(processes.map((p) => `p${p}`));
+}

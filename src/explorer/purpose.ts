@@ -1,0 +1,96 @@
+import {
+  type Derivation,
+  linksOf,
+  type Parts,
+  partsOf,
+  title,
+} from '../lower-bound/chain/derivation.js';
+import { positionWords } from './position.js';
+
+/**
+ * What a link is for, read from the tree of lemmas: a process falls silent for the sake of a later
+ * link that it will notice, and speaks again afterwards. Undefined for other links. `noun` is what
+ * the sentence calls a link.
+ */
+export function purposeOf(derivation: Derivation, link: bigint, noun: string): string | undefined {
+  const path = pathTo(derivation, link);
+  const own = path.length === 0 ? undefined : messageOf(path.at(-1)!.part);
+  if (own === undefined) return undefined;
+  for (const level of path.toReversed()) {
+    const noticed = noticedIn(level, own);
+    if (noticed.length === 0) continue;
+    const goal = own.isLost
+      ? noticed.find(({ at }) => at > link)
+      : noticed.findLast(({ at }) => at < link);
+    if (goal === undefined) return undefined;
+    const where = `${noun} ${positionWords(goal.at)}`;
+    return own.isLost
+      ? `p${own.from} is falling silent: in ${where} it will ${goal.event}, and must not tell ` +
+          'everybody.'
+      : `p${own.from} may speak again: the change of ${where} is done.`;
+  }
+  return undefined;
+}
+
+/** The recursion around a link, from the outside in: `silence p0`, `silence p3`. */
+export function recursionAt(derivation: Derivation, link: bigint): readonly string[] {
+  const names = pathTo(derivation, link).flatMap(
+    ({ part }) => /^(?:silence|restore) p\d+(?= from)/.exec(title(part)) ?? [],
+  );
+  return names.filter((name, i) => name !== names[i - 1]);
+}
+
+/** The parts of a lemma, the number of its first link, and the part in which the path goes on. */
+interface Level {
+  readonly parts: Parts;
+  readonly first: bigint;
+  readonly part: Derivation;
+}
+
+function pathTo(derivation: Derivation, link: bigint): readonly Level[] {
+  const path: Level[] = [];
+  for (let [part, next] = [derivation, 1n]; part.kind !== 'link'; ) {
+    const [parts, first] = [partsOf(part), next];
+    let i = 0;
+    while (next + linksOf(parts, i) <= link) next += linksOf(parts, i++);
+    part = parts.at(i)!;
+    path.push({ parts, first, part });
+  }
+  return path;
+}
+
+interface ChangedMessage {
+  readonly from: number;
+  readonly to: number;
+  readonly round: number;
+  readonly isLost: boolean;
+}
+
+/** The message that a link takes away or gives back, if it does nothing else. */
+function messageOf(part: Derivation): ChangedMessage | undefined {
+  const [change, other] = part.kind === 'link' ? part.changes : [];
+  if (other !== undefined || change?.kind !== 'crash' || change.receiver === undefined)
+    return undefined;
+  const { process, receiver, from, to } = change;
+  const round = Math.min(from?.round ?? Infinity, to?.round ?? Infinity);
+  const isLost = to?.round === round && !to.reaches.includes(receiver);
+  return { from: process, to: receiver, round, isLost };
+}
+
+/** The links among the parts of a lemma that the sender of a message notices before it sends. */
+function noticedIn({ parts, first }: Level, own: ChangedMessage): { at: bigint; event: string }[] {
+  const found = [];
+  for (let [i, at] = [0, first]; i < parts.length; at += linksOf(parts, i++)) {
+    const event = linksOf(parts, i) === 1n ? eventOf(parts.at(i)!, own) : undefined;
+    if (event !== undefined) found.push({ at, event });
+  }
+  return found;
+}
+
+function eventOf(part: Derivation, { from, round }: ChangedMessage): string | undefined {
+  const [change] = part.kind === 'link' ? part.changes : [];
+  if (change?.kind === 'input' && change.process === from) return `propose ${change.to}`;
+  const message = messageOf(part);
+  if (message?.to !== from || message.round >= round) return undefined;
+  return message.isLost ? `miss p${message.from}` : `hear p${message.from} again`;
+}

@@ -1,0 +1,71 @@
+import { afterAll, beforeEach, describe, expect, test } from 'vitest';
+import { Chromium } from './chromium.js';
+
+const chromium = new Chromium();
+beforeEach((context) => chromium.start(context));
+afterAll(() => chromium.close());
+
+describe('the tabs about a link', () => {
+  test('show who knows of a difference, the views as trees, and the length in parts', async () => {
+    const address = await chromium.write('explore -n 4 -f 2');
+    const visit = await chromium.open(`${address}#link=6&tab=who-knows`);
+    const { page } = visit;
+    expect(await page.locator('.spread p').allTextContents()).toEqual([
+      expect.stringContaining('p3 is silent afterwards, so nobody else hears of it.'),
+      expect.stringContaining('p1 and p2 hear it from p3.'),
+    ]);
+    await page.getByRole('slider', { name: 'Rounds' }).press('Home');
+    expect(await visit.text('.spread p')).toMatch(/^At the start nobody can tell/);
+    expect(await visit.violations()).toEqual([]);
+    await page.getByRole('tab', { name: 'One process' }).click();
+    expect(await page.locator('.view-trees li.same').count()).toBeGreaterThan(20);
+    expect(await visit.violations()).toEqual([]);
+    await page.getByRole('tab', { name: 'Length' }).click();
+    await page.getByTitle('α^2: 37 links').click();
+    expect(await visit.title()).toBe('Link 75');
+    expect(await visit.violations()).toEqual([]);
+    await visit.expectQuiet();
+  });
+});
+
+describe('the proof in motion', () => {
+  test('moves one picture from link to link, to the end where the decision is wrong', async () => {
+    const address = `${await chromium.write('explore -n 4 -f 2')}#link=147&tab=motion`;
+    const visit = await chromium.open(address);
+    const { page } = visit;
+    const wrong = page.locator('.motion .clash');
+    expect(await visit.text('.motion .sentence')).toMatch(
+      /^p3’s message .* gets through again\. p\d sees the same\.$/,
+    );
+    expect(await wrong.count()).toBe(0);
+    await visit.press('ArrowRight');
+    expect(await wrong.count()).toBe(4);
+    await page.locator('.motion select').selectOption('1');
+    expect(await wrong.count()).toBe(0);
+    expect(await visit.violations()).toEqual([]);
+    await page.locator('.motion select').blur();
+    await visit.press('p');
+    expect(await page.getByRole('button').count()).toBe(0);
+    await visit.press('Escape');
+    expect(await page.getByRole('button').count()).toBeGreaterThan(5);
+    await visit.expectQuiet();
+  });
+});
+
+describe('the legend and the glossary', () => {
+  test('open by a key, and at a word that is explained where it stands', async () => {
+    const visit = await chromium.visit(`${await chromium.write('explore -n 3 -f 1')}#link=1`);
+    const { page } = visit;
+    await visit.press('g');
+    const glossary = page.getByRole('complementary', { name: 'Legend and glossary' });
+    await glossary.waitFor();
+    expect(await visit.violations()).toEqual([]);
+    await visit.press('Escape');
+    expect(await glossary.isVisible()).toBe(false);
+    await page.getByRole('button', { name: 'correct', exact: true }).first().click();
+    expect(await page.evaluate(() => document.activeElement?.textContent)).toBe('correct');
+    await visit.press('Escape');
+    expect(await page.evaluate(() => document.activeElement?.className)).toBe('term');
+    await visit.expectQuiet();
+  });
+});

@@ -1,0 +1,145 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { type Board, boardMessages, handleName, lineEnd } from '../../../src/draw/board/board.js';
+import { BoardLayout } from '../../../src/draw/board/board-layout.js';
+import { distance } from '../../../src/draw/board/signs.js';
+import { chainFile } from '../../../src/explorer/lesson/own-chain.js';
+import { LessonProgress } from '../../../src/explorer/lesson/progress.js';
+import { ChainRide } from '../../../src/explorer/lesson/ride.js';
+import type { Play, Puzzle } from '../../../src/explorer/lesson/scene.js';
+import { breakIt, enough } from '../../../src/explorer/lesson/scenes/flooding.js';
+import {
+  contradiction,
+  firstValue,
+  witness,
+} from '../../../src/explorer/lesson/scenes/one-crash.js';
+import { secondRound } from '../../../src/explorer/lesson/scenes/one-round-more.js';
+import { trick, wholeChain } from '../../../src/explorer/lesson/scenes/two-crashes.js';
+import { LARGER, SCENES } from '../../../src/explorer/lesson/scenes.js';
+import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import { sameview } from '../../cli/sameview.js';
+import { law } from '../../law.js';
+import { disagreements } from '../../words/agreement.js';
+
+const PUZZLES = SCENES.filter((scene) => 'model' in scene);
+const touches = fc.array(fc.nat(100), { maxLength: 25, size: 'max' });
+
+/** A reader touches this and that, and then follows the hints. */
+function stumble(progress: LessonProgress, puzzle: Puzzle, picks: readonly number[]): Play[] {
+  const game = progress.game(puzzle);
+  const [plays, actions] = [[game.start], [] as string[]];
+  for (let [i, play] = [0, game.start]; i < picks.length + 15 && !play.isDone; i++) {
+    const offered = [...game.board(play).handles!.map(handleName), 'undo'];
+    actions.push(i < picks.length ? offered[picks[i]! % offered.length]! : game.hint(play));
+    play = game.act(play, actions[i]!);
+    plays.push(play);
+  }
+  progress.keep(puzzle, actions);
+  return plays;
+}
+
+/** Compares what a sentence says with the arrows and signs that are drawn. */
+function expectTrueOf(board: Board, words: string): void {
+  const named = (text = ''): number[] => Array.from(text.match(/\d/g) ?? [], Number);
+  const messages = boardMessages(board);
+  expect([words, words.split(' ').length <= 27, disagreements(words)]).toEqual([words, true, []]);
+  expect(words).not.toMatch(/undefined|NaN/);
+  const equal = board.comparison.processes.filter((p) => lineEnd(board, p).sign === '=');
+  const same = /^((?:p\d|, | and )+) sees? the same/.exec(words);
+  if (same) expect(named(same[1])).toEqual(equal);
+  if (/Everybody notices|Both notice/.test(words)) expect(equal).toEqual([]);
+  const news = /p(\d) (misses|now hears) p(\d) in round (\d), ([^.]*)/.exec(words);
+  if (!news) return;
+  const [to, process, round] = [1, 3, 4].map((i) => Number(news[i]));
+  const arrives = news[2] !== 'misses';
+  expect(messages).toContainEqual({ kind: 'message', process, to, round, arrives, isNews: true });
+  const told = messages.filter((it) => it.process === to && it.round === round! + 1 && it.arrives);
+  expect(named(news[5])).toEqual(told.map((it) => it.to));
+}
+
+function played(puzzle: Puzzle, actions: string): Play {
+  return new LessonProgress(`${puzzle.name}=${actions}`).play(puzzle);
+}
+
+describe('whatever the reader touches', () => {
+  law([touches], { numRuns: 200 })(
+    'the hints lead to the goal, and each sentence is true of its picture',
+    (picks) => {
+      const progress = new LessonProgress();
+      for (const puzzle of PUZZLES) {
+        const game = progress.game(puzzle);
+        const plays = stumble(progress, puzzle, picks);
+        for (const play of plays) expectTrueOf(game.board(play), play.words);
+        expect([puzzle.name, new LessonProgress(String(progress)).play(puzzle).isDone]).toEqual([
+          puzzle.name,
+          true,
+        ]);
+      }
+    },
+  );
+
+  law([touches], { numRuns: 60 })('check accepts the chains that come of it', async (picks) => {
+    const progress = new LessonProgress();
+    for (const puzzle of [witness, firstValue, trick]) stumble(progress, puzzle, picks);
+    for (const scene of [contradiction, wholeChain]) {
+      const ride = new ChainRide(scene.chain(progress.solutions));
+      const { stdout } = await sameview('check - --strict', { stdin: chainFile(ride.chain) });
+      expect(stdout).toContain(`accepted: ${ride.steps} links`);
+      for (let i = 1; i <= ride.steps; i++) expectTrueOf(ride.board(i), ride.words(i));
+    }
+  });
+
+  law([touches], { numRuns: 200 })(
+    'FloodSet ends in disagreement after two rounds, and never after three',
+    (picks) => {
+      const progress = new LessonProgress();
+      for (const puzzle of [breakIt, enough])
+        for (const play of stumble(progress, puzzle, picks)) {
+          const { decisions, comparison } = progress.game(puzzle).board(play);
+          const values = new Set(decisions.filter((_, p) => !comparison.second.crashOf(p)));
+          expect(values.size).toBe(puzzle === breakIt && play.isDone ? 2 : 1);
+        }
+    },
+  );
+});
+
+test('the sentences about a chain of three rounds are true of their pictures', () => {
+  const ride = new ChainRide(LARGER[0]!.chain(() => []));
+  for (let i = 1; i <= ride.steps / 5; i++) expectTrueOf(ride.board(i), ride.words(i));
+});
+
+test.each([
+  ['', 148],
+  ['trick=322-031-322', 100],
+  ['trick=122-122-322-031-322', 100],
+  ['trick=031-nonsense-999', 148],
+])('the progress "%s" gives a chain of %d steps', (text, steps) => {
+  expect(new ChainRide(wholeChain.chain(new LessonProgress(text).solutions)).steps).toBe(steps);
+});
+
+test('a scene goes on with the message that the reader took away in the one before', () => {
+  expect(formatExecution(new LessonProgress('witness=011-d2').play(firstValue).run)).toBe(
+    '000 p0@1-p1',
+  );
+});
+
+test('only the attempt to stop the process that tells ends the scene of the second round', () => {
+  expect(played(secondRound, '021-122').isDone).toBe(false);
+  expect(played(secondRound, '021-212').isDone).toBe(true);
+});
+
+test('a touch after a step that everybody notices takes that step back, and counts', () => {
+  expect(played(trick, '031-322').moves.map(handleName)).toEqual(['322']);
+  expect(played(trick, '031-031').run).toEqual(trick.start);
+});
+
+test.each(PUZZLES)('on a phone the handles of $name are a finger apart', (puzzle) => {
+  const game = new LessonProgress().game(puzzle);
+  const layout = new BoardLayout(puzzle.model, 364, 380);
+  const handles = game.board(game.start).handles!;
+  for (const one of handles) {
+    expect(layout.nearest(handles, layout.spot(one))).toBe(one);
+    for (const other of handles.filter((it) => it !== one))
+      expect(distance(layout.spot(one), layout.spot(other))).toBeGreaterThan(40);
+  }
+});

@@ -1,0 +1,34 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { Explainer, parseGlossary } from '../../../src/explorer/views/glossary.js';
+
+const SOURCE = fileURLToPath(new URL('../../../docs/explanation/glossary.md', import.meta.url));
+const groups = parseGlossary(readFileSync(SOURCE, 'utf8'));
+const terms = groups.flatMap((group) => group.terms);
+
+describe('the glossary of the documentation', () => {
+  test('has a group of terms for each lecture, each term with its meaning', () => {
+    expect(groups.map(({ title }) => title)).toEqual([
+      'The lower bound',
+      'Rollback-recovery',
+      'State machine replication',
+    ]);
+    expect(terms.find(({ names }) => names[0] === 'view')?.names).toEqual(['view', 'α|p']);
+    expect(terms.length).toBeGreaterThan(40);
+    expect(terms.every(({ names, meaning }) => names[0] !== '' && meaning.length > 5)).toBe(true);
+  });
+
+  test('explains each word where it first stands in a text, also in the plural', () => {
+    const text = 'Witnesses have the same view; a witness of a zigzag path has a viewer.';
+    const found = new Explainer(terms).parts(text);
+    expect(found.map((part) => part.text).join('')).toBe(text);
+    expect(
+      found.flatMap(({ text: words, term }) => (term ? [[words, term.names[0]]] : [])),
+    ).toEqual([
+      ['Witnesses', 'witness'],
+      ['view', 'view'],
+      ['zigzag path', 'zigzag path'],
+    ]);
+  });
+});

@@ -1,0 +1,77 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { defaultZoom, viewportOf } from '../../../src/draw/viewport.js';
+import { leakOf } from '../../../src/explorer/views/leak.js';
+import {
+  endWords,
+  hidingWords,
+  spreadDiagram,
+  spreadWords,
+} from '../../../src/explorer/views/spread.js';
+import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { pairs, smallVariant } from '../../arbitraries.js';
+import { law } from '../../law.js';
+import { x } from '../../notation.js';
+import { firstDifferences } from '../../oracle/similar.js';
+import { isUp, nestedView } from '../../oracle/views.js';
+
+describe('the spread of a difference', () => {
+  law([pairs(smallVariant), fc.nat(4)])(
+    'mutes the messages and computations whose process has another view, and no others',
+    ({ model, a, b }, asked) => {
+      const round = asked % (model.rounds + 1);
+      const comparison = compare(model, a, b);
+      const viewport = viewportOf(comparison, defaultZoom(model));
+      const { arrows, marks } = spreadDiagram(comparison, round, viewport);
+      expect(arrows.every(({ from, hidden }) => hidden === from.column + 1 > round)).toBe(true);
+      const sent = arrows
+        .filter(({ fate }) => fate === 'received')
+        .map(({ from, emphasis }) => ({ process: from.row, round: from.column, emphasis }));
+      const computed = marks
+        .filter(({ kind }) => kind === 'compute')
+        .map(({ at, emphasis }) => ({ process: at.row, round: at.column + 1, emphasis }));
+      for (const it of [...sent, ...computed])
+        if (isUp(a, it.process, it.round) && isUp(b, it.process, it.round))
+          expect(it.emphasis === 'muted').toBe(
+            nestedView(a, it.process, it.round) !== nestedView(b, it.process, it.round),
+          );
+    },
+  );
+
+  law([pairs(smallVariant), fc.nat(4)])(
+    'is said to be over only where no other process notices it later',
+    ({ model, a, b }, asked) => {
+      const round = asked % (model.rounds + 1);
+      const words = spreadWords(compare(model, a, b), round);
+      const later = firstDifferences(model, a, b).filter((it) => (it ?? 0) > round);
+      if (words.includes('nobody else hears')) expect(later).toEqual([]);
+    },
+  );
+
+  test('is hidden only from a witness', () => {
+    const model = { n: 4, f: 1, rounds: 2 };
+    const link = compare(model, x('0000'), x('0000 p0@2-p3'));
+    expect(hidingWords(link)).toBe('This link: it stays hidden from p1');
+    expect(endWords(link)).toBe('The rounds are over, and p1 still sees the same.');
+    const leaking = compare(model, x('0000'), x('0000 p0@1-p3'));
+    expect(hidingWords(leaking)).toBe('Here it does not stay hidden');
+    expect(endWords(leaking)).toBe(
+      'Nobody who is correct in both sees the same: this is not a link.',
+    );
+    expect(leakOf(leaking)).toBeUndefined();
+  });
+
+  test('is told in words: which processes notice it, how, and which are silent then', () => {
+    const model = { n: 4, f: 2, rounds: 2 };
+    const hidden = compare(model, x('0000 p0@2 p3@2'), x('0000 p0@1-p3 p3@2'));
+    expect(spreadWords(hidden, 0)).toBe('At the start nobody can tell the executions apart.');
+    expect(spreadWords(hidden, 1)).toBe(
+      'After round 1 p3 can tell the executions apart. p3 hears p0 in round 1 only in the first ' +
+        'execution. p3 is silent afterwards, so nobody else hears of it.',
+    );
+    const leaking = compare(model, x('0000 p0@2'), x('0000 p0@1-p3'));
+    expect(spreadWords(leaking, 2)).toBe(
+      'After round 2 p1–p3 can tell the executions apart. p1 and p2 hear it from p3.',
+    );
+  });
+});
