@@ -13,6 +13,8 @@ export interface CommandHost extends System {
   readonly stderr: Stream;
   /** Prints a picture in SVG or a web page. Left out where no browser can be started. */
   readonly print?: (source: Printable, format: 'png' | 'pdf') => Promise<Uint8Array>;
+  /** Leads a person to a page that was written. Left out where there is no shell. */
+  readonly showPage?: (file: string, how: 'open' | 'mention') => Promise<void>;
   /** The commands that only this host has, by their names in the list of commands. */
   readonly commands?: Readonly<Record<string, () => Promise<{ readonly declare: Declare }>>>;
 }

@@ -29,6 +29,8 @@ export interface Form extends PictureSize {
   readonly format?: string | undefined;
   readonly json?: true | undefined;
   readonly output?: string | undefined;
+  /** What a shell does once the page is in a file. */
+  readonly afterWriting?: 'open' | 'mention';
 }
 
 /** An answer, with the command that gave it and the form in which it is wanted. */

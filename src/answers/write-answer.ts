@@ -29,6 +29,7 @@ export async function writeAnswer(
   if (content !== undefined) {
     const produce = (sink: Sink) => writeContent(host, sink, content);
     await (output === '-' ? produce(host.stdout) : host.files.write(output, produce));
+    if (form.afterWriting && output !== '-') await host.showPage?.(output, form.afterWriting);
   }
   if (answer.error) await writeContent(host, host.stderr, answer.error(host.stderr.screen));
 }

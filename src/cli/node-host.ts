@@ -18,6 +18,7 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
     stdinIsTerminal: io.stdinIsTerminal,
     stdout: await streamOf(io, io.stdout),
     stderr: await streamOf(io, io.stderr),
+    showPage: async (file, how) => (await import('./show-page.js')).showPage(io, file, how),
     commands: {
       scenarios: async () => ({ declare: (await import('./commands/scenarios.js')).question(io) }),
       lsp: async () => ({ declare: (await import('./commands/lsp.js')).question(io) }),

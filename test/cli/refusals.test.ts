@@ -103,7 +103,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
     ['000 --highlight x', 'as in p2'],
   ],
   explore: [
-    ['', 'nothing to explore: give -n and -f, or a file'],
+    ['-r 2', 'nothing to explore: give -n and -f, or a file'],
     ['-n 4', 'nothing to explore'],
     ['- -n 4 -f 1', 'a file names its own model'],
     ['- --strategy short', 'a file names its own model'],

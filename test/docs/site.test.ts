@@ -81,6 +81,15 @@ test('the map of the code has a row for each layer, and says all arrows', () => 
   expect(drawn.map(([, ...ends]) => ends)).toEqual(arrows.map(([, ...ends]) => ends));
 });
 
+test('the first page leads into the lesson', async (context) => {
+  await chromium.start(context);
+  const { page, complaints } = await chromium.visit(home);
+  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  await page.getByRole('button', { name: 'Change the value of p1' }).click();
+  await page.getByText('so they must decide 0').waitFor();
+  expect(complaints).toEqual([]);
+});
+
 test('the search finds a diagnostic, and no request leaves the host', async (context) => {
   await chromium.start(context);
   const { page, requests, complaints } = await chromium.visit(home);

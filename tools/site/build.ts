@@ -24,6 +24,7 @@ run(
   ...['--options', join(ROOT, 'tools/build'), '--out', join(DIST, 'api'), '--logLevel', 'Warn'],
 );
 copyFileSync(join(ROOT, 'dist/playground.html'), join(DIST, 'playground.html'));
+run(process.execPath, 'bin/sameview.js', 'explore', '-o', join(DIST, 'lesson.html'));
 for (const path of linkedSources()) {
   mkdirSync(join(DIST, 'source', dirname(path)), { recursive: true });
   writeFileSync(join(DIST, 'source', `${path}.txt`), textOf(path));

@@ -12,14 +12,16 @@ import {
 } from '../options/model.js';
 import { offering } from '../options/offered.js';
 import { outputOption } from '../options/output.js';
-import type { Declare } from '../question.js';
+import type { Declare, Form } from '../question.js';
 import { fileSubject } from './explore/file-subject.js';
 import { generatedSubject } from './explore/generated-subject.js';
 
 const HELP = `
 The page is one file that needs no network. Exit code: 0 if it is written, whatever it shows.
+Without arguments it writes the lesson to sameview.html, and at a terminal opens it in a browser.
 
 Examples:
+  sameview explore
   sameview explore -n 5 -f 3 -o proof.html
   sameview explore --algorithm floodset -n 4 -f 2 -r 2 -o floodset.html
   sameview explore -n 4 -f 2 --failures send-omission -o omission.html
@@ -57,10 +59,19 @@ export const declare: Declare = (command, context, answering) => {
     .addHelpText('after', HELP)
     .action(
       answering(async (file, options) => {
+        const given = Object.keys(options).filter(
+          (it) => command.getOptionValueSource(it) === 'cli',
+        );
+        const isLesson = file === undefined && given.every((it) => it === 'output');
         const subject = await (file === undefined
-          ? generatedSubject(context, options)
+          ? generatedSubject(context, isLesson ? { ...options, processes: 4, faulty: 2 } : options)
           : fileSubject(context, file, options));
-        return { outcome: 'holds', page: explorerPage(subject, await context.pageAssets()) };
+        const page = explorerPage(subject, await context.pageAssets());
+        const form: Form =
+          isLesson && given.length === 0
+            ? { output: 'sameview.html', afterWriting: 'open' }
+            : { output: options.output, afterWriting: 'mention' };
+        return { outcome: 'holds', page, form };
       }),
     );
 };

@@ -32,7 +32,8 @@ export default defineConfig({
   themeConfig: {
     search: { provider: 'local' },
     nav: [
-      { text: 'Learn', link: '/docs/tutorials/first-proof' },
+      { text: 'Lesson', link: '/lesson.html', target: '_self' },
+      { text: 'Tutorials', link: '/docs/tutorials/first-proof' },
       { text: 'All pages', link: '/docs/' },
       { text: 'Playground', link: '/playground.html', target: '_self' },
       { text: 'Library', link: '/api/index.html', target: '_self' },
