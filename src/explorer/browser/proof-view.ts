@@ -38,7 +38,10 @@ export class ProofView {
     this.#algorithm = subject.kind === 'generated' ? subject.algorithm : undefined;
     this.#bar = new PositionBar(this.#track(links.range), goToLink);
     this.#outline = chain.derivation && new OutlinePanel(chain.derivation, goToLink);
-    this.#reason = new ReasonPanel((process) => go({ process, tab: 'process' }));
+    const isTextbook = subject.kind === 'generated' && subject.strategy === 'textbook';
+    this.#reason = new ReasonPanel(isTextbook ? chain.derivation : undefined, (process) =>
+      go({ process, tab: 'process' }),
+    );
     this.#tabs = new Tabs(this.#panels(), (tab) => go({ tab }));
     this.#viewer = viewerSelect(chain.model.n, (process) => go({ process }));
     this.#viewerLabel = h('label', { class: 'viewer' }, h('span', {}, 'as seen by '), this.#viewer);

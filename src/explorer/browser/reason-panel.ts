@@ -1,8 +1,10 @@
+import type { Derivation } from '../../lower-bound/chain/derivation.js';
 import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
 import { processNames } from '../../words/process-names.js';
 import { brokenConclusion, conclusion } from '../decision-sentences.js';
 import { positionWords } from '../position.js';
 import { type ProcessGroup, processGroups } from '../process-groups.js';
+import { purposeOf, recursionAt } from '../purpose.js';
 import { endWords } from '../views/spread.js';
 import { fill, h, label } from './dom.js';
 import { foldableHeading } from './fold-button.js';
@@ -33,7 +35,11 @@ export class ReasonPanel {
     this.#body,
   );
 
-  constructor(readonly onChoose: (process: number) => void) {}
+  /** `derivation`: the lemmas of the textbook's recursion, if the chain is made of them. */
+  constructor(
+    readonly derivation: Derivation | undefined,
+    readonly onChoose: (process: number) => void,
+  ) {}
 
   /** `fault`: why the checker rejects the link; undefined if it does not. */
   show(link: ShownLink, fault: string | undefined): void {
@@ -47,6 +53,7 @@ export class ReasonPanel {
       h('p', { class: 'change' }, ...label(changeSentences(reason).join(' '))),
       paragraph(newsSentences(reason)),
       follows,
+      this.derivation && purposeBox(this.derivation, link),
       this.#list,
       after.name === undefined ? undefined : nameWords(after.name),
     );
@@ -69,6 +76,28 @@ export class ReasonPanel {
       ...label(`p${process}`),
     );
   }
+}
+
+/** What a link is for, and how deep in the recursion it stands. */
+function purposeBox(
+  derivation: Derivation,
+  { after, comparison }: ShownLink,
+): HTMLElement | undefined {
+  const purpose = purposeOf(derivation, after.index, 'link');
+  if (purpose === undefined) return undefined;
+  const levels = recursionAt(derivation, after.index);
+  const shown = levels.length > MOST_LEMMAS ? [levels[0], '…', ...levels.slice(-3)] : levels;
+  return h(
+    'div',
+    { class: 'purpose' },
+    h('p', {}, h('b', {}, 'What for: '), label(purpose)),
+    h('p', { class: 'place' }, label(shown.join(' ⊃ '))),
+    h(
+      'p',
+      { class: 'place' },
+      `crashes used: ${after.execution.crashes.length} of ${comparison.model.f}`,
+    ),
+  );
 }
 
 function paragraph(sentences: readonly string[]): HTMLElement | undefined {

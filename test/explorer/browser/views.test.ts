@@ -14,6 +14,7 @@ describe('the tabs about a link', () => {
       expect.stringContaining('p3 is silent afterwards, so nobody else hears of it.'),
       expect.stringContaining('p1 and p2 hear it from p3.'),
     ]);
+    expect(await visit.text('.purpose')).toMatch(/in link 19 .*silence p0crashes used: 2 of 2$/);
     await page.getByRole('slider', { name: 'Rounds' }).press('Home');
     expect(await visit.text('.spread p')).toMatch(/^At the start nobody can tell/);
     expect(await visit.violations()).toEqual([]);
