@@ -14,7 +14,7 @@ export function isEditable(subject: PageSubject): boolean {
   return last - first < MOST;
 }
 
-/** The chain of a page as a file, with the names of its executions. */
+/** The chain of a page as a file, with names that are short enough for a narrow editor. */
 export function editableText(subject: PageSubject): string {
   if ('steps' in subject) return '';
   const { model, first, last, at } = embeddedChain(subject);
@@ -22,7 +22,7 @@ export function editableText(subject: PageSubject): string {
   writer.begin(model);
   for (let index = first; index <= last; index++) {
     const { execution, witness, name } = at(index);
-    writer.execution(execution, witness, name);
+    writer.execution(execution, witness, name?.split(' · ').at(-1));
   }
   writer.end();
   return readableText(writer.take());

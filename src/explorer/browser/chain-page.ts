@@ -44,6 +44,10 @@ export class ChainPage implements Mode {
     });
   }
 
+  get link(): bigint {
+    return this.#address.link;
+  }
+
   /** A presenter sees the picture that moves, one sentence, and nothing else. */
   #present(isPresented: boolean): void {
     if (isPresented === this.element.hasAttribute('data-presented')) return;

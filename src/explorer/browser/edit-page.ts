@@ -11,6 +11,9 @@ import type { Mode } from './mode-switch.js';
 /** Milliseconds without a key after which the chain is checked. */
 const PAUSE = 250;
 
+/** The line of the text in which execution 0 stands. */
+const FIRST_LINE = 4;
+
 /** An editor for the chain, and beside it the page of the edited chain. */
 export class EditPage implements Mode {
   readonly element = h('div', { class: 'mode edit' });
@@ -21,9 +24,11 @@ export class EditPage implements Mode {
   #page: ChainPage | undefined;
   #timer: number | undefined;
 
+  /** `linkInProof`: where the reader was before editing. */
   constructor(
     readonly subject: GeneratedChain | GivenChain,
     readonly addressBar: AddressBar,
+    readonly linkInProof: () => bigint | undefined,
   ) {
     const { Editor: Component, languageOf } = this.#parts;
     this.#editor = new Component((text) => this.#edit(text), languageOf);
@@ -41,7 +46,10 @@ export class EditPage implements Mode {
     const packed = new URLSearchParams(this.addressBar.read().slice(1)).get('edit') ?? '';
     const text = this.#parts.unpackText(packed) ?? this.#parts.editableText(this.subject);
     this.#editor.open('mine.chain', text);
-    void this.#check(text);
+    const link = this.linkInProof();
+    if (link !== undefined)
+      this.#editor.goTo({ line: FIRST_LINE + Number(link), column: 1, message: '' });
+    void this.#check(text, link);
   };
 
   #edit(text: string): void {
@@ -53,7 +61,7 @@ export class EditPage implements Mode {
   }
 
   /** What cannot be shown leaves the page as it was before. */
-  async #check(text: string): Promise<void> {
+  async #check(text: string, link = this.#page?.link): Promise<void> {
     const bytes = new Blob([text]).arrayBuffer();
     const chunks = (async function* () {
       yield new Uint8Array(await bytes);
@@ -63,7 +71,7 @@ export class EditPage implements Mode {
     if (result.kind === 'invalid') this.#show(remarkOf(result.diagnostic));
     else if (result.subject.kind === 'given') {
       this.#show(remarkIn(result.subject));
-      this.#open(result.subject);
+      this.#open(result.subject, link);
     }
   }
 
@@ -73,8 +81,10 @@ export class EditPage implements Mode {
     set(this.#result, 'data-old', remark !== undefined && this.#page !== undefined);
   }
 
-  #open(subject: GivenChain): void {
-    this.#page = new ChainPage(subject, new NoAddress());
+  /** A chain that is rejected opens at its fault. */
+  #open(subject: GivenChain, link: bigint | undefined): void {
+    const place = subject.verdict.kind === 'accepted' ? `#link=${link ?? ''}` : '';
+    this.#page = new ChainPage(subject, new NoAddress(() => place));
     set(this.#result, 'data-old', undefined);
     fill(this.#result, this.#page.element);
     this.#page.follow();
@@ -83,9 +93,6 @@ export class EditPage implements Mode {
 
 /** The page beside the editor has no address of its own. */
 class NoAddress extends AddressBar {
-  override read(): string {
-    return '';
-  }
   override write(): void {}
   override push(): void {}
 }

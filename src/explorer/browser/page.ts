@@ -27,9 +27,10 @@ function open(): void {
 
 /** A page about the lower bound opens with the lesson, every other one with its subject. */
 function modesOf(subject: GeneratedChain | GivenChain, addressBar: AddressBar): ModeBuilders {
-  const proof = (): Mode => new ChainPage(subject, addressBar);
+  let page: ChainPage | undefined;
+  const proof = (): Mode => (page = new ChainPage(subject, addressBar));
   const edit: readonly (readonly [string, () => Mode])[] = hasEditor()
-    ? [['edit', () => new EditPage(subject, addressBar)]]
+    ? [['edit', () => new EditPage(subject, addressBar, () => page?.link)]]
     : [];
   if (subject.kind !== 'generated' || !hasLesson(subject.model))
     return new Map([['proof', proof], ...edit]);

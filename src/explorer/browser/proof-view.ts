@@ -15,6 +15,7 @@ import { PANELS } from './panels.js';
 import { PositionBar } from './position-bar.js';
 import { ReasonPanel } from './reason-panel.js';
 import { Tabs } from './tabs.js';
+import { linkSentence } from './views/motion-panel.js';
 
 /** The proof link by link: the outline of its lemmas, one link in pictures, and why it holds. */
 export class ProofView {
@@ -27,6 +28,8 @@ export class ProofView {
   readonly #linkView = new LinkView();
   readonly #tabs: Tabs;
   readonly #linkTitle = h('h2', { class: 'link-title' });
+  /** Where the reason stands below the pictures, its gist stands above them. */
+  readonly #gist = h('p', { class: 'gist' });
   readonly #announcement = h('p', { class: 'hidden', role: 'status' });
   readonly #viewer: HTMLSelectElement;
   readonly #viewerLabel: HTMLElement;
@@ -89,6 +92,7 @@ export class ProofView {
       'main',
       { id: 'stage', tabindex: -1 },
       head,
+      this.#gist,
       ...this.#tabs.elements,
       this.#announcement,
     );
@@ -101,6 +105,7 @@ export class ProofView {
     const shown = this.#shownLink(this.page.links.at(link), process);
     const panel = this.#tabs.panels.find(({ name }) => name === tab) ?? this.#tabs.panels[0]!;
     this.#showHead(shown, panel);
+    fill(this.#gist, panel.name === 'link' ? label(linkSentence(shown)) : undefined);
     // The pictures are always drawn: a step back to them, or the menu for files, finds them.
     this.#linkView.show(shown);
     panel.show(shown);

@@ -34,6 +34,14 @@ test('a chain is edited into a rejection and back', async () => {
   await visit.expectQuiet();
 });
 
+test('the editor opens at the link where the reader was', async () => {
+  const visit = await chromium.open(`${await chromium.write('explore -n 4 -f 2')}#link=19`);
+  await visit.page.getByRole('link', { name: 'Edit' }).click();
+  expect(await visit.text('.edited .link-title')).toBe('Link 19');
+  expect(await visit.text('.cm-activeLine')).toMatch(/^~p1 1000 p0@1 /);
+  await visit.expectQuiet();
+});
+
 test('the address holds the text, also one that is not a chain', async () => {
   const visit = await edit(`${await chromium.write('explore -n 3 -f 1')}#edit`);
   const { page } = visit;

@@ -1,4 +1,3 @@
-import { linkReason } from '../../../lower-bound/link/link-reason.js';
 import { changeSentences } from '../../../lower-bound/link/reason-sentences.js';
 import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
 import { BoardView } from '../board-view.js';
@@ -71,8 +70,9 @@ class MotionView {
   }
 }
 
-function linkSentence({ comparison, witness }: ShownLink): string {
-  const change = changeSentences(linkReason(comparison)).join(' ');
+/** What changes in a link, and who sees the same. */
+export function linkSentence({ comparison, reason, witness }: ShownLink): string {
+  const change = changeSentences(reason).join(' ');
   return witness !== undefined && comparison.witnesses.includes(witness)
     ? `${change} p${witness} sees the same.`
     : change;
