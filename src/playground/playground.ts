@@ -1,13 +1,15 @@
 import { javascript } from '@codemirror/lang-javascript';
 import type { Extension } from '@codemirror/state';
+import { hoverTooltip } from '@codemirror/view';
 import { Editor } from '../editor/editor.js';
 import { languageOf } from '../editor/language.js';
 import { fill, h, set } from '../explorer/browser/dom.js';
 import { themeButton } from '../explorer/browser/theme.js';
 import { commandLineFault, commandsOf } from '../scenario/command-line.js';
 import { drawingOf, exploringOf } from './drawing.js';
-import { ExampleChoice } from './example-choice.js';
+import { exampleChoice } from './example-choice.js';
 import { ExplorerDialog } from './explorer-dialog.js';
+import { notationWords } from './notation-words.js';
 import { OptionFields } from './option-fields.js';
 import { LONGEST, Program, type RunningProgram } from './program.js';
 import type { FileRemark, ProgramInput } from './program-message.js';
@@ -17,7 +19,19 @@ import { QUESTIONS, STARTS } from './starts.js';
 
 /** Algorithms are written in JavaScript or TypeScript, all else in formats of ours. */
 function languageIn(name: string): Extension {
-  return /\.[cm]?[jt]s$/.test(name) ? javascript({ typescript: true }) : languageOf(name);
+  return /\.[cm]?[jt]s$/.test(name)
+    ? javascript({ typescript: true })
+    : [languageOf(name), notationOnHover(name)];
+}
+
+function notationOnHover(name: string): Extension {
+  return hoverTooltip(({ state }, pos) => {
+    const { text, from } = state.doc.lineAt(pos);
+    const words = notationWords(name, text, pos - from);
+    return words
+      ? { pos, create: () => ({ dom: h('div', { class: 'cm-diagnostic' }, words) }) }
+      : null;
+  });
 }
 
 /** Milliseconds without a key after which a text is checked. */
@@ -53,7 +67,7 @@ export class Playground {
     { type: 'button', onclick: () => void this.#explore() },
     'Explore',
   );
-  readonly #examples: ExampleChoice;
+  readonly #examples: ReadonlyMap<string, Example>;
   readonly element: HTMLElement;
   #session: Session = { line: '', files: {} };
   #file = '';
@@ -62,7 +76,7 @@ export class Playground {
 
   constructor(program: string, examples: readonly Example[]) {
     this.#program = new Program(program);
-    this.#examples = new ExampleChoice(examples, (example) => this.#start(example));
+    this.#examples = new Map(examples.map((it) => [it.name, it]));
     this.#tabs = [...STARTS.map(({ tab }) => tab), 'Any n and f'].map((name, i) =>
       h('button', { type: 'button', onclick: () => this.#startTab(i) }, name),
     );
@@ -83,6 +97,8 @@ export class Playground {
   }
 
   #build(): HTMLElement {
+    // Only the copy on the site knows where the documentation is.
+    const docs = document.querySelector<HTMLLinkElement>('link[rel=help]')?.href;
     const share = h('button', { type: 'button', onclick: () => copy() }, 'Copy link');
     const copy = (): void => {
       void navigator.clipboard?.writeText(location.href).then(() => fill(share, 'Copied'));
@@ -96,7 +112,13 @@ export class Playground {
         {},
         h('h1', {}, 'sameview'),
         h('p', {}, 'Everything is checked as you type, and stays on this page.'),
-        this.#examples.element,
+        h(
+          'button',
+          { type: 'button', onclick: () => void this.#explore([['explore', '-o', '-']]) },
+          'Lesson',
+        ),
+        docs && h('a', { href: docs }, 'Documentation'),
+        exampleChoice((name) => this.#start(this.#examples.get(name) ?? this.#session)),
         share,
         themeButton(),
       ),
@@ -141,7 +163,7 @@ export class Playground {
   }
 
   #startTab(index: number): void {
-    const example = this.#examples.called(STARTS[index]?.example ?? '');
+    const example = this.#examples.get(STARTS[index]?.example ?? '');
     this.#start(example ?? { line: QUESTIONS[0]!.line, files: {} }, index);
   }
 
@@ -183,6 +205,7 @@ export class Playground {
     // Whatever is still on its way is an answer to something else.
     this.#turn++;
     this.#result.wait();
+    fill(this.#remarks);
     clearTimeout(this.#timer);
     this.#timer = window.setTimeout(() => void this.#run(), pause);
   }
@@ -195,6 +218,7 @@ export class Playground {
     set(this.#exploring, 'hidden', exploringOf(commands) === undefined);
     const fault = commandLineFault(line);
     if (fault !== undefined) {
+      this.#result.draw(undefined);
       this.#result.show({ exit: 2, stdout: '', stderr: `${fault}\n` });
       return;
     }
@@ -237,10 +261,9 @@ export class Playground {
     );
   }
 
-  async #explore(): Promise<void> {
-    const commands = exploringOf(commandsOf(this.#session.line));
+  async #explore(commands = exploringOf(commandsOf(this.#session.line))): Promise<void> {
     if (commands === undefined) return;
-    const page = await this.#program.begin().perform(this.#input(commands));
+    const page = await this.#program.aside(this.#input(commands));
     if (page?.exit === 0) this.#explorer.show(page.stdout);
     else if (page) this.#result.show(page);
   }

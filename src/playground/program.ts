@@ -26,6 +26,12 @@ export class Program {
     return new RunningProgram(this.#running, this.script);
   }
 
+  /** Runs a command line without ending the one that runs. */
+  aside(input: Omit<ProgramInput, 'script'>): Promise<ProgramOutput | undefined> {
+    const worker = this.#start();
+    return new RunningProgram(worker, this.script).perform(input).finally(() => worker.terminate());
+  }
+
   #start(): Worker {
     return new Worker(this.#address, { name: ROLE.program });
   }

@@ -46,9 +46,11 @@ export class ResultPanel {
     return this.#text.parentElement!.clientWidth - 2 * MARGIN;
   }
 
-  /** The result before stays in view, but paler, until the next one is there. */
+  /** The old verdict and its text go at once. The picture stays, but paler. */
   wait(): void {
     set(this.element, 'aria-busy', 'true');
+    this.#verdict.className = 'verdict';
+    fill(this.#verdict, 'Working …');
   }
 
   /** `command` is the name of the one that printed this. */

@@ -9,7 +9,6 @@ export interface Session {
 /** One to begin with. */
 export interface Example extends Session {
   readonly name: string;
-  readonly title: string;
 }
 
 /** The part of an address behind `#` that brings a session back. */

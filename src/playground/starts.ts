@@ -8,8 +8,8 @@ export const STARTS: readonly {
     tab: 'Chain',
     example: 'slides-n3-by-hand',
     hint:
-      'Each line is an execution; ~p1 says that p1 cannot tell it from the one before. ' +
-      'Change a line, and see which link breaks, and why.',
+      'This proves that one round is not enough if a process may crash. Point at a word to read ' +
+      'what it means. Your turn: delete a line, and see which link breaks.',
   },
   {
     tab: 'Algorithm',
@@ -46,4 +46,16 @@ export const QUESTIONS: readonly { readonly title: string; readonly line: string
   { title: 'What does each process see?', line: "view '0100 p0@1-p3 p1@2' -f 2" },
   { title: 'Where does FloodSet fail in f rounds?', line: 'refute floodset -n 4 -f 2 -r 2' },
   { title: 'Are all executions connected?', line: 'graph -n 4 -f 2' },
+];
+
+/** The bundled scenarios in the list of examples. */
+export const CHOSEN: readonly { readonly title: string; readonly example: string }[] = [
+  { title: 'A value changes too early', example: 'input-flipped-too-early' },
+  { title: 'A second round lets the news out', example: 'difference-deep-in-a-view' },
+  { title: 'Two generals cannot agree', example: 'generals-by-hand' },
+  { title: 'One liar among three', example: 'liars-by-hand' },
+  { title: 'The proof for 100 processes', example: 'proof-n100' },
+  { title: 'FloodSet stops a round too early', example: 'refute-floodset-a-round-short' },
+  { title: 'What the crash of a bank undoes', example: 'recover-imported-log' },
+  { title: 'A Paxos server forgets its promise', example: 'trace-forgotten-promise' },
 ];

@@ -49,6 +49,29 @@ test('marks a mistake as the user types, and removes the mark when it is correct
   await visit.expectQuiet();
 });
 
+test('shows no old verdict beside a new text', async () => {
+  const { page } = await open();
+  const shown = await page.getByLabel('Command line').evaluate((line) => {
+    line.dispatchEvent(new Event('input'));
+    return document.querySelector<HTMLElement>('.result')!.innerText;
+  });
+  expect(shown).not.toMatch(/accepted/i);
+});
+
+test('explains the notation, offers examples, and opens the lesson', async () => {
+  const { page } = await open();
+  await page.locator('.cm-line').getByText('~p1').first().hover();
+  await page.getByText('The claim that p1 sees the same').waitFor();
+  await page.getByLabel('Examples').selectOption('A value changes too early');
+  await page.getByRole('button', { name: 'Lesson' }).click();
+  const lesson = page.frameLocator('iframe');
+  await lesson.getByRole('button', { name: 'Skip' }).click();
+  await lesson.getByText('2. Everybody notices').waitFor();
+  await lesson.getByRole('link', { name: '7. A second crash' }).click();
+  await lesson.getByText('two of four may crash').waitFor();
+  await page.locator('.verdict', { hasText: 'Rejected' }).waitFor();
+});
+
 const LOOPS = `export default {
   name: 'never ends',
   rounds: () => 1,

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { playgroundPage } from '../../src/playground/html.js';
 import type { Example } from '../../src/playground/session.js';
+import { CHOSEN, STARTS } from '../../src/playground/starts.js';
 import { licensesIn } from './licenses.js';
 
 /*
@@ -142,12 +143,11 @@ async function bundled(
   return outputFiles[0]!.text.trim();
 }
 
-/** The bundled scenarios. People read words, so that none of them asks for JSON. */
+/** The scenarios that the playground offers. People read words, so none of them asks for JSON. */
 function examples(): readonly Example[] {
-  return readdirSync('scenarios').map((name) => {
+  return [...STARTS, ...CHOSEN].map(({ example: name }) => {
     const folder = join('scenarios', name);
-    const { title, run } = JSON.parse(readFileSync(join(folder, 'scenario.json'), 'utf8')) as {
-      readonly title: string;
+    const { run } = JSON.parse(readFileSync(join(folder, 'scenario.json'), 'utf8')) as {
       readonly run: string;
     };
     const own = readdirSync(folder, { recursive: true, encoding: 'utf8' });
@@ -156,7 +156,7 @@ function examples(): readonly Example[] {
       .filter((file) => file !== 'scenario.json' && statSync(join(folder, file)).isFile())
       .map((file) => [file, contentOf(readFileSync(join(folder, file)))] as const);
     const line = run.replace(/ (?:--reporter json|--json|--format json)$/, '');
-    return { name, title, line, files: Object.fromEntries(files) };
+    return { name, line, files: Object.fromEntries(files) };
   });
 }
 

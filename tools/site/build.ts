@@ -1,13 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -23,7 +15,11 @@ run(
   join(ROOT, 'node_modules/.bin/typedoc'),
   ...['--options', join(ROOT, 'tools/build'), '--out', join(DIST, 'api'), '--logLevel', 'Warn'],
 );
-copyFileSync(join(ROOT, 'dist/playground.html'), join(DIST, 'playground.html'));
+const playground = readFileSync(join(ROOT, 'dist/playground.html'), 'utf8');
+writeFileSync(
+  join(DIST, 'playground.html'),
+  playground.replace('</title>', '</title><link rel="help" href="docs/">'),
+);
 run(process.execPath, 'bin/sameview.js', 'explore', '-o', join(DIST, 'lesson.html'));
 for (const path of linkedSources()) {
   mkdirSync(join(DIST, 'source', dirname(path)), { recursive: true });
