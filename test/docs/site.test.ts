@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { dirname, extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { parseSession } from '../../src/playground/session.js';
 import { layerMap } from '../../tools/pictures/layer-map.js';
 import { Chromium } from '../explorer/browser/chromium.js';
 import { LAYERS } from '../layers.js';
@@ -69,6 +70,7 @@ function leadsSomewhere(link: string, page: string): boolean {
   const { pathname, hash } = new URL(link, `http://host/${dirname(page)}/${page.split('/').pop()}`);
   const file = fileOf(pathname);
   if (file === undefined || hash === '') return file !== undefined;
+  if (pathname === '/playground.html') return parseSession(hash.slice(1)) !== undefined;
   return readFileSync(file, 'utf8').includes(`id="${decodeURIComponent(hash.slice(1))}"`);
 }
 
@@ -88,6 +90,26 @@ test('the first page leads into the lesson', async (context) => {
   await page.getByRole('button', { name: 'Change the value of p1' }).click();
   await page.getByText('so they must decide 0').waitFor();
   expect(complaints).toEqual([]);
+});
+
+test('a command of a tutorial is copied alone, and opens in the playground', async (context) => {
+  await chromium.start(context);
+  const permissions = ['clipboard-read', 'clipboard-write'];
+  const { page } = await chromium.visit(`${home}docs/tutorials/first-proof`, { permissions });
+  await page.waitForFunction(() => '__vue_app__' in document.querySelector('#app')!);
+  const block = page.locator('.language-console', { hasText: 'check two-rounds.chain' }).first();
+  await block.locator('button.copy').click();
+  await block.locator('.copied').waitFor();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
+    'sameview check two-rounds.chain',
+  );
+  const [playground] = await Promise.all([
+    page.waitForEvent('popup'),
+    block.locator('+ .try-it a').click(),
+  ]);
+  await playground.locator('.result', { hasText: 'two-rounds.chain:5:2' }).waitFor();
+  await playground.getByRole('link', { name: 'Documentation' }).click();
+  await playground.waitForURL(`${home}docs/`);
 });
 
 test('the search finds a diagnostic, and no request leaves the host', async (context) => {

@@ -1,4 +1,7 @@
 import { dirname, join } from 'node:path/posix';
+import { fileURLToPath } from 'node:url';
+import { formatSession } from '../../../src/playground/session.ts';
+import { PageSessions } from '../page-sessions.ts';
 import { drawnMap } from './map.js';
 
 /** The name of a heading in an address, as GitHub makes it: the pages have links for both. */
@@ -13,8 +16,12 @@ export function githubSlug(heading) {
 /** What the pages need besides Markdown: see `changed`. */
 export function forTheSite(markdown) {
   markdown.core.ruler.push('for-the-site', ({ tokens, env }) => {
+    const sessions = new PageSessions(fileURLToPath(new URL('../../..', import.meta.url)));
     for (const token of tokens) {
-      if (token.type === 'fence') showFile(token);
+      if (token.type === 'fence') {
+        token.meta = { links: tryLinks(sessions.of(token.info, token.content), markdown) };
+        showFile(token);
+      }
       for (const child of token.children ?? [])
         if (child.type === 'link_open') child.attrSet('href', onSite(child.attrGet('href'), env));
     }
@@ -23,7 +30,17 @@ export function forTheSite(markdown) {
   markdown.renderer.rules.fence = (tokens, i, ...rest) =>
     tokens[i].info === 'mermaid'
       ? drawnMap(tokens[i].content)
-      : (tokens[i].meta?.title ?? '') + fence(tokens, i, ...rest);
+      : (tokens[i].meta?.title ?? '') + fence(tokens, i, ...rest) + (tokens[i].meta?.links ?? '');
+}
+
+/** Links that open the commands of a block in the playground, with their files. */
+function tryLinks(sessions, { utils }) {
+  const links = sessions.map((session) => {
+    const href = `${process.env.SITE_BASE ?? '/'}playground.html#${formatSession(session)}`;
+    const which = sessions.length > 1 ? `: ${utils.escapeHtml(session.line)}` : '';
+    return `<a href="${href}" target="_blank">Try it here${which}</a>`;
+  });
+  return links.length === 0 ? '' : `<p class="try-it" v-pre>${links.join('')}</p>\n`;
 }
 
 /** A block ```text NAME is a file: its name stands above it. */

@@ -1,6 +1,7 @@
 import { useData, withBase } from 'vitepress';
 import DefaultTheme from 'vitepress/theme-without-fonts';
 import { h } from 'vue';
+import { commandsIn } from '../../console-block.ts';
 import './style.css';
 
 /** The first page, and the page about the lesson, begin with the way into it. */
@@ -17,7 +18,19 @@ const Start = {
   },
 };
 
+/** Of a block that shows a terminal, the button copies only the commands. */
+async function copyCommands(event) {
+  const button = event.target;
+  if (!button.matches('.language-console > button.copy') || !navigator.clipboard) return;
+  event.stopPropagation();
+  const block = button.parentElement.querySelector('code').textContent;
+  await navigator.clipboard.writeText(commandsIn(block).join('\n'));
+  button.classList.add('copied');
+  setTimeout(() => button.classList.remove('copied'), 2000);
+}
+
 export default {
+  enhanceApp: () => globalThis.document?.addEventListener('click', copyCommands),
   extends: DefaultTheme,
   Layout: () => h(DefaultTheme.Layout, null, { 'doc-before': () => h(Start) }),
 };
