@@ -53,7 +53,7 @@ test('shows no old verdict beside a new text', async () => {
   const { page } = await open();
   const shown = await page.getByLabel('Command line').evaluate((line) => {
     line.dispatchEvent(new Event('input'));
-    return document.querySelector<HTMLElement>('.result')!.innerText;
+    return document.querySelector('.verdict')!.textContent;
   });
   expect(shown).not.toMatch(/accepted/i);
 });
