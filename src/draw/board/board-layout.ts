@@ -36,8 +36,8 @@ export class BoardLayout {
 
   /** How far along a message its bead is. A narrow board spreads them, to be a finger apart. */
   share({ process, to }: MessageHandle): number {
-    const shares = this.isWide ? [0.22, 0.36] : [0.25, process === 0 ? 0.39 : 0.78];
-    return shares[Math.abs(process - to) - 1] ?? 0.44;
+    const shares = this.isWide ? [0.2, 0.42] : [0.25, process === 0 ? 0.39 : 0.78];
+    return shares[Math.abs(process - to) - 1] ?? 0.45;
   }
 
   spot(handle: Handle): BoardSpot {

@@ -79,7 +79,8 @@ export function lineEnd({ comparison, marks, wrong }: Board, p: number): LineEnd
   if (wrong?.processes.includes(p)) return { sign: '', words: `must be ${wrong.demanded}` };
   if (marks === 'none') return { sign: '', words: '' };
   if (marks === 'zero') return { sign: '', words: witness ? 'hears only 1' : 'hears of the 0' };
-  if (faulty) return { sign: '', words: `no longer ${first.crashOf(p) ? 'crashes' : 'faulty'}` };
+  if (faulty)
+    return { sign: '', words: first.crashOf(p) ? 'no crash this time' : 'correct this time' };
   return witness ? { sign: '=', words: 'sees the same' } : { sign: '≠', words: 'notices' };
 }
 

@@ -28,6 +28,13 @@ export class LessonProgress {
       if ('continues' in other && other.continues === scene) this.#actions.delete(other.name);
   }
 
+  isDone(scene: Scene): boolean {
+    const actions = this.actions(scene);
+    return 'chain' in scene
+      ? actions.includes('done')
+      : actions.length > 0 && this.play(scene).isDone;
+  }
+
   game(puzzle: Puzzle): Game {
     return new Game(puzzle, puzzle.continues ? this.solutions(puzzle.continues) : []);
   }

@@ -12,8 +12,8 @@ export const ENDING: Ride = {
   name: 'end',
   title: 'Your proof',
   task:
-    'Each crash hides the news for one round. So f crashes beat every algorithm with f rounds, ' +
-    'and it takes f + 1.',
+    'Each crash hides a change for one round. So f crashes beat every algorithm with f rounds: ' +
+    'agreement needs f + 1 rounds.',
   more:
     'The theorem: if f of at least f + 2 processes may crash, every deterministic algorithm ' +
     'for consensus takes f + 1 rounds in some run.',
@@ -31,8 +31,8 @@ export const SCENES: readonly Scene[] = [
   trick,
   shortcut,
   wholeChain,
-  breakIt,
   thirdRound,
+  breakIt,
   enough,
   generals,
   ENDING,

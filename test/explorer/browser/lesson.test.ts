@@ -35,7 +35,7 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   const { page } = visit;
   const tap = (name: string) => page.getByRole('button', { name }).tap();
   await tap('Take away the message from p0 to p3');
-  await tap('Take it back');
+  await tap('Undo');
   await tap('Take away the message from p3 to p1');
   await page.reload();
   await tap('Take away the message from p0 to p3');
@@ -80,8 +80,8 @@ test('the addresses of the tour and the exercises lead to their successors', asy
   const address = await chromium.write('explore --algorithm floodset -n 4 -f 2 -r 2');
   const visit = await chromium.visit(address);
   for (const [hash, words] of [
-    ['#try=round', '11. A third round'],
-    ['#tour', 'Why do f crashes'],
+    ['#try=round', '10. A third round'],
+    ['#tour', '1. How many rounds'],
     ['#tour=earlier-message&present', 'A second crash'],
     ['#tour=tipping-point', 'this breaks agreement'],
   ] as const) {

@@ -128,6 +128,12 @@ test('only the attempt to stop the process that tells ends the scene of the seco
   expect(played(secondRound, '021-212').isDone).toBe(true);
 });
 
+test('against three rounds, the hint goes on from the way that the reader chose', () => {
+  const play = played(enough, '011-021-312');
+  expect(play.words).toContain('p2 tells it in round 3');
+  expect(handleName(enough.hint(play))).toBe('213');
+});
+
 test('a touch after a step that everybody notices takes that step back, and counts', () => {
   expect(played(trick, '031-322').moves.map(handleName)).toEqual(['322']);
   expect(played(trick, '031-031').run).toEqual(trick.start);

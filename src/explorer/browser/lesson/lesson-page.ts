@@ -138,7 +138,7 @@ export class LessonPage implements Mode, LessonStage {
         href: `#lesson=${it.name}`,
         title: `${i + 1}. ${it.title}`,
         'aria-current': it === this.#scene && 'step',
-        'data-played': this.#progress.actions(it).length > 0,
+        'data-played': this.#progress.isDone(it),
       }),
     );
     fill(this.#scenes, links);

@@ -1,4 +1,3 @@
-import { count } from '../../../words/count.js';
 import type { Game } from '../../lesson/game.js';
 import { STRIP_KEY } from '../../lesson/ride.js';
 import type { Play } from '../../lesson/scene.js';
@@ -68,7 +67,6 @@ export class PuzzleView implements SceneView {
   #say(): void {
     const { words, isDone, previous } = this.#play;
     const mustUndo = this.game.mustUndo(this.#play);
-    this.#undo.textContent = mustUndo ? 'Take it back' : 'Undo';
     set(this.#undo, 'data-main', mustUndo);
     set(this.#undo, 'aria-disabled', String(previous === undefined));
     this.#help.textContent = isDone ? 'Again' : 'Show a step';
@@ -77,7 +75,7 @@ export class PuzzleView implements SceneView {
 
   #draw(play: Play, motion: Parameters<BoardView['show']>[1]): void {
     const { model, columns } = this.game.puzzle;
-    const words = `${count(play.moves.length, 'step')}. ${STRIP_KEY}`;
+    const words = `Your runs so far. ${STRIP_KEY}`;
     if (columns)
       this.#strip.show({ model, columns, executions: play.runs, isTorn: play.isBroken, words });
     this.#board.show(this.game.board(play), motion);

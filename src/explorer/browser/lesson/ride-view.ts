@@ -62,7 +62,7 @@ export class RideView implements SceneView {
     const isDone = step === ride.steps;
     this.#step = step;
     this.#isPlaying = playsOn && !isDone;
-    stage.keep(step === 0 ? [] : [String(step)]);
+    stage.keep([String(step), ...(isDone ? ['done'] : [])]);
     if (this.#isPlaying) {
       this.#player.textContent = 'Pause';
       stage.say('At each step somebody sees the same: still 0, still 0, still 0 …', false);

@@ -1,13 +1,10 @@
-import { type Board, boardMessages } from '../../../draw/board/board.js';
+import { type Board, type BoardMessage, boardMessages } from '../../../draw/board/board.js';
 import { compare } from '../../../lower-bound/link/comparison.js';
-import { crashIn, isSent, message, messagesOf } from '../move.js';
+import { crashIn, moved } from '../move.js';
 import type { Play, Puzzle } from '../scene.js';
 import { subjectAnd } from '../step-words.js';
 
 /* The reader plays against FloodSet: and wins in two rounds, but not in three. */
-
-/** Without these messages the 0 goes from p0 to p1 to p2, and to no other process. */
-const HIDING = [message(0, 3, 1), message(0, 2, 1), message(1, 3, 2)];
 
 const FLOODING = {
   start: { inputs: [0, 1, 1, 1], crashes: [] },
@@ -21,6 +18,12 @@ const FLOODING = {
     const [zero, one] = [deciding('0'), deciding('1')];
     if (zero.length === 0)
       return 'Nobody who is left hears of the 0, so they agree on 1. Give a message back.';
+    const last = carriers(play).find(({ round }) => round === 3);
+    if (last)
+      return (
+        `The 0 stayed hidden from p${last.to} for two rounds, but p${last.process} tells it in ` +
+        'round 3. Try to stop that!'
+      );
     if (one.length === 0)
       return (
         'All who are left hear of the 0, so they agree. Let it reach only one new process in ' +
@@ -32,19 +35,23 @@ const FLOODING = {
         'crash in each round. By your chain, every two-round algorithm breaks somewhere.',
     };
   },
-  hint({ run }) {
-    const lost = run.crashes
-      .flatMap(({ process, round }) => messagesOf(run, process, round))
-      .filter((it) => !isSent(run, it));
-    const astray = lost.findLast(
-      (it) =>
-        !HIDING.some(
-          ({ process, to, round }) => it.process === process && it.to === to && it.round === round,
-        ),
-    );
-    return astray ?? HIDING.find((it) => isSent(run, it)) ?? message(2, 3, 3);
+  hint(play) {
+    const { run, comparison } = play;
+    const news = carriers(play);
+    const lost = boardMessages(board(play)).filter(({ arrives }) => !arrives);
+    const inRound = (k: number) => news.filter(({ round }) => round === k);
+    // The 0 has to reach exactly one new process in round 1, and one in round 2.
+    const round = [1, 2].find((k) => inRound(k).length !== 1) ?? 3;
+    const surplus = inRound(round).at(-1);
+    if (surplus === undefined) return lost.findLast((it) => it.round === round) ?? lost.at(-1)!;
+    return round === 3 || moved(comparison.model, run, surplus) ? surplus : lost.at(-1)!;
   },
 } satisfies Partial<Puzzle>;
+
+/** The messages that bring the 0 to a process that did not know it. */
+function carriers(play: Play): readonly BoardMessage[] {
+  return boardMessages(board(play)).filter(({ isNews }) => isNews);
+}
 
 /** A process hears of the 0 if it can tell the execution from the one in which all propose 1. */
 function board({ run, comparison: { model } }: Play): Board {
@@ -56,10 +63,10 @@ function board({ run, comparison: { model } }: Play): Board {
 export const breakIt: Puzzle = {
   ...FLOODING,
   name: 'break',
-  title: 'Break a real algorithm',
+  title: 'A real algorithm, two rounds',
   task:
-    'A real algorithm: whoever hears of a 0 passes it on, and decides 0. Use two crashes so ' +
-    'that only some hear of it.',
+    'Its rule: whoever hears of a 0 passes it on and decides 0; others decide 1. With two ' +
+    'crashes, make two survivors disagree.',
   more:
     'This is FloodSet: tell everybody all values that you know, and decide the smallest in the ' +
     'end. Here it stops after two rounds, so your chain says that it must fail. Orange now ' +
@@ -74,8 +81,8 @@ export const enough: Puzzle = {
   name: 'enough',
   title: 'Three rounds are enough',
   task:
-    'The algorithm that you broke gets a third round. Try again: with two crashes, can only ' +
-    'some hear of the 0?',
+    'The same algorithm gets a third round. Try again: can two crashes still make two ' +
+    'survivors disagree?',
   more:
     'f crashes spoil at most f rounds. After a round without a crash everybody knows the same ' +
     'values, whatever was proposed. One algorithm that works is enough: a chain would break ' +

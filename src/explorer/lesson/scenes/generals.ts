@@ -6,10 +6,10 @@ import { newsOf, stillZero } from '../step-words.js';
 /** The same proof in another model, without help. */
 export const generals: Puzzle = {
   name: 'generals',
-  title: 'Two generals',
+  title: 'Bonus: two generals',
   task:
-    'Two generals never crash, but one message per round may get lost. Lead them to all 1, ' +
-    'nothing lost. Each step needs a witness.',
+    'Generals choose attack (1) or wait (0). Nobody crashes, but one message may get lost. ' +
+    'Lead them to all 1, with nothing lost.',
   more:
     'Crashes get used up, but here every round may lose a message. So the trick works for any ' +
     'number of rounds, and the generals can never be sure to agree.',
@@ -18,7 +18,7 @@ export const generals: Puzzle = {
   columns: 7,
   handles: () => [input(0), input(1), message(0, 1, 1), message(1, 0, 1)],
   reply({ run, comparison, isBroken }) {
-    if (isBroken) return `${newsOf(comparison)} Both notice. Take it back.`;
+    if (isBroken) return `${newsOf(comparison)} Both notice, so this step does not count.`;
     return isUnanimous(run, 1)
       ? {
           done:

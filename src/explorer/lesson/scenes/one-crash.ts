@@ -13,14 +13,14 @@ const MESSAGES = messagesOf(start, 0, 1);
 
 export const validity: Puzzle = {
   name: 'validity',
-  title: 'Why do f crashes cost f + 1 rounds?',
+  title: 'How many rounds to agree?',
   task:
-    'Three processes must agree on a value that one of them proposes. Tap the values on the ' +
-    'left until only one decision is possible.',
+    'In a round, processes tell each other all they know. Then all decide the same proposed ' +
+    'value. Tap the left values to force a decision.',
   more:
-    'In a round, everybody sends a message to everybody. Then all must decide the same ' +
-    '(agreement), a value that somebody proposed (validity). You play bad luck, against an ' +
-    'algorithm that you do not know. f is the number of processes that may crash.',
+    'Processes are computers. All must decide the same (agreement), a value that somebody ' +
+    'proposed (validity). You play bad luck against an unknown algorithm, and will prove: if f ' +
+    'processes may crash, it needs f + 1 rounds.',
   model,
   start: { inputs: [0, 1, 0], crashes: [] },
   isFree: true,
@@ -53,8 +53,8 @@ export const noticed: Puzzle = {
   name: 'noticed',
   title: 'Everybody notices',
   task:
-    'Your plan: sneak from all 0 to all 1, so that the decision never gets to change. Let p0 ' +
-    'propose 1. Who notices?',
+    'If you can turn every proposal to 1 while they still decide 0, the algorithm is wrong. ' +
+    'Begin: tap the value of p0.',
   more:
     'Each picture is a whole run, from the start. A step leads to another run, and orange is ' +
     'what differs. A process notices the step if its own value differs, or what it hears.',
@@ -84,7 +84,10 @@ export const witness: Puzzle = {
   handles: ({ moves }) => (moves.length === 0 ? MESSAGES : [1, 2].map(decision)),
   reply({ comparison }, { kind, process }) {
     if (kind === 'message')
-      return 'Who still sees the same as before? Tap its decision, on the right.';
+      return (
+        'Each tap makes a new run, from the start. Who sees the same as in the run before? Tap ' +
+        'its decision, on the right.'
+      );
     return comparison.witnesses.includes(process)
       ? {
           done:
@@ -107,8 +110,8 @@ export const firstValue: Puzzle = {
   name: 'first-value',
   title: 'The first value changes',
   task:
-    'Now make p0 propose 1, with no message lost in the end. At each step, somebody must see ' +
-    'the same.',
+    'Now make p0 propose 1, with no message lost in the end. After each tap, one survivor must ' +
+    'see what it saw before.',
   more:
     'Each run is compared only with the one before, so the witness may change. The strip below ' +
     'has a column for each of your runs: a process gets thinner when it loses messages, and ' +
@@ -120,7 +123,10 @@ export const firstValue: Puzzle = {
   handles: () => [input(0), ...MESSAGES],
   reply({ run, comparison, isBroken, moves }) {
     if (isBroken)
-      return `${newsOf(comparison)} Everybody notices. Take it back, and lose a message first.`;
+      return (
+        `${newsOf(comparison)} Everybody notices, so this step does not count. Lose a message ` +
+        'first.'
+      );
     if (run.inputs[0] === 0)
       return `${stillZero(comparison)} Can p0 change its value now, without everybody noticing?`;
     return failureCount(run) > 0
@@ -138,8 +144,8 @@ export const contradiction: Ride = {
   name: 'contradiction',
   title: 'A contradiction',
   task:
-    'Your steps, repeated for p1 and p2, lead to all 1. Drag the 0 below to the right: it is ' +
-    'their decision.',
+    'Your steps, repeated for p1 and p2, lead to all 1. Drag the slider to the right, and ' +
+    'watch what they decide.',
   more:
     'You never asked how the algorithm works. So this chain of runs beats every algorithm that ' +
     'decides after one round and tosses no coins: in one of these runs it breaks a rule.',

@@ -8,8 +8,8 @@ export const secondRound: Puzzle = {
   name: 'second-round',
   title: 'A second round',
   task:
-    'Now the processes get a second round. p0 is silent there already. Take away one of its ' +
-    'messages of round 1, too.',
+    'Now the processes get a second round, and p0 crashes at its start. Let it crash earlier: ' +
+    'take away a message of round 1.',
   more:
     'Messages of the last round go one by one, as before. But in round 2 everybody passes on ' +
     'what it heard in round 1, and what it missed.',
@@ -27,8 +27,8 @@ export const thirdRound: Puzzle = {
   name: 'third-round',
   title: 'A third round',
   task:
-    'Does your trick survive a third round? p3 is silent there already. As before, take away ' +
-    'one of its messages of round 2.',
+    'Does your trick survive a third round? p3 already crashes in round 3. As before, take ' +
+    'away one of its messages of round 2.',
   more:
     'Each crash hides the news for one round. So f crashes hide it for f rounds, and then it ' +
     'gets out. This shows only that your chain breaks, not that every chain does.',
@@ -43,7 +43,8 @@ export const thirdRound: Puzzle = {
   ...leak(
     3,
     2,
-    'a third crash, so your trick fails. Could a better trick work? The next scene settles it.',
+    'a third crash, so your trick fails. Could a better trick work? A real algorithm will ' +
+      'settle that.',
   ),
 };
 

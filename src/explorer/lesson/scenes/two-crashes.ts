@@ -14,8 +14,8 @@ export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
   task:
-    'Now two of four may crash. Take away the message from p0 to p3 in round 1, so that ' +
-    'somebody sees the same.',
+    'Now two of four may crash. The goal: make p3 miss p0 in round 1, without everybody noticing. ' +
+    'It takes more than one step.',
   more:
     'A message of the last round can go unseen: its receiver has no time to tell anybody. To ' +
     'lose an earlier message, first silence its receiver. This is the heart of the proof. It ' +
@@ -27,13 +27,16 @@ export const trick: Puzzle = {
   reply(play) {
     const { run, comparison, isBroken, moves } = play;
     if (isBroken)
-      return `${newsOf(comparison)} Everybody notices. Take it back: who must be silent first?`;
+      return (
+        `${newsOf(comparison)} Everybody notices, so this step does not count. Who must be ` +
+        'silent first?'
+      );
     if (isSent(run, TARGET) || run.crashes.length > 1)
       return `${stillZero(comparison)} ${advice(play)}`;
     return {
       done:
-        'The message is gone, and p3 no longer crashes: the second crash is free again. This ' +
-        `is your trick, in ${moves.length} steps.`,
+        'In this run the message is gone, and p3 does not crash: the second crash is free ' +
+        `again. That is your trick, in ${moves.length} steps.`,
     };
   },
   refusal: ({ run }) =>
@@ -80,8 +83,8 @@ export const shortcut: Puzzle = {
   reply(play, move) {
     if (play.isBroken)
       return (
-        `${newsOf(play.comparison)} After round 2 everybody knows. Take it back, and silence ` +
-        'p0 first.'
+        `${newsOf(play.comparison)} After round 2 everybody knows, so this does not count. ` +
+        'Silence p0 first.'
       );
     if (move.kind !== 'message')
       return {
@@ -90,8 +93,8 @@ export const shortcut: Puzzle = {
     const next =
       crashIn(play.run, 0)!.reaches.length > 0 ? 'take away the last message' : 'change the value';
     return (
-      `Your trick for p${move.to}: it crashes, misses p0, and no longer crashes. Next, ${next} ` +
-      'of p0.'
+      `Your trick, run by run: silence p${move.to}, let it miss p0, cancel its crash. Next, ` +
+      `${next} of p0.`
     );
   },
   hint: (play) => remaining(play).at(-1) ?? input(0),
