@@ -6,7 +6,7 @@ import { commandsIn } from './console-block.js';
 
 /** What the playground cannot do, and what shows nothing there. */
 const NOT_OFFERED =
-  /^(?:help|lsp|scenarios|grade|explore|completion|-)| -o | --(?:help|plot|jobs)\b|\*/;
+  /^(?:help|lsp|scenarios|grade|merge|explore|completion|-)| -o | --(?:help|plot|jobs)\b|\*/;
 
 /** Follows the blocks of one page, and finds the commands that the playground can repeat. */
 export class PageSessions {
@@ -26,7 +26,7 @@ export class PageSessions {
     const whole = command
       .replace(/\\\n */g, '')
       .replaceAll('npx sameview', 'sameview')
-      .replace(/(?: \| (?:head|tail)[-\w +]*)+$/, '');
+      .replace(/(?: \| (?:(?:head|tail)[-\w +]*|(?:sed -n|grep -v) '[^']*'))+$/, '');
     const line = whole.replace(/^sameview /, '');
     const names = commandsOf(line)
       .flat()
@@ -35,10 +35,13 @@ export class PageSessions {
     if (/>|sed -i/.test(line)) for (const name of names.slice(-1)) this.#files.delete(name);
     if (!isOurs || NOT_OFFERED.test(line) || commandLineFault(line)) return [];
     const files: Record<string, string> = {};
-    for (const name of names.map((it) => it.replace(/^\.\//, ''))) {
+    const needed = new Set(names.map((it) => it.replace(/^\.\//, '')));
+    for (const name of needed) {
       const text = this.#files.get(name) ?? this.#bundled(name);
-      if (text === undefined || /^import (?!type)/m.test(text)) return [];
+      if (text === undefined) return [];
       files[name] = text;
+      for (const [, imported] of text.matchAll(/^import (?!type).*'(?:\.\/)?(.+)'/gm))
+        needed.add(imported!.replace(/\.js$/, '.ts'));
     }
     return [{ line, files }];
   }
