@@ -58,7 +58,7 @@ function isClaimFault(fault: Fault): fault is ClaimFault {
   return fault.code.startsWith('claim.') || fault.code === 'chain.empty';
 }
 
-function explainLinkFault(fault: LinkFault, link: string, { n }: Model): Explanation {
+function explainLinkFault(fault: LinkFault, link: string, model: Model): Explanation {
   switch (fault.code) {
     case 'link.first':
       return {
@@ -66,10 +66,15 @@ function explainLinkFault(fault: LinkFault, link: string, { n }: Model): Explana
       };
     case 'link.witness-range':
       return {
-        message: `${link}: there is no p${fault.witness}: ${range('process', 0, n - 1)}`,
+        message: `${link}: there is no p${fault.witness}: ${range('process', 0, model.n - 1)}`,
       };
-    case 'link.no-witness':
-      return { message: `${link} has no witness: ${reasons(fault.standings)}` };
+    case 'link.no-witness': {
+      const hint = silenceHint(fault.standings, model);
+      return {
+        message: `${link} has no witness: ${reasons(fault.standings)}`,
+        ...(hint && { hint }),
+      };
+    }
     case 'link.witness-faulty': {
       const side = fault.standings[fault.witness]?.faulty ?? 'both';
       return {
@@ -82,9 +87,25 @@ function explainLinkFault(fault: LinkFault, link: string, { n }: Model): Explana
         message:
           `${link}: p${fault.witness} sees a difference: it ` +
           `${explainStanding(fault.witness, fault.standings)}`,
-        hint: witnessHint(fault.standings),
+        hint: silenceHint(fault.standings, model) ?? witnessHint(fault.standings),
       };
   }
+}
+
+/** The way out where one process notices a message and tells all others, if it may still crash. */
+function silenceHint(standings: readonly ProcessComparison[], model: Model): string | undefined {
+  const [teller, another] = standings.filter(
+    (it) => it.difference && it.difference.cause.kind !== 'told',
+  );
+  if (another || teller?.difference?.cause.kind !== 'only') return undefined;
+  const correct = standings.filter((it) => it !== teller && it.faulty === undefined);
+  const mayCrash = (model.failures ?? 'crash') === 'crash' && model.n - correct.length <= model.f;
+  if (!mayCrash || correct.length === 0 || correct.some((it) => it.witness)) return undefined;
+  const [name, { round }] = [`p${teller.process}`, teller.difference];
+  return (
+    `${name} notices in round ${round} and can still tell in round ${round + 1}: ` +
+    `silence ${name} in round ${round + 1} first`
+  );
 }
 
 function witnessHint(standings: readonly ProcessComparison[]): string {
