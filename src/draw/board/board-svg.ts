@@ -132,7 +132,7 @@ function button({ comparison }: Board, layout: BoardLayout, handle: Handle): str
     );
   if (handle.kind !== 'message') {
     const name = handle.kind === 'input' ? `Change the value of p${process}` : `Choose p${process}`;
-    return named(name, circle('hoop', spot, 20));
+    return named(name, circle('hoop', spot, 18));
   }
   return comparison.second.pattern.hears(handle.to, process, handle.round)
     ? named(`Take away ${messageWords(handle)}`, circle('bead solid', spot, 7))

@@ -29,6 +29,7 @@ export function boardLegend(board: Board): string {
     ],
     [signs.includes('='), caption('equal mid', middle, '='), 'sees the same'],
     [signs.includes('≠'), caption('unequal mid', middle, '≠'), 'notices'],
+    [board.wrong && true, caption('unequal mid', middle, '≠'), `must be ${board.wrong?.demanded}`],
     [board.decisions.includes('?'), caption('name mid', middle, '?'), 'unknown'],
   ];
   const frame = { class: 'signs', viewBox: '0 0 22 16', 'aria-hidden': 'true' };

@@ -12,8 +12,8 @@ export const ENDING: Ride = {
   name: 'end',
   title: 'Your proof',
   task:
-    'Each crash hides a change for one round. So f crashes beat every algorithm with f rounds: ' +
-    'agreement needs f + 1 rounds.',
+    'One crash needs two rounds, two need three. Each crash hides a change one round longer, ' +
+    'so f crashes need f + 1 rounds.',
   more:
     'The theorem: if f of at least f + 2 processes may crash, every deterministic algorithm ' +
     'for consensus takes f + 1 rounds in some run.',

@@ -32,7 +32,15 @@ export function endingView(
   const summary = `${origin(progress, isShared)}: ${steps} steps, each with a witness. ${CLAIM}.`;
   return {
     content: [
-      h('div', { class: 'ending' }, h('p', {}, summary), poster.element, tools, note, waysOn()),
+      h(
+        'div',
+        { class: 'ending' },
+        h('p', {}, summary),
+        poster.element,
+        tools,
+        note,
+        waysOn(steps),
+      ),
     ],
     buttons: [],
     open() {
@@ -59,7 +67,7 @@ async function copy(hash: string, note: HTMLElement): Promise<void> {
   }
 }
 
-function waysOn(): HTMLElement {
+function waysOn(steps: number): HTMLElement {
   const way = (title: string, ...rest: readonly Child[]): HTMLElement =>
     h('li', {}, h('b', {}, title), ' ', rest);
   return h(
@@ -73,7 +81,7 @@ function waysOn(): HTMLElement {
     way(
       'Shorter?',
       'The textbook takes 148 steps, the best trick here 100, the shortest chain 43.',
-      link('lesson=trick', 'Try another trick'),
+      steps > 100 ? link('lesson=trick', 'Try another trick') : undefined,
     ),
     way(
       'As in the lecture.',

@@ -75,7 +75,7 @@ export class PuzzleView implements SceneView {
 
   #draw(play: Play, motion: Parameters<BoardView['show']>[1]): void {
     const { model, columns } = this.game.puzzle;
-    const words = `Your runs so far. ${STRIP_KEY}`;
+    const words = `A column per run. ${STRIP_KEY}`;
     if (columns)
       this.#strip.show({ model, columns, executions: play.runs, isTorn: play.isBroken, words });
     this.#board.show(this.game.board(play), motion);

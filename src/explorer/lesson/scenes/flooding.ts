@@ -24,11 +24,11 @@ const FLOODING = {
         `The 0 stayed hidden from p${last.to} for two rounds, but p${last.process} tells it in ` +
         'round 3. Try to stop that!'
       );
+    const [first, second] = carriers(play).filter(({ round }) => round === 1);
     if (one.length === 0)
-      return (
-        'All who are left hear of the 0, so they agree. Let it reach only one new process in ' +
-        'each round.'
-      );
+      return second
+        ? 'All survivors still hear of the 0. Let p0 reach only one of them in round 1.'
+        : `Good: only p${first!.to} hears the 0 in round 1. Now let it tell only one other.`;
     return {
       done:
         `${subjectAnd(zero, 'decide')} 0, ${subjectAnd(one, 'decide')} 1: you broke it, with a ` +
@@ -65,8 +65,8 @@ export const breakIt: Puzzle = {
   name: 'break',
   title: 'A real algorithm, two rounds',
   task:
-    'Its rule: whoever hears of a 0 passes it on and decides 0; others decide 1. With two ' +
-    'crashes, make two survivors disagree.',
+    'New game, no witnesses. Whoever hears of a 0 passes it on and decides 0; others decide 1. ' +
+    'With two crashes, make two survivors disagree.',
   more:
     'This is FloodSet: tell everybody all values that you know, and decide the smallest in the ' +
     'end. Here it stops after two rounds, so your chain says that it must fail. Orange now ' +
@@ -79,10 +79,8 @@ export const breakIt: Puzzle = {
 export const enough: Puzzle = {
   ...FLOODING,
   name: 'enough',
-  title: 'Three rounds are enough',
-  task:
-    'The same algorithm gets a third round. Try again: can two crashes still make two ' +
-    'survivors disagree?',
+  title: 'The same algorithm, three rounds',
+  task: 'It gets a third round. Try again: can two crashes still make two survivors disagree?',
   more:
     'f crashes spoil at most f rounds. After a round without a crash everybody knows the same ' +
     'values, whatever was proposed. One algorithm that works is enough: a chain would break ' +

@@ -15,10 +15,10 @@ export const validity: Puzzle = {
   name: 'validity',
   title: 'How many rounds to agree?',
   task:
-    'In a round, processes tell each other all they know. Then all decide the same proposed ' +
-    'value. Tap the left values to force a decision.',
+    'Three computers swap all they know: one round. Then they must agree on a proposed value. ' +
+    'Tap the left values to leave them no choice.',
   more:
-    'Processes are computers. All must decide the same (agreement), a value that somebody ' +
+    'All must decide the same (agreement), a value that somebody ' +
     'proposed (validity). You play bad luck against an unknown algorithm, and will prove: if f ' +
     'processes may crash, it needs f + 1 rounds.',
   model,
@@ -30,7 +30,7 @@ export const validity: Puzzle = {
       return { done: 'All 0 gives 0, all 1 gives 1. In between, only the algorithm knows.' };
     const value = forcedValue(play);
     return value === undefined
-      ? 'Both values are proposed, so the algorithm may choose either. Go on.'
+      ? 'Both values are proposed, so they may choose either. Tap until only one value is left.'
       : `All propose ${value}, so they must decide ${value}. Now force them to decide ` +
           `${1 - value}.`;
   },
@@ -53,8 +53,8 @@ export const noticed: Puzzle = {
   name: 'noticed',
   title: 'Everybody notices',
   task:
-    'If you can turn every proposal to 1 while they still decide 0, the algorithm is wrong. ' +
-    'Begin: tap the value of p0.',
+    'Somebody claims that one round is enough. Prove them wrong: make all propose 1 while they ' +
+    'still decide 0. Tap the value of p0.',
   more:
     'Each picture is a whole run, from the start. A step leads to another run, and orange is ' +
     'what differs. A process notices the step if its own value differs, or what it hears.',
@@ -73,8 +73,8 @@ export const witness: Puzzle = {
   name: 'witness',
   title: 'Somebody does not',
   task:
-    'One process may crash while it sends: then some of its messages get lost. Tap a message ' +
-    'of p0 to take it away.',
+    'One computer, or process, may crash while it sends: then some of its messages get lost. ' +
+    'Tap a message of p0 to take it away.',
   more:
     'A crashed process stops for good, and need not decide. A witness crashes in neither run, ' +
     'and sees the same in both. In a lecture, a run is an execution, what a process sees is ' +
@@ -85,8 +85,8 @@ export const witness: Puzzle = {
   reply({ comparison }, { kind, process }) {
     if (kind === 'message')
       return (
-        'Each tap makes a new run, from the start. Who sees the same as in the run before? Tap ' +
-        'its decision, on the right.'
+        'This is a new run: a replay without that message. Who receives exactly what it did ' +
+        'before? Tap its question mark.'
       );
     return comparison.witnesses.includes(process)
       ? {
@@ -110,8 +110,8 @@ export const firstValue: Puzzle = {
   name: 'first-value',
   title: 'The first value changes',
   task:
-    'Now make p0 propose 1, with no message lost in the end. After each tap, one survivor must ' +
-    'see what it saw before.',
+    'Now make p0 propose 1, with nothing lost in the end. After each tap, at least one ' +
+    'survivor must see what it saw before.',
   more:
     'Each run is compared only with the one before, so the witness may change. The strip below ' +
     'has a column for each of your runs: a process gets thinner when it loses messages, and ' +
@@ -124,7 +124,7 @@ export const firstValue: Puzzle = {
   reply({ run, comparison, isBroken, moves }) {
     if (isBroken)
       return (
-        `${newsOf(comparison)} Everybody notices, so this step does not count. Lose a message ` +
+        `${newsOf(comparison)} Everybody notices, so your next tap undoes this. Lose a message ` +
         'first.'
       );
     if (run.inputs[0] === 0)

@@ -27,8 +27,8 @@ export const thirdRound: Puzzle = {
   name: 'third-round',
   title: 'A third round',
   task:
-    'Does your trick survive a third round? p3 already crashes in round 3. As before, take ' +
-    'away one of its messages of round 2.',
+    'Three rounds, still two crashes. Your trick must silence p3 before it misses p0. Round 3 ' +
+    'is done: take away a message of round 2.',
   more:
     'Each crash hides the news for one round. So f crashes hide it for f rounds, and then it ' +
     'gets out. This shows only that your chain breaks, not that every chain does.',

@@ -28,7 +28,7 @@ export const trick: Puzzle = {
     const { run, comparison, isBroken, moves } = play;
     if (isBroken)
       return (
-        `${newsOf(comparison)} Everybody notices, so this step does not count. Who must be ` +
+        `${newsOf(comparison)} Everybody notices, so your next tap undoes this. Who must be ` +
         'silent first?'
       );
     if (isSent(run, TARGET) || run.crashes.length > 1)
@@ -39,9 +39,7 @@ export const trick: Puzzle = {
         `again. That is your trick, in ${moves.length} steps.`,
     };
   },
-  refusal: ({ run }) =>
-    'That takes a third crash, and only two may crash. First give back what ' +
-    `p${run.crashes[1]!.process} has lost.`,
+  refusal: (play) => `That takes a third crash. ${advice(play)}`,
   retry: advice,
   hint({ run, mistakes, moves }) {
     if (mistakes + moves.length === 0) return TARGET;
@@ -54,10 +52,9 @@ export const trick: Puzzle = {
 function advice({ run, mistakes }: Play): string {
   const helper = run.crashes[1]?.process;
   if (!isSent(run, TARGET))
-    return `You will need the second crash again: give back what p${helper} has lost in round 2.`;
+    return `You will need the second crash again: give p${helper} its messages of round 2 back.`;
   if (helper === 3) return 'p3 cannot tell everybody now. Take away the message from p0 to p3.';
-  if (helper !== undefined)
-    return `But it is p3 that will miss p0. Give back what p${helper} has lost.`;
+  if (helper !== undefined) return `It is p3 that will miss p0. Give p${helper} its messages back.`;
   return mistakes > 1
     ? 'First take away a message of p3 in round 2, then the one from p0 to p3.'
     : 'The message from p0 to p3 has to go. Who would tell the others in round 2? Silence that ' +
@@ -83,8 +80,8 @@ export const shortcut: Puzzle = {
   reply(play, move) {
     if (play.isBroken)
       return (
-        `${newsOf(play.comparison)} After round 2 everybody knows, so this does not count. ` +
-        'Silence p0 first.'
+        `${newsOf(play.comparison)} After round 2 everybody knows, so your next tap undoes ` +
+        'this. Silence p0 first.'
       );
     if (move.kind !== 'message')
       return {
@@ -114,8 +111,8 @@ export const wholeChain: Ride = {
   name: 'chain',
   title: 'The whole chain',
   task:
-    'p0 gets its messages back by the same trick. Then p1, p2 and p3 take their turns. Drag ' +
-    'the decision 0 to the end.',
+    'The whole chain, from all 0: your trick silences p0 and brings it back as 1. Then the ' +
+    'others follow. Drag the slider right.',
   more:
     'In the strip, each process fades out as 0 and comes back as 1. The small dips are your ' +
     'trick: a process crashes for a moment to hide something. No run has more than two crashes.',
