@@ -44,7 +44,7 @@ test.each([
   expect(openerOf(testIo({ stdoutIsTerminal, env }), platform)).toBe(it);
 });
 
-test('with -o a person is told what to do with the file, and a script is told nothing', async () => {
+test('with -o a person is told what to do with the file, and a script is not', async () => {
   const terminal = {
     stdoutIsTerminal: true,
     stderrIsTerminal: true,

@@ -52,7 +52,7 @@ export const trick: Puzzle = {
 function advice({ run, mistakes }: Play): string {
   const helper = run.crashes[1]?.process;
   if (!isSent(run, TARGET))
-    return `You will need the second crash again: give p${helper} its messages of round 2 back.`;
+    return `You need the second crash again later: give p${helper} its messages back.`;
   if (helper === 3) return 'p3 cannot tell everybody now. Take away the message from p0 to p3.';
   if (helper !== undefined) return `It is p3 that will miss p0. Give p${helper} its messages back.`;
   return mistakes > 1
