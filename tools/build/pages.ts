@@ -81,7 +81,10 @@ const glossary: Plugin = {
   setup: ({ onLoad }) => {
     onLoad({ filter: /glossary\.md$/ }, ({ path }) => {
       const lines = readFileSync(path, 'utf8').match(/^## .*|^\|(?:.*?[^\\]\|){2}/gm)!;
-      return { contents: lines.join('\n').replace(/ {2,}|-{4,}/g, ' '), loader: 'text' };
+      return {
+        contents: lines.join('\n').replace(/ +(?=\|)|(?<=(?<!\\)\|) +|-{4,}/g, ''),
+        loader: 'text',
+      };
     });
   },
 };

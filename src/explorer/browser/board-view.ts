@@ -4,6 +4,8 @@ import { boardSvg } from '../../draw/board/board-svg.js';
 import { boardLegend } from '../../draw/board/legend.js';
 import { h, set } from './dom.js';
 
+const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+
 /** A board that fills its room, and its legend. It reports the names of touched handles. */
 export class BoardView {
   readonly element = h('div', {
@@ -12,9 +14,14 @@ export class BoardView {
     onpointermove: (event: PointerEvent) => this.#light(this.#nearest(event)),
     onpointerleave: () => this.#light(undefined),
     onkeydown: (event: KeyboardEvent) => {
-      if (event.key !== 'Enter' && event.key !== ' ') return;
+      const name = nameOf(event.target);
+      const by = ARROWS[event.key];
+      if (by) {
+        const buttons = this.#buttons();
+        buttons[buttons.findIndex((it) => nameOf(it) === name) + by]?.focus();
+      } else if (event.key === 'Enter' || event.key === ' ') this.onTouch?.(name);
+      else return;
       event.preventDefault();
-      this.onTouch?.(nameOf(event.target));
     },
   });
   readonly legend = h('ul', { class: 'board-legend', 'aria-label': 'Legend' });

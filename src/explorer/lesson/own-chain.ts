@@ -61,5 +61,11 @@ export function chainFile(chain: Chain): string {
     ({ execution, witness }) =>
       `${witness === undefined ? '' : `~p${witness} `}${formatExecution(execution)}`,
   );
-  return ['sameview/chain 1', `n=${n} f=${f} rounds=${rounds}`, '', ...lines, ''].join('\n');
+  return [
+    'sameview/chain 1',
+    `n=${n} f=${f} rounds=${rounds}`,
+    '# To check it: sameview check FILE',
+    ...lines,
+    '',
+  ].join('\n');
 }

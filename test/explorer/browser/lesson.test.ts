@@ -46,17 +46,17 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   expect(parseXml(await saved(visit, 'Save picture')).root!.text).toContain('100 steps');
   await tap('Copy link');
   const note = await visit.text('.ending [role=status]:not(:empty)');
-  const friend = await chromium.visit(note.slice(note.indexOf('file:')));
+  const friend = await chromium.visit(/file:\S+/.exec(note)![0]);
   expect(await friend.text('.ending')).toContain('in this link, checked again: 100 steps');
   await friend.expectQuiet();
   expect(visit.complaints).toEqual([]);
 });
 
 test('the keyboard alone plays a scene, and the focus is never lost', async () => {
-  const visit = await chromium.visit(await lesson('#lesson=noticed'));
-  await visit.press('ArrowRight', 'Tab', 'Tab', 'Enter', 'Enter');
+  const visit = await chromium.visit(await lesson('#lesson=witness'));
+  await visit.press('Tab', 'Tab', 'Enter', 'Enter');
   expect(await visit.text('.sentence')).toMatch(/^p1 misses the message/);
-  await visit.press('Tab', 'Space');
+  await visit.press('ArrowRight', 'Space');
   expect(
     await visit.page.getByRole('img', { name: 'p2 proposes 0, decides 0, sees the same' }).count(),
   ).toBe(1);

@@ -65,6 +65,7 @@ async function copy(hash: string, note: HTMLElement): Promise<void> {
   } catch {
     note.textContent = `Copy this address: ${address}`;
   }
+  if (!address.startsWith('http')) note.append(' (It works only on this computer.)');
 }
 
 function waysOn(steps: number): HTMLElement {

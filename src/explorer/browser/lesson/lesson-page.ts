@@ -89,7 +89,7 @@ export class LessonPage implements Mode, LessonStage {
     this.#isPresented = address.has('present');
     set(this.element, 'data-presented', this.#isPresented);
     this.#showHead();
-    if (this.#view !== undefined) this.#title.focus();
+    this.#title.focus();
     this.#view = this.#viewOf(this.#scene);
     fill(this.#content, this.#view.content);
     fill(this.#footer, this.#view.buttons, this.#next);

@@ -88,7 +88,7 @@ export const enough: Puzzle = {
   model: { n: 4, f: 2, rounds: 3 },
   refusal: () => ({
     done:
-      'No third crash! Two crashes always leave one round free: there, whoever knows the 0 ' +
-      'tells everybody. No trick beats three rounds.',
+      'No third crash! One round always has no crash: there, whoever knows the 0 tells ' +
+      'everybody. So three rounds are enough.',
   }),
 };

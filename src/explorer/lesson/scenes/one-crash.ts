@@ -16,7 +16,7 @@ export const validity: Puzzle = {
   title: 'How many rounds to agree?',
   task:
     'Three computers swap all they know: one round. Then they must agree on a proposed value. ' +
-    'Tap the left values to leave them no choice.',
+    'Change the proposals until only one decision is possible.',
   more:
     'All must decide the same (agreement), a value that somebody ' +
     'proposed (validity). You play bad luck against an unknown algorithm, and will prove: if f ' +
@@ -53,8 +53,8 @@ export const noticed: Puzzle = {
   name: 'noticed',
   title: 'Everybody notices',
   task:
-    'Somebody claims that one round is enough. Prove them wrong: make all propose 1 while they ' +
-    'still decide 0. Tap the value of p0.',
+    'Somebody claims one round is enough, even with a crash. Trap their algorithm into ' +
+    'deciding 0 when all propose 1. Tap the value of p0.',
   more:
     'Each picture is a whole run, from the start. A step leads to another run, and orange is ' +
     'what differs. A process notices the step if its own value differs, or what it hears.',
@@ -124,8 +124,8 @@ export const firstValue: Puzzle = {
   reply({ run, comparison, isBroken, moves }) {
     if (isBroken)
       return (
-        `${newsOf(comparison)} Everybody notices, so your next tap undoes this. Lose a message ` +
-        'first.'
+        `${newsOf(comparison)} Everybody notices: you go on from the run before. Lose a ` +
+        'message first.'
       );
     if (run.inputs[0] === 0)
       return `${stillZero(comparison)} Can p0 change its value now, without everybody noticing?`;
@@ -133,8 +133,8 @@ export const firstValue: Puzzle = {
       ? `${stillZero(comparison)} p0 proposes 1. Now give back what is lost.`
       : {
           done:
-            'p0 proposes 1, nothing is lost, and still they decide 0. From all 0, that took ' +
-            `${moves.length} steps.`,
+            'p0 proposes 1, nothing is lost, and still they decide 0. Without detours, that ' +
+            `took ${moves.length} steps.`,
         };
   },
   hint: ({ run }) => MESSAGES.find((it) => isSent(run, it) === (run.inputs[0] === 0)) ?? input(0),

@@ -18,8 +18,7 @@ export const secondRound: Puzzle = {
   ...leak(
     0,
     1,
-    'a second crash, and only one may crash. The trick has to fail: the second round lets ' +
-      'the news out.',
+    'a second crash, and only one may crash. You are stuck: the second round lets the news out.',
   ),
 };
 
@@ -27,8 +26,8 @@ export const thirdRound: Puzzle = {
   name: 'third-round',
   title: 'A third round',
   task:
-    'Three rounds, still two crashes. Your trick must silence p3 before it misses p0. Round 3 ' +
-    'is done: take away a message of round 2.',
+    'Three rounds, still two crashes. Your trick must silence p3, which is silent only in ' +
+    'round 3. Take away one of its messages of round 2.',
   more:
     'Each crash hides the news for one round. So f crashes hide it for f rounds, and then it ' +
     'gets out. This shows only that your chain breaks, not that every chain does.',

@@ -14,8 +14,8 @@ export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
   task:
-    'Now two of four may crash. The goal: make p3 miss p0 in round 1, without everybody noticing. ' +
-    'It takes more than one step.',
+    'Now two of four may crash. Your goal is to make p3 miss p0 in round 1, without everybody ' +
+    'noticing. It takes several steps.',
   more:
     'A message of the last round can go unseen: its receiver has no time to tell anybody. To ' +
     'lose an earlier message, first silence its receiver. This is the heart of the proof. It ' +
@@ -28,7 +28,7 @@ export const trick: Puzzle = {
     const { run, comparison, isBroken, moves } = play;
     if (isBroken)
       return (
-        `${newsOf(comparison)} Everybody notices, so your next tap undoes this. Who must be ` +
+        `${newsOf(comparison)} Everybody notices: you go on from the run before. Who must be ` +
         'silent first?'
       );
     if (isSent(run, TARGET) || run.crashes.length > 1)
@@ -39,7 +39,7 @@ export const trick: Puzzle = {
         `again. That is your trick, in ${moves.length} steps.`,
     };
   },
-  refusal: (play) => `That takes a third crash. ${advice(play)}`,
+  refusal: (play) => `No third crash is allowed. ${advice(play)}`,
   retry: advice,
   hint({ run, mistakes, moves }) {
     if (mistakes + moves.length === 0) return TARGET;
@@ -75,13 +75,13 @@ export const shortcut: Puzzle = {
   start,
   continues: trick,
   columns: 17,
-  handles: (play) => [input(0), ...remaining(play)],
+  handles: (play) => [...remaining(play), input(0)],
   shortcut: (move, given) => (move.kind === 'message' ? trickFor(move.to, given) : [move]),
   reply(play, move) {
     if (play.isBroken)
       return (
-        `${newsOf(play.comparison)} After round 2 everybody knows, so your next tap undoes ` +
-        'this. Silence p0 first.'
+        `${newsOf(play.comparison)} After round 2 everybody knows: you go on from the run ` +
+        'before. Silence p0 first.'
       );
     if (move.kind !== 'message')
       return {
