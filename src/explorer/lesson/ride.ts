@@ -27,7 +27,7 @@ export class ChainRide {
     this.strip = {
       model: chain.model,
       executions,
-      words: `${grouped(this.steps)} steps, all decide 0. ${STRIP_KEY}`,
+      words: `${grouped(this.steps)} steps, still 0. ${STRIP_KEY}`,
     };
   }
 
@@ -61,4 +61,4 @@ export class ChainRide {
 }
 
 /** How to read a strip. */
-export const STRIP_KEY = 'Thin: crashes. Solid: proposes 1.';
+export const STRIP_KEY = 'Thin: sends less. Solid: proposes 1.';
