@@ -76,9 +76,7 @@ test('the script for Slurm submits an array, then what is missing, until merge a
   writeFileSync(join(folder, 'lost'), '2\n4\n5\n');
   const output = bash(`'${EXAMPLES}/slurm.sh' 4 2 6 out`);
   expect(output).toContain('merge.missing: there is no result of shard 2,4-5, out of 6');
-  expect(output).toMatch(
-    /\naccepted: 148 links from 0000 to 1111(.*\n){4}This trusts 6 results/,
-  );
+  expect(output).toMatch(/\naccepted: 148 links from 0000 to 1111(.*\n){4}This trusts 6 results/);
   expect(readFileSync(join(folder, 'submitted'), 'utf8')).toBe('--array=1-6\n--array=2,4,5\n');
 });
 
