@@ -142,7 +142,8 @@ law([fc.constantFrom(...provable(4)), fc.nat(), fc.integer({ min: 32, max: 126 }
     const at = where % text.length;
     const changed = text.slice(0, at) + String.fromCharCode(code) + text.slice(at + 1);
     const read = await readShardResult([Buffer.from(changed)], TOOL);
-    if (read.kind === 'read') expect(read.result).toEqual(result);
+    // Compared as written: a minus before 0 changes no number, but toEqual tells -0 from 0.
+    if (read.kind === 'read') expect(formatResult(read.result)).toBe(text);
   },
 );
 
