@@ -55,6 +55,8 @@ export class ChromiumPage {
     const options = [`--user-data-dir=${profile}`, ...(isBoxed ? [] : ['--no-sandbox'])];
     this.#process = spawn(path, [...ARGUMENTS, ...options, 'about:blank'], {
       stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
+      // Without a home, Chromium would leave its settings among the temporary files.
+      env: { HOME: profile, ...process.env },
       detached: process.platform !== 'win32',
     });
     this.#ended = new Promise((_, reject) => {
