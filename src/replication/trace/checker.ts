@@ -1,14 +1,14 @@
 import { quote } from '../../words/quote.js';
 import type { ReconfigureEvent, RecoverEvent, TraceEvent, TraceHeader } from './event.js';
-import { checkExecute, checkInstall, checkSnapshot, checkTruncate } from './execution.js';
 import { votersFault } from './header-fault.js';
-import { checkChosen } from './learning.js';
-import { checkPrepare, checkPromise } from './phase-one.js';
-import { checkAccept, checkPropose } from './phase-two.js';
-import { votersOf } from './quorum.js';
+import { checkExecute, checkInstall, checkSnapshot, checkTruncate } from './paxos/execution.js';
+import { checkChosen } from './paxos/learning.js';
+import { checkPrepare, checkPromise } from './paxos/phase-one.js';
+import { checkAccept, checkPropose } from './paxos/phase-two.js';
+import { votersOf } from './paxos/quorum.js';
+import type { ServerRecord } from './paxos/server.js';
+import { beforeFirst, TraceState } from './paxos/state.js';
 import { fault, type TraceFault } from './rule.js';
-import type { ServerRecord } from './server.js';
-import { beforeFirst, TraceState } from './state.js';
 
 /** The size of an accepted trace, or of the part before the first fault. */
 export interface TraceSummary {

@@ -1,8 +1,8 @@
 import { quote } from '../../words/quote.js';
 import type { TraceHeader, TraceVoting } from './event.js';
-import { doMeet, type Voters, votersOf, weightOf } from './quorum.js';
+import { doMeet, type Voters, votersOf, weightOf } from './paxos/quorum.js';
+import { firstBallotFault, placesOf } from './paxos/state.js';
 import { fault, type TraceFault } from './rule.js';
-import { firstBallotFault, placesOf } from './state.js';
 
 /** The most servers of a trace: more than any system has for one log. */
 const MAX_SERVERS = 1000;

@@ -1,4 +1,4 @@
-import type { TraceVoting } from './event.js';
+import type { TraceVoting } from '../event.js';
 
 /** Who votes, with which weight, and how much weight a quorum of each phase has. */
 export interface Voters {

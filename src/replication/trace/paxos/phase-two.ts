@@ -1,14 +1,14 @@
-import type { Path } from '../../kernel/model/model.js';
-import { plural } from '../../words/count.js';
+import type { Path } from '../../../kernel/model/model.js';
+import { plural } from '../../../words/count.js';
+import type { AcceptEvent, ProposeEvent, TraceValue } from '../event.js';
+import { fault, type TraceFault } from '../rule.js';
+import { sameTraceValue, showValue } from '../value.js';
 import type { BallotRecord } from './ballot.js';
-import type { AcceptEvent, ProposeEvent, TraceValue } from './event.js';
 import { claimBallot, wrongRole } from './phase-one.js';
 import { quorumWords } from './quorum.js';
-import { fault, type TraceFault } from './rule.js';
 import type { ServerRecord } from './server.js';
 import { ProposalRecord, type SlotRecord } from './slot.js';
 import type { TraceState } from './state.js';
-import { sameTraceValue, showValue } from './value.js';
 
 /** A proposer asks the acceptors to accept a value. */
 export function checkPropose(

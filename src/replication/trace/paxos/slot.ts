@@ -1,5 +1,5 @@
+import type { TraceValue } from '../event.js';
 import type { BallotRecord } from './ballot.js';
-import type { TraceValue } from './event.js';
 
 /** A proposal in a ballot and a slot, and the servers that have accepted it. */
 export class ProposalRecord {

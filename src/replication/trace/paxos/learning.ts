@@ -1,11 +1,11 @@
+import type { ChosenEvent, TraceValue } from '../event.js';
+import { fault, type TraceFault } from '../rule.js';
+import { sameTraceValue, showValue } from '../value.js';
 import type { BallotRecord } from './ballot.js';
-import type { ChosenEvent, TraceValue } from './event.js';
 import { quorumWords } from './quorum.js';
-import { fault, type TraceFault } from './rule.js';
 import type { ServerRecord } from './server.js';
 import type { SlotRecord } from './slot.js';
 import type { TraceState } from './state.js';
-import { sameTraceValue, showValue } from './value.js';
 
 /** A server learns the chosen value of a slot. A quorum must have accepted it before. */
 export function checkChosen(

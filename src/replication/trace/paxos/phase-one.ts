@@ -1,11 +1,11 @@
+import type { PrepareEvent, PromiseEvent, ReportedProposal, SlotRange } from '../event.js';
+import { fault, type TraceFault } from '../rule.js';
+import { sameTraceValue, showValue } from '../value.js';
 import type { BallotRecord } from './ballot.js';
-import type { PrepareEvent, PromiseEvent, ReportedProposal, SlotRange } from './event.js';
 import { beyond, Coverage, openFrom } from './range.js';
-import { fault, type TraceFault } from './rule.js';
 import type { ServerRecord } from './server.js';
 import type { ProposalRecord } from './slot.js';
 import { beforeFirst, type TraceState } from './state.js';
-import { sameTraceValue, showValue } from './value.js';
 
 /** A proposer begins a ballot, or repeats its request for promises. */
 export function checkPrepare(

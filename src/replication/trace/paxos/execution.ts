@@ -4,13 +4,13 @@ import type {
   InstallEvent,
   SnapshotEvent,
   TruncateEvent,
-} from './event.js';
+} from '../event.js';
+import { fault, type TraceFault } from '../rule.js';
+import { sameTraceValue, showValue } from '../value.js';
 import { acceptances } from './learning.js';
-import { fault, type TraceFault } from './rule.js';
 import type { ServerRecord } from './server.js';
 import type { SlotRecord } from './slot.js';
 import type { TraceState } from './state.js';
-import { sameTraceValue, showValue } from './value.js';
 
 /**
  * A server executes the command of the next slot, or skips it because it has executed the same

@@ -1,5 +1,5 @@
+import type { SlotRange } from '../event.js';
 import type { BallotRecord } from './ballot.js';
-import type { SlotRange } from './event.js';
 import { openFrom } from './range.js';
 
 /** One server in the trace so far. Lines count from 1; 0 means that there is none yet. */

@@ -1,4 +1,4 @@
-import type { SlotRange } from './event.js';
+import type { SlotRange } from '../event.js';
 
 /** The slot from which on a range has all slots; Infinity if it has only single ones. */
 export function openFrom({ slots, from }: SlotRange): number {

@@ -1,4 +1,4 @@
-import type { BallotName } from './event.js';
+import type { BallotName } from '../event.js';
 import type { Coverage } from './range.js';
 
 /**

@@ -1,8 +1,8 @@
-import type { Path } from '../../kernel/model/model.js';
+import type { Path } from '../../../kernel/model/model.js';
+import type { BallotName, ClientRequest, TraceHeader } from '../event.js';
+import { fault, type TraceFault } from '../rule.js';
 import { BallotRecord, BallotTable } from './ballot.js';
-import type { BallotName, ClientRequest, TraceHeader } from './event.js';
 import { type Voters, votersOf } from './quorum.js';
-import { fault, type TraceFault } from './rule.js';
 import { ServerRecord } from './server.js';
 import { SlotRecord } from './slot.js';
 
