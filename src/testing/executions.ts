@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import type { Crash, Execution, Omission } from '../kernel/model/execution.js';
-import type { Model } from '../kernel/model/model.js';
+import type { Model, OmissionKind } from '../kernel/model/model.js';
 import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
 
 // biome-ignore lint/suspicious/noTsIgnore: where fast-check is installed there is nothing to expect
@@ -13,12 +13,13 @@ type Arbitrary<T> = import('fast-check').Arbitrary<T>;
  */
 export function executions(model: Model): Arbitrary<Execution> {
   const { n, rounds, values = 2 } = model;
-  const { allowed, blamesProcesses, mostFailing } = failuresOf(model);
+  const { allowed, lossOf, mostFailing } = failuresOf(model);
   const fc = loadFastCheck();
   const inputs = fc.array(fc.nat(values - 1), { minLength: n, maxLength: n });
-  if (!blamesProcesses)
+  const betweenCorrect = lossOf(false, false);
+  if (betweenCorrect)
     return fc
-      .tuple(inputs, losses(fc, model))
+      .tuple(inputs, losses(fc, model, betweenCorrect))
       .map(([proposed, omissions]) => allowed({ inputs: proposed, crashes: [], omissions }, model));
   const faulty = fc.uniqueArray(fc.nat(n - 1), {
     maxLength: rounds === 0 ? 0 : mostFailing(model),
@@ -73,16 +74,18 @@ function failing(fc: FastCheck, process: number, model: Model): Arbitrary<Failin
   });
 }
 
-/** Up to f messages of each round. The message from p to q has the number n·p + q. */
-function losses(fc: FastCheck, { n, f, rounds }: Model): Arbitrary<readonly Omission[]> {
+/** The lost messages of each round. The message from p to q has the number n·p + q. */
+function losses(fc: FastCheck, model: Model, kind: OmissionKind): Arbitrary<readonly Omission[]> {
+  const { n, rounds } = model;
+  const maxLength = failuresOf(model).mostLost(model);
   const processes = [...new Array(n).keys()];
   const message = fc.nat(n * n - 1).filter((it) => it % (n + 1) !== 0);
-  const ofRound = fc.uniqueArray(message, { maxLength: f, size: 'max' }).map((it) => new Set(it));
+  const ofRound = fc.uniqueArray(message, { maxLength, size: 'max' }).map((it) => new Set(it));
   return fc.array(ofRound, { minLength: rounds, maxLength: rounds }).map((all) =>
     all.flatMap((lost, i) =>
       processes.map((process): Omission => {
         const peers = processes.filter((q) => lost.has(n * process + q));
-        return { process, round: i + 1, kind: 'network', peers };
+        return { process, round: i + 1, kind, peers };
       }),
     ),
   );

@@ -79,6 +79,10 @@ export interface FailureKind extends FailureModel {
   condition(f: number): string;
   /** The kinds of omissions that an execution may have. */
   readonly omits: readonly OmissionKind[];
+  /** The kind of omission that can lose a message between running processes; undefined if none. */
+  lossOf(isSenderFaulty: boolean, isReceiverFaulty: boolean): OmissionKind | undefined;
+  /** A round loses at most this many messages. */
+  mostLost(model: Model): number;
   /** At most this many processes become faulty in one round. */
   readonly mostAtOnce: number;
   /** At most this many processes of a model crash or omit. */

@@ -68,6 +68,9 @@ function faultyProcesses(
     allows: `a faulty process may only ${may}`,
     rangeOfF: (n) => `of n=${count(n, 'process')}, 0 to ${n} can be faulty`,
     omits,
+    lossOf: (isSenderFaulty, isReceiverFaulty) =>
+      omits.find((kind) => (kind === 'send' ? isSenderFaulty : isReceiverFaulty)),
+    mostLost: ({ n }) => n * (n - 1),
     mostAtOnce,
     condition: (f) =>
       f > 0 ? `up to f=${f} of them may ${may}` : `nobody ${mayOmit ? 'is faulty' : 'crashes'}`,

@@ -19,6 +19,8 @@ export const MESSAGE_LOSS: FailureKind = {
   condition: (f) =>
     f > 0 ? `up to f=${count(f, 'message')} may be lost in each round` : 'no message is lost',
   omits: ['network'],
+  lossOf: () => 'network',
+  mostLost: ({ f }) => f,
   mostAtOnce: 0,
   mostFailing: () => 0,
   allowed,

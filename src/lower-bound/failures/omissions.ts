@@ -34,3 +34,21 @@ export function faultyIn({ crashes, omissions = [] }: Execution): ReadonlySet<nu
   const faults = omissions.filter(({ kind }) => isFault(kind));
   return new Set([...crashes, ...faults].map(({ process }) => process));
 }
+
+/** The execution without the failures after `round`. */
+export function upToRound(
+  { inputs, crashes, omissions = [] }: Execution,
+  round: number,
+): Execution {
+  const isPast = (it: { readonly round: number }) => it.round <= round;
+  return withFailures(inputs, crashes.filter(isPast), omissions.filter(isPast));
+}
+
+/** An execution that has no list of omissions unless it needs one. */
+export function withFailures(
+  inputs: Execution['inputs'],
+  crashes: Execution['crashes'],
+  omissions: readonly Omission[],
+): Execution {
+  return { inputs, crashes, ...(omissions.length > 0 && { omissions }) };
+}

@@ -1,5 +1,5 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
+import type { Model, OmissionKind } from '../../kernel/model/model.js';
 import { Random } from '../../random.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 
@@ -11,7 +11,8 @@ import { failuresOf } from '../failures/failure-kinds.js';
  */
 export function* randomExecutions(model: Model, seed: number): Generator<Execution, never> {
   const random = new Random(seed);
-  if (!failuresOf(model).blamesProcesses) for (;;) yield losingMessages(model, random);
+  const betweenCorrect = failuresOf(model).lossOf(false, false);
+  if (betweenCorrect) for (;;) yield losingMessages(model, betweenCorrect, random);
   for (;;) {
     yield likeInTheProof(model, random);
     yield anyExecution(model, random);
@@ -111,7 +112,7 @@ const MOST_LOST = 1 << 22;
  * Independent losses seldom hide anything for long. So the network keeps one trouble for some
  * rounds, and then has another one.
  */
-function losingMessages(model: Model, random: Random): Execution {
+function losingMessages(model: Model, kind: OmissionKind, random: Random): Execution {
   const inputs = anyInputs(model, random);
   const processes = [...inputs.keys()];
   const duration = 1 + random.below(model.rounds + 1);
@@ -119,7 +120,7 @@ function losingMessages(model: Model, random: Random): Execution {
   let isLost = trouble(inputs, random);
   for (let round = 1; round <= model.rounds; round++) {
     if (random.below(duration) === 0) isLost = trouble(inputs, random);
-    let left = Math.min(model.f, Math.floor(MOST_LOST / model.rounds));
+    let left = Math.min(failuresOf(model).mostLost(model), Math.floor(MOST_LOST / model.rounds));
     for (const process of random.shuffled(processes)) {
       if (left === 0) break;
       const lost = processes.filter((to) => to !== process && isLost(process, to));
@@ -128,7 +129,7 @@ function losingMessages(model: Model, random: Random): Execution {
         .slice(0, left)
         .sort((p, q) => p - q);
       left -= peers.length;
-      if (peers.length > 0) omissions.push({ process, round, kind: 'network', peers });
+      if (peers.length > 0) omissions.push({ process, round, kind, peers });
     }
   }
   return { inputs, crashes: [], ...(omissions.length > 0 && { omissions }) };
