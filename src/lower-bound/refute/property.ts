@@ -1,6 +1,7 @@
-import type { Value } from '../../kernel/model/execution.js';
+import type { Execution, Value } from '../../kernel/model/execution.js';
 import { faultyIn, isFault } from '../failures/omissions.js';
 import type { Predicate, Summary } from './algorithm.js';
+import type { RoundSnapshot } from './check.js';
 import type { Outcome } from './outcome.js';
 
 /**
@@ -15,6 +16,16 @@ export type Demand = 'agreement' | 'validity' | 'termination' | 'uniform';
 export interface OwnProperty {
   readonly name: string;
   readonly holds: Predicate;
+  /** What it demands of the rounds, besides. */
+  readonly invariant?: RoundInvariant;
+}
+
+/** A demand on every round, as a merged search and as a single run ask it. */
+export interface RoundInvariant {
+  /** @param snapshot makes copies of the states */
+  readonly holdsAfter: (round: number, snapshot: () => RoundSnapshot) => boolean;
+  /** Runs the algorithm, and finds the first round in which it does not hold. */
+  readonly violationIn: (execution: Execution) => Violation | undefined;
 }
 
 /** Every demand, in the order in which they are looked at. */
@@ -37,6 +48,8 @@ export interface Problem {
   /** So many different values may be decided: 1 in consensus, k in k-set agreement. */
   readonly agreement: number;
   readonly validity: Validity;
+  /** A merged search leaves out the executions for which this is false in some round. */
+  readonly within?: RoundInvariant['holdsAfter'];
 }
 
 /** Consensus as the theorem means it. */
@@ -59,7 +72,13 @@ export type Violation =
       readonly value: Value;
     }
   | { readonly property: 'termination'; readonly process: number }
-  | { readonly property: 'own'; readonly name: string; readonly reason: string | undefined };
+  | {
+      readonly property: 'own';
+      readonly name: string;
+      readonly reason: string | undefined;
+      /** Of an invariant: the first round after which it does not hold. */
+      readonly round?: number;
+    };
 
 /** An execution in which an algorithm breaks a property. */
 export interface Counterexample extends Outcome {
@@ -68,17 +87,23 @@ export interface Counterexample extends Outcome {
 
 /** The first property of the problem that the outcome breaks. */
 export function counterexample(outcome: Outcome, problem: Problem): Counterexample | undefined {
-  const violation = violationIn(summaryOf(outcome), problem);
+  const violation = violationIn(summaryOf(outcome), problem, outcome.execution);
   const { execution, decisions } = outcome;
   return violation && { execution, decisions, violation };
 }
 
-export function violationIn(summary: Summary, problem: Problem): Violation | undefined {
+/** Without the execution, invariants are left out. */
+export function violationIn(
+  summary: Summary,
+  problem: Problem,
+  execution?: Execution,
+): Violation | undefined {
   for (const property of problem.properties) {
     const violation =
       typeof property === 'string'
         ? VIOLATIONS[property](summary, problem)
-        : ownViolation(summary, property);
+        : (ownViolation(summary, property) ??
+          (execution && property.invariant?.violationIn(execution)));
     if (violation) return violation;
   }
   return undefined;
@@ -147,7 +172,7 @@ function ownViolation(summary: Summary, { name, holds }: OwnProperty): Violation
   return { property: 'own', name, reason: typeof answer === 'string' ? answer : undefined };
 }
 
-function summaryOf({ execution, decisions }: Outcome): Summary {
+export function summaryOf({ execution, decisions }: Outcome): Summary {
   const faulty = faultyIn(execution);
   const isMessageLost = execution.omissions?.some((it) => !isFault(it.kind) && it.peers.length > 0);
   return {

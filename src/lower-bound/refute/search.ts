@@ -3,6 +3,7 @@ import { Rows } from '../../collections/rows.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { runToEnd, type Work } from '../../work.js';
 import type { AlgorithmFault, NotDeterministicFault } from './fault.js';
 import { sameData } from './message.js';
 import type { Outcome } from './outcome.js';
@@ -24,19 +25,24 @@ export type Found =
  * Runs the algorithm in one execution after the other, at most `limit` of them, until one breaks a
  * property. With a ledger it also notices where an algorithm knows what no message told it.
  */
-export function search(
+export function search(...given: Parameters<typeof searching>): Found {
+  return runToEnd(searching(...given));
+}
+
+/** The same in steps; it yields how many executions were tried. */
+export function* searching(
   simulator: Simulator,
   executions: Iterable<Execution>,
   problem: Problem,
   limit: number,
   ledger?: DecisionsByView,
-): Found {
+): Work<Found> {
   let tried = 0;
   for (const execution of executions) {
     if (tried === limit) return { kind: 'limit', tried };
     const outcome = simulator.run(execution);
     if (outcome.kind === 'faulty') return outcome;
-    tried++;
+    yield ++tried;
     const fault = ledger?.enter(outcome);
     if (fault) return { kind: 'faulty', fault };
     const found = counterexample(outcome, problem);
