@@ -1,0 +1,56 @@
+/** A line of a log as the program wrote it. */
+export interface CleanLine {
+  readonly text: string;
+  /** The container or pod that a prefix names. */
+  readonly source: string | undefined;
+  /** How many characters were taken off before `text`: add it to a column. */
+  readonly offset: number;
+}
+
+/**
+ * Takes off what terminals and containers add to a line: colour codes, the prefixes of `docker
+ * compose` and `kubectl`, the time of `--timestamps`, and the JSON of Docker's log files. A program
+ * can write `name | ` itself, so a reader tries the line as it stands first.
+ */
+export function cleanLine(line: string): CleanLine {
+  const inner = inDockerFile(line);
+  const plain = (inner ?? line).replace(COLOUR, '');
+  const { 0: prefix, 1: container, 2: pod } = PREFIX.exec(plain)!;
+  return {
+    text: plain.slice(prefix.length),
+    source: container ?? pod,
+    offset: inner === undefined ? withColours(line, prefix.length) : DOCKER_FILE.length,
+  };
+}
+
+const COLOUR = /\u001b(?:\[[0-9;:?]{0,40}[A-Za-z]|\(B)/g;
+
+const SOURCE = String.raw`(\w[\w.@-]*) +\|(?: |$)|\[pod/([^\s/]+)/[^\s\]]+\](?: |$)`;
+
+/** Docker writes nanoseconds. Other times are the program's own. */
+const TIME =
+  String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d` +
+  String.raw`(?:\S+ std(?:out|err) F|\.\d{9}(?:Z|[+-]\d\d:\d\d))(?: |$)`;
+
+const PREFIX = new RegExp(`^(?:${SOURCE})?(?:${TIME})?`);
+
+const DOCKER_FILE = '{"log":"';
+
+function inDockerFile(line: string): string | undefined {
+  if (!line.startsWith(DOCKER_FILE)) return undefined;
+  try {
+    const { log, stream } = JSON.parse(line) as { log: string; stream?: unknown };
+    return stream === undefined ? undefined : log.trimEnd().replaceAll('\n', ' ');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Where a place in a line without its colour codes is in the line itself. */
+function withColours(line: string, place: number): number {
+  let offset = place;
+  if (line.includes('\u001b'))
+    for (const { 0: code, index } of line.matchAll(COLOUR))
+      if (index <= offset) offset += code.length;
+  return offset;
+}
