@@ -44,13 +44,21 @@ export function carried(
 function rootsOf(states: States, round: number, state: number): readonly number[] {
   let root = state;
   for (let k = round; k > 0; k--) root = states.levels[k]!.parents[root]!;
-  return Array.from({ length: states.levels[0]!.sizes[root]! }, (_, i) => i);
+  return identity(states.levels[0]!.sizes[root]!);
+}
+
+const identities: (readonly number[])[] = [];
+
+/** 0 … size−1. It is needed several times for each state, so it is made once. */
+function identity(size: number): readonly number[] {
+  identities[size] ??= Array.from({ length: size }, (_, i) => i);
+  return identities[size];
 }
 
 /** Per position of a state its root. */
 export function rootOfPositions(states: States, round: number, state: number): readonly number[] {
   const level = states.levels[round]!;
-  if (round === 0) return Array.from({ length: level.sizes[state]! }, (_, i) => i);
+  if (round === 0) return identity(level.sizes[state]!);
   const before = rootOfPositions(states, round - 1, level.parents[state]!);
   return membersOf(survivorsOf(states, round, state)).map((p) => before[p]!);
 }
@@ -89,7 +97,7 @@ function one(states: States, round: number, state: number, position: number): St
 }
 
 function imagesOf(size: number, renaming: number): ArrayLike<number> {
-  if (renaming === 0) return Array.from({ length: size }, (_, i) => i);
+  if (renaming === 0) return identity(size);
   return Renamings.of(size).images.subarray(renaming * size, (renaming + 1) * size);
 }
 
@@ -101,18 +109,16 @@ export function rootsUnder(
   images: ArrayLike<number>,
 ): readonly number[] {
   if (isIdentity(images)) return rootsOf(states, round, state);
-  if (round === 0) return Array.from(images);
+  if (round === 0) return identity(images.length).map((i) => images[i]!);
   const level = states.levels[round]!;
   const parent = level.parents[state]!;
   const size = level.before!.sizes[parent]!;
-  const codes = states.codes(size);
   const code = level.codes[state]!;
-  const members = membersOf(codes.decode(code).survivors);
+  const members = membersOf(states.codes(size).decode(code).survivors);
   const { images: all } = Renamings.of(size);
   const isMeant = (it: number): boolean =>
-    codes.renamed(code, all, it * size) === code &&
     members.every((p, i) => all[it * size + p] === members[images[i]!]);
-  const element = states.groups.at(level.before!.groups[parent]!).elements().find(isMeant);
+  const element = states.symmetries(size, level.before!.groups[parent]!, code).all.find(isMeant);
   if (element === undefined)
     throw new Error('a state stays the same under a renaming, but what it comes from does not');
   return rootsUnder(states, round - 1, parent, imagesOf(size, element));
@@ -132,7 +138,7 @@ export function stabilizer(
   const level = states.levels[round]!;
   if (round === 0) return halves(level.sizes[state]!, level.codes[state]!);
   return [
-    ...lifted(states, round, state, () => true),
+    ...lifted(states, round, state, 'generators'),
     ...kernel(states, round - 1, level.parents[state]!),
   ];
 }
@@ -140,10 +146,8 @@ export function stabilizer(
 /** The same for those that move none of the state's processes, but only crashed ones. */
 function kernel(states: States, round: number, state: number): readonly (readonly number[])[] {
   if (round === 0) return [];
-  const fixesAll = (images: ArrayLike<number>, survivors: readonly number[]): boolean =>
-    survivors.every((p) => images[p] === p);
   return [
-    ...lifted(states, round, state, fixesAll),
+    ...lifted(states, round, state, 'ofCrashed'),
     ...kernel(states, round - 1, states.levels[round]!.parents[state]!),
   ];
 }
@@ -156,22 +160,14 @@ function lifted(
   states: States,
   round: number,
   state: number,
-  isMeant: (images: ArrayLike<number>, survivors: readonly number[]) => boolean,
+  which: 'generators' | 'ofCrashed',
 ): readonly (readonly number[])[] {
   const level = states.levels[round]!;
   const parent = level.parents[state]!;
   const size = level.before!.sizes[parent]!;
   if (level.before!.groups[parent] === TRIVIAL) return [];
-  const codes = states.codes(size);
-  const code = level.codes[state]!;
-  const survivors = membersOf(codes.decode(code).survivors);
-  const { images } = Renamings.of(size);
-  const elements = states.groups.at(level.before!.groups[parent]!).elements();
-  return [...elements].flatMap((it) => {
-    if (it === 0 || codes.renamed(code, images, it * size) !== code) return [];
-    const its = imagesOf(size, it);
-    return isMeant(its, survivors) ? [rootsUnder(states, round - 1, parent, its)] : [];
-  });
+  const symmetries = states.symmetries(size, level.before!.groups[parent]!, level.codes[state]!);
+  return symmetries[which].map((it) => rootsUnder(states, round - 1, parent, imagesOf(size, it)));
 }
 
 /** Zeros come first, then ones; those of a kind may be exchanged. */

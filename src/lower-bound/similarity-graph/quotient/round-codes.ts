@@ -59,7 +59,7 @@ export class RoundCodes {
   encode(): number {
     const { survivors, reached } = this;
     let [code, weight] = [this.#offset[survivors]!, 1];
-    const base = 2 ** sizeOf(survivors) - 1;
+    const base = (1 << sizeOf(survivors)) - 1;
     for (const c of this.#crashing[survivors]!) {
       code += (gather(reached[c]!, survivors) - 1) * weight;
       weight *= base;
@@ -69,7 +69,7 @@ export class RoundCodes {
 
   decode(code: number): this {
     const survivors = this.#survivorsOf(code);
-    const base = 2 ** sizeOf(survivors) - 1;
+    const base = (1 << sizeOf(survivors)) - 1;
     let rest = code - this.#offset[survivors]!;
     for (const c of this.#crashing[survivors]!) {
       const digit = rest % base;

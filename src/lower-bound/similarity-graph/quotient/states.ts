@@ -4,6 +4,7 @@ import { Rows } from '../../../collections/rows.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { LimitReached, runToEnd, scaleProgress, type Work } from '../../../work.js';
+import { type CodeSymmetries, symmetriesOf } from './code-symmetries.js';
 import { Groups, TRIVIAL } from './group.js';
 import { Forgetting, type QuotientLevel } from './level.js';
 import { Orbits } from './orbits.js';
@@ -21,6 +22,7 @@ export class States {
   readonly #codes = new Map<number, RoundCodes>();
   readonly #orbits = new Map<number, Orbits>();
   readonly #levels: QuotientLevel[] = [];
+  readonly #symmetries = new Map<number, CodeSymmetries>();
 
   /**
    * @param limit how many states there may be after one round: beyond, `find` throws LimitReached
@@ -79,6 +81,17 @@ export class States {
     for (const level of this.levels.slice(1))
       state = level.parents.subarray(0, level.big).indexOf(state);
     return state;
+  }
+
+  /** The renamings in a group that leave a code alone; many states have both in common. */
+  symmetries(size: number, group: number, code: number): CodeSymmetries {
+    const key = group * 2 ** 32 + code;
+    let known = this.#symmetries.get(key);
+    if (known === undefined) {
+      known = symmetriesOf(this.codes(size), this.groups.at(group).elements(), code);
+      this.#symmetries.set(key, known);
+    }
+    return known;
   }
 
   codes(size: number): RoundCodes {
