@@ -27,12 +27,30 @@ export function shrink(
   limit: number,
 ): Shrunk {
   const same = { ...problem, properties: [brokenProperty(found, problem)] };
-  const shrinker = new Shrinker(simulator, same, found, limit);
+  let smallest = found;
+  const shrinker = new Shrinker(simulator, found.execution, limit, (execution) => {
+    const outcome = simulator.runOnce(execution);
+    const smaller = outcome.kind === 'ran' ? counterexample(outcome, same) : undefined;
+    smallest = smaller ?? smallest;
+    return smaller !== undefined;
+  });
   const minimal = shrinker.toTheEnd();
-  const { execution } = shrinker.current;
-  const decided = simulator.run(tidy(execution));
+  const decided = simulator.run(tidy(shrinker.current));
   const again = decided.kind === 'ran' ? counterexample(decided, same) : undefined;
-  return { counterexample: again ?? shrinker.current, runs: shrinker.runs, minimal };
+  return { counterexample: again ?? smallest, runs: shrinker.runs, minimal };
+}
+
+/** The same for any other way to fail, such as an exception. */
+export function shrinkExecution(
+  simulator: Simulator,
+  execution: Execution,
+  stillFails: (execution: Execution) => boolean,
+  limit: number,
+): Execution {
+  const shrinker = new Shrinker(simulator, execution, limit, stillFails);
+  shrinker.toTheEnd();
+  const tidied = tidy(shrinker.current);
+  return stillFails(tidied) ? tidied : shrinker.current;
 }
 
 class Shrinker {
@@ -40,17 +58,14 @@ class Shrinker {
 
   constructor(
     readonly simulator: Simulator,
-    readonly problem: Problem,
-    public current: Counterexample,
+    public current: Execution,
     readonly limit: number,
+    readonly stillFails: (execution: Execution) => boolean,
   ) {}
 
   /** False where the limit was reached before. */
   toTheEnd(): boolean {
-    for (
-      let before: Counterexample | undefined;
-      before !== this.current && this.runs < this.limit;
-    ) {
+    for (let before: Execution | undefined; before !== this.current && this.runs < this.limit; ) {
       before = this.current;
       this.#dropCrashes();
       this.#dropOmissions();
@@ -64,9 +79,9 @@ class Shrinker {
   }
 
   #dropCrashes(): void {
-    const crashes = () => this.current.execution.crashes;
+    const crashes = () => this.current.crashes;
     this.#inPieces(crashes, (piece) => ({
-      ...this.current.execution,
+      ...this.current,
       crashes: crashes().filter((crash) => !piece.includes(crash)),
     }));
   }
@@ -75,7 +90,7 @@ class Shrinker {
    * What a process omits to send in the round in which it crashes may as well be lost by its crash.
    */
   #mergeIntoCrashes(): void {
-    for (const crash of this.current.execution.crashes) {
+    for (const crash of this.current.crashes) {
       const own = this.#omissions.find(
         (it) => it.kind === 'send' && it.process === crash.process && it.round === crash.round,
       );
@@ -114,15 +129,15 @@ class Shrinker {
   }
 
   get #omissions(): readonly Omission[] {
-    return this.current.execution.omissions ?? [];
+    return this.current.omissions ?? [];
   }
 
   #omitting(omissions: readonly Omission[]): Execution {
-    return withOmissions(this.current.execution, omissions);
+    return withOmissions(this.current, omissions);
   }
 
   #crashEarlier(): void {
-    for (const { process } of this.current.execution.crashes) {
+    for (const { process } of this.current.crashes) {
       for (let crash = this.#crashOf(process); crash.round > 1; crash = this.#crashOf(process)) {
         if (!this.#try(this.#with({ ...crash, round: crash.round - 1 }))) break;
       }
@@ -130,8 +145,8 @@ class Shrinker {
   }
 
   #deliverMore(): void {
-    for (const { process } of this.current.execution.crashes) {
-      const lost = () => lostTo(this.current.execution, this.#crashOf(process));
+    for (const { process } of this.current.crashes) {
+      const lost = () => lostTo(this.current, this.#crashOf(process));
       this.#inPieces(lost, (piece) => {
         const crash = this.#crashOf(process);
         return this.#with({
@@ -143,10 +158,10 @@ class Shrinker {
   }
 
   #evenInputs(): void {
-    const { inputs } = this.current.execution;
+    const { inputs } = this.current;
     const usual = 2 * inputs.filter((value) => value === 1).length > inputs.length ? 1 : 0;
     for (const [p, value] of inputs.entries()) {
-      const { execution } = this.current;
+      const execution = this.current;
       if (value !== usual) this.#try({ ...execution, inputs: execution.inputs.with(p, usual) });
     }
   }
@@ -156,19 +171,21 @@ class Shrinker {
    * anew after every success.
    */
   #inPieces<T>(list: () => readonly T[], without: (piece: readonly T[]) => Execution): void {
-    for (let size = list().length; size >= 1; size = Math.floor(size / 2)) {
-      for (let from = 0; this.runs < this.limit && from < list().length; ) {
-        if (!this.#try(without(list().slice(from, from + size)))) from += size;
+    let items = list();
+    for (let size = items.length; size >= 1; size = Math.floor(size / 2)) {
+      for (let from = 0; this.runs < this.limit && from < items.length; ) {
+        if (this.#try(without(items.slice(from, from + size)))) items = list();
+        else from += size;
       }
     }
   }
 
   #crashOf(process: number): Crash {
-    return this.current.execution.crashes.find((crash) => crash.process === process)!;
+    return this.current.crashes.find((crash) => crash.process === process)!;
   }
 
   #with(crash: Crash): Execution {
-    const { execution } = this.current;
+    const execution = this.current;
     return {
       ...execution,
       crashes: execution.crashes.map((other) => (other.process === crash.process ? crash : other)),
@@ -178,10 +195,9 @@ class Shrinker {
   #try(execution: Execution): boolean {
     if (this.runs >= this.limit || !this.simulator.allows(execution)) return false;
     this.runs++;
-    const outcome = this.simulator.runOnce(execution);
-    const found = outcome.kind === 'ran' ? counterexample(outcome, this.problem) : undefined;
-    this.current = found ?? this.current;
-    return found !== undefined;
+    if (!this.stillFails(execution)) return false;
+    this.current = execution;
+    return true;
   }
 }
 
