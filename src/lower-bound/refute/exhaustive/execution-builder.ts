@@ -1,6 +1,7 @@
 import type { Crash, Execution, Omission, Value } from '../../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../../kernel/model/model.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
+import { isFault, lostBy } from '../../failures/omissions.js';
 import type { Failing } from './cohorts.js';
 import { memberOf } from './cohorts.js';
 import type { Receivers, Reception } from './reception.js';
@@ -82,10 +83,8 @@ export class ExecutionBuilder {
       this.#crashes.push({ process, round, reaches: reaches.map((to) => to.process) });
     }
     for (const { from, to } of lost.filter((it) => !it.from.crashes)) {
-      const isSent = from.isFaulty && this.#kinds.includes('send');
-      if (this.#kinds.includes('network')) this.#omit(from.process, 'network', round, to.process);
-      else if (isSent) this.#omit(from.process, 'send', round, to.process);
-      else this.#omit(to.process, 'receive', round, from.process);
+      const { kind, process, peer } = this.#blame(from, to)!;
+      this.#omit(process, kind, round, peer);
     }
     if (step.reception.behaviour.isAnonymous) this.#places = reordered(this.#places, hearers);
   }
@@ -104,12 +103,24 @@ export class ExecutionBuilder {
   /** The senders whose message to the process is lost, when it hears `heard` of the cohort. */
   #lostOf(cohort: readonly Sender[], to: Sender, heard: number): readonly Sender[] {
     const others = cohort.filter(({ process }) => process !== to.process);
-    const mayLose = (from: Sender) =>
-      from.crashes ||
-      this.#kinds.includes('network') ||
-      (from.isFaulty && this.#kinds.includes('send')) ||
-      (to.isFaulty && this.#kinds.includes('receive'));
+    const mayLose = (from: Sender) => from.crashes || this.#blame(from, to) !== undefined;
     return others.filter(mayLose).slice(0, others.length - heard);
+  }
+
+  /** The first kind of omission that can lose this message, and whose omission it is. */
+  #blame(from: Sender, to: Sender) {
+    for (const kind of this.#kinds) {
+      for (const [own, other] of [
+        [from, to],
+        [to, from],
+      ] as const) {
+        const [process, peer] = [own.process, other.process];
+        const [sender] = lostBy({ process, kind, round: 1, peers: [peer] })[0]!;
+        if (sender === from.process && (own.isFaulty || !isFault(kind)))
+          return { kind, process, peer };
+      }
+    }
+    return undefined;
   }
 
   #omit(process: number, kind: OmissionKind, round: number, peer: number): void {
