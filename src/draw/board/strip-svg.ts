@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { properties } from '../svg-style.js';
-import { type BoardSpot, caption, stroke, tag } from './signs.js';
+import { type BoardSpot, caption, disc, stroke, tag } from './signs.js';
 
 /**
  * A whole chain at a glance: a row for each process, a column for each execution. A row is as thick
@@ -19,7 +19,15 @@ export interface ChainStrip {
   readonly words: string;
 }
 
-const [LEFT, RIGHT] = [30, 16];
+/** How to read a strip. */
+export const STRIP_KEY =
+  'The chain of runs, from left to right. A band is solid while its process proposes 1, and ' +
+  'thins as its messages are lost.';
+
+const [LEFT, RIGHT] = [48, 28];
+
+/** Narrower columns have no gap between them. */
+const LEAST_COLUMN = 12;
 
 /** The strip as an element of a page; `row` is the height of a row. */
 export function stripSvg(strip: ChainStrip, width: number, row: number): string {
@@ -30,10 +38,11 @@ export function stripSvg(strip: ChainStrip, width: number, row: number): string 
 
 /** The strip as a file, below a title. */
 export function stripPoster(strip: ChainStrip, title: string): string {
-  const size = { width: 1000, height: strip.model.n * 40 + 100 };
+  const size = { width: 1000, height: strip.model.n * 40 + 120 };
   const style =
     `svg{${properties('light')};font:15px sans-serif;fill:var(--sv-ink)}` +
-    '.voice{stroke:var(--sv-ink)}rect,.voice:not(.solid){fill:var(--sv-paper)}' +
+    '.voice,.disc{stroke:var(--sv-ink)}.mid{text-anchor:middle}' +
+    'rect,.voice:not(.solid),.disc:not(.solid),.digit.solid{fill:var(--sv-paper)}' +
     '.held{stroke:var(--sv-lit);stroke-width:4}.name{font-weight:700}';
   return tag(
     'svg',
@@ -42,6 +51,7 @@ export function stripPoster(strip: ChainStrip, title: string): string {
     tag('rect', size),
     caption('name', [20 + LEFT, 28], title),
     tag('g', { transform: 'translate(20 54)' }, ...shapes(strip, 960, 40)),
+    caption('quiet', [20 + LEFT, size.height - 20], STRIP_KEY),
   );
 }
 
@@ -49,19 +59,25 @@ function shapes(strip: ChainStrip, width: number, row: number): readonly string[
   const { model, executions, columns = 0, place, isTorn, words } = strip;
   const step = (width - LEFT - RIGHT) / Math.max(columns, executions.length);
   const [end, base] = [LEFT + step * executions.length, model.n * row + 5];
+  const gap = step < LEAST_COLUMN ? 0 : 2 / step;
   const rows = Array.from({ length: model.n }, (_, p) => {
     const y = (p + 0.5) * row;
-    const outlines = stretches(executions, p).map((indices) => {
+    const parts = gap > 0 ? executions.map((_, i) => [i]) : stretches(executions, p);
+    const outlines = parts.map((indices) => {
       const upper = indices.flatMap((i) =>
-        [i, i + 1].map(
+        [i + gap, i + 1 - gap].map(
           (at): BoardSpot => [LEFT + at * step, y - voice(model, executions[i]!, p) * row * 0.4],
         ),
       );
       const lower = upper.map(([x, top]): BoardSpot => [x, 2 * y - top]).reverse();
-      const kind = executions[indices[0]!]!.inputs[p] === 1 ? 'voice solid' : 'voice';
+      const value = executions[indices[0]!]!.inputs[p];
+      const kind = value === 1 ? 'voice solid' : 'voice';
       return stroke(kind, ...upper, ...lower, upper[0]!);
     });
-    return caption('quiet', [4, y], `p${p}`) + outlines.join('');
+    const proposal = (x: number, i: number): string =>
+      disc([x, y], String(executions.at(i)!.inputs[p]), Math.min(12, row * 0.47));
+    const ends = proposal(LEFT - 14, 0) + proposal(end + 14, -1);
+    return caption('quiet', [0, y], `p${p}`) + outlines.join('') + ends;
   });
   const x = LEFT + (place ?? 0) * (end - LEFT);
   return [

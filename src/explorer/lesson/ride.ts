@@ -27,7 +27,7 @@ export class ChainRide {
     this.strip = {
       model: chain.model,
       executions,
-      words: `${grouped(this.steps)} steps, still 0. ${STRIP_KEY}`,
+      words: `${grouped(this.steps)} steps. They decide 0 all along this line.`,
     };
   }
 
@@ -59,6 +59,3 @@ export class ChainRide {
     return this.#indexed.at(BigInt(step)).execution;
   }
 }
-
-/** How to read a strip. */
-export const STRIP_KEY = 'Thin: sends less. Solid: proposes 1.';

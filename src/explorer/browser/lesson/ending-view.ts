@@ -81,8 +81,10 @@ function waysOn(steps: number): HTMLElement {
     ),
     way(
       'Shorter?',
-      'The textbook takes 148 steps, the best trick here 100, the shortest chain 43.',
+      `The textbook takes 148 steps, ${steps > 100 ? 'the best' : 'this'} trick 100. ` +
+        'The shortest chain has 43, and changes several things at once.',
       steps > 100 ? link('lesson=trick', 'Try another trick') : undefined,
+      h('code', {}, 'sameview generate -n 4 -f 2 --strategy shortest'),
     ),
     way(
       'As in the lecture.',

@@ -1,5 +1,4 @@
 import type { Game } from '../../lesson/game.js';
-import { STRIP_KEY } from '../../lesson/ride.js';
 import type { Play } from '../../lesson/scene.js';
 import { BoardView } from '../board-view.js';
 import { set } from '../dom.js';
@@ -75,7 +74,7 @@ export class PuzzleView implements SceneView {
 
   #draw(play: Play, motion: Parameters<BoardView['show']>[1]): void {
     const { model, columns } = this.game.puzzle;
-    const words = `A column per run. ${STRIP_KEY}`;
+    const words = 'They decide 0 all along this line.';
     if (columns)
       this.#strip.show({ model, columns, executions: play.runs, isTorn: play.isBroken, words });
     this.#board.show(this.game.board(play), motion);

@@ -1,5 +1,5 @@
 import { grouped } from '../../../words/grouped.js';
-import { type ChainRide, STRIP_KEY } from '../../lesson/ride.js';
+import type { ChainRide } from '../../lesson/ride.js';
 import { BoardView } from '../board-view.js';
 import { button } from '../button.js';
 import { h } from '../dom.js';
@@ -82,7 +82,7 @@ export class RideView implements SceneView {
     this.#strip.show({
       ...strip,
       place,
-      words: `Step ${grouped(step)} of ${grouped(steps)}. ${STRIP_KEY}`,
+      words: `Step ${grouped(step)} of ${grouped(steps)}. They decide 0 along this line.`,
     });
     this.#board.show(this.ride.board(step));
   }

@@ -1,4 +1,4 @@
-import { type ChainStrip, stripSvg } from '../../../draw/board/strip-svg.js';
+import { type ChainStrip, STRIP_KEY, stripSvg } from '../../../draw/board/strip-svg.js';
 import { roomIn } from '../board-view.js';
 import { h } from '../dom.js';
 
@@ -31,7 +31,7 @@ export class StripView {
   readonly element = h('div', { class: 'chain-strip' });
   #strip: ChainStrip | undefined;
 
-  constructor(readonly row = 14) {
+  constructor(readonly row = 17) {
     new ResizeObserver(() => requestAnimationFrame(() => this.show(this.#strip))).observe(
       this.element,
     );
@@ -41,5 +41,6 @@ export class StripView {
     this.#strip = strip;
     if (strip === undefined || this.element.clientWidth === 0) return;
     this.element.innerHTML = stripSvg(strip, roomIn(this.element)[0], this.row);
+    this.element.prepend(h('p', {}, STRIP_KEY));
   }
 }
