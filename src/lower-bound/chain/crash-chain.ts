@@ -10,9 +10,18 @@ import { pathName, slideName } from './name.js';
  * speak again (theory, any f; for rounds = 1 the slides' α_j^i and β_j^i).
  */
 export function crashChain(model: Model): Chain {
+  const recursion = new Recursion(model.n, model.rounds);
+  return chainOfTurns(model, (i) => recursion.turn(i), pathName);
+}
+
+/** The chain whose turn i leads from α^i to α^(i+1). For one round it has the slides' names. */
+export function chainOfTurns(
+  model: Model,
+  turnOf: (i: number) => Lemma,
+  nameOf: Chain['name'],
+): Chain {
   const { n, rounds } = model;
-  const recursion = new Recursion(n, rounds);
-  const turns = Array.from({ length: n }, (_, i) => recursion.turn(i));
+  const turns = Array.from({ length: n }, (_, i) => turnOf(i));
   const derivation: Lemma = {
     kind: 'lemma',
     title: 'α^0 to α^n',
@@ -21,7 +30,7 @@ export function crashChain(model: Model): Chain {
     parts: () => turns,
   };
   const start = { inputs: new Array<Value>(n).fill(0), crashes: [] };
-  const name = rounds === 1 ? (path: readonly Place[]) => slideName(n, path) : pathName;
+  const name = rounds === 1 ? (path: readonly Place[]) => slideName(n, path) : nameOf;
   return { model, start, derivation, name };
 }
 

@@ -1,8 +1,9 @@
-import type { Omission, Value } from '../../kernel/model/execution.js';
+import type { Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Chain, Place } from './chain.js';
+import type { Chain } from './chain.js';
+import { chainOfTurns } from './crash-chain.js';
 import { type Change, type Derivation, type Lemma, reverse } from './derivation.js';
-import { changeName, slideName } from './name.js';
+import { changeName } from './name.js';
 
 /**
  * The chain of lost messages from α^0 to α^n, for f ≥ n−1 ≥ 1 and any number r of rounds. It has
@@ -10,19 +11,8 @@ import { changeName, slideName } from './name.js';
  * chain of the slides.
  */
 export function lossChain(model: Model): Chain {
-  const { n, rounds } = model;
-  const recursion = new Recursion(n, rounds);
-  const turns = Array.from({ length: n }, (_, i) => recursion.turn(i));
-  const derivation: Lemma = {
-    kind: 'lemma',
-    title: 'α^0 to α^n',
-    length: BigInt(n) * turns[0]!.length,
-    effect: turns.flatMap((turn) => turn.effect),
-    parts: () => turns,
-  };
-  const start = { inputs: new Array<Value>(n).fill(0), crashes: [] };
-  const name = rounds === 1 ? (path: readonly Place[]) => slideName(n, path) : changeName;
-  return { model, start, derivation, name };
+  const recursion = new Recursion(model.n, model.rounds);
+  return chainOfTurns(model, (i) => recursion.turn(i), changeName);
 }
 
 /**
