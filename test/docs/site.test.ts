@@ -83,9 +83,20 @@ test('the map of the code has a row for each layer, and says all arrows', () => 
   expect(drawn.map(([, ...ends]) => ends)).toEqual(arrows.map(([, ...ends]) => ends));
 });
 
-test('the first page leads into the lesson', async (context) => {
+test('indices and exponents are set as such, and names with an underscore stay', () => {
+  const page = (name: string) => readFileSync(`${DIST}docs/explanation/${name}.html`, 'utf8');
+  expect(page('one-idea')).toContain('n(2n−1)<sup>r</sup>');
+  expect(page('short')).toContain('T<sub>k+1</sub>');
+  expect(page('formal')).toContain('>n_minus_one<');
+});
+
+test('the first page shows the lesson, and leads into it', async (context) => {
   await chromium.start(context);
   const { page, complaints } = await chromium.visit(home);
+  await page
+    .frameLocator('iframe')
+    .getByRole('button', { name: 'Change the value of p1' })
+    .waitFor();
   await page.getByRole('link', { name: 'Start', exact: true }).click();
   await page.getByRole('button', { name: 'Change the value of p1' }).click();
   await page.getByText('so they must decide 0').waitFor();

@@ -89,7 +89,8 @@ export class LessonPage implements Mode, LessonStage {
     this.#isPresented = address.has('present');
     set(this.element, 'data-presented', this.#isPresented);
     this.#showHead();
-    this.#title.focus();
+    // Inside another page, the lesson does not take the keyboard unasked.
+    if (window === top || document.hasFocus()) this.#title.focus();
     this.#view = this.#viewOf(this.#scene);
     fill(this.#content, this.#view.content);
     fill(this.#footer, this.#view.buttons, this.#next);

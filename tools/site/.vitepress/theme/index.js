@@ -4,7 +4,7 @@ import { h } from 'vue';
 import { commandsIn } from '../../console-block.ts';
 import './style.css';
 
-/** The first page, and the page about the lesson, begin with the way into it. */
+/** The first page, and the page about the lesson, begin with the lesson itself. */
 const Start = {
   setup() {
     const { page } = useData();
@@ -14,6 +14,7 @@ const Start = {
         h('strong', 'Why do f crashes cost f + 1 rounds?'),
         h('p', 'Find the proof yourself, here in the browser. There is nothing to install.'),
         h('a', { href: withBase('/lesson.html'), target: '_self' }, 'Start'),
+        h('iframe', { src: withBase('/lesson.html'), title: 'The lesson, to play here' }),
       ]);
   },
 };
