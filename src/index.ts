@@ -10,7 +10,12 @@
  */
 
 export { layOutPicture } from './draw/lay-out-picture.js';
-export { link, type Picture, single, strip } from './draw/picture.js';
+export {
+  link as linkPicture,
+  type Picture,
+  single as runPicture,
+  strip as chainPicture,
+} from './draw/picture.js';
 export { svg as toSvg } from './draw/svg.js';
 export { text as toText } from './draw/text.js';
 export { tikz as toTikz } from './draw/tikz.js';
@@ -24,13 +29,13 @@ export type { Similarity } from './kernel/chain/similarity.js';
 export type { Accepted, Rejected, Verdict } from './kernel/chain/verdict.js';
 export type { Crash, Execution, Omission } from './kernel/model/execution.js';
 export { type Model, modelFault } from './kernel/model/model.js';
-export { at, type Chain, type Step, Walk } from './lower-bound/chain/chain.js';
-export { length } from './lower-bound/chain/derivation.js';
+export { at as stepAt, type Chain, type Step, Walk } from './lower-bound/chain/chain.js';
+export { length as countLinks } from './lower-bound/chain/derivation.js';
 export { explainRejection } from './lower-bound/chain/explain-rejection.js';
 export { readChain } from './lower-bound/chain/format/read.js';
 export { chainWriter } from './lower-bound/chain/format/write.js';
 export { formatExecution, parseExecution } from './lower-bound/chain/notation.js';
-export { short } from './lower-bound/chain/short/short.js';
+export { short as shortChain } from './lower-bound/chain/short/short.js';
 export { textbook } from './lower-bound/chain/textbook.js';
 export type { Algorithm } from './lower-bound/refute/algorithm.js';
 export type { Refutation } from './lower-bound/refute/refutation.js';

@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
+import { readRun, shortChain, stepAt, textbook } from '../src/index.js';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 
@@ -40,4 +42,28 @@ test('a class is the same, whichever entry it comes from', async () => {
   );
   expect(root.Checker).toBeTypeOf('function');
   expect(root.Checker).toBe(kernel.Checker);
+});
+
+test('a chain can be iterated again and again, and lazily', () => {
+  const chain = shortChain({ n: 3, f: 1, rounds: 1 });
+  const steps = Array.from({ length: 9 }, (_, i) => stepAt(chain, BigInt(i)));
+  expect([...chain, ...chain]).toEqual([...steps, ...steps]);
+  const [, second] = textbook({ n: 30, f: 28, rounds: 28 });
+  expect(second?.witness).toBe(1);
+});
+
+test('a reader takes a string, bytes, and streams that are cut anywhere', async () => {
+  const text = 'p0: ä😀 x\n';
+  const bytes = new TextEncoder().encode(text);
+  const expected = await readRun([bytes]);
+  expect(JSON.stringify(expected)).toContain('ä😀');
+  for (const source of [text, bytes, Readable.from(text.split('')), new Blob([text]).stream()])
+    expect(await readRun(source)).toEqual(expected);
+});
+
+test('the package has every file that its README links to', () => {
+  const { files } = JSON.parse(readFileSync(`${ROOT}package.json`, 'utf8'));
+  const links = readFileSync(`${ROOT}README.md`, 'utf8').match(/(?<=\]\()[^)#:]+(?=[)#])/g)!;
+  const isPacked = (link: string) => files.some((it: string) => `${link}/`.startsWith(`${it}/`));
+  expect(links.filter((link) => !isPacked(link))).toEqual([]);
 });

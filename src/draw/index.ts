@@ -34,11 +34,14 @@ export { overview } from './overview.js';
 export type { DrawnLink, DrawnStep, PictureCell } from './picture.js';
 export {
   type DrawnRun,
-  link,
+  /** @deprecated Now called linkPicture. */ link,
+  link as linkPicture,
   type Picture,
   type PictureOptions,
-  single,
-  strip,
+  /** @deprecated Now called runPicture. */ single,
+  single as runPicture,
+  /** @deprecated Now called chainPicture. */ strip,
+  strip as chainPicture,
 } from './picture.js';
 export type { DrawnRelation } from './relation.js';
 export { type SvgOptions, svg as toSvg } from './svg.js';

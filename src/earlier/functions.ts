@@ -1,4 +1,4 @@
-import type { Chunks } from '../input/input.js';
+import type { TextSource } from '../input/input.js';
 import * as similarities from '../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Execution } from '../kernel/model/execution.js';
@@ -16,6 +16,7 @@ import type { Limits } from '../lower-bound/refute/limits.js';
 import type * as loading from '../lower-bound/refute/load.js';
 import type { Recorder } from '../lower-bound/refute/recorder.js';
 import type { Refutation } from '../lower-bound/refute/refutation.js';
+import type { Method } from '../lower-bound/refute/refute.js';
 import * as refuting from '../lower-bound/refute/refute.js';
 import type { Replay, ReplaySetting } from '../lower-bound/refute/replay.js';
 import type { Instance } from '../replication/protocol/instance.js';
@@ -23,7 +24,9 @@ import * as replaying from '../replication/protocol/replay.js';
 import * as stepping from '../replication/protocol/step.js';
 import * as contests from '../replication/search/backoff.js';
 import * as duels from '../replication/search/duel.js';
+import type { Exploration, ExploreOptions } from '../replication/search/explore.js';
 import * as exploring from '../replication/search/explore.js';
+import type { Scheduled } from '../replication/search/schedule.js';
 import * as schedules from '../replication/search/schedule.js';
 import * as leading from '../replication/search/stable-leader.js';
 import { parseStory, type StoryResult } from '../replication/story/parse-story.js';
@@ -34,6 +37,7 @@ import * as traces from '../replication/trace/check.js';
 import type { TraceHeader } from '../replication/trace/event.js';
 import * as comparing from '../rollback-recovery/compare.js';
 import * as rollbacks from '../rollback-recovery/rollback-graph.js';
+import type { Workload } from '../rollback-recovery/workload.js';
 import * as workloads from '../rollback-recovery/workload.js';
 import { repeat, runToEnd, type Work } from '../work.js';
 
@@ -136,8 +140,8 @@ export function expand(proof: Proof<number>, accepted: Model | ProofAccepted): C
 }
 
 /** @deprecated Now in sameview/chain, for bytes as they arrive. */
-export function readProof(bytes: Uint8Array | Chunks): Promise<ProofResult> {
-  return proofs.readProof(bytes instanceof Uint8Array ? [bytes] : bytes);
+export function readProof(bytes: TextSource): Promise<ProofResult> {
+  return proofs.readProof(bytes);
 }
 
 /** @deprecated Now readShardResult in sameview/chain. */
@@ -148,8 +152,8 @@ export function readResult(bytes: Uint8Array, _tool: string): ReadShardResult {
 /** @deprecated Give the bytes as they arrive, as in `readStory([bytes])`. */
 export function readStory(bytes: Uint8Array): StoryResult;
 /** Reads a story. */
-export function readStory(chunks: Chunks): Promise<StoryResult>;
-export function readStory(input: Uint8Array | Chunks): StoryResult | Promise<StoryResult> {
+export function readStory(chunks: TextSource): Promise<StoryResult>;
+export function readStory(input: TextSource): StoryResult | Promise<StoryResult> {
   return input instanceof Uint8Array ? parseStory(input) : stories.readStory(input);
 }
 
@@ -173,7 +177,7 @@ export type Told = ReturnType<typeof tell>;
  * line is the header. A function in its place was told how many events were read.
  */
 export function checkTrace(
-  chunks: Chunks,
+  chunks: TextSource,
   header?: TraceHeader | ((events: number) => Promise<void>),
 ): Promise<traces.TraceVerdict> {
   return traces.checkTrace(chunks, typeof header === 'function' ? undefined : header);

@@ -19,6 +19,11 @@ export {
   /** @deprecated Now in sameview/draw. */ toMermaid,
 } from '../draw/index.js';
 export {
+  /** @deprecated Now linkPicture. */ link,
+  /** @deprecated Now runPicture. */ single,
+  /** @deprecated Now chainPicture. */ strip,
+} from '../draw/picture.js';
+export {
   /** @deprecated Now in sameview/refute. */ CODES,
   /** @deprecated Now in sameview/refute. */ type Code,
 } from '../input/codes.js';
@@ -57,6 +62,9 @@ export {
   /** @deprecated Now Sum in sameview/kernel. */ type Sum as Amount,
   /** @deprecated Now in sameview/kernel. */ type Value,
 } from '../kernel/index.js';
+export { /** @deprecated Now stepAt. */ at } from '../lower-bound/chain/chain.js';
+export { /** @deprecated Now countLinks. */ length } from '../lower-bound/chain/derivation.js';
+export { /** @deprecated Now shortChain. */ short } from '../lower-bound/chain/short/short.js';
 export {
   /** @deprecated Now in sameview/chain. */ type ChainFormat,
   /** @deprecated Now in sameview/chain. */ type ChainSink,

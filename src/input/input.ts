@@ -9,7 +9,15 @@ import { type Recognized, recognize } from './recognize.js';
 import { leadingSpaces } from './space.js';
 import { bytesOf } from './utf8.js';
 
+/** Bytes as they arrive. */
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+
+/** What every reader takes: a string, bytes, or a stream of either. */
+export type TextSource =
+  | string
+  | Uint8Array
+  | AsyncIterable<Uint8Array | string>
+  | Iterable<Uint8Array | string>;
 
 const BRACE = 0x7b;
 
@@ -53,7 +61,7 @@ export class Input implements AsyncIterable<Uint8Array> {
 }
 
 /** Reads as much of a text as it takes to tell its format. What is open already stays as it is. */
-export async function openInput(chunks: Chunks, reading = new Reading()): Promise<Input> {
+export async function openInput(chunks: TextSource, reading = new Reading()): Promise<Input> {
   if (chunks instanceof Input) return chunks;
   const rest = withoutFence(linesOf(chunks, reading), reading);
   const head = new GrowingBuffer();
@@ -64,10 +72,25 @@ export async function openInput(chunks: Chunks, reading = new Reading()): Promis
   }
 }
 
-async function* linesOf(chunks: Chunks, reading: Reading): AsyncGenerator<Uint8Array> {
+async function* linesOf(chunks: TextSource, reading: Reading): AsyncGenerator<Uint8Array> {
   const endings = new LineEndings();
-  for await (const chunk of inUtf8(chunks, reading)) yield endings.write(chunk);
+  for await (const chunk of inUtf8(chunksOf(chunks), reading)) yield endings.write(chunk);
   yield endings.end();
+}
+
+async function* chunksOf(source: TextSource): AsyncGenerator<Uint8Array> {
+  const isWhole = typeof source === 'string' || ArrayBuffer.isView(source);
+  // A piece of a string may end between the two halves of a character.
+  let half = '';
+  for await (const piece of isWhole ? [source] : source) {
+    if (typeof piece !== 'string') yield piece;
+    else {
+      const text = half + piece;
+      half = /[\ud800-\udbff]/.test(text.slice(-1)) ? text.slice(-1) : '';
+      yield bytesOf(text.slice(0, text.length - half.length));
+    }
+  }
+  if (half !== '') yield bytesOf(half);
 }
 
 /** Reads until there are as many bytes as wanted; says whether the text has ended before. */

@@ -1,6 +1,6 @@
 import { type Invalid, refused } from './diagnostic.js';
 import { GrowingBuffer } from './growing-buffer.js';
-import { type Chunks, type Input, openInput } from './input.js';
+import { type Input, openInput, type TextSource } from './input.js';
 import { tooLong } from './lines.js';
 
 /**
@@ -19,7 +19,7 @@ export interface Reader<Result> {
  * JSON needs the schema validator, which takes longer to load than all the rest.
  */
 export async function read<Result>(
-  chunks: Chunks,
+  chunks: TextSource,
   readerFor: (input: Input) => Promise<Reader<Result>> | Reader<Result>,
 ): Promise<Result | Invalid> {
   const input = await openInput(chunks);

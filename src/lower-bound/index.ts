@@ -8,14 +8,22 @@
 
 export type { Rows } from '../collections/rows.js';
 export type { Diagnostic, Invalid, Position } from '../input/diagnostic.js';
-export type { Chunks } from '../input/input.js';
+export type { Chunks, TextSource } from '../input/input.js';
 export {
   LimitReached,
   runToEnd,
   /** @deprecated Now called runToEnd. */ runToEnd as finish,
   type Work,
 } from '../work.js';
-export { at, type Chain, type Place, type Step, Walk } from './chain/chain.js';
+export {
+  /** @deprecated Now called stepAt. */ at,
+  at as stepAt,
+  type Chain,
+  type IterableChain,
+  type Place,
+  type Step,
+  Walk,
+} from './chain/chain.js';
 export {
   type ChainFault,
   type ChainJudgement,
@@ -30,7 +38,8 @@ export {
   effect,
   type Lemma,
   type Link,
-  length,
+  /** @deprecated Now called countLinks. */ length,
+  length as countLinks,
   type Reversal,
   reverse,
   title,
@@ -82,7 +91,10 @@ export type {
 export { shardSchema } from './chain/shard/schema.js';
 export { type Shard, type Stretch, stretchOf } from './chain/shard/shard.js';
 export { StretchCheck } from './chain/shard/stretch-check.js';
-export { short } from './chain/short/short.js';
+export {
+  /** @deprecated Now called shortChain. */ short,
+  short as shortChain,
+} from './chain/short/short.js';
 export { notBuilt, STRATEGIES, type Strategy } from './chain/strategy.js';
 export { textbook } from './chain/textbook.js';
 export type {

@@ -1,5 +1,5 @@
 import type { Diagnostic, Position } from '../../input/diagnostic.js';
-import type { Chunks } from '../../input/input.js';
+import type { TextSource } from '../../input/input.js';
 import { openInput } from '../../input/input.js';
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Accepted, Rejected } from '../../kernel/chain/verdict.js';
@@ -47,7 +47,7 @@ const MOST_KEPT = 100;
  * here. It stops at the first fault; with `all` it goes on as if a new chain began there.
  */
 export async function judgeChain(
-  chunks: Chunks,
+  chunks: TextSource,
   demands: ChainDemands,
   all = false,
 ): Promise<ChainJudgement> {

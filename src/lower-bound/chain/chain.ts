@@ -26,6 +26,17 @@ export interface Chain {
   readonly spelling?: ((execution: Execution) => Execution) | undefined;
 }
 
+/** A chain for `for (const { execution, witness } of chain)`. Each loop begins at its start. */
+export interface IterableChain extends Chain, Iterable<Step> {}
+
+export function iterable(chain: Chain): IterableChain {
+  return { ...chain, [Symbol.iterator]: ownSteps };
+}
+
+function ownSteps(this: Chain): Generator<Step> {
+  return stepsFrom(this);
+}
+
 /**
  * One level of the way from the whole derivation down to a link: part number `index` (from 0) of
  * `derivation`.

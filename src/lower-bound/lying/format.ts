@@ -1,7 +1,7 @@
 import type { Diagnostic, Invalid, Position } from '../../input/diagnostic.js';
 import { diagnosticOf, invalid } from '../../input/diagnostic.js';
 import { firstLine } from '../../input/format.js';
-import type { Chunks } from '../../input/input.js';
+import type { TextSource } from '../../input/input.js';
 import type { ModelGrammar, ModelLine } from '../../input/model-line.js';
 import { read } from '../../input/reader.js';
 import type { TextLine } from '../../input/text-line.js';
@@ -26,7 +26,7 @@ export interface CheckedWindows {
 const [MOST_BYTES, MOST_WINDOWS] = [32 << 20, 1000];
 
 /** Reads a file in the format `sameview/windows`, and checks the proof in it. */
-export function checkWindows(chunks: Chunks): Promise<CheckedWindows | Invalid> {
+export function checkWindows(chunks: TextSource): Promise<CheckedWindows | Invalid> {
   return read(chunks, ({ reading }) => new TextReader(new WindowsGrammar(), MOST_BYTES, reading));
 }
 

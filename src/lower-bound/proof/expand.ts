@@ -3,7 +3,8 @@ import type { Crash, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { Case, ProofAccepted } from '../../kernel/proof/verdict.js';
-import type { Chain, Place } from '../chain/chain.js';
+import type { IterableChain, Place } from '../chain/chain.js';
+import { iterable } from '../chain/chain.js';
 import { crashesBetween } from '../chain/changes-between.js';
 import {
   type Change,
@@ -30,14 +31,14 @@ import {
  * The chain that a proof stands for, from α^0 on; each lemma is expanded on demand. The kernel has
  * accepted the proof, and knows how long the chain of each lemma is.
  */
-export function expand(proof: Proof<number>, accepted: ProofAccepted): Chain {
+export function expand(proof: Proof<number>, accepted: ProofAccepted): IterableChain {
   const { model } = accepted;
-  return {
+  return iterable({
     model,
     start: { inputs: new Array<Value>(model.n).fill(0), crashes: [] },
     derivation: new Expansion(proof, accepted).theorem(),
     name: nameOf,
-  };
+  });
 }
 
 /** The way through the lemmas to the link that leads to an execution. */

@@ -1,10 +1,10 @@
-import type { Chunks } from '../../input/input.js';
+import type { TextSource } from '../../input/input.js';
 import { LONGEST } from '../../input/lines.js';
 import { read, WholeReader } from '../../input/reader.js';
 import type { StoryResult } from './parse-story.js';
 
 /** Reads a story. The schema validator takes long to load, so it is loaded only here. */
-export function readStory(chunks: Chunks): Promise<StoryResult> {
+export function readStory(chunks: TextSource): Promise<StoryResult> {
   return read<StoryResult>(chunks, async () => {
     const { parseStory } = await import('./parse-story.js');
     return new WholeReader(LONGEST, parseStory);

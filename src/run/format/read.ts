@@ -1,6 +1,6 @@
 import { decode } from '../../input/decode.js';
 import { withoutFrame } from '../../input/frame.js';
-import type { Chunks } from '../../input/input.js';
+import type { TextSource } from '../../input/input.js';
 import { read, WholeReader } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
 import { withVisibleNames } from '../named-run.js';
@@ -18,13 +18,13 @@ const LIMIT = 256 * 1024 * 1024;
  * Reads a run, as text or JSON, or from an export of OpenTelemetry or Jaeger; with `log`, a log
  * with vector clocks.
  */
-export async function readRun(chunks: Chunks, log?: LogOptions): Promise<RunResult> {
+export async function readRun(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
   const result = await readRaw(chunks, log);
   return result.kind === 'run' ? { ...result, ...withVisibleNames(result) } : result;
 }
 
 /** Most programs read runs as text, so the readers of other formats are loaded when needed. */
-function readRaw(chunks: Chunks, log?: LogOptions): Promise<RunResult> {
+function readRaw(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
   return read<RunResult>(chunks, async ({ isJson, format, reading }) => {
     if (format?.name === 'spans') {
       const { SpansReader } = await import('./spans/read-spans.js');

@@ -5,7 +5,7 @@ import {
   refused,
 } from '../../../input/diagnostic.js';
 import { documentReader } from '../../../input/document.js';
-import type { Chunks } from '../../../input/input.js';
+import type { TextSource } from '../../../input/input.js';
 import { LONGEST } from '../../../input/lines.js';
 import type { Located } from '../../../input/located.js';
 import { read, WholeReader } from '../../../input/reader.js';
@@ -50,7 +50,7 @@ const readDocument = documentReader('shard', shardSchema);
  * not agree with itself. Which version of sameview wrote it does not matter, so `_tool` is not used
  * any more: the version of the format says whether it can be read.
  */
-export function readShardResult(chunks: Chunks, _tool?: string): Promise<ReadShardResult> {
+export function readShardResult(chunks: TextSource, _tool?: string): Promise<ReadShardResult> {
   return read<ReadShardResult>(chunks, () => new WholeReader(LONGEST, parseShardResult));
 }
 

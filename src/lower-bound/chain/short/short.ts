@@ -1,6 +1,7 @@
 import type { Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import type { Chain } from '../chain.js';
+import type { IterableChain } from '../chain.js';
+import { iterable } from '../chain.js';
 import type { Change, Lemma, Link } from '../derivation.js';
 import { lemmaName } from '../name.js';
 import { notProvable, unbuilt } from '../provable.js';
@@ -13,18 +14,18 @@ import { Recursion } from './recursion.js';
  * process does not notice, and all crashes are used (docs: short chains).
  * @throws RangeError where it builds no chain: ask `notBuilt` first
  */
-export function short(model: Model): Chain {
+export function short(model: Model): IterableChain {
   const refused = notProvable(model) ?? unbuilt('short', model);
   if (refused) throw new RangeError(refused.message);
   const { n, f, rounds } = model;
   const derivation =
     rounds === 0 ? withoutRounds(n) : new Recursion(bestSplit(n, f, rounds)).whole();
-  return {
+  return iterable({
     model,
     start: { inputs: new Array<Value>(n).fill(0), crashes: [] },
     derivation,
     name: lemmaName,
-  };
+  });
 }
 
 /** Without any round, each process knows only its own input. */

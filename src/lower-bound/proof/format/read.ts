@@ -1,5 +1,5 @@
 import type { Diagnostic, Invalid, Position } from '../../../input/diagnostic.js';
-import type { Chunks } from '../../../input/input.js';
+import type { TextSource } from '../../../input/input.js';
 import type { ModelGrammar, ModelLine } from '../../../input/model-line.js';
 import { read, WholeReader } from '../../../input/reader.js';
 import type { TextLine } from '../../../input/text-line.js';
@@ -13,7 +13,7 @@ import { type Line, tokenize } from './tokens.js';
 const LIMIT = 1 << 20;
 
 /** Reads a proof, as text or JSON. */
-export function readProof(chunks: Chunks): Promise<ProofResult> {
+export function readProof(chunks: TextSource): Promise<ProofResult> {
   return read<ProofResult>(chunks, async ({ isJson, reading }) =>
     isJson
       ? new WholeReader(LIMIT, (await import('./json.js')).readJson)
