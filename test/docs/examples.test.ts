@@ -1,0 +1,31 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import ts from 'typescript';
+import { expect, test } from 'vitest';
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+const OPTIONS = {
+  module: ts.ModuleKind.NodeNext,
+  strict: true,
+  skipLibCheck: true,
+  types: ['node'],
+  lib: ['lib.es2023.d.ts'],
+};
+
+// An example with a wrong field still runs, and prints something. `npm run build` writes the types.
+test('the examples of the library fit the types of the package', () => {
+  const examples = new Map(
+    readdirSync(`${ROOT}docs/reference`, { recursive: true, encoding: 'utf8' })
+      .filter((page) => /^library.*\.md$/.test(page))
+      .flatMap((page) => {
+        const path = `${ROOT}docs/reference/${page}`;
+        const blocks = readFileSync(path, 'utf8').matchAll(/^```ts (\S+)\n([\s\S]*?)^```$/gm);
+        return Array.from(blocks, ([, name, code]) => [`${path}/${name}`, code!] as const);
+      }),
+  );
+  const host = ts.createCompilerHost(OPTIONS);
+  host.readFile = (file) => examples.get(file) ?? ts.sys.readFile(file);
+  const program = ts.createProgram([...examples.keys()], OPTIONS, host);
+  expect(examples.size).toBeGreaterThan(20);
+  expect(ts.formatDiagnostics(program.getSemanticDiagnostics(), host)).toBe('');
+});
