@@ -1,15 +1,17 @@
+import { stack } from '../../draw/arrange.js';
 import type { Figure } from '../../draw/figure.js';
 import { layOutPicture } from '../../draw/lay-out-picture.js';
+import { picture } from '../../draw/picture.js';
 import { nodeName, ringDrawing, ringFigure } from '../../draw/ring.js';
-import { rollback } from '../../draw/rollback.js';
 import { elements } from '../../draw/svg.js';
 import { list } from '../../words/list.js';
 import type { AnnotatedRun, RingSubject } from '../subject/subject.js';
+import { stepDiagram } from '../views/step-diagram.js';
 import type { Child } from './dom.js';
 import { fill, h, label, set, svgElement } from './dom.js';
 import { explained } from './views/glossary-panel.js';
 import { Dominoes, RunDrawing } from './views/run-drawing.js';
-import { SlotTable } from './views/slot-table.js';
+import { SlotView } from './views/slot-table.js';
 /** What a page shows of its subject in each step. */
 export interface StepView {
   readonly elements: readonly Child[];
@@ -23,23 +25,31 @@ export interface StepView {
 export function runView(subject: AnnotatedRun): StepView {
   const { run, title, steps, remarks } = subject;
   const [drawing, dominoes] = [new RunDrawing(subject), new Dominoes(steps)];
-  const slots = steps.some((it) => it.learned !== undefined) ? new SlotTable(steps) : undefined;
+  const slots = steps.some((it) => it.learned !== undefined) ? new SlotView(subject) : undefined;
+  const hasDiagram = slots === undefined || run.events.some((log) => log.length > 0);
+  let width: number | undefined;
   return {
     elements: [
       dominoes.element,
       slots?.element,
-      h('figure', {}, drawing.element),
+      hasDiagram ? h('figure', {}, drawing.element) : undefined,
       remarks.map((remark) => h('p', { class: 'notes' }, ...explained(remark))),
     ],
-    show(step) {
-      slots?.show(step);
-      dominoes.show(step);
+    show: (step) => dominoes.show(step),
+    draw(step, room) {
+      width = room;
+      slots?.show(step, room);
+      if (hasDiagram) drawing.show(step, room);
     },
-    draw: (step, width) => drawing.show(step, width),
     figure(step) {
-      const { words, kept, blamed } = steps[step]!;
-      const picture = rollback(run, [{ kept, orphan: blamed, name: words }], title);
-      return layOutPicture(picture, { size: 'full', width: 1600 });
+      const table = slots?.figure();
+      if (table && !hasDiagram) return table;
+      const { words } = steps[step]!;
+      const name = table ? undefined : words;
+      const cell = { diagram: stepDiagram(subject, step), name, relation: undefined };
+      const shown = picture(title, table?.description ?? words, [cell], undefined, {});
+      const diagram = layOutPicture(shown, { size: 'full', width });
+      return table ? { ...diagram, ...stack([table, diagram], 0, 'left') } : diagram;
     },
   };
 }

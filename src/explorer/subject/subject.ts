@@ -2,7 +2,7 @@ import type { Decisions } from '../../draw/execution-diagram.js';
 import type { Ring } from '../../draw/ring.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import type { SlotState } from '../../present/replication/slot-state.js';
+import type { SlotHistory, SlotStep } from '../../present/replication/slot-grid.js';
 import type { Run } from '../../run/run.js';
 
 /**
@@ -114,23 +114,13 @@ export interface AnnotatedRun extends SteppedSubject {
   readonly run: Run;
   readonly steps: readonly RunStep[];
   readonly remarks: readonly string[];
+  /** For the table of a replicated log. Left out: p0, p1 … and the words of Multi-Paxos. */
+  readonly slots?: Pick<SlotHistory, 'names' | 'words'> | undefined;
 }
 
-export interface RunStep {
-  readonly words: string;
+export interface RunStep extends SlotStep {
   /** How many events of each process are lit in this step. */
   readonly kept: readonly number[];
   /** The message that is the reason for this step. */
   readonly blamed: number | undefined;
-  /** What the servers of a replicated log learn in this step; at first what they know already. */
-  readonly learned?: readonly Learned[] | undefined;
-  /** What is said of each server, such as the ballot that it has promised. */
-  readonly standings?: readonly string[] | undefined;
-}
-
-/** From now on a server knows this of a slot. */
-export interface Learned {
-  readonly server: number;
-  readonly slot: number;
-  readonly state: SlotState;
 }

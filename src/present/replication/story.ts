@@ -1,6 +1,7 @@
 import type { Picture } from '../../draw/picture.js';
+import { type SlotTextOptions, tableText } from '../../draw/slots/slot-text.js';
 import { shortValue } from '../../replication/protocol/command.js';
-import { lastSlot, type Server } from '../../replication/protocol/server.js';
+import type { Server } from '../../replication/protocol/server.js';
 import { outcomesOf } from '../../replication/story/outcomes.js';
 import { runOf } from '../../replication/story/run-of.js';
 import type { Story, StoryEvent, StoryOutcome } from '../../replication/story/story.js';
@@ -8,11 +9,11 @@ import { count, plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
 import { visible } from '../../words/visible.js';
 import { renderPicture } from '../pictures/render.js';
-import type { Style } from '../style.js';
-import { columns } from '../table.js';
+import { PLAIN, type Style } from '../style.js';
 import { narrative } from './narrative.js';
 import { fitsText, runPicture } from './picture.js';
-import { slotState } from './slot-state.js';
+import { slotTables } from './slot-grid.js';
+import { storyHistory } from './story-slots.js';
 import { SAFETY_WORDS, storyEventWords, violationWords } from './words.js';
 
 /**
@@ -25,12 +26,12 @@ export function storyText(
   found: StoryOutcome,
   { steps, outcomes = false, style }: StoryStyle,
 ): string {
-  const words = steps ? stepByStep(story, found) : narrative(story, found);
+  const words = steps ? stepByStep(story, found, style) : narrative(story, found);
   const title = story.title === undefined ? '' : `${visible(story.title)}\n\n`;
   return (
-    `${title}Before:\n${slotTable(story.start)}` +
+    `${title}Before:\n${slotTable(story.start, style)}` +
     `${outcomes ? outcomeWords(story.start) : ''}\n${words}\n` +
-    `After:\n${slotTable(found.servers)}${machineWords(found)}\n` +
+    `After:\n${slotTable(found.servers, style)}${machineWords(found)}\n` +
     `${verdict(found, style)}${smallPicture(story, found)}`
   );
 }
@@ -59,13 +60,13 @@ function smallPicture(story: Story, found: StoryOutcome): string {
   return `\n${renderPicture(storyPicture(story, found), { format: 'text' })}`;
 }
 
-function stepByStep(story: Story, { events }: StoryOutcome): string {
-  let servers = story.start;
+function stepByStep(story: Story, { events }: StoryOutcome, style: Style): string {
+  let table = slotTable(story.start, style);
   const lines = events.map((event, i) => {
-    const before = slotTable(servers);
-    if (event.kind === 'action') servers = event.transition.servers;
-    const after = slotTable(servers);
-    return `${i + 1}. ${storyEventWords(event)}\n${after === before ? '' : after}`;
+    const before = table;
+    if (event.kind === 'action' && event.transition.events.length > 0)
+      table = slotTable(event.transition.servers, style);
+    return `${i + 1}. ${storyEventWords(event)}\n${table === before ? '' : table}`;
   });
   return lines.join('');
 }
@@ -132,45 +133,15 @@ export function storyData(
 /** How many slots are shown. The last ones are shown. */
 const MANY = 40;
 
-/** How wide a table may be: a terminal has 80 columns. */
-const WIDTH = 80;
-
-/**
- * What each server knows of each slot: `[a1]✓` is chosen and executed, `[a1]` chosen and not yet
- * executed, `a1 @2` accepted with ballot 2, and `-` means that it knows nothing. Slots that all
- * servers have executed share a column. What does not fit side by side stands below.
- */
-export function slotTable(servers: readonly Server[]): string {
-  const done = Math.min(...servers.map(({ machine }) => machine.executed));
-  const last = Math.max(
-    ...servers.map(({ chosen, votes }) => Math.max(lastSlot(chosen), lastSlot(votes))),
-  );
-  const first = Math.max(done + 1, last - MANY + 1);
-  const slots = Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
-  const before = first === 1 ? [] : [first === 2 ? '1' : `1–${first - 1}`];
-  const rows = servers.map((server) => [
-    `p${server.id}${server.isUp ? '' : ' (down)'}`,
-    ...before.map(() => (server.machine.executed >= first - 1 ? '✓' : '…')),
-    ...slots.map((slot) => cell(server, slot)),
-    `promised ${server.promised || 'nothing'}`,
-  ]);
-  return panels([['slot', ...before, ...slots.map(String), ''], ...rows]);
+/** What each server knows of each slot. Slots that all servers have executed share a column. */
+export function slotTable(servers: readonly Server[], style: Style = PLAIN): string {
+  const all = slotTables(storyHistory({ title: undefined, start: servers }), [0], MANY);
+  return tableText(all, all.tables[0]!, { paint: slotColours(style) });
 }
 
-/** Columns that fit on a terminal, in as many tables as it takes; each has the first column. */
-function panels(rows: readonly (readonly string[])[]): string {
-  const whole = columns(rows);
-  const widths = rows[0]!.map((_, i) => 2 + Math.max(...rows.map((row) => row[i]!.length)));
-  let [fits, width] = [1, widths[0]!];
-  while (fits < widths.length && width + widths[fits]! <= WIDTH) width += widths[fits++]!;
-  if (fits === widths.length || fits === 1) return whole;
-  const rest = rows.map(([name = '', ...cells]) => [name, ...cells.slice(fits - 1)]);
-  return `${columns(rows.map((row) => row.slice(0, fits)))}\n${panels(rest)}`;
-}
-
-function cell(server: Server, slot: number): string {
-  const state = slotState(server, slot);
-  if (state.kind === 'unknown') return '-';
-  if (state.kind === 'accepted') return `${state.value} @${state.ballot}`;
-  return `[${state.value}]${state.kind === 'executed' ? '✓' : ''}`;
+/** The colours of cells in a terminal. */
+export function slotColours(style: Style): SlotTextOptions['paint'] {
+  const { faint, warning, hint, good, bad } = style;
+  const looks = { unknown: faint, omitted: faint, accepted: warning, chosen: hint, executed: good };
+  return (text, { kind, mark }) => (mark === 'broken' ? bad : looks[kind])(text);
 }

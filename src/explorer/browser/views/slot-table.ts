@@ -1,85 +1,71 @@
-import type { SlotState } from '../../../present/replication/slot-state.js';
-import type { RunStep } from '../../subject/subject.js';
+import type { Figure, Item } from '../../../draw/figure.js';
+import { slotFigure } from '../../../draw/slots/slot-figure.js';
+import { cellWords, type SlotTables } from '../../../draw/slots/slot-tables.js';
+import { elements } from '../../../draw/svg.js';
+import { PAXOS_WORDS, slotTables } from '../../../present/replication/slot-grid.js';
+import type { AnnotatedRun } from '../../subject/subject.js';
 import { logPart } from '../../views/log-part.js';
-import { type SlotCell, SlotGrid } from '../../views/slot-grid.js';
-import { fill, h, label } from '../dom.js';
+import { fill, h, set, svgElement } from '../dom.js';
+import { downloadMenu } from '../download.js';
 
-const MEANINGS: Readonly<Record<SlotState['kind'], string>> = {
-  unknown: 'knows nothing',
-  accepted: 'has accepted it with this ballot',
-  chosen: 'knows that it is chosen',
-  executed: 'has executed it',
-};
+/** A figure is laid out for print. On a wide screen it is this much larger. */
+const ZOOM = 1.25;
 
-/** Slots by servers: what each server knows of each slot, in colours. */
-export class SlotTable {
+/** Slots by servers: the figure that can be saved, and a table for screen readers. */
+export class SlotView {
+  readonly #picture = svgElement('svg', { 'aria-hidden': 'true' });
   readonly #table = h('table', { class: 'slots' });
   readonly element = h(
     'figure',
     { class: 'slot-table' },
-    h('div', { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': TITLE }, this.#table),
-    legend(),
+    this.#picture,
+    h('div', { class: 'hidden' }, this.#table),
   );
-  /** The slots of the part that is shown, by the last step of it. */
-  #part: { readonly last: number; readonly grid: SlotGrid } | undefined;
+  #step = 0;
+  #width: number | undefined;
 
-  constructor(readonly steps: readonly RunStep[]) {}
-
-  #gridAt(step: number): SlotGrid {
-    const { last } = logPart(this.steps, step);
-    if (this.#part?.last !== last)
-      this.#part = { last, grid: new SlotGrid(this.steps.slice(0, last + 1)) };
-    return this.#part.grid;
+  constructor(readonly subject: AnnotatedRun) {
+    const menu = downloadMenu(() => ({ name: `slots-${this.#step}`, figure: () => this.figure() }));
+    menu.querySelector('summary')!.textContent = 'Save the table';
+    this.element.append(menu);
   }
 
-  show(step: number): void {
-    const grid = this.#gridAt(step);
-    const { slots, earlier } = grid;
-    const standings = this.steps[step]!.standings ?? this.steps[0]!.standings ?? [];
-    const rows = grid
-      .at(step)
-      .map(({ cells, hasExecutedEarlier }, server) =>
-        h(
-          'tr',
-          {},
-          h('th', { scope: 'row' }, ...label(`p${server}`), h('small', {}, standings[server])),
-          earlier.length === 0 ? undefined : earlierCell(hasExecutedEarlier),
-          ...cells.map(cellElement),
-        ),
-      );
-    const heads = [...rangeNames(earlier), ...slots.map(String)];
-    fill(
-      this.#table,
-      h('caption', { class: 'hidden' }, TITLE),
-      h('thead', {}, h('tr', {}, ...['slot', ...heads].map((it) => h('th', { scope: 'col' }, it)))),
-      h('tbody', {}, ...rows),
-    );
+  show(step: number, room: number): void {
+    const zoom = room < 600 ? 1 : ZOOM;
+    [this.#step, this.#width] = [step, room / zoom];
+    const tables = this.#tables();
+    // The page has the caption as its heading.
+    const bare = { ...tables, tables: [{ ...tables.tables[0]!, caption: '' }] };
+    const { width, height, items } = slotFigure(bare, this.#width);
+    set(this.#picture, 'viewBox', `0 0 ${width} ${height}`);
+    set(this.#picture, 'width', Math.min(room, width * zoom));
+    this.#picture.innerHTML = items.map(markup).join('');
+    fill(this.#table, ...rowsOf(tables));
+  }
+
+  figure(): Figure {
+    return slotFigure(this.#tables(), this.#width);
+  }
+
+  #tables(): SlotTables {
+    const { title, run, steps, slots } = this.subject;
+    const { names = run.events.map((_, p) => `p${p}`), words = PAXOS_WORDS } = slots ?? {};
+    const part = steps.slice(0, logPart(steps, this.#step).last + 1);
+    return slotTables({ title, names, words, steps: part }, [this.#step]);
   }
 }
 
-function rangeNames(slots: readonly number[]): readonly string[] {
-  if (slots.length < 2) return slots.map(String);
-  return [`${slots[0]}–${slots.at(-1)}`];
+function markup(item: Item): string {
+  if (item.kind !== 'group') return elements([item]);
+  const inner = item.items.map(markup).join('');
+  return `<g transform="translate(${item.at.x} ${item.at.y})">${inner}</g>`;
 }
 
-function earlierCell(isExecuted: boolean): HTMLElement {
-  return h('td', { class: isExecuted ? 'executed' : 'unknown' }, isExecuted ? '✓' : '…');
-}
-
-const TITLE = 'What each server knows of each slot';
-
-function cellElement({ state, isNew }: SlotCell): HTMLElement {
-  const kind = isNew ? `${state.kind} new` : state.kind;
-  const words = h('span', { class: 'hidden' }, ` ${MEANINGS[state.kind]}`);
-  if (state.kind === 'unknown') return h('td', { class: kind }, words);
-  const sign = state.kind === 'executed' ? ' ✓' : '';
-  const ballot = state.kind === 'accepted' ? h('small', {}, `ballot ${state.ballot}`) : undefined;
-  return h('td', { class: kind }, state.value, sign, ballot, words);
-}
-
-function legend(): HTMLElement {
-  const keys = Object.entries(MEANINGS).map(([kind, words]) =>
-    h('span', {}, h('span', { class: `swatch ${kind}` }), words),
-  );
-  return h('figcaption', { class: 'notes' }, 'The server ', ...keys);
+function rowsOf({ words, servers, columns, tables }: SlotTables): readonly HTMLElement[] {
+  const heads = [words.slot, ...columns].map((it) => h('th', { scope: 'col' }, it));
+  const rows = tables[0]!.rows.map(({ standing, cells }, server) => [
+    h('th', { scope: 'row' }, `${servers[server]} ${standing}`),
+    ...cells.map((it) => h('td', { class: `${it.kind} ${it.mark ?? ''}` }, cellWords(it, words))),
+  ]);
+  return [heads, ...rows].map((cells) => h('tr', {}, ...cells));
 }

@@ -1,0 +1,169 @@
+import { flow, row, stack } from '../arrange.js';
+import type { Block, Figure, Item, Point } from '../figure.js';
+import { box, group, text } from '../items.js';
+import { lines, measure } from '../measure.js';
+import {
+  describeSlots,
+  type SlotCell,
+  type SlotTable,
+  type SlotTables,
+  slotLegend,
+} from './slot-tables.js';
+
+/** All tables in one figure: as many side by side as fit, and one legend. */
+export function slotFigure(tables: SlotTables, width = 960): Figure {
+  const room = width - 2 * MARGIN;
+  const rows = flow(tableBlocks(tables, room), room, BETWEEN).map((it) => row(it, BETWEEN));
+  return framed(tables, stack(rows, BETWEEN / 2, 'left'));
+}
+
+/** A figure for each table. Nothing moves from one to the next. */
+export function slotFrames(tables: SlotTables, width: number): readonly Figure[] {
+  return tableBlocks(tables, width - 2 * MARGIN).map((block) => framed(tables, block));
+}
+
+const [MARGIN, BETWEEN, GAP] = [4, 28, 8];
+const [LARGE, SMALL, LINE] = [14, 12, 18];
+const CELL = { width: 30, height: 36 } as const;
+
+/** A caption above a narrow table may be this wide. */
+const CAPTION = 360;
+
+function framed(tables: SlotTables, body: Block): Figure {
+  const keys = flow(slotLegend(tables).map(legendKey), body.width, GAP).map((it) => row(it, GAP));
+  const { width, height, items } = stack([body, ...keys], GAP, 'left');
+  return {
+    title: tables.title,
+    get description() {
+      return describeSlots(tables);
+    },
+    stroke: 1,
+    width: width + 2 * MARGIN,
+    height: height + 2 * MARGIN,
+    items: [group(items, { x: MARGIN, y: MARGIN })],
+  };
+}
+
+function legendKey([cell, words]: readonly [SlotCell, string]): Block {
+  const [x, y] = [cell.kind === 'omitted' ? 0 : 24, LINE / 2];
+  const items = [
+    ...shapes(cell, { x: 10, y }, cell.mark ? 10 : 16, cell.mark ? 10 : 16),
+    text({ x, y }, 'start', words, SMALL, 'round'),
+  ];
+  return { width: x + measure(words, SMALL), height: LINE, items };
+}
+
+interface SizedColumn {
+  readonly index: number;
+  readonly width: number;
+}
+
+/** Blocks of one size. Columns that do not fit side by side go on below. */
+function tableBlocks(all: SlotTables, room: number): readonly Block[] {
+  const rows = all.tables.flatMap((table) => table.rows);
+  const left = Math.max(
+    widest([all.words.slot, ...rows.map((it) => it.standing)], SMALL),
+    widest(all.servers, LARGE) + LINE,
+  );
+  const columns = all.columns.map((name, index) => {
+    const labels = rows.flatMap(({ cells }) => labelsOf(cells[index]!));
+    return { index, width: Math.max(CELL.width, widest([name, ...labels], SMALL) + 6) };
+  });
+  const panels = columns.length === 0 ? [[]] : flow(columns, room - left - 2 * GAP, GAP);
+  const bodies = all.tables.map((table) => panels.map((it) => panel(all, table, it, left)));
+  const limit = Math.max(Math.min(CAPTION, room), ...bodies[0]!.map((it) => it.width));
+  const captions = all.tables.map(({ caption }) => (caption ? lines(caption, limit, LARGE) : []));
+  const width = Math.max(limit, widest(captions.flat(), LARGE));
+  const height = LINE * Math.max(...captions.map((it) => it.length));
+  return captions.map((caption, i) => {
+    const items = caption.map((it, line) =>
+      text({ x: 0, y: height - (caption.length - line - 0.5) * LINE }, 'start', it, LARGE, 'name'),
+    );
+    return stack([{ width, height, items }, ...bodies[i]!], GAP / 2, 'left');
+  });
+}
+
+function widest(labels: readonly string[], size: number): number {
+  return [...new Set(labels)].reduce((most, it) => Math.max(most, measure(it, size)), 0);
+}
+
+function panel(
+  all: SlotTables,
+  table: SlotTable,
+  columns: readonly SizedColumn[],
+  left: number,
+): Block {
+  const height = LINE + table.rows.length * (CELL.height + GAP);
+  const blocks = columns.map(({ index, width }): Block => {
+    const x = (width + GAP) / 2;
+    const band = box({ x, y: height / 2 }, width + GAP - 2, height, 4, 'witness');
+    const items = [
+      ...(table.asked.includes(index) ? [band] : []),
+      text({ x, y: LINE / 2 }, 'middle', all.columns[index]!, SMALL, 'round'),
+      ...table.rows.flatMap(({ cells }, i) => cellItems(cells[index]!, { x, y: yOf(i) }, width)),
+    ];
+    return { width: width + GAP, height, items };
+  });
+  return row([{ width: left, height, items: nameItems(all, table) }, ...blocks], 0);
+}
+
+function yOf(server: number): number {
+  return LINE + (server + 0.5) * (CELL.height + GAP);
+}
+
+function nameItems({ servers, words }: SlotTables, { rows }: SlotTable): readonly Item[] {
+  const names = rows.flatMap(({ standing, isBroken }, i) => {
+    const y = yOf(i) - (standing ? 9 : 0);
+    return [
+      text({ x: 0, y }, 'start', servers[i]!, LARGE, 'process'),
+      ...(standing ? [text({ x: 0, y: y + 17 }, 'start', standing, SMALL, 'round')] : []),
+      ...(isBroken ? cross({ x: measure(servers[i]!, LARGE) + LINE / 2, y }) : []),
+    ];
+  });
+  return [text({ x: 0, y: LINE / 2 }, 'start', words.slot, SMALL, 'round'), ...names];
+}
+
+function labelsOf({ kind, value, ballot }: SlotCell): readonly string[] {
+  if (kind === 'unknown') return [];
+  return [value ?? '…', ...(ballot === undefined ? [] : [`@${ballot}`])].filter(Boolean);
+}
+
+function cellItems(cell: SlotCell, { x, y }: Point, width: number): readonly Item[] {
+  const labels = labelsOf(cell).map((label, i, { length }) => {
+    const at = { x, y: length === 1 ? y : y - 8 + 13 * i };
+    return text(at, 'middle', label, SMALL, isSolid(cell) ? 'inverse' : 'value');
+  });
+  return [...shapes(cell, { x, y }, width, CELL.height), ...labels];
+}
+
+function isSolid({ kind, tint }: SlotCell): boolean {
+  return kind === 'executed' && tint === undefined;
+}
+
+const TINTS = ['witness'] as const;
+
+/**
+ * What is chosen has a frame, so that no state is told by colour alone. What is executed is solid,
+ * or has a solid foot where the colour of its ballot must show.
+ */
+function shapes(cell: SlotCell, at: Point, width: number, height: number): readonly Item[] {
+  const { kind, tint, mark } = cell;
+  const fill = tint === undefined ? 'witness' : TINTS[tint % TINTS.length]!;
+  const items: Item[] = mark ? [box(at, width + 5, height + 5, 6, 'change')] : [];
+  if (kind === 'unknown') items.push(box(at, width, height, 4, 'more'));
+  else if (kind === 'accepted') items.push(box(at, width, height, 4, fill));
+  else if (kind !== 'omitted') {
+    const foot = kind === 'executed' ? 4 : 0;
+    const inner = box({ x: at.x, y: at.y - foot / 2 }, width - 3, height - 3 - foot, 3, fill);
+    items.push(box(at, width - 1, height - 1, 4, 'one', 'lit'), ...(isSolid(cell) ? [] : [inner]));
+  }
+  if (mark === 'broken') items.push(...cross({ x: at.x + width / 2 - 1, y: at.y - height / 2 }));
+  return items;
+}
+
+function cross(at: Point): readonly Item[] {
+  return [
+    box(at, 14, 14, 7, 'paper'),
+    { kind: 'cross', at, radius: 4, role: 'crash', emphasis: 'plain' },
+  ];
+}

@@ -1,0 +1,64 @@
+import stringWidth from 'fast-string-width';
+import { visible } from '../../words/visible.js';
+import { flow } from '../arrange.js';
+import { type SlotCell, type SlotTable, type SlotTables, slotLegend } from './slot-tables.js';
+
+export interface SlotTextOptions {
+  /** In characters; default 80. */
+  readonly width?: number | undefined;
+  /** Gives the text of a cell its colour. */
+  readonly paint?: ((text: string, cell: SlotCell) => string) | undefined;
+}
+
+/** Each table below its caption, and a legend. */
+export function slotText(all: SlotTables, options: SlotTextOptions = {}): string {
+  const tables = all.tables.map((it) => `${visible(it.caption)}\n${tableText(all, it, options)}`);
+  const keys = slotLegend(all).map(([cell, words]) => {
+    const sign = cell.mark ? SIGNS[cell.mark] : cellText({ ...cell, value: 'v' });
+    return visible(cell.kind === 'omitted' ? words : `${sign} ${words}`);
+  });
+  if (all.tables.some(({ asked }) => asked.length > 0)) keys.push('? asked');
+  return `${[...tables, keys.join('   ')].join('\n')}\n`;
+}
+
+/** One table. Columns that do not fit side by side go on below. */
+export function tableText(
+  { words, servers, columns }: SlotTables,
+  { rows, asked }: SlotTable,
+  { width = 80, paint = (text) => text }: SlotTextOptions = {},
+): string {
+  const named = rows.map(({ isBroken }, i) => servers[i] + (isBroken ? SIGNS.broken : ''));
+  const names = column([words.slot, ...named]);
+  const slots = columns.map((name, i) =>
+    column(
+      [asked.includes(i) ? `${name}?` : name, ...rows.map(({ cells }) => cellText(cells[i]!))],
+      (text, line) => (line === 0 ? text : paint(text, rows[line - 1]!.cells[i]!)),
+    ),
+  );
+  const standings = column(['', ...rows.map((it) => it.standing)]);
+  const shown = standings.width > 0 || slots.length === 0 ? [...slots, standings] : slots;
+  const room = width - names.width - 4;
+  const gap = flow(shown, room, 2).length > 1 && flow(shown, room, 1).length === 1 ? 1 : 2;
+  const panels = flow(shown, room, gap).map((panel) =>
+    names.lines.map(
+      (name, i) => `  ${name}  ${panel.map((it) => it.lines[i]).join(' '.repeat(gap))}`,
+    ),
+  );
+  return panels.map((lines) => lines.map((it) => `${it.trimEnd()}\n`).join('')).join('\n');
+}
+
+function column(texts: readonly string[], paint = (text: string, _line: number) => text) {
+  const shown = texts.map(visible);
+  const widths = shown.map((it) => stringWidth(it));
+  const width = Math.max(...widths);
+  return { width, lines: shown.map((it, i) => paint(it, i) + ' '.repeat(width - widths[i]!)) };
+}
+
+const SIGNS = { new: '*', broken: '×' } as const;
+
+function cellText({ kind, value, ballot, mark }: SlotCell): string {
+  const entry = [value, ballot && `@${ballot}`].filter(Boolean).join(' ');
+  const executed = entry ? `[${entry}]✓` : '✓';
+  const texts = { unknown: '-', omitted: '…', accepted: entry, chosen: `[${entry}]`, executed };
+  return texts[kind] + (mark ? SIGNS[mark] : '');
+}

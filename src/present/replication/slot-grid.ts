@@ -1,0 +1,165 @@
+import type { SlotCell, SlotTable, SlotTables, SlotWords } from '../../draw/slots/slot-tables.js';
+import type { Slots } from '../../replication/protocol/message.js';
+import type { Learned, SlotState } from './slot-state.js';
+
+/** How the logs of servers change. The first step says what they hold at the start. */
+export interface SlotHistory {
+  readonly title: string;
+  readonly names: readonly string[];
+  readonly words: SlotWords;
+  readonly steps: readonly SlotStep[];
+}
+
+export interface SlotStep {
+  readonly words: string;
+  readonly learned?: readonly Learned[] | undefined;
+  /** What is said of each server from now on, such as the ballot that it has promised. */
+  readonly standings?: readonly string[] | undefined;
+  /** The slots about which a new leader asks. */
+  readonly asked?: Slots | undefined;
+  /** The cells that break a rule. Without a slot, the server does. */
+  readonly broken?:
+    | readonly { readonly server: number; readonly slot?: number | undefined }[]
+    | undefined;
+}
+
+export const PAXOS_WORDS: SlotWords = {
+  slot: 'slot',
+  ballot: 'ballot',
+  accepted: 'accepted',
+  chosen: 'chosen',
+  executed: 'executed',
+};
+
+/** The most tables of one picture. */
+export const MOST_TABLES = 200;
+
+/** The first step, and those after which the table looks different. */
+export function changingSteps({ steps }: SlotHistory): readonly number[] {
+  let before: string | undefined;
+  return steps.flatMap(({ learned, standings, asked, broken }, i) => {
+    const now = standings?.join('\n') ?? before;
+    const isChange = i === 0 || now !== before || asked || learned?.length || broken?.length;
+    before = now;
+    return isChange ? [i] : [];
+  });
+}
+
+/**
+ * The tables after some steps, in increasing order; what the step itself changes is marked. The
+ * columns are those of the whole history, of which at most `most` are single slots.
+ */
+export function slotTables(history: SlotHistory, shown: readonly number[], most = 24): SlotTables {
+  const { title, names, words, steps } = history;
+  const columns = columnsOf(history, most);
+  const logs = new Logs(names.length);
+  const tables = steps.slice(0, shown.at(-1)! + 1).flatMap((step, i) => {
+    logs.take(step);
+    return shown.includes(i) ? [logs.table(i > 0 ? step : { ...step, learned: [] }, columns)] : [];
+  });
+  const heads = columns.map(({ from, to }) =>
+    to === from ? `${from}` : to === Number.POSITIVE_INFINITY ? `${from}…` : `${from}–${to}`,
+  );
+  return { kind: 'slot-tables', title, words, servers: names, columns: heads, tables };
+}
+
+/** One slot, or a summary of some. */
+interface SlotColumn {
+  readonly from: number;
+  readonly to: number;
+  readonly isSummary: boolean;
+}
+
+/**
+ * The last slots and those that break a rule have a column each. The others share one, as do those
+ * that all servers have executed at the start.
+ */
+function columnsOf({ names, steps }: SlotHistory, most: number): readonly SlotColumn[] {
+  const broken = steps.flatMap((it) => it.broken ?? []).flatMap(({ slot }) => slot ?? []);
+  const used = [...broken, ...steps.flatMap((it) => it.learned ?? []).map(({ slot }) => slot)];
+  const least = used.reduce((a, b) => Math.min(a, b), used[0] ?? 1);
+  const last = used.reduce((a, b) => Math.max(a, b), 0);
+  const start = new Logs(names.length);
+  start.take(steps[0]!);
+  const first = Math.max(start.firstOpen(least), last - most + 1);
+  const recent = Array.from({ length: last - first + 1 }, (_, i) => first + i);
+  const columns: SlotColumn[] = [];
+  const summarize = (to: number): void => {
+    const from = (columns.at(-1)?.to ?? least - 1) + 1;
+    if (from <= to) columns.push({ from, to, isSummary: true });
+  };
+  for (const slot of [...new Set([...broken.slice(-most), ...recent])].sort((a, b) => a - b)) {
+    summarize(slot - 1);
+    columns.push({ from: slot, to: slot, isSummary: false });
+  }
+  summarize(last);
+  if (steps.some((it) => it.asked)) summarize(Number.POSITIVE_INFINITY);
+  return columns;
+}
+
+/** What the servers know, step by step. */
+class Logs {
+  readonly #known: readonly Map<number, SlotState>[];
+  /** Ballots get their colours in the order in which they appear. */
+  readonly #tints = new Map<string, number>();
+  #standings: readonly string[] = [];
+
+  constructor(servers: number) {
+    this.#known = Array.from({ length: servers }, () => new Map());
+  }
+
+  take({ learned = [], standings = this.#standings }: SlotStep): void {
+    this.#standings = standings;
+    for (const { server, slot, state } of learned) {
+      if (state.kind === 'unknown') this.#known[server]?.delete(slot);
+      else this.#known[server]?.set(slot, state);
+      const ballot = 'ballot' in state ? state.ballot : undefined;
+      if (ballot && !this.#tints.has(ballot)) this.#tints.set(ballot, this.#tints.size);
+    }
+  }
+
+  /** The first slot that some server has not executed. */
+  firstOpen(least: number): number {
+    let slot = least;
+    while (this.#known.every((log) => log.get(slot)?.kind === 'executed')) slot++;
+    return slot;
+  }
+
+  table(step: SlotStep, columns: readonly SlotColumn[]): SlotTable {
+    const { words, learned = [], broken = [], asked } = step;
+    const rows = this.#known.map((log, server) => {
+      const has = (cells: typeof broken, slot?: number): boolean =>
+        cells.some((it) => it.server === server && it.slot === slot);
+      const cells = columns.map(({ from, to, isSummary }): SlotCell => {
+        if (isSummary) return summaryOf(log, from, to);
+        const mark = has(broken, from) ? 'broken' : has(learned, from) ? 'new' : undefined;
+        return { ...this.#cell(log.get(from)), mark };
+      });
+      return { standing: this.#standings[server] ?? '', isBroken: has(broken), cells };
+    });
+    const isAsked = ({ from, to }: SlotColumn) =>
+      asked && (to >= asked.onward || asked.listed.some((it) => it >= from && it <= to));
+    return { caption: words, rows, asked: columns.flatMap((it, i) => (isAsked(it) ? [i] : [])) };
+  }
+
+  #cell(state: SlotState = { kind: 'unknown' }): SlotCell {
+    if (state.kind === 'unknown') return state;
+    return { ...state, value: shortened(state.value), tint: this.#tints.get(state.ballot ?? '') };
+  }
+}
+
+function summaryOf(log: ReadonlyMap<number, SlotState>, from: number, to: number): SlotCell {
+  let [known, executed] = [0, 0];
+  for (const [slot, { kind }] of log) {
+    if (slot < from || slot > to) continue;
+    known++;
+    if (kind === 'executed') executed++;
+  }
+  return { kind: executed > to - from ? 'executed' : known > 0 ? 'omitted' : 'unknown' };
+}
+
+/** Commands tend to differ at their ends, so a long one loses its middle. */
+function shortened(value: string): string {
+  const signs = [...value];
+  return signs.length <= 14 ? value : [...signs.slice(0, 6), '…', ...signs.slice(-7)].join('');
+}

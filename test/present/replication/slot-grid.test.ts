@@ -1,0 +1,114 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { slotFrames } from '../../../src/draw/slots/slot-figure.js';
+import { render } from '../../../src/present/pictures/render.js';
+import { loggedSlots } from '../../../src/present/replication/logged-slots.js';
+import {
+  changingSteps,
+  PAXOS_WORDS,
+  type SlotHistory,
+  type SlotStep,
+  slotTables,
+} from '../../../src/present/replication/slot-grid.js';
+import { slotState } from '../../../src/present/replication/slot-state.js';
+import { slotsByEvent, standingWords } from '../../../src/present/replication/story-slots.js';
+import { slotsByStage } from '../../../src/present/replication/story-stages.js';
+import { Random } from '../../../src/random.js';
+import { commandsOf } from '../../../src/replication/protocol/command.js';
+import { newServer, type Server } from '../../../src/replication/protocol/server.js';
+import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
+import { playStory } from '../../../src/replication/story/play-story.js';
+import type { Story, StoryStep } from '../../../src/replication/story/story.js';
+import { recordTrace } from '../../../src/replication/trace/check.js';
+import { formatTrace, traceOf } from '../../../src/replication/trace/trace-of.js';
+import { law } from '../../law.js';
+
+const cluster = { servers: 3, leaders: 2, slots: 4, fill: 'no-op', broken: undefined } as const;
+
+describe('the slots by servers', () => {
+  law([fc.nat()], { numRuns: 40 })('are those of the servers, by event or by stage', (seed) => {
+    const story = randomStory(seed);
+    const found = playStory(story);
+    const [events, stages] = [slotsByEvent(story, found), slotsByStage(story, found)];
+    for (const [i, event] of found.events.entries())
+      if (event.kind === 'action') expectSlots(events, i + 1, event.transition.servers);
+    expectSlots(stages, stages.steps.length - 1, found.servers);
+    expect(stages.steps.at(-1)!.standings).toEqual(found.servers.map(standingWords));
+  });
+
+  law([fc.nat()], { numRuns: 60 })('can be read off the trace of a system, too', async (seed) => {
+    const { events, servers } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
+    expectSlots(await logged(formatTrace(traceOf(cluster, events))), events.length, servers);
+  });
+
+  test('mark what a step adds or removes, in frames of one size', () => {
+    const removed = { words: '', learned: [{ ...held(7), state: { kind: 'unknown' } }] } as const;
+    const added = { words: 'a long caption '.repeat(9), learned: [held(7)] };
+    const history = historyOf(added, { words: '' }, removed);
+    const rows = [0, 1, 2, 3].map((i) => / a +(.*)\n\n/.exec(textOf(history, i))![1]);
+    expect(rows).toEqual(['-', 'x @1*', 'x @1', '-*']);
+    expect(changingSteps(history)).toEqual([0, 1, 3]);
+    const frames = slotFrames(slotTables(history, [0, 1, 3]), 400);
+    expect(new Set(frames.map(({ width, height }) => `${width} ${height}`)).size).toBe(1);
+  });
+
+  test('keep the slot that breaks a rule, however long the log is', () => {
+    const step = { words: '', learned: [held(1), held(1e9)], broken: [{ server: 0, slot: 5 }] };
+    const { columns } = slotTables(historyOf(step), [1], 2);
+    expect(columns).toEqual(['1–4', '5', '6–999999998', '999999999', '1000000000']);
+  });
+
+  test.each(['text', 'svg', 'tikz', 'beamer'] as const)('keep commands as text in %s', (format) => {
+    const value = { text: '\u001b[2J', svg: '<b>', tikz: '\\bye', beamer: '\\bye' }[format];
+    const step = { words: value, standings: [value], learned: [held(1, value, value)] };
+    expect(render(slotTables(historyOf(step), [1]), { format })).not.toContain(value);
+  });
+});
+
+function held(slot: number, value = 'x', ballot = '1') {
+  return { server: 0, slot, state: { kind: 'accepted', value, ballot } } as const;
+}
+
+function historyOf(...steps: readonly SlotStep[]): SlotHistory {
+  return { title: '', names: ['a'], words: PAXOS_WORDS, steps: [{ words: '' }, ...steps] };
+}
+
+function textOf(history: SlotHistory, step: number): string {
+  return render(slotTables(history, [step]), { format: 'text' });
+}
+
+async function logged(text: string): Promise<SlotHistory> {
+  const trace = await recordTrace([Buffer.from(text)]);
+  if (trace.kind === 'invalid') throw new Error(trace.diagnostic.message);
+  return loggedSlots(trace, 'log');
+}
+
+/** Two leaders compete, messages overtake each other, and p2 crashes now and then. */
+function randomStory(seed: number): Story {
+  const [random, steps] = [new Random(seed), [] as StoryStep[]];
+  const start = [0, 1, 2].map((id) => newServer(id, commandsOf(id, 2)));
+  const story = { title: undefined, cluster, start, steps, isRequested: () => true };
+  while (steps.length < 40) {
+    const { underway, servers } = playStory(story);
+    const [message, chance] = [random.shuffled(underway)[0], random.fraction()];
+    if (!message || chance < 0.07) steps.push({ kind: 'campaign', server: random.below(2) });
+    else if (chance < 0.12) steps.push({ kind: servers[2]!.isUp ? 'crash' : 'recover', server: 2 });
+    else {
+      const { kind, from, to } = message;
+      const which = { kind, from, to, ...('slot' in message && { slot: message.slot }) };
+      steps.push({ kind: 'deliver', which });
+    }
+  }
+  return story;
+}
+
+function expectSlots(history: SlotHistory, step: number, servers: readonly Server[]): void {
+  const { columns, tables } = slotTables(history, [step]);
+  const cellsOf = (server: number) =>
+    [1, 2, 3, 4].map(
+      (slot) => tables[0]!.rows[server]!.cells[columns.indexOf(`${slot}`)] ?? { kind: 'unknown' },
+    );
+  expect(servers.map(({ id }) => cellsOf(id))).toMatchObject(
+    servers.map((it) => [1, 2, 3, 4].map((slot) => slotState(it, slot))),
+  );
+}
