@@ -8,12 +8,15 @@ import { overview } from '../../draw/overview.js';
 import type { Picture } from '../../draw/picture.js';
 import type { Ring } from '../../draw/ring.js';
 import { ringFigure } from '../../draw/ring.js';
+import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
+import { renameServers, type SlotTables } from '../../draw/slots/slot-tables.js';
+import { slotText } from '../../draw/slots/slot-text.js';
 import { svg } from '../../draw/svg.js';
 import { text } from '../../draw/text.js';
 import { textOutline } from '../../draw/text-outline.js';
 import { textRing } from '../../draw/text-ring.js';
 import { tikz, UNIT } from '../../draw/tikz.js';
-import { type Naming, renamePicture, renameRing } from './naming.js';
+import { type Naming, renamePicture, renameProcesses, renameRing } from './naming.js';
 import {
   type PictureWidth,
   pixels,
@@ -44,10 +47,11 @@ export interface Rendering {
 }
 
 /** Everything that can be written in all of these formats. */
-export type Drawable = Picture | ChainOutline | Ring;
+export type Drawable = Picture | ChainOutline | Ring | SlotTables;
 
 export function render(it: Drawable, how: Rendering): string {
   if ('windows' in it) return renderRing(it, how);
+  if ('tables' in it) return renderSlots(it, how);
   return 'parts' in it ? renderOutline(it, how) : renderPicture(it, how);
 }
 
@@ -82,6 +86,14 @@ function renderRing(original: Ring, how: Rendering): string {
   return format === 'beamer'
     ? slides(ring.title, steps, how)
     : renderFigure((width) => ringFigure(ring, width), how);
+}
+
+function renderSlots(original: SlotTables, how: Rendering): string {
+  const tables = renameServers(original, (it) => renameProcesses(it, how.naming ?? {}));
+  if (how.format === 'text') return slotText(tables, { width: charactersOf(how) });
+  return how.format === 'beamer'
+    ? slides(tables.title, (width) => slotFrames(tables, width), how)
+    : renderFigure((width) => slotFigure(tables, width), how);
 }
 
 function charactersOf({ width }: Rendering): number | undefined {

@@ -1,7 +1,19 @@
+import { Option } from '@commander-js/extra-typings';
+import { renameServers } from '../../../draw/slots/slot-tables.js';
+import { slotText } from '../../../draw/slots/slot-text.js';
 import type { Answer } from '../../../present/answer.js';
+import { renameProcesses } from '../../../present/pictures/naming.js';
 import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
 import { storyFinding } from '../../../present/replication/findings.js';
-import { storyData, storyPicture, storyText } from '../../../present/replication/story.js';
+import { changingSteps, MOST_TABLES, slotTables } from '../../../present/replication/slot-grid.js';
+import {
+  slotColours,
+  storyData,
+  storyPicture,
+  storyText,
+} from '../../../present/replication/story.js';
+import { slotsByEvent } from '../../../present/replication/story-slots.js';
+import { slotsByStage } from '../../../present/replication/story-stages.js';
 import { lastSlot } from '../../../replication/protocol/server.js';
 import { playStory } from '../../../replication/story/play-story.js';
 import { readStory } from '../../../replication/story/read-story.js';
@@ -10,6 +22,8 @@ import type { Story, StoryOutcome } from '../../../replication/story/story.js';
 import { count, groupedCount } from '../../../words/count.js';
 import { assertDrawable } from '../../drawable.js';
 import { type InputFile, openFor, sourceName } from '../../input.js';
+import { namingOf } from '../../options/naming.js';
+import { wholeNumber } from '../../options/number.js';
 import { formatOf } from '../../options/output.js';
 import { withPicture } from '../../options/picture.js';
 import type { Declare, Form } from '../../question.js';
@@ -19,7 +33,8 @@ import { reporterOption } from '../../reporters/report.js';
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
 const HELP = `
-Example:
+Examples:
+  sameview replicate story.json --slots --format beamer -o slots.tex
   sameview replicate explore --break own-value --format story | sameview replicate story -
 
 Exit codes: 0 safe, 1 safety is violated, 2 bad input or usage.`;
@@ -37,6 +52,17 @@ export const declareStory: Declare = (replicate, context, answering) => {
       'the story: "sameview schema replication" describes it; - is standard input',
     )
     .option('--steps', 'tell every step, with the slots that it changes')
+    .addOption(
+      new Option('--slots', 'draw the table of slots by servers, stage by stage').conflicts([
+        'outcomes',
+        'reporter',
+      ]),
+    )
+    .addOption(
+      new Option('--table <number>', 'draw only this table of --slots, from 1')
+        .argParser(wholeNumber)
+        .implies({ slots: true }),
+    )
     .option('--outcomes', 'tell which values can still be chosen before the story begins');
   withPicture(ofStory, FORMATS)
     .addOption(reporterOption().conflicts('format'))
@@ -45,7 +71,8 @@ export const declareStory: Declare = (replicate, context, answering) => {
       answering(async (path, options) => {
         refuseTextOptions(options);
         const played = await playStoryFile(await openFor(context, path, 'replicate'));
-        return answerTo(played, sourceName(path), options);
+        const answer = answerTo(played, sourceName(path), options);
+        return options.slots ? { ...answer, ...slotsAnswer(played, options) } : answer;
       }),
     );
 };
@@ -55,11 +82,15 @@ interface StoryOptions extends Form {
   readonly output: string;
   readonly steps?: boolean | undefined;
   readonly outcomes?: boolean | undefined;
+  readonly slots?: boolean | undefined;
+  readonly table?: number | undefined;
 }
 
 function refuseTextOptions(options: StoryOptions): void {
-  const { steps, outcomes, reporter } = options;
-  if (reporter === 'human' && formatOf(FORMATS, options) !== 'text' && (steps || outcomes))
+  const { steps, outcomes, slots, reporter } = options;
+  const format = formatOf(FORMATS, options);
+  if (slots && format === 'json') throw usageError('--slots is for text and pictures');
+  if (reporter === 'human' && format !== 'text' && ((steps && !slots) || outcomes))
     throw usageError(`--${steps ? 'steps' : 'outcomes'} is for text`);
 }
 
@@ -86,6 +117,39 @@ function answerTo(
       return storyPicture(story, found);
     },
   };
+}
+
+function slotsAnswer(
+  { story, found }: PlayedStory,
+  options: StoryOptions,
+): Pick<Answer, 'text' | 'picture'> {
+  const history = (options.steps ? slotsByEvent : slotsByStage)(story, found);
+  const tables = slotTables(history, chosenTables(changingSteps(history), options.table));
+  return {
+    picture: () => tables,
+    text: (screen) => {
+      const width = options.width ?? screen.width;
+      const named = renameServers(tables, (it) => renameProcesses(it, namingOf(options) ?? {}));
+      const paint = slotColours(screen.style);
+      return slotText(named, { paint, width: width?.kind === 'plain' ? width.value : undefined });
+    },
+  };
+}
+
+function chosenTables(all: readonly number[], table: number | undefined): readonly number[] {
+  const has = `the story has ${groupedCount(all.length, 'table')}`;
+  if (table !== undefined) {
+    if (all[table - 1] === undefined)
+      throw usageError(`there is no table ${table}: ${has}, counted from 1`);
+    return [all[table - 1]!];
+  }
+  if (all.length <= MOST_TABLES) return all;
+  throw new Refusal({
+    code: 'picture.too-large',
+    at: undefined,
+    message: `${has}, and a picture at most ${MOST_TABLES}`,
+    hint: '--table chooses one',
+  });
 }
 
 /** Step by step, a story shows each of its slots at each server after each event. */
