@@ -1,4 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
+import { runToEnd } from '../../work.js';
 import { textbook } from '../chain/textbook.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import type { Algorithm } from './algorithm.js';
@@ -172,7 +173,7 @@ function refuteByProof(asked: Inquiry, samples?: number): Refuted | TooSlow | Un
 }
 
 function refuteExhaustively(inquiry: Inquiry, limit: number): Judgement | Unjudged {
-  const all = judgeAll(inquiry.simulator, inquiry.problem, limit);
+  const all = runToEnd(judgeAll(inquiry.simulator, inquiry.problem, limit));
   if (all.kind === 'faulty') return all;
   const { coverage } = all;
   const { model } = inquiry.simulator;

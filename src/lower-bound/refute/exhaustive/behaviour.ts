@@ -27,6 +27,8 @@ class NotAnonymous extends Error {}
 interface TableOptions {
   /** Inboxes come in the order of a real run, so an anonymous algorithm may depend on it. */
   readonly keepsOrder?: boolean;
+  /** States are kept after the last round, too. */
+  readonly keepsLast?: boolean;
   /** See `Values`. */
   readonly mostParts?: number;
 }
@@ -87,7 +89,7 @@ export class Behaviour {
   /** The standing of a process that comes to `state` in `round`, and has decided that before. */
   standingOf(state: unknown, round: number, decided: PackedDecision): number {
     const decision = this.#decide(state, round, decided);
-    const isOver = round === this.model.rounds;
+    const isOver = this.#isOver(round);
     return this.#standings.intern(
       Int32Array.of(isOver ? 0 : this.values.numberOf(state), decision),
     );
@@ -96,7 +98,7 @@ export class Behaviour {
   /** The same for a state that no call has made before: `make` gives another one at each call. */
   #newStanding(make: (time: Time) => unknown, round: number, decided: PackedDecision): number {
     const state = make(0);
-    if (!isObject(state) || round === this.model.rounds || this.#isModuleKnown)
+    if (!isObject(state) || this.#isOver(round) || this.#isModuleKnown)
       return this.standingOf(state, round, decided);
     const decision = this.#decide(state, round, decided);
     const again = make(1);
@@ -104,6 +106,10 @@ export class Behaviour {
     return this.#standings.intern(
       Int32Array.of(this.values.numberOfAnswer(state, again), decision),
     );
+  }
+
+  #isOver(round: number): boolean {
+    return round === this.model.rounds && !this.options.keepsLast;
   }
 
   #decide(state: unknown, round: number, decided: PackedDecision): PackedDecision {
@@ -212,7 +218,7 @@ export class Behaviour {
   #sendAs(process: number, standing: number, round: number): Sent {
     this.recorder.enter('send', process, round);
     const messages = new Int32Array(this.model.n);
-    const make = () => this.#sendFrom(this.#stateOf(standing), process, round, messages);
+    const make = () => this.#sendFrom(this.stateOf(standing), process, round, messages);
     const state = make();
     const number =
       isObject(state) && !this.#isModuleKnown
@@ -256,7 +262,7 @@ export class Behaviour {
         for (let from = 0; from < inbox.length; from++)
           if (inbox[from] !== 0) received.push(this.#entry(inbox[from]!, from, time));
         const before = [...received];
-        const state = this.algorithm.receive(this.#stateOf(standing), round, received);
+        const state = this.algorithm.receive(this.stateOf(standing), round, received);
         if (received.length !== before.length || received.some((it, i) => it !== before[i]))
           throw new Error('it changes its inbox');
         return state;
@@ -266,7 +272,7 @@ export class Behaviour {
     );
   }
 
-  #stateOf(standing: number): unknown {
+  stateOf(standing: number): unknown {
     return this.values.copyOf(this.#standings.cell(standing, 0));
   }
 

@@ -1,7 +1,7 @@
 import type { Crash, Execution, Omission, Value } from '../../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../../kernel/model/model.js';
+import type { FailureKind } from '../../failures/failure-kind.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
-import { isFault, lostBy } from '../../failures/omissions.js';
 import type { Failing } from './cohorts.js';
 import { memberOf } from './cohorts.js';
 import type { Receivers, Reception } from './reception.js';
@@ -38,16 +38,18 @@ export class ExecutionBuilder {
   readonly #omissions: Omission[] = [];
   /** In which round each faulty process has become so. */
   readonly #faultyFrom = new Map<number, number>();
-  readonly #kinds: readonly OmissionKind[];
+  readonly #failures: FailureKind;
 
   /** @param places the processes in the order of the first state */
   constructor(
     model: Model,
     readonly inputs: readonly Value[],
     places: readonly number[],
+    /** It matters in which round a process becomes faulty. */
+    readonly isTimed = false,
   ) {
     this.#places = places;
-    this.#kinds = failuresOf(model).omits;
+    this.#failures = failuresOf(model);
   }
 
   get execution(): Execution {
@@ -59,8 +61,12 @@ export class ExecutionBuilder {
 
   /** A faulty process that loses no message gets an omission without peers. */
   #harmless(): readonly Omission[] {
-    const kind = this.#kinds[0]!;
-    const known = new Set([...this.#crashes, ...this.#omissions].map(({ process }) => process));
+    const kind = this.#failures.omits[0]!;
+    const known = new Set(
+      [...this.#crashes, ...this.#omissions]
+        .filter((it) => !this.isTimed || it.round === this.#faultyFrom.get(it.process))
+        .map(({ process }) => process),
+    );
     return [...this.#faultyFrom]
       .filter(([process]) => !known.has(process))
       .map(([process, round]) => ({ process, kind, round, peers: [] }));
@@ -83,8 +89,9 @@ export class ExecutionBuilder {
       this.#crashes.push({ process, round, reaches: reaches.map((to) => to.process) });
     }
     for (const { from, to } of lost.filter((it) => !it.from.crashes)) {
-      const { kind, process, peer } = this.#blame(from, to)!;
-      this.#omit(process, kind, round, peer);
+      const kind = this.#failures.lossOf(from.isFaulty, to.isFaulty)!;
+      if (kind === 'receive') this.#omit(to.process, kind, round, from.process);
+      else this.#omit(from.process, kind, round, to.process);
     }
     if (step.reception.behaviour.isAnonymous) this.#places = reordered(this.#places, hearers);
   }
@@ -103,24 +110,9 @@ export class ExecutionBuilder {
   /** The senders whose message to the process is lost, when it hears `heard` of the cohort. */
   #lostOf(cohort: readonly Sender[], to: Sender, heard: number): readonly Sender[] {
     const others = cohort.filter(({ process }) => process !== to.process);
-    const mayLose = (from: Sender) => from.crashes || this.#blame(from, to) !== undefined;
+    const mayLose = (from: Sender) =>
+      from.crashes || this.#failures.lossOf(from.isFaulty, to.isFaulty) !== undefined;
     return others.filter(mayLose).slice(0, others.length - heard);
-  }
-
-  /** The first kind of omission that can lose this message, and whose omission it is. */
-  #blame(from: Sender, to: Sender) {
-    for (const kind of this.#kinds) {
-      for (const [own, other] of [
-        [from, to],
-        [to, from],
-      ] as const) {
-        const [process, peer] = [own.process, other.process];
-        const [sender] = lostBy({ process, kind, round: 1, peers: [peer] })[0]!;
-        if (sender === from.process && (own.isFaulty || !isFault(kind)))
-          return { kind, process, peer };
-      }
-    }
-    return undefined;
   }
 
   #omit(process: number, kind: OmissionKind, round: number, peer: number): void {

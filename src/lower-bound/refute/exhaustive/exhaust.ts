@@ -1,6 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { LimitReached, runToEnd } from '../../../work.js';
+import { LimitReached, runToEnd, type Work } from '../../../work.js';
 import type { Algorithm } from '../algorithm.js';
 import { describe } from '../describe.js';
 import { copyMessage } from '../message.js';
@@ -44,21 +44,26 @@ export const OUT_OF_TABLE = 'it uses more than what its states hold';
 const REHEARSALS = 50;
 
 /** Looks at all executions of a model, merged; at most at `limit` states. */
-export function exhaust(
+export function exhaust(...given: Parameters<typeof exhausting>): Exhausted {
+  return runToEnd(exhausting(...given));
+}
+
+/** The same in steps. */
+export function* exhausting(
   algorithm: Algorithm,
   model: Model,
   problem: Problem,
   limit: number,
   recorder: Recorder,
-): Exhausted {
+): Work<Exhausted> {
   try {
-    if (hasCustomProperty(problem)) return searchAll(false);
+    if (hasCustomProperty(problem)) return yield* searchAll(false);
     try {
-      return searchAll(true);
+      return yield* searchAll(true);
     } catch (error) {
       // Whatever went wrong, it may be due to what an anonymous algorithm is not told.
       if (error instanceof NoAnswer) throw error;
-      return searchAll(false);
+      return yield* searchAll(false);
     }
   } catch (error) {
     if (error instanceof NoAnswer) throw error;
@@ -66,27 +71,30 @@ export function exhaust(
     return { kind: 'unfit', reason };
   }
 
-  function searchAll(isAnonymous: boolean): Exhausted {
-    const behaviour = new Behaviour(algorithm, model, isAnonymous, recorder);
-    const search = new MergedSearch(behaviour, judgeOf(problem), limit);
+  function* searchAll(isAnonymous: boolean): Work<Exhausted> {
+    const judge = judgeOf(problem);
+    const behaviour = new Behaviour(algorithm, model, isAnonymous, recorder, {
+      keepsLast: judge.visit !== undefined,
+    });
+    const search = new MergedSearch(behaviour, judge, limit);
     const extent = () => ({ states: search.states, transitions: search.transitions, isAnonymous });
     try {
-      const execution = runToEnd(search.run());
+      const execution = yield* search.run();
       if (execution !== undefined) return { kind: 'broken', execution, extent: extent() };
     } catch (error) {
       if (error instanceof LimitReached) return { kind: 'limit', extent: extent() };
       throw error;
     }
-    const reason = unfitness(behaviour);
+    const reason = yield* unfitness(behaviour);
     if (reason !== undefined) return { kind: 'unfit', reason };
     return { kind: 'through', extent: extent(), lastDecisions: search.lastDecisions };
   }
 }
 
 /** Why the tables do not tell what the algorithm does; undefined where they do. */
-function unfitness(behaviour: Behaviour): string | undefined {
+function* unfitness(behaviour: Behaviour): Work<string | undefined> {
   const { model, values } = behaviour;
-  if (!runToEnd(behaviour.isRepeatable()))
+  if (!(yield* behaviour.isRepeatable()))
     return 'its functions answer differently when they are asked again';
   if (!values.isModuleUnchanged) return 'it changes an object that its module keeps';
   const simulator = new Simulator(besideTables(behaviour), model, behaviour.recorder);

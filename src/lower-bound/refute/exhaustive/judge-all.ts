@@ -1,15 +1,17 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import type { Work } from '../../../work.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { canonicalExecutions, countCanonical, hasCanonical } from '../canonical.js';
+import { everyExecution, isEnumerable } from '../every-execution.js';
 import type { AlgorithmFault } from '../fault.js';
 import { CONSENSUS, type Counterexample, counterexample, type Problem } from '../property.js';
 import { randomExecutions } from '../random.js';
 import type { SearchExtent } from '../refutation.js';
 import { refuteAlongProof } from '../refute-along-proof.js';
-import { DecisionsByView, type Found, search } from '../search.js';
+import { DecisionsByView, type Found, searching } from '../search.js';
 import type { Simulator } from '../simulator.js';
-import { exhaust, OUT_OF_TABLE } from './exhaust.js';
+import { exhausting, OUT_OF_TABLE } from './exhaust.js';
 import { hasCustomProperty } from './tally.js';
 
 /** What is true of all executions of a model, as far as they were looked at. */
@@ -37,12 +39,12 @@ const FEW = 1000;
  * that it finds; and an algorithm that is faster than the proof allows is caught where the proof
  * says. If that does not fit together, each execution is run for itself.
  */
-export function judgeAll(simulator: Simulator, problem: Problem, limit: number): JudgedAll {
+export function* judgeAll(simulator: Simulator, problem: Problem, limit: number): Work<JudgedAll> {
   const { model } = simulator;
   const some = spotChecks(model);
-  const spotCheck = search(simulator, some, problem, FEW, new DecisionsByView(model));
+  const spotCheck = yield* searching(simulator, some, problem, FEW, new DecisionsByView(model));
   if (spotCheck.kind === 'faulty') return spotCheck;
-  const judged = judgeMerged(simulator, problem, limit, spotCheck);
+  const judged = yield* judgeMerged(simulator, problem, limit, spotCheck);
   if (judged.kind !== 'through' || !isConsensus(problem)) return judged;
   const caught = refuteAlongProof(simulator, problem);
   if (caught.kind === 'too-slow') return judged;
@@ -60,15 +62,15 @@ function* spotChecks(model: Model): Generator<Execution> {
   if (isSmall && countCanonical(model) < FEW - SPOT_CHECKS) yield* canonicalExecutions(model);
 }
 
-function judgeMerged(
+function* judgeMerged(
   simulator: Simulator,
   problem: Problem,
   limit: number,
   spotCheck: Found,
-): JudgedAll {
+): Work<JudgedAll> {
   const { algorithm, model, recorder } = simulator;
-  const merged = exhaust(algorithm, model, problem, limit, recorder);
-  if (merged.kind === 'unfit') return judgeEach(simulator, problem, limit, merged.reason);
+  const merged = yield* exhausting(algorithm, model, problem, limit, recorder);
+  if (merged.kind === 'unfit') return yield* judgeEach(simulator, problem, limit, merged.reason);
   const coverage: SearchExtent = { kind: 'merged', ...merged.extent };
   if (merged.kind === 'broken') {
     const trial = simulator.run(merged.execution);
@@ -79,7 +81,7 @@ function judgeMerged(
   if (merged.kind === 'limit')
     return spotCheck.kind === 'found' ? { ...spotCheck, coverage } : { kind: 'limit', coverage };
   if (merged.kind === 'broken' || spotCheck.kind === 'found')
-    return judgeEach(simulator, problem, limit, OUT_OF_TABLE);
+    return yield* judgeEach(simulator, problem, limit, OUT_OF_TABLE);
   const lastDecisions =
     algorithm.early && failuresOf(model).blamesProcesses ? merged.lastDecisions : undefined;
   return { kind: 'through', coverage, lastDecisions };
@@ -92,22 +94,24 @@ function isConsensus({ properties }: Problem): boolean {
   );
 }
 
-function judgeEach(
+function* judgeEach(
   simulator: Simulator,
   problem: Problem,
   limit: number,
   because: string,
-): JudgedAll {
+): Work<JudgedAll> {
   const { model } = simulator;
   const unmerged = { code: 'algorithm.not-comparable', reason: because } as const;
-  if (!hasCanonical(model)) return { kind: 'faulty', fault: unmerged };
-  const all = canonicalExecutions(model);
-  const result = search(simulator, all, problem, limit, new DecisionsByView(model));
+  // A property of one's own may hold in the canonical executions alone.
+  const isCanonicalEnough = hasCanonical(model) && !hasCustomProperty(problem);
+  const isEvery = !isCanonicalEnough && isEnumerable(model);
+  if (!isEvery && !hasCanonical(model)) return { kind: 'faulty', fault: unmerged };
+  const all = isEvery ? everyExecution(model) : canonicalExecutions(model);
+  const result = yield* searching(simulator, all, problem, limit, new DecisionsByView(model));
   if (result.kind === 'faulty') return result;
   const coverage: SearchExtent = { kind: 'each', executions: result.tried, because };
   if (result.kind === 'found') return { ...result, coverage };
-  // A property of one's own may hold in these executions alone.
-  if (hasCustomProperty(problem) && result.kind === 'through')
+  if (!isCanonicalEnough && !isEvery && result.kind === 'through')
     return { kind: 'faulty', fault: unmerged };
   return { kind: result.kind, coverage, lastDecisions: undefined };
 }

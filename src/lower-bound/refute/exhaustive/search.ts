@@ -4,6 +4,7 @@ import type { Execution, Value } from '../../../kernel/model/execution.js';
 import { LimitReached, type Work } from '../../../work.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { allInputs, inputsInOrder } from '../canonical.js';
+import type { VisitedProcess } from '../round-judge.js';
 import type { Behaviour } from './behaviour.js';
 import {
   cohortsOf,
@@ -94,13 +95,34 @@ export class MergedSearch {
         for (let i = 0; i < layer.size; i++) {
           const state = layer.at(i);
           this.behaviour.recorder.beginState();
-          if (round < rounds) this.#goOn(state, faulty);
-          else if (this.#isBroken(state, faulty)) return this.#executionTo(state);
+          if (this.#breaksOrGoesOn(state, round, faulty)) return this.#executionTo(state);
           yield ++done;
         }
       }
     }
     return undefined;
+  }
+
+  #breaksOrGoesOn(state: number, round: number, faulty: number): boolean {
+    const seen =
+      this.judge.visit?.(this.#states.cell(state, TALLY), round, this.#visited(state)) ?? 'go';
+    if (seen !== 'go') return seen === 'broken';
+    if (round === this.behaviour.model.rounds) return this.#isBroken(state, faulty);
+    this.#goOn(state, faulty);
+    return false;
+  }
+
+  #visited(state: number): readonly (VisitedProcess | undefined)[] {
+    const { behaviour } = this;
+    return Array.from(this.#states.row(state).subarray(MEMBERS), (member) =>
+      member === 0
+        ? undefined
+        : {
+            state: () => behaviour.stateOf(standingOf(member)),
+            decision: behaviour.decisionOf(standingOf(member)),
+            isFaulty: isFaulty(member),
+          },
+    );
   }
 
   #begin(): void {
@@ -200,7 +222,12 @@ export class MergedSearch {
     for (let at = state; at >= 0; at = this.#parents.at(at)) path.unshift(at);
     const [start, ...rest] = path.map((it) => this.#states.row(it).slice());
     const { inputs, places } = this.#starts[path[0]!]!;
-    const retelling = new ExecutionBuilder(this.behaviour.model, inputs, places);
+    const retelling = new ExecutionBuilder(
+      this.behaviour.model,
+      inputs,
+      places,
+      !!this.judge.visit,
+    );
     let [row, faulty] = [start!, 0];
     for (const next of rest) {
       const step = this.#stepBetween(row, next, faulty);

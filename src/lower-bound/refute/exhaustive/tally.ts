@@ -4,6 +4,7 @@ import { MAX_VALUES, type Model } from '../../../kernel/model/model.js';
 import type { Summary } from '../algorithm.js';
 import { type Decision, isValue } from '../outcome.js';
 import { type Problem, violationIn } from '../property.js';
+import { byRounds, hasInvariant, type StateVisitor } from '../round-judge.js';
 
 /** All that counts of an execution when it is judged, as one number. */
 export type Tally = number;
@@ -16,15 +17,18 @@ export interface Judge {
   /** Adds that the network has lost a message. */
   readonly lose: (tally: Tally) => Tally;
   readonly isBroken: (tally: Tally, failures: number) => boolean;
+  /** Sees each state of every round, with the processes in their own places. */
+  readonly visit?: StateVisitor;
 }
 
 export function judgeOf(problem: Problem): Judge {
+  if (hasInvariant(problem)) return byRounds(problem, unpackDecision);
   return hasCustomProperty(problem) ? byProcesses(problem) : byValues(problem);
 }
 
 /** Is there a property of one's own? Such a one may tell processes apart. */
-export function hasCustomProperty({ properties }: Problem): boolean {
-  return properties.some((it) => typeof it !== 'string');
+export function hasCustomProperty(problem: Problem): boolean {
+  return hasInvariant(problem) || problem.properties.some((it) => typeof it !== 'string');
 }
 
 /* For the demands it is enough to know which values are proposed, which ones correct processes
