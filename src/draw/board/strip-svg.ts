@@ -21,8 +21,8 @@ export interface ChainStrip {
 
 /** How to read a strip. */
 export const STRIP_KEY =
-  'The chain of runs, from left to right. A band is solid while its process proposes 1, and ' +
-  'thins as its messages are lost.';
+  'A column for each run. Faint: the process proposes 0. Strong: it proposes 1. Thinner: more ' +
+  'of its messages are lost.';
 
 const [LEFT, RIGHT] = [48, 28];
 

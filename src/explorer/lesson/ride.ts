@@ -27,7 +27,7 @@ export class ChainRide {
     this.strip = {
       model: chain.model,
       executions,
-      words: `${grouped(this.steps)} steps. They decide 0 all along this line.`,
+      words: `${grouped(this.steps)} steps. Every run here decides 0.`,
     };
   }
 

@@ -41,7 +41,7 @@ export const SCENES: readonly Scene[] = [
 /** After the ending: the textbook's chains for models that are too large to do by hand. */
 export const LARGER: readonly Ride[] = [3, 4].map((f) => ({
   name: `crashes-${f}`,
-  title: `${f} crashes, ${f} rounds`,
+  title: `Why ${f} rounds fail with ${f} crashes`,
   task:
     `With ${f} rounds the trick contains the trick: to silence a process, silence its ` +
     'receivers first. Go some steps, then play the rest.',

@@ -74,7 +74,7 @@ export class PuzzleView implements SceneView {
 
   #draw(play: Play, motion: Parameters<BoardView['show']>[1]): void {
     const { model, columns } = this.game.puzzle;
-    const words = 'They decide 0 all along this line.';
+    const words = 'Every run here decides 0.';
     if (columns)
       this.#strip.show({ model, columns, executions: play.runs, isTorn: play.isBroken, words });
     this.#board.show(this.game.board(play), motion);

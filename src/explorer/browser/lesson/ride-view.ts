@@ -82,7 +82,7 @@ export class RideView implements SceneView {
     this.#strip.show({
       ...strip,
       place,
-      words: `Step ${grouped(step)} of ${grouped(steps)}. They decide 0 along this line.`,
+      words: `Step ${grouped(step)} of ${grouped(steps)}. Every run here decides 0.`,
     });
     this.#board.show(this.ride.board(step));
   }

@@ -8,8 +8,8 @@ export const generals: Puzzle = {
   name: 'generals',
   title: 'Bonus: two generals',
   task:
-    'Two generals agree to wait (0) or attack (1). Each round may lose one message. Make both ' +
-    'propose 1, nothing lost, always with a witness.',
+    'Two generals agree to wait (0) or attack (1). Each round may lose one message. End with ' +
+    'both proposing 1 and nothing lost. Steps need witnesses.',
   more:
     'Crashes get used up, but here every round may lose a message. So the trick works for any ' +
     'number of rounds, and the generals can never be sure to agree.',
@@ -18,7 +18,7 @@ export const generals: Puzzle = {
   columns: 7,
   handles: () => [input(0), input(1), message(0, 1, 1), message(1, 0, 1)],
   reply({ run, comparison, isBroken }) {
-    if (isBroken) return `${newsOf(comparison)} Both notice: you go on from the run before.`;
+    if (isBroken) return `${newsOf(comparison)} Both notice, so this step is undone.`;
     return isUnanimous(run, 1)
       ? {
           done:

@@ -15,8 +15,8 @@ export const validity: Puzzle = {
   name: 'validity',
   title: 'How many rounds to agree?',
   task:
-    'Three computers swap all they know: one round. Then they must agree on a proposed value. ' +
-    'Change the proposals until only one decision is possible.',
+    'Three computers tell each other all they know: one round. Then they must agree on a ' +
+    'proposed value. Change proposals until only one decision is possible.',
   more:
     'All must decide the same (agreement), a value that somebody ' +
     'proposed (validity). You play bad luck against an unknown algorithm, and will prove: if f ' +
@@ -53,8 +53,8 @@ export const noticed: Puzzle = {
   name: 'noticed',
   title: 'Everybody notices',
   task:
-    'Somebody claims one round is enough, even with a crash. Trap their algorithm into ' +
-    'deciding 0 when all propose 1. Tap the value of p0.',
+    'Somebody claims one round is enough, even with a crash. Make their algorithm ' +
+    'decide 0 when all propose 1. Tap the value of p0.',
   more:
     'Each picture is a whole run, from the start. A step leads to another run, and orange is ' +
     'what differs. A process notices the step if its own value differs, or what it hears.',
@@ -78,7 +78,8 @@ export const witness: Puzzle = {
   more:
     'A crashed process stops for good, and need not decide. A witness crashes in neither run, ' +
     'and sees the same in both. In a lecture, a run is an execution, what a process sees is ' +
-    'its view, and two runs with a witness are similar.',
+    'its view, and two runs with a witness are similar. Here all still propose 0, but soon ' +
+    'the proposals are mixed: so from now on, only a witness removes a question mark.',
   model,
   start,
   handles: ({ moves }) => (moves.length === 0 ? MESSAGES : [1, 2].map(decision)),
@@ -112,10 +113,7 @@ export const firstValue: Puzzle = {
   task:
     'Now make p0 propose 1, with nothing lost in the end. After each tap, at least one ' +
     'survivor must see what it saw before.',
-  more:
-    'Each run is compared only with the one before, so the witness may change. The strip below ' +
-    'has a column for each of your runs: a process gets thinner when it loses messages, and ' +
-    'solid when it proposes 1.',
+  more: 'Each run is compared only with the one before, so the witness may change.',
   model,
   start,
   continues: witness,
@@ -124,7 +122,7 @@ export const firstValue: Puzzle = {
   reply({ run, comparison, isBroken, moves }) {
     if (isBroken)
       return (
-        `${newsOf(comparison)} Everybody notices: you go on from the run before. Lose a ` +
+        `${newsOf(comparison)} Everybody notices, so this step is undone. Lose a ` +
         'message first.'
       );
     if (run.inputs[0] === 0)
@@ -144,8 +142,8 @@ export const contradiction: Ride = {
   name: 'contradiction',
   title: 'A contradiction',
   task:
-    'Your steps, repeated for p1 and p2, lead to all 1. Drag the slider to the right, and ' +
-    'watch what they decide.',
+    'Your steps, repeated for p1 and p2, lead to all 1. Drag the decision 0 to the right, ' +
+    'and watch: it never changes.',
   more:
     'You never asked how the algorithm works. So this chain of runs beats every algorithm that ' +
     'decides after one round and tosses no coins: in one of these runs it breaks a rule.',

@@ -26,8 +26,8 @@ export const thirdRound: Puzzle = {
   name: 'third-round',
   title: 'A third round',
   task:
-    'Three rounds, still two crashes. Your trick must silence p3, which is silent only in ' +
-    'round 3. Take away one of its messages of round 2.',
+    'Three rounds, still two crashes. To hide a lost message of p0, your trick needs p3 ' +
+    'silent from round 2. Take away a message it sends there.',
   more:
     'Each crash hides the news for one round. So f crashes hide it for f rounds, and then it ' +
     'gets out. This shows only that your chain breaks, not that every chain does.',

@@ -14,11 +14,11 @@ export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
   task:
-    'Now two of four may crash. Your goal is to make p3 miss p0 in round 1, without everybody ' +
-    'noticing. It takes several steps.',
+    'The heart of the proof: two of four may crash. Remove the message from p0 to p3 in round ' +
+    '1, in steps that somebody does not notice.',
   more:
     'A message of the last round can go unseen: its receiver has no time to tell anybody. To ' +
-    'lose an earlier message, first silence its receiver. This is the heart of the proof. It ' +
+    'lose an earlier message, first silence its receiver. It ' +
     'takes four processes: two crash, one notices, and one is the witness.',
   model,
   start,
@@ -28,8 +28,8 @@ export const trick: Puzzle = {
     const { run, comparison, isBroken, moves } = play;
     if (isBroken)
       return (
-        `${newsOf(comparison)} Everybody notices: you go on from the run before. Who must be ` +
-        'silent first?'
+        `${newsOf(comparison)} Everybody notices, so this step is undone. Who must be ` +
+        'silent beforehand?'
       );
     if (isSent(run, TARGET) || run.crashes.length > 1)
       return `${stillZero(comparison)} ${advice(play)}`;
@@ -80,8 +80,8 @@ export const shortcut: Puzzle = {
   reply(play, move) {
     if (play.isBroken)
       return (
-        `${newsOf(play.comparison)} After round 2 everybody knows: you go on from the run ` +
-        'before. Silence p0 first.'
+        `${newsOf(play.comparison)} After round 2 everybody knows, so this step is ` +
+        'undone. Silence p0 first.'
       );
     if (move.kind !== 'message')
       return {
