@@ -42,6 +42,7 @@ interface ExecutionData {
   readonly crashes?: readonly Crash[];
   readonly omissions?: readonly Omission[];
   readonly witness?: number;
+  readonly name?: string;
 }
 
 /**
@@ -221,7 +222,7 @@ export class JsonReader implements Reader<ReadResult> {
     at: Position,
     isScanned = false,
   ): ReadResult | undefined {
-    if (!isScanned && !this.#scan(bytes, start, end))
+    if (this.#sink.needsNames || (!isScanned && !this.#scan(bytes, start, end)))
       return this.#parseExecution(bytes.subarray(start, end), at);
     const path = this.#judge(this.#scanner.execution, this.#scanner.witness, at);
     return path === undefined
@@ -259,7 +260,7 @@ export class JsonReader implements Reader<ReadResult> {
   }
 
   #judgeData(
-    { inputs, crashes = [], omissions = [], witness }: ExecutionData,
+    { inputs, crashes = [], omissions = [], witness, name }: ExecutionData,
     at: Position,
   ): Path | undefined {
     const execution = { inputs: Array.from(inputs, inputOf), crashes };
@@ -267,13 +268,19 @@ export class JsonReader implements Reader<ReadResult> {
       omissions.length === 0 ? execution : { ...execution, omissions },
       witness,
       at,
+      name,
     );
   }
 
   /** Hands an execution to the sink. Returns the path in it at which the sink stops the reader. */
-  #judge(execution: Execution, witness: number | undefined, at: Position): Path | undefined {
+  #judge(
+    execution: Execution,
+    witness: number | undefined,
+    at: Position,
+    name?: string,
+  ): Path | undefined {
     this.#last = at;
-    const path = this.#sink.execution(execution, witness);
+    const path = this.#sink.execution(execution, witness, name);
     if (path === undefined) this.#count++;
     return path;
   }

@@ -58,15 +58,20 @@ class Collector implements ChainSink {
     readonly to: bigint,
   ) {}
 
+  get needsNames(): boolean {
+    return this.count >= this.from;
+  }
+
   model(model: Model): void {
     this.pattern = new PackedExecution(model);
   }
 
-  execution(execution: Execution, witness: number | undefined): Path | undefined {
+  execution(execution: Execution, witness: number | undefined, name?: string): Path | undefined {
     this.fault = this.pattern?.load(execution);
     if (this.fault) return this.fault.path;
     const index = this.count++;
-    if (index >= this.from) this.steps.push({ index, execution, witness, name: undefined });
+    if (index >= this.from)
+      this.steps.push({ index, execution, witness, name: name?.trim() || undefined });
     return index === this.to ? [] : undefined;
   }
 }

@@ -13,7 +13,9 @@ export interface ChainSink {
    * Takes the next execution, and the witness that the file names for its link. A path stops the
    * reader: it leads, within the execution, to what is wrong.
    */
-  execution(execution: Execution, witness: number | undefined): Path | undefined;
+  execution(execution: Execution, witness: number | undefined, name?: string): Path | undefined;
+  /** True if `execution` needs the name: the comment of a line, or `name` in JSON. It is slower. */
+  readonly needsNames?: boolean;
   /**
    * Is told where the reader stops at an execution, and answers whether to read on after it.
    * `unreadable` says why the text there is not an execution. Left out: the reader stops. In JSON,

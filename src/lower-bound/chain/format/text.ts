@@ -94,7 +94,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     const result = this.#read(line);
     if (result?.kind !== 'invalid' || result.diagnostic.code !== 'format.syntax') return result;
     const plain = meant(line);
-    return plain === undefined ? result : this.#read(plain);
+    return plain === undefined ? result : this.#read({ ...plain, comment: line.comment });
   }
 
   #read(line: TextLine): Stop | undefined {
@@ -123,7 +123,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   }
 
   #execution(
-    { text, indent, number: line }: TextLine,
+    { text, indent, number: line, comment }: TextLine,
     start: number,
     name: string | undefined,
   ): Stop | undefined {
@@ -136,7 +136,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
       return refused(this.#notationFault(notation.fault, text, line));
     this.#last = { line, column: start + 1 };
     this.#count++;
-    const path = this.#sink.execution(notation.execution, witness);
+    const path = this.#sink.execution(notation.execution, witness, comment);
     if (path === undefined) return undefined;
     const column =
       path[0] === 'witness' ? indent + 2 : path.length === 0 ? indent + 1 : notation.columnOf(path);
