@@ -35,6 +35,14 @@ export class Sequences {
     return this.#cells.subarray(this.#starts[number], this.#starts[number + 1]);
   }
 
+  lengthOf(number: number): number {
+    return this.#starts[number + 1]! - this.#starts[number]!;
+  }
+
+  cell(number: number, i: number): number {
+    return this.#cells[this.#starts[number]! + i]!;
+  }
+
   #equals(number: number, cells: Int32Array, from: number, to: number): boolean {
     const start = this.#starts[number]!;
     if (this.#starts[number + 1]! - start !== to - from) return false;

@@ -169,10 +169,16 @@ interface Frame {
 
 /** Passes over the parts that have no more than `links` links, and says how many links are left. */
 function skipParts(frame: Frame, links: bigint): bigint {
-  for (let left = links; frame.next < frame.parts.length; frame.next++) {
-    const part = linksOf(frame.parts, frame.next);
+  const { parts } = frame;
+  for (let left = links; frame.next < parts.length; ) {
+    const part = linksOf(parts, frame.next);
     if (part > left) return left;
-    left -= part;
+    // Most parts are as long as their neighbours, so one division saves many subtractions.
+    const most = part === 0n ? 1 : Math.min(Number(left / part), parts.length - frame.next);
+    let count = 1;
+    while (count < most && linksOf(parts, frame.next + count) === part) count++;
+    left -= BigInt(count) * part;
+    frame.next += count;
   }
   throw new Error('a derivation is longer than its parts');
 }
@@ -182,8 +188,11 @@ function passed({ derivation, parts, next }: Frame): readonly Change[] {
   if (next === 0) return [];
   const isBack = derivation.kind === 'reversal';
   const { until } = isBack ? derivation.of : (derivation as Lemma);
-  if (until === undefined)
-    return Array.from({ length: next }, (_, i) => effect(parts.at(i)!)).flat();
+  if (until === undefined) {
+    const changes: Change[] = [];
+    for (let i = 0; i < next; i++) for (const it of effect(parts.at(i)!)) changes.push(it);
+    return changes;
+  }
   return isBack ? [...effect(derivation), ...until(parts.length - next)] : until(next);
 }
 
