@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
+import { commonChunk } from './common-chunk.js';
 import { licensesIn } from './licenses.js';
 
 /*
@@ -38,6 +39,8 @@ const OPTIONS = {
 } satisfies BuildOptions;
 
 const PROGRAM = ['src/cli/program.ts', 'src/cli/index.ts'];
+/** Most commands need most of what `check` needs: inputs, models, executions, diagnostics. */
+const COMMON = ['src/cli/run.ts', 'src/answers/commands/check.ts'];
 const ENTRIES = Object.values(exports).flatMap(
   (it) => it.default?.replace(/^\.\/dist(.*)\.js$/, 'src$1.ts') ?? [],
 );
@@ -52,7 +55,7 @@ const LIBRARY = [
 // The names of shared files change with what is in them, so those of an older build would stay.
 rmSync('dist/shared', { recursive: true, force: true });
 const library = await build({ ...OPTIONS, entryPoints: LIBRARY });
-const program = await build({ ...OPTIONS, entryPoints: PROGRAM });
+const program = await build({ ...OPTIONS, entryPoints: PROGRAM, plugins: [commonChunk(COMMON)] });
 writeFileSync('dist/licenses.txt', licensesIn([library.metafile, program.metafile]));
 writeFileSync('dist/build.json', JSON.stringify(origin()));
 
