@@ -12,8 +12,11 @@ export interface Files {
   /** Follows symbolic links. */
   status(path: string): Promise<{ readonly kind: FolderEntry['kind']; readonly size: number }>;
   list(folder: string): Promise<readonly FolderEntry[]>;
-  /** Reads an input piece by piece. The command may not overwrite it afterwards. */
-  read(path: string): Chunks;
+  /**
+   * Reads an input piece by piece. The command may not overwrite it afterwards. With `isLent`,
+   * which is for plain files, a piece is valid only until the next one is asked for.
+   */
+  read(path: string, isLent?: boolean): Chunks;
   readWhole(path: string): Promise<Uint8Array>;
   /** The file appears only after `produce` has written all of it. */
   write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void>;

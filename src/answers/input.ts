@@ -55,12 +55,18 @@ export async function openFor(
   throw new Refusal(fault, file.name);
 }
 
-async function* readFrom(context: Context, path: string): AsyncGenerator<Uint8Array> {
+/** With `isLent` it is faster, but a piece may be overwritten by the next one. */
+export async function* readFrom(
+  context: Context,
+  path: string,
+  isLent = false,
+): AsyncGenerator<Uint8Array> {
   try {
     if (path === '-') return yield* context.stdin();
     const { kind, size } = await context.files.status(path);
     if (kind === 'folder') throw unreadable(path, 'it is a folder');
-    yield* performOn(context, context.files.read(path), kind === 'file' ? size : undefined);
+    const bytes = context.files.read(path, isLent && kind === 'file');
+    yield* performOn(context, bytes, kind === 'file' ? size : undefined);
   } catch (error) {
     context.signal.throwIfAborted();
     throw error instanceof Refusal ? error : unreadable(path, reasonOf(error));

@@ -1,4 +1,4 @@
-import { createReadStream, type Dirent, type Stats } from 'node:fs';
+import { closeSync, createReadStream, type Dirent, openSync, readSync, type Stats } from 'node:fs';
 import {
   access,
   chmod,
@@ -20,6 +20,9 @@ import { Refusal } from '../answers/refusal.js';
 import type { Io, Surroundings } from './io.js';
 import { GuardedResultFile } from './result-file.js';
 import { assertMayRun, assertMayWrite } from './scenario-guard.js';
+
+/** Bytes that are read at once. */
+const PIECE = 1 << 18;
 
 /** The disk, for one command. `isForced` lets it overwrite inputs and read-only files. */
 export class DiskFiles implements Files {
@@ -44,9 +47,10 @@ export class DiskFiles implements Files {
     return entries.map((it) => ({ name: it.name, kind: kindOf(it) }));
   }
 
-  async *read(path: string): AsyncGenerator<Uint8Array> {
+  async *read(path: string, isLent = false): AsyncGenerator<Uint8Array> {
     await this.#protect(path);
-    yield* createReadStream(path, { highWaterMark: 1 << 18, signal: this.io.signal });
+    if (isLent) yield* piecesOf(path);
+    else yield* createReadStream(path, { highWaterMark: PIECE, signal: this.io.signal });
   }
 
   readWhole(path: string): Promise<Uint8Array> {
@@ -206,4 +210,16 @@ async function opened(
       await settle(false);
     },
   };
+}
+
+/** The bytes of a plain file, each piece in the same memory. */
+function* piecesOf(path: string): Generator<Uint8Array> {
+  const file = openSync(path, 'r');
+  try {
+    const room = Buffer.allocUnsafe(PIECE);
+    for (let size = readSync(file, room); size > 0; size = readSync(file, room))
+      yield room.subarray(0, size);
+  } finally {
+    closeSync(file);
+  }
 }

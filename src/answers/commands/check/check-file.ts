@@ -5,7 +5,7 @@ import type { ShardOutcome } from '../../../lower-bound/chain/shard/result.js';
 import { type Shard, WHOLE } from '../../../lower-bound/chain/shard/shard.js';
 import type { CheckResult, RejectedFile } from '../../../present/chain/check-result.js';
 import type { Context } from '../../context.js';
-import { openFile, otherCommand } from '../../input.js';
+import { openFile, otherCommand, readFrom } from '../../input.js';
 import { demandsFrom } from '../../options/demands.js';
 import type { OrLying } from '../../options/model.js';
 import { withoutLying } from '../../options/model.js';
@@ -44,7 +44,7 @@ async function checkByFormat(
   path: string,
   given: OrLying<CheckOptions>,
 ): Promise<CheckResult> {
-  const opened = await openFile(context, path);
+  const opened = await openFile(context, path, readFrom(context, path, true));
   const { name: file, input } = opened;
   const other = otherCommand(opened, 'check');
   const expected = 'a chain, a proof or a list of simplices';
