@@ -16,6 +16,7 @@ interface Writing extends Label {
  */
 export function arrowLabels(geometry: Geometry): readonly Item[] {
   const { rows, arrows, marks } = geometry.diagram;
+  if (arrows.every(({ label, cut }) => label === undefined && cut === undefined)) return [];
   const { small, dot } = geometry.metrics;
   const height = 1.1 * small;
   const stretches = arrows.map((arrow) => {

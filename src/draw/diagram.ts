@@ -10,9 +10,9 @@ import type { ShownOmissions } from './omission.js';
 
 /**
  * `lit` is what the highlighted process has seen, or what a rollback keeps; `muted` is the rest.
- * `plain`: nothing is highlighted.
+ * `plain`: nothing is highlighted. `changed`: an item of a figure that shows a difference.
  */
-export type Emphasis = 'plain' | 'lit' | 'muted';
+export type Emphasis = 'plain' | 'lit' | 'muted' | 'changed';
 
 /** The line of a process. */
 export interface Row {
@@ -27,6 +27,12 @@ export interface Row {
   /** Where the process crashes, which can be before this panel. */
   readonly crash: Spot | 'before' | undefined;
   readonly omits?: ShownOmissions | undefined;
+  /** From where on the process can tell this execution from the other one. */
+  readonly notices?: Spot | 'before' | undefined;
+  /** Whether a process that is correct in both executions sees the same in the end. */
+  readonly sign?: '=' | '≠' | undefined;
+  /** Dots below the line stand for any number of further processes. */
+  readonly dots?: boolean | undefined;
 }
 
 /** The name of the process, with the signs of what it omits. */
@@ -53,6 +59,8 @@ export interface Arrow {
   readonly cut: 'from' | 'to' | undefined;
   /** The letter by which the parts in several panels are known. */
   readonly letter?: string | undefined;
+  /** How far a lost message gets, from 0 to 1, if the layout is not to choose. */
+  readonly reach?: number | undefined;
   /** There is room for it, but it is not drawn yet. */
   readonly hidden?: boolean | undefined;
 }

@@ -15,9 +15,9 @@ export interface ExecutionDrawing {
   readonly model: Model;
   readonly shown: ComparedExecution;
   /** What is marked; undefined: nothing. */
-  readonly marks: LinkMarks | undefined;
+  readonly marks?: LinkMarks | undefined;
   /** The causal past that is lit, while the rest is muted. */
-  readonly past: CausalPast | undefined;
+  readonly past?: CausalPast | undefined;
   readonly viewport: Viewport;
   readonly decisions?: Decisions | undefined;
 }

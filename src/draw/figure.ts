@@ -7,8 +7,7 @@ export interface Point {
 }
 
 /**
- * What a line or a shape stands for. Each format has a look for each role, which is never told by
- * colour alone.
+ * What a line or a shape stands for. Each role has a look, which is never told by colour alone.
  */
 export type Role =
   | 'paper'
@@ -32,9 +31,11 @@ export type Role =
   | 'blank'
   | 'lemma'
   | 'link'
-  | 'more';
+  | 'more'
+  | 'sign'
+  | `tint${0 | 1 | 2 | 3 | 4 | 5}`;
 
-/** What a text stands for. */
+/** What a text stands for. `bold` is set as it is written, without subscripts. */
 export type TextRole =
   | 'name'
   | 'process'
@@ -44,7 +45,8 @@ export type TextRole =
   | 'label'
   | 'relation'
   | 'caption'
-  | 'note';
+  | 'note'
+  | 'bold';
 
 /** Items with their own origin, which is at `at`. A format may draw equal groups only once. */
 export interface ItemGroup {

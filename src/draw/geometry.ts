@@ -5,12 +5,10 @@ import type { CentredBox } from './label-places.js';
 import { measure } from './measure.js';
 import type { Metrics } from './metrics.js';
 import { type ColumnRange, panels } from './panels.js';
+import { along, distance, moved } from './plane.js';
 
 /** Up to this many rows are as high as there is room for. */
 const ROOMY = 7;
-
-/** Between the name of a process and what follows. */
-export const LABEL_GAP = 5;
 
 /** Where the rows, columns and spots of a diagram are in the plane. */
 export class Geometry {
@@ -24,6 +22,7 @@ export class Geometry {
   readonly edges: readonly number[];
   /** Whether the rounds have their numbers above them. */
   readonly isHeaded: boolean;
+  readonly width: number;
   readonly height: number;
   readonly #top: number;
 
@@ -42,6 +41,13 @@ export class Geometry {
     this.start = edge + nameWidthOf(diagram, metrics) + this.valueWidth;
     this.edges = this.#edgesFrom(this.start + pad / 2 + this.#roomAt('from'));
     this.end = this.edges.at(-1)! + this.#roomAt('to') + pad + this.#lastTextWidth();
+    const signs = rows.some((row) => row.sign) ? 4 * metrics.cross : 0;
+    this.width = this.end + Math.max(signs, metrics.tail) + edge;
+  }
+
+  /** The width of all that is not a column. */
+  get margin(): number {
+    return this.width - this.edges.at(-1)! + this.edges[0]!;
   }
 
   /** Equal for two diagrams in which equal spots are equal points. */
@@ -53,9 +59,10 @@ export class Geometry {
 
   /** The panels that it takes to keep each within `width`. */
   panels(width: number): readonly ColumnRange[] {
-    const { pad, edge, event } = this.metrics;
+    const { event } = this.metrics;
     const underway = this.#underway();
-    const free = width - this.start - 2 * pad - 2 * edge - this.#lastTextWidth();
+    // A diagram that was stretched to this width must fit despite rounding errors.
+    const free = width - this.margin + 0.01;
     const isCut = this.edges.at(-1)! - this.edges[0]! > free && underway.some((it) => it > 0);
     return panels(this.edges, underway, isCut ? free - event : free);
   }
@@ -85,12 +92,12 @@ export class Geometry {
 
   x({ column, side }: Spot): number {
     const [left, right] = [this.edges[column] ?? this.start, this.edges[column + 1] ?? this.end];
-    const { pad } = this.metrics;
+    const { pad, dot } = this.metrics;
     const places = {
       left: this.start + pad / 2,
-      start: left + pad,
+      start: left + 2 * dot,
       middle: left + this.metrics.event / 2,
-      end: right - pad,
+      end: right - 2 * dot,
       right: this.end - pad,
     };
     return places[side];
@@ -114,23 +121,24 @@ export class Geometry {
     const { fate, cut } = arrow;
     const [from, to] = [this.point(arrow.from), this.point(arrow.to)];
     if (cut === 'to' || fate === 'unseen') return to;
-    const length = Math.hypot(to.x - from.x, to.y - from.y);
-    const back = this.#distanceToTarget(arrow, length);
-    const [dx, dy] = [from.x - to.x, from.y - to.y];
-    return { x: to.x + (dx * back) / length, y: to.y + (dy * back) / length };
-  }
-
-  /** A message that its receiver omits has come all the way. */
-  #distanceToTarget({ fate, omitted }: Arrow, length: number): number {
     const { dot, cross } = this.metrics;
-    if (fate === 'received') return dot + 1;
-    if (omitted === 'receive') return dot + cross;
-    return omitted === 'send' ? length * 0.7 : Math.min(length * 0.2, this.rowHeight);
+    const before = (way: number): Point => along(to, from, way / distance(from, to));
+    if (fate === 'received') return before(dot / 2);
+    // A message that its receiver omits has come all the way.
+    if (arrow.omitted === 'receive') return before(3 * cross);
+    if (arrow.omitted === 'send') return along(from, to, 0.3);
+    return along(from, to, arrow.reach ?? (arrow.to.side === 'end' ? 0.42 : 0.8));
   }
 
   /** A crash stands after the messages that the process still sends. */
   crash(at: Spot): Point {
-    return { x: this.x(at) + this.metrics.pad, y: this.y(at.row) };
+    const width = this.endOf(at.column) - this.edges[at.column]!;
+    return moved(this.point(at), this.metrics.pad + (at.side === 'start' ? width / 10 : 0));
+  }
+
+  /** The middle of the initial value of a row. */
+  value(row: number): Point {
+    return { x: this.start - this.valueWidth / 2, y: this.y(row) };
   }
 
   /** Left and right of the lines of the processes. */
@@ -197,8 +205,8 @@ function hasHeader({ columns, labels }: Diagram, { isRoomy }: Metrics): boolean 
   return labels && isInRounds && (columns.length > 1 || isRoomy);
 }
 
-function nameWidthOf({ rows, labels }: Diagram, { font }: Metrics): number {
-  return labels ? Math.max(...rows.map((row) => measure(rowName(row), font))) + LABEL_GAP : 0;
+function nameWidthOf({ rows, labels }: Diagram, { font, pill }: Metrics): number {
+  return labels ? Math.max(...rows.map((row) => measure(rowName(row), font))) + 0.7 * pill : 0;
 }
 
 function valueWidthOf({ rows }: Diagram, { small, pill }: Metrics): number {

@@ -25,6 +25,7 @@ export {
   /** @deprecated Now called layOutPicture. */ layOutPicture as sheet,
   type SheetOptions,
 } from './lay-out-picture.js';
+export type { LegendWords } from './legend.js';
 export { mermaid as toMermaid, mermaidOutline as outlineToMermaid } from './mermaid.js';
 export type { Size } from './metrics.js';
 export type { ShownOmissions } from './omission.js';
@@ -45,6 +46,7 @@ export {
 } from './picture.js';
 export type { DrawnRelation } from './relation.js';
 export { type SvgOptions, svg as toSvg } from './svg.js';
+export type { PictureTheme } from './svg-style.js';
 export { type TextOptions, text as toText } from './text.js';
 export { textOutline as outlineToText } from './text-outline.js';
 export { type TikzOptions, tikz as toTikz } from './tikz.js';

@@ -2,8 +2,8 @@ import { flow, row, stack } from './arrange.js';
 import type { Block, Figure } from './figure.js';
 import { group, line, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
+import { type LegendWords, legendBlock, legendOf } from './legend.js';
 import { METRICS, type Size } from './metrics.js';
-import { omissionLegend } from './omission.js';
 import type { Picture, PictureCell } from './picture.js';
 import { type DrawnRelation, signOf } from './relation.js';
 import { textBlock } from './text-block.js';
@@ -17,6 +17,8 @@ export interface SheetOptions {
   readonly width?: number | undefined;
   /** Default: compact for more than two diagrams, or for more than two dozen processes. */
   readonly size?: Size | undefined;
+  /** False: no legend. Else other words for its signs, as in `{ lost: 'verloren' }`. */
+  readonly legend?: LegendWords | boolean | undefined;
 }
 
 const WIDTH = 900;
@@ -37,7 +39,8 @@ export function layOutPicture(picture: Picture, options: SheetOptions = {}): Fig
   const { space, stroke } = FONTS[size];
   const body = stack(linesOf(picture, size, limit), space, 'left');
   const textWidth = Math.max(body.width, Math.min(limit, NARROWEST_TEXT));
-  const whole = stack([body, ...remarks(picture, textWidth, size)], space, 'centre');
+  const below = remarks(picture, textWidth, FONTS[size].text, options.legend);
+  const whole = stack([body, ...below], space, 'centre');
   return {
     title: picture.title,
     description: picture.description,
@@ -69,12 +72,18 @@ function indented([first, ...others]: readonly Block[], size: Size): readonly Bl
   return [row([room, first], 0), ...others];
 }
 
-function remarks({ cells, caption, notes }: Picture, width: number, size: Size): readonly Block[] {
-  const font = FONTS[size].text;
-  const signs = omissionLegend(cells.map(({ diagram }) => diagram)).join(', ');
-  const lines = [...(signs === '' ? [] : [signs]), ...notes];
-  const blocks = lines.map((note) => textBlock(note, width, font - 1.5, 'note'));
+/** What stands below the diagrams: the legend, the caption, the notes. */
+export function remarks(
+  { cells, caption, notes }: Picture,
+  width: number,
+  font: number,
+  legend: SheetOptions['legend'],
+): readonly Block[] {
+  const diagrams = cells.map(({ diagram }) => diagram).filter(({ labels }) => labels);
+  const signs = legend === false ? [] : legendOf(diagrams, legend === true ? {} : legend);
+  const blocks = notes.map((note) => textBlock(note, width, font - 1, 'note'));
   return [
+    ...(signs.length === 0 ? [] : [legendBlock(signs, width, font - 1)]),
     ...(caption === undefined ? [] : [textBlock(caption, width, font, 'caption')]),
     ...(blocks.length === 0 ? [] : [stack(blocks, 2, 'centre')]),
   ];
@@ -99,7 +108,7 @@ function cellBlock(
 }
 
 /** The sign with the witness below it, or with a line to write the witness on. */
-function relationBlock(relation: DrawnRelation, size: Size, height: number): Block {
+export function relationBlock(relation: DrawnRelation, size: Size, height: number): Block {
   const { slot, relation: font, witness } = FONTS[size];
   const [x, y] = [slot / 2, height / 2];
   const { sign, witness: name } = signOf(relation);

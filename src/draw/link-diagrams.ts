@@ -3,6 +3,7 @@ import type { Comparison } from '../lower-bound/link/comparison.js';
 import { type LinkMarks, linkMarks } from '../lower-bound/link/link-marks.js';
 import type { LinkReason } from '../lower-bound/link/link-reason.js';
 import type { Arrow, Diagram } from './diagram.js';
+import { comparedRows } from './difference.js';
 import { type Decisions, executionDiagram } from './execution-diagram.js';
 import type { Viewport } from './viewport.js';
 
@@ -36,7 +37,8 @@ export function linkDiagrams(drawing: LinkDrawing): readonly [Diagram, Diagram] 
   const draw = (side: 'first' | 'second', decided: Decisions | undefined): Diagram => {
     const shown = comparison[side];
     const past = viewer === undefined ? undefined : new CausalPast(model, shown, viewer);
-    const diagram = executionDiagram({ model, shown, marks, past, viewport, decisions: decided });
+    const plain = executionDiagram({ model, shown, marks, past, viewport, decisions: decided });
+    const diagram = marks ? { ...plain, rows: comparedRows(plain, comparison) } : plain;
     return messages === 'all' ? diagram : withEssentials(diagram, viewer, marks);
   };
   return [draw('first', decisions?.before), draw('second', decisions?.after)];

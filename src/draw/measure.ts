@@ -12,7 +12,12 @@ export function measure(label: string, size: number): number {
 function partWidth(part: LabelPart): number {
   if (part.kind === 'plain') return plainWidth(part.text);
   const { base, below, above } = part;
-  return plainWidth(base) + 0.75 * Math.max(plainWidth(below), plainWidth(above)) + 0.05;
+  return plainWidth(base) + Math.max(scriptWidth(below), scriptWidth(above)) + 0.05;
+}
+
+/** The width of an index or an exponent, for a font of size 1. */
+export function scriptWidth(text: string): number {
+  return 0.75 * plainWidth(text);
 }
 
 function plainWidth(text: string): number {
@@ -31,7 +36,7 @@ function characterWidth(character: string): number {
 
 const NARROW = new Set(" .,:;'|!iIjl");
 const WIDEST = new Set('mwMW@%—…→');
-const WIDE = /[A-Z~≈=+<>#]/u;
+const WIDE = /[A-Z~≈=+−<>#]/u;
 
 /** A label in lines of at most `width`, broken at spaces; a wider word has a line for itself. */
 export function lines(label: string, width: number, size: number): readonly string[] {

@@ -28,6 +28,12 @@ export interface Metrics {
   /** The radius of a computation, and of a crash. */
   readonly dot: number;
   readonly cross: number;
+  /** Rows are this many times as high if some message is under way for long. */
+  readonly flat: number;
+  /** Room right of the lines. */
+  readonly tail: number;
+  /** The names of processes have subscripts, or are bold. */
+  readonly names: 'process' | 'bold';
 }
 
 export const METRICS: Readonly<Record<Size, Metrics>> = {
@@ -42,12 +48,15 @@ export const METRICS: Readonly<Record<Size, Metrics>> = {
     edge: 8,
     pad: 14,
     roundSlope: 0.8,
-    roundMin: 96,
+    roundMin: 120,
     roundMax: 230,
     event: 40,
     gap: 44,
     dot: 3,
-    cross: 5.5,
+    cross: 5,
+    flat: 2,
+    tail: 0,
+    names: 'process',
   },
   compact: {
     isRoomy: false,
@@ -65,6 +74,9 @@ export const METRICS: Readonly<Record<Size, Metrics>> = {
     event: 20,
     gap: 24,
     dot: 1.7,
-    cross: 3.5,
+    cross: 3.2,
+    flat: 2,
+    tail: 0,
+    names: 'process',
   },
 };

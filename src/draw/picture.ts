@@ -3,7 +3,7 @@ import { count, plural } from '../words/count.js';
 import { list } from '../words/list.js';
 import { changes } from './changes.js';
 import { describe } from './describe.js';
-import { type Diagram, type DiagramOptions, diagram } from './diagram.js';
+import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';
 import { type DrawnRelation, signOf } from './relation.js';
 
 /** A run to be drawn, and its name. */
@@ -64,9 +64,20 @@ export function link(
   { first, second, relation, differ }: DrawnLink,
   options: PictureOptions = {},
 ): Picture {
+  const signAt = (process: number): Row['sign'] => {
+    if (differ.includes(process)) return '≠';
+    return relation.kind === 'similar' && process === relation.witness ? '=' : undefined;
+  };
   const draw = ({ run, blank }: DrawnRun, other: DrawnRun): Diagram => {
     const changed = options.marks === false ? undefined : changes(run, other.run);
-    return diagram(run, { highlight: relation.witness, ...options, blank, changes: changed });
+    const drawn = diagram(run, {
+      highlight: relation.witness,
+      ...options,
+      blank,
+      changes: changed,
+    });
+    if (blank || changed === undefined) return drawn;
+    return { ...drawn, rows: drawn.rows.map((row) => ({ ...row, sign: signAt(row.process) })) };
   };
   const cells: PictureCell[] = [
     { diagram: draw(first, second), name: first.name, relation: undefined },

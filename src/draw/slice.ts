@@ -16,7 +16,10 @@ export function slice(diagram: Diagram, from: number, to: number): Diagram {
   return {
     ...diagram,
     columns: diagram.columns.slice(from, to),
-    rows: diagram.rows.map((row) => sliceRow(row, from, to)),
+    rows: diagram.rows.map((row) => ({
+      ...sliceRow(row, from, to),
+      sign: to === diagram.columns.length ? row.sign : undefined,
+    })),
     arrows: diagram.arrows
       .filter((arrow) => isWithin(arrow.from) || isWithin(arrow.to))
       .map((arrow) => sliceArrow(arrow, from, to, entering.get(arrow), leaving.get(arrow))),
@@ -47,16 +50,16 @@ function letterOf(index: number): string {
 }
 
 function sliceRow(row: Row, from: number, to: number): Row {
-  const { crash, lit, value, changed } = row;
+  const { crash, lit, value, changed, notices } = row;
   const isFirst = from === 0;
+  const since = (spot: Row['crash']): Row['crash'] =>
+    typeof spot === 'object' ? sliceSpot(spot, from, to, 'before', undefined) : spot;
   return {
     ...row,
     value: isFirst ? value : undefined,
     changed: isFirst && changed,
-    crash:
-      crash === undefined || crash === 'before'
-        ? crash
-        : sliceSpot(crash, from, to, 'before', undefined),
+    crash: since(crash),
+    notices: since(notices),
     lit: lit === undefined || lit === 'end' ? lit : sliceSpot(lit, from, to, undefined, 'end'),
   };
 }

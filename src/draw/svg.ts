@@ -1,62 +1,64 @@
 import { escapeXml } from '../words/xml.js';
 import { decimal } from './decimal.js';
-import type { BoxItem, Figure, Item, Point, SimpleItem, TextItem } from './figure.js';
+import type { BoxItem, Figure, Item, LineItem, Point, SimpleItem, TextItem } from './figure.js';
 import { fingerprint } from './fingerprint.js';
+import { box } from './items.js';
 import { labelParts } from './label.js';
-import { style } from './svg-style.js';
+import { lookName, lookOf } from './looks.js';
+import { scriptWidth } from './measure.js';
+import { arrowHead } from './plane.js';
+import { type PictureTheme, pageLook, style } from './svg-style.js';
 
 export interface SvgOptions {
   /** How much larger than one unit per 96 dpi pixel; default 1. */
   readonly scale?: number | undefined;
+  /** Default: light. */
+  readonly theme?: PictureTheme | undefined;
 }
 
 /**
- * A figure as an SVG document that needs no other file: light or dark as the reader prefers, with a
- * title and a description. Equal groups are written once and used again, because a chain shows the
- * same few rounds again and again. An id is the fingerprint of its content, so that several
- * documents can stand on one page.
+ * A figure as an SVG document that needs no other file, with a title and a description. Equal
+ * groups are written once and used again, because a chain shows the same few rounds again and
+ * again. An id is the fingerprint of its content, so that several documents can stand on one page.
  */
-export function svg(figure: Figure, { scale = 1 }: SvgOptions = {}): string {
-  const writer = new Writer();
-  const body = writer.body(figure.items);
+export function svg(figure: Figure, { scale = 1, theme = 'light' }: SvgOptions = {}): string {
   const id = fingerprint(figure.title + figure.description);
   const [width, height] = [Math.ceil(figure.width), Math.ceil(figure.height)];
+  const paper = box({ x: width / 2, y: height / 2 }, width, height, 0, 'paper');
+  const writer = new Writer(figure.stroke);
+  const body = writer.body([paper, ...figure.items]);
   const size = `width="${decimal(width * scale)}" height="${decimal(height * scale)}"`;
   return [
     '<svg xmlns="http://www.w3.org/2000/svg" xml:space="preserve" role="img" ' +
       `aria-labelledby="t${id} d${id}" ${size} viewBox="0 0 ${width} ${height}">`,
     `<title id="t${id}">${escapeXml(figure.title)}</title>`,
     `<desc id="d${id}">${escapeXml(figure.description)}</desc>`,
-    `<style>${style(figure.stroke)}</style>`,
+    `<style>${style([...writer.samples.values()], figure.stroke, theme)}</style>`,
     '<defs>',
-    markers(),
     ...writer.definitions(),
     '</defs>',
-    `<rect class="sv paper" width="${width}" height="${height}"/>`,
     ...body,
     '</svg>',
     '',
   ].join('\n');
 }
 
-/** Items as elements for an SVG that has `markers` and whose style sheet is `style`. */
-export function elements(items: readonly SimpleItem[]): string {
-  return items.map((item) => element(item, ORIGIN)).join('');
+/** Items as elements of a page, in its colours. All text in them is escaped. */
+export function elements(items: readonly Item[], stroke = 1, origin = ORIGIN): string {
+  const dress = (item: SimpleItem) => `class="${lookName(item)}"${pageLook(item, stroke)}`;
+  return items
+    .map((item) =>
+      item.kind === 'group'
+        ? elements(item.items, stroke, sum(origin, item.at))
+        : element(item, origin, { stroke, dress }),
+    )
+    .join('');
 }
 
-/** The definitions of the arrow heads. */
-export function markers(): string {
-  return ['plain', 'lit', 'muted'].map(marker).join('\n');
-}
-
-/** One arrow head; the class of its tip gives it its colour. */
-export function marker(emphasis: string): string {
-  const size = emphasis === 'lit' || emphasis === 'news' ? 4.6 : 7.5;
-  return (
-    `<marker id="sameview-${emphasis}" viewBox="0 0 8 6" refX="8" refY="3" ` +
-    `markerWidth="${size}" markerHeight="${size * 0.75}" orient="auto">` +
-    `<path class="sv tip ${emphasis}" d="M0,0L8,3L0,6L2,3z"/></marker>`
-  );
+/** `dress` gives the attributes by which an item gets its look. */
+interface Pen {
+  readonly stroke: number;
+  dress(item: SimpleItem): string;
 }
 
 /** A part of a group: an element as it is written in the group's coordinates, or a group in it. */
@@ -70,9 +72,19 @@ interface SharedGroup {
   uses: number;
 }
 
-class Writer {
+class Writer implements Pen {
+  /** One item of each look that was written. */
+  readonly samples = new Map<string, SimpleItem>();
   readonly #groups = new Map<string, SharedGroup>();
   readonly #known = new Map<readonly Item[], SharedGroup>();
+
+  constructor(readonly stroke: number) {}
+
+  dress(item: SimpleItem): string {
+    const name = lookName(item);
+    this.samples.set(item.kind + name, item);
+    return `class="${name}"`;
+  }
 
   /** The lines of a figure. Afterwards, `definitions` are the groups to which they refer. */
   body(items: readonly Item[]): readonly string[] {
@@ -91,7 +103,7 @@ class Writer {
 
   #parts(items: readonly Item[]): readonly Part[] {
     return items.flatMap((item): readonly Part[] => {
-      if (item.kind !== 'group') return [{ item, element: element(item, ORIGIN) }];
+      if (item.kind !== 'group') return [{ item, element: element(item, ORIGIN, this) }];
       return item.items.length === 0 ? [] : [{ group: this.#group(item.items), at: item.at }];
     });
   }
@@ -117,7 +129,7 @@ class Writer {
   /** A group that is used once is written where it stands, in the coordinates around it. */
   #lines(parts: readonly Part[], at: Point): readonly string[] {
     return parts.flatMap((part) => {
-      if (!('group' in part)) return [at === ORIGIN ? part.element : element(part.item, at)];
+      if (!('group' in part)) return [at === ORIGIN ? part.element : element(part.item, at, this)];
       const { group } = part;
       const inner = at === ORIGIN ? part.at : sum(at, part.at);
       return isShared(group) ? [use(group, inner)] : this.#lines(group.parts, inner);
@@ -137,16 +149,28 @@ function use({ id }: SharedGroup, at: Point): string {
 }
 
 /** An item as it is written if its origin is at `origin`. */
-function element(item: SimpleItem, origin: Point): string {
-  const kind = `class="${classOf(item)}"`;
-  if (item.kind === 'line')
-    return `<path ${kind} d="M${point(sum(origin, item.from))}L${point(sum(origin, item.to))}"/>`;
+function element(item: SimpleItem, origin: Point, pen: Pen): string {
+  if (item.kind === 'line') return lineElement(item, origin, pen);
+  const kind = pen.dress(item);
   const at = sum(origin, item.at);
   if (item.kind === 'text') return textElement(item, kind, at);
   if (item.kind === 'box') return boxElement(item, kind, at);
   if (item.kind === 'cross') return crossElement(kind, at, item.radius);
   const [cx, cy, r] = [at.x, at.y, item.radius].map(decimal);
   return `<circle ${kind} cx="${cx}" cy="${cy}" r="${r}"/>`;
+}
+
+/** The head of a dashed arrow is solid, and so a path of its own. */
+function lineElement(item: LineItem, origin: Point, pen: Pen): string {
+  const way = (...points: readonly Point[]) =>
+    `M${points.map((it) => point(sum(origin, it))).join('L')}`;
+  const path = (it: LineItem, d: string) => `<path ${pen.dress(it)} d="${d}"/>`;
+  if (!item.head) return path(item, way(item.from, item.to));
+  const corners = arrowHead(item, pen.stroke);
+  const [shaft, head] = [way(item.from, corners[0]!), `${way(...corners)}z`];
+  return lookOf(item).dash
+    ? path(item, shaft) + path({ ...item, role: 'message' }, head)
+    : path(item, shaft + head);
 }
 
 function boxElement({ width, height, corner }: BoxItem, kind: string, { x, y }: Point): string {
@@ -160,22 +184,19 @@ function crossElement(kind: string, { x, y }: Point, r: number): string {
   return `<path ${kind} d="M${left},${top}L${right},${bottom}M${left},${bottom}L${right},${top}"/>`;
 }
 
-function classOf(item: SimpleItem): string {
-  const names: string[] = ['sv', item.role];
-  if (item.kind === 'cross') names.push('cross');
-  if (item.emphasis !== 'plain') names.push(item.emphasis);
-  if (item.kind === 'line' && item.head) names.push('head');
-  return names.join(' ');
-}
-
 /**
  * Renderers centre text differently, so its baseline is set: a third of the font size below the
  * middle.
  */
-function textElement({ size, anchor, text }: TextItem, kind: string, { x, y }: Point): string {
+function textElement(
+  { size, anchor, text, role }: TextItem,
+  kind: string,
+  { x, y }: Point,
+): string {
   const at = `x="${decimal(x)}" y="${decimal(y + size * 0.34)}"`;
   const end = anchor === 'start' ? '' : ` text-anchor="${anchor}"`;
-  return `<text ${kind} ${at} font-size="${decimal(size)}"${end}>${spans(text, size)}</text>`;
+  const content = role === 'bold' ? escapeXml(text) : spans(text, size);
+  return `<text ${kind} ${at} font-size="${decimal(size)}"${end}>${content}</text>`;
 }
 
 /**
@@ -184,11 +205,11 @@ function textElement({ size, anchor, text }: TextItem, kind: string, { x, y }: P
  */
 function spans(label: string, size: number): string {
   let height = 0;
-  const span = (content: string, kind: string, to: number, back = 0): string => {
+  const span = (content: string, font: string, to: number, back = 0): string => {
     const dy = decimal((to - height) * size);
     height = to;
     const attributes = [
-      kind === '' ? '' : ` class="sv ${kind}"`,
+      font,
       dy === '0' ? '' : ` dy="${dy}"`,
       back === 0 ? '' : ` dx="${decimal(-back * size)}"`,
     ].join('');
@@ -198,11 +219,19 @@ function spans(label: string, size: number): string {
   const parts = labelParts(label).map((part) => {
     if (part.kind === 'plain') return span(part.text, '', 0);
     const { base, below, above } = part;
-    const symbol = span(base, 'symbol', 0);
-    const low = below === '' ? '' : span(below, 'index', 0.2);
-    // The exponent goes back over the index, which is as wide as digits are in most fonts.
-    const high = above === '' ? '' : span(above, 'index', -0.37, 0.37 * below.length);
-    return symbol + low + high;
+    const small = ` font-size="${decimal(0.75 * size)}"`;
+    // The wider script comes last and goes back over the other one: the text goes on after it.
+    const [first, second] = [
+      { text: below, to: 0.24 },
+      { text: above, to: -0.42 },
+    ]
+      .filter((it) => it.text !== '')
+      .sort((a, b) => scriptWidth(a.text) - scriptWidth(b.text));
+    return (
+      span(base, ' font-style="italic"', 0) +
+      (first ? span(first.text, small, first.to) : '') +
+      (second ? span(second.text, small, second.to, 0.8 * scriptWidth(first!.text)) : '')
+    );
   });
   return parts.join('');
 }

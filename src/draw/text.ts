@@ -14,6 +14,8 @@ export interface TextOptions {
   readonly width?: number | undefined;
   /** Only ASCII characters; default false. */
   readonly ascii?: boolean | undefined;
+  /** Say what the signs mean; default true. */
+  readonly legend?: boolean | undefined;
 }
 
 /** Between two diagrams in a row. */
@@ -26,7 +28,8 @@ const NARROWEST_NAME = 16;
  * A picture in characters, for a terminal or a comment in a program. Below it stands what its signs
  * mean, and what it leaves out.
  */
-export function text(picture: Picture, { width = 80, ascii = false }: TextOptions = {}): string {
+export function text(picture: Picture, options: TextOptions = {}): string {
+  const { width = 80, ascii = false } = options;
   const glyphs = ascii ? ASCII : UNICODE;
   const cells = picture.cells.map((cell) => cellBlock(cell, glyphs, width));
   const rows = flow(cells, width, GAP).map((row) => beside(row).lines());
@@ -34,9 +37,10 @@ export function text(picture: Picture, { width = 80, ascii = false }: TextOption
     ...(picture.caption === undefined ? [] : [picture.caption]),
     ...picture.notes.map((note) => `(${note})`),
   ];
+  const signs = options.legend === false ? [] : legend(picture, glyphs);
   const remarks = [
     ...notes.flatMap((note) => wrapped(wordsOf(glyphs.text(note)), ' ', width)),
-    ...wrapped(legend(picture, glyphs).map(glyphs.text), '   ', width),
+    ...wrapped(signs.map(glyphs.text), '   ', width),
   ];
   const paragraphs = [...rows, ...(remarks.length === 0 ? [] : [remarks])];
   const lines = paragraphs.flatMap((it, i) => (i === 0 ? it : ['', ...it]));

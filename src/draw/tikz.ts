@@ -1,5 +1,7 @@
 import { decimal } from './decimal.js';
-import type { Figure, Item, Point, Role, SimpleItem, TextItem } from './figure.js';
+import type { Figure, Item, Point, SimpleItem, TextItem } from './figure.js';
+import { COLOURS, type ItemLook, lookName, lookOf } from './looks.js';
+import type { PictureTheme } from './svg-style.js';
 import { tex } from './tex.js';
 
 export interface TikzOptions {
@@ -11,6 +13,8 @@ export interface TikzOptions {
   readonly scale?: number | undefined;
   /** A length of TeX, as in `0.8\textwidth`: a picture that is wider is made smaller. */
   readonly within?: string | undefined;
+  /** Default, and for `auto`: light. A dark picture brings its own background. */
+  readonly theme?: PictureTheme | undefined;
 }
 
 /** TeX points per unit. */
@@ -19,13 +23,24 @@ export const UNIT = 0.75;
 /** A figure as TikZ. The names of executions and processes are set as mathematics. */
 export function tikz(
   figure: Figure,
-  { standalone = false, scale = 1, within }: TikzOptions = {},
+  { standalone = false, scale = 1, within, theme }: TikzOptions = {},
 ): string {
+  const writer = new Writer(figure.stroke, scale);
+  const body = figure.items.flatMap((item) => writer.statements(item));
+  const frame = `(0,0) rectangle ${point({ x: figure.width, y: figure.height })};`;
+  if (theme === 'dark') body.unshift(`\\fill[sameviewpaper] ${frame}`);
+  const options = writer.options();
+  const colours = Object.entries(COLOURS)
+    .filter(([name]) => name === 'paper' || options.includes(`sameview${name}`))
+    .map(([name, [light, dark]]) => {
+      const digits = (theme === 'dark' ? dark : light).slice(1).toUpperCase();
+      return `\\definecolor{sameview${name}}{HTML}{${digits}}`;
+    });
   const drawn = [
-    `\\begin{tikzpicture}[${options(figure, scale)}]`,
-    ...COLOURS,
-    `\\useasboundingbox (0,0) rectangle ${point({ x: figure.width, y: figure.height })};`,
-    ...figure.items.flatMap((item) => statements(item, scale)),
+    `\\begin{tikzpicture}[${options}]`,
+    ...colours,
+    `\\useasboundingbox ${frame}`,
+    ...body,
     '\\end{tikzpicture}%',
   ];
   const picture = within === undefined ? drawn : fitted(drawn, within);
@@ -61,169 +76,76 @@ const POSTAMBLE = [
   '\\end{document}',
 ];
 
-const COLOURS = [
-  '\\definecolor{sameviewlit}{RGB}{0,95,158}',
-  '\\definecolor{sameviewband}{RGB}{227,240,250}',
-  '\\definecolor{sameviewlost}{RGB}{184,74,0}',
-  '\\definecolor{sameviewchange}{RGB}{255,215,102}',
-  '\\definecolor{sameviewreason}{RGB}{204,121,167}',
-];
+class Writer {
+  /** A style for each look that was written. */
+  readonly #styles = new Map<string, string>();
 
-function options({ stroke }: Figure, scale: number): string {
-  // Two decimals would make a wide picture a few points wider.
-  const size = Number((UNIT * scale).toFixed(4));
-  return [
-    `x=${size}pt,y=-${size}pt`,
-    'inner sep=0pt,outer sep=0pt',
-    ...(scale === 1 ? [] : [`every node/.style={scale=${decimal(scale)}}`]),
-    ...Object.entries(styles(stroke, scale)).map(([name, look]) => `sv ${name}/.style={${look}}`),
-  ].join(',\n  ');
-}
+  constructor(
+    readonly stroke: number,
+    readonly scale: number,
+  ) {}
 
-/**
- * How each role looks. For print and for colour-blind readers, items that are lit, lost or changed
- * also have another weight, dash or shape.
- */
-function styles(stroke: number, scale: number): Readonly<Record<string, string>> {
-  const width = (value: number) => `line width=${decimal(value * stroke * UNIT * scale)}pt`;
-  return {
-    ...lineStyles(stroke * scale, width),
-    ...shapeStyles(stroke * scale, width),
-    ...emphasisStyles(width),
-    head: headStyle(stroke, scale),
-  };
-}
+  options(): string {
+    // Two decimals would make a wide picture a few points wider.
+    const size = Number((UNIT * this.scale).toFixed(4));
+    return [
+      `x=${size}pt,y=-${size}pt,inner sep=0pt,outer sep=0pt,font=\\fontsize{10}{12}\\selectfont`,
+      ...[...this.#styles].map(([name, look]) => `${name}/.style={${look}}`),
+    ].join(',\n  ');
+  }
 
-type Width = (value: number) => string;
+  statements(item: Item): readonly string[] {
+    if (item.kind !== 'group') return [this.#statement(item)];
+    const inner = item.items.flatMap((it) => this.statements(it));
+    return inner.length === 0 || (item.at.x === 0 && item.at.y === 0)
+      ? inner
+      : [`\\begin{scope}[shift={${point(item.at)}}]`, ...inner, '\\end{scope}'];
+  }
 
-/** `dashes`: how much larger than usual they are. */
-function lineStyles(dashes: number, width: Width): Readonly<Record<string, string>> {
-  const dotted = `draw=black!35,${width(0.9)},line cap=round,${dash(dashes, 0.1, 3)}`;
-  return {
-    process: `draw=black!80,${width(1.3)}`,
-    dead: dotted,
-    boundary: dotted,
-    unseen: dotted,
-    message: `draw=black!80,${width(1)}`,
-    control: `draw=black!80,${width(1)},${dash(dashes, 2, 2.5)}`,
-    cut: `draw=black,${width(1.5)},${dash(dashes, 7, 4)}`,
-    lost: `draw=sameviewlost,${width(1.1)},${dash(dashes, 5, 3)}`,
-    cross: 'solid',
-    crash: `draw=black,${width(2.4)},line cap=round`,
-    change: `draw=sameviewchange,fill=sameviewchange,${width(8)},line cap=round`,
-    reason: `draw=sameviewreason,${width(4)},line cap=round,${dash(dashes, 0.1, 9)}`,
-    halo: 'draw=none',
-    ring: `solid,fill=white,${width(3)}`,
-  };
-}
+  #statement(item: SimpleItem): string {
+    const style = lookName(item) + (item.kind === 'cross' ? '' : ` ${item.kind}`);
+    if (!this.#styles.has(style)) this.#styles.set(style, this.#style(item, lookOf(item)));
+    if (item.kind === 'text') return this.#text(item, style);
+    if (item.kind === 'line') return `\\draw[${style}] ${point(item.from)} -- ${point(item.to)};`;
+    const { x, y } = item.at;
+    if (item.kind === 'dot')
+      return `\\path[${style}] ${point(item.at)} circle[radius=${decimal(item.radius)}];`;
+    const [dx, dy] =
+      item.kind === 'box' ? [item.width / 2, item.height / 2] : [item.radius, item.radius];
+    const corner = (right: 1 | -1, down: 1 | -1) => point({ x: x + right * dx, y: y + down * dy });
+    const [first, last] = [corner(-1, -1), corner(1, 1)];
+    return item.kind === 'box'
+      ? `\\path[${style},rounded corners=${this.#points(item.corner)}] ${first} rectangle ${last};`
+      : `\\draw[${style}] ${first} -- ${last} ${corner(-1, 1)} -- ${corner(1, -1)};`;
+  }
 
-function shapeStyles(dashes: number, width: Width): Readonly<Record<string, string>> {
-  return {
-    paper: 'fill=white',
-    witness: 'fill=sameviewband',
-    blank: `draw=black,${width(1)}`,
-    compute: 'fill=black!80',
-    value: `draw=black,fill=white,${width(1.1)}`,
-    one: `draw=black,fill=black,${width(1.1)}`,
-    decide: `draw=black,fill=white,${width(1.8)}`,
-    checkpoint: `draw=black,fill=white,${width(1.1)}`,
-    lemma: `draw=black!70,fill=sameviewband,${width(1)}`,
-    more: `draw=black!50,fill=white,${width(1)},${dash(dashes, 4, 3)}`,
-    link: `draw=black,fill=black,${width(1)}`,
-  };
-}
+  /** Text is scaled from ten points, so its size does not depend on the document. */
+  #text({ at, anchor, text, size }: TextItem, style: string): string {
+    const side = { start: 'mid west', middle: 'mid', end: 'mid east' }[anchor];
+    const scale = decimal((size * UNIT * this.scale) / 10);
+    const middle = point({ x: at.x, y: at.y + 0.1 * size });
+    return `\\node[${style},anchor=${side},scale=${scale}] at ${middle} {${tex(text)}};`;
+  }
 
-/** These come after the style of the role and change a part of it. */
-function emphasisStyles(width: Width): Readonly<Record<string, string>> {
-  return {
-    lit: `draw=sameviewlit,${width(2)}`,
-    'lit one': 'draw=sameviewlit,fill=sameviewlit',
-    'lit dot': 'fill=sameviewlit',
-    'lit box': 'draw=sameviewlit',
-    muted: `draw=black!50,${width(0.8)}`,
-    'muted one': 'draw=black!55,fill=black!75',
-    'muted dot': 'fill=black!50',
-    'muted box': 'draw=black!50',
-  };
-}
+  #style(item: SimpleItem, { pen, fill, width = 1, dash }: ItemLook): string {
+    if (item.kind === 'text') return `text=sameview${fill}`;
+    const length = (units: number): string => this.#points(units * this.stroke);
+    const head = 4.6 + 2 * width;
+    return [
+      pen && `draw=sameview${pen},line width=${length(width)}`,
+      dash && `dash pattern=on ${length(dash[0])} off ${length(dash[1])}`,
+      dash?.[0] === 0 && 'line cap=round',
+      item.kind === 'line'
+        ? item.head && `-{Triangle[length=${length(head)},width=${length(0.74 * head)}]}`
+        : fill && `fill=sameview${fill}`,
+    ]
+      .filter(Boolean)
+      .join();
+  }
 
-function headStyle(stroke: number, scale: number): string {
-  const size = Math.sqrt(stroke) * UNIT * scale;
-  const [length, width] = [7, 5.5].map((value) => decimal(value * size));
-  return `-{Stealth[length=${length}pt,width=${width}pt]}`;
-}
-
-function dash(size: number, on: number, off: number): string {
-  const [drawn, gap] = [on, off].map((value) => decimal(value * size * UNIT));
-  return `dash pattern=on ${drawn}pt off ${gap}pt`;
-}
-
-function statements(item: Item, scale: number): readonly string[] {
-  if (item.kind !== 'group') return [statement(item, scale)];
-  const inner = item.items.flatMap((it) => statements(it, scale));
-  const isOrigin = item.at.x === 0 && item.at.y === 0;
-  return inner.length === 0 || isOrigin
-    ? inner
-    : [`\\begin{scope}[shift={${point(item.at)}}]`, ...inner, '\\end{scope}'];
-}
-
-function statement(item: SimpleItem, scale: number): string {
-  if (item.kind === 'text') return textStatement(item);
-  const style = styleOf(item);
-  if (item.kind === 'line') return `\\draw[${style}] ${point(item.from)} -- ${point(item.to)};`;
-  const { x, y } = item.at;
-  if (item.kind === 'dot')
-    return `\\path[${style}] ${point(item.at)} circle[radius=${decimal(item.radius)}];`;
-  const [dx, dy] =
-    item.kind === 'box' ? [item.width / 2, item.height / 2] : [item.radius, item.radius];
-  const corner = (right: 1 | -1, down: 1 | -1) => point({ x: x + right * dx, y: y + down * dy });
-  const [first, last] = [corner(-1, -1), corner(1, 1)];
-  if (item.kind !== 'box')
-    return `\\draw[${style}] ${first} -- ${last} ${corner(-1, 1)} -- ${corner(1, -1)};`;
-  const corners = `rounded corners=${decimal(item.corner * UNIT * scale)}pt`;
-  return `\\path[${style},${corners}] ${first} rectangle ${last};`;
-}
-
-type ShapeItem = Exclude<SimpleItem, TextItem>;
-
-function styleOf(item: ShapeItem): string {
-  const names: string[] = [item.role];
-  if (item.kind === 'cross') names.push('cross');
-  if (item.kind === 'box' && item.role === 'change') names.push('halo');
-  if (item.kind === 'box' && item.role === 'reason') names.push('ring');
-  if (item.emphasis !== 'plain' && !INDIFFERENT.has(item.role)) names.push(emphasisOf(item));
-  if (item.kind === 'line' && item.head) names.push('head');
-  return names.map((name) => `sv ${name}`).join(',');
-}
-
-/** These roles look the same, lit or muted. */
-const INDIFFERENT: ReadonlySet<Role> = new Set<Role>(['witness', 'lost', 'unseen', 'crash']);
-
-function emphasisOf({ kind, role, emphasis }: ShapeItem): string {
-  if (kind === 'dot') return `${emphasis} dot`;
-  if (kind !== 'box') return emphasis;
-  return role === 'one' ? `${emphasis} one` : `${emphasis} box`;
-}
-
-/** The font sizes of a ten-point document, in points. */
-const SIZES: readonly (readonly [points: number, command: string])[] = [
-  [5, '\\tiny'],
-  [7, '\\scriptsize'],
-  [8, '\\footnotesize'],
-  [9, '\\small'],
-  [10, '\\normalsize'],
-  [12, '\\large'],
-  [14.4, '\\Large'],
-  [17.28, '\\LARGE'],
-];
-
-function textStatement({ at, anchor, text, size, role, emphasis }: TextItem): string {
-  const side = { start: 'mid west', middle: 'mid', end: 'mid east' }[anchor];
-  const isLit = role === 'process' && emphasis === 'lit';
-  const colour = role === 'inverse' ? ',text=white' : isLit ? ',text=sameviewlit' : '';
-  const fitting = SIZES.findLast(([points]) => points <= size * UNIT + 0.3) ?? SIZES[0]!;
-  const font = `${fitting[1]}${role === 'note' ? '\\itshape' : ''}`;
-  return `\\node[anchor=${side}${colour},font=${font}] at ${point(at)} {${tex(text)}};`;
+  #points(units: number): string {
+    return `${decimal(units * UNIT * this.scale)}pt`;
+  }
 }
 
 function point({ x, y }: Point): string {

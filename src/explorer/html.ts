@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { pageStyle, properties } from '../draw/svg-style.js';
+import { properties } from '../draw/svg-style.js';
 import { visible } from '../words/visible.js';
 import { isEditable } from './editable-text.js';
 import type { PageSubject } from './subject/subject.js';
@@ -21,7 +21,7 @@ export interface PageAssets {
 export function explorerPage(subject: PageSubject, assets: PageAssets): string {
   const script = escapedScript('steps' in subject ? assets.steps : assets.script);
   const editor = isEditable(subject) ? escapedScript(assets.editor) : '';
-  const style = [colours(), pageStyle(), assets.style.trim()].join('\n');
+  const style = [colours(), assets.style.trim()].join('\n');
   return [
     '<!DOCTYPE html>',
     '<html lang="en">',

@@ -1,19 +1,6 @@
+import type { Diagram } from '../draw/diagram.js';
 import { METRICS, type Metrics } from '../draw/metrics.js';
-
-/** The space on the page that can be seen without scrolling, in pixels. */
-export interface Room {
-  readonly width: number;
-  readonly height: number;
-}
-
-/** How many lines and columns of which kind a diagram can have on a page. */
-export interface Shape {
-  readonly rows: number;
-  readonly rounds: number;
-  readonly gaps: number;
-  /** What it needs beside its rounds, for names, values and decisions, and at the edges. */
-  readonly margin: number;
-}
+import { type Room, stretched } from '../draw/stretch.js';
 
 /** How both diagrams of a link are drawn: each `width` pixels wide, and `scale` times larger. */
 export interface PairArrangement {
@@ -26,63 +13,29 @@ export interface PairArrangement {
 /** The space between two diagrams for the sign between them, and above each one for its name. */
 const [GAP, CAPTION] = [44, 30];
 
-/** The limits of a row and of a round, and what both would be if there were space. */
-const ROW = { least: 19, good: 36, most: 64 } as const;
-const ROUND = { least: 72, good: 160, most: 300 } as const;
-const LARGEST = 1.7;
+const LIMITS = { row: [19, 64], column: [60, 300] } as const;
+const GOOD = { row: 36, column: 135, scale: 1.7 } as const;
 
 /**
- * Beside each other or below each other, whichever makes the diagrams larger. This depends on the
- * page and on the model, but not on the link, so that nothing jumps from one link to the next.
+ * Beside each other or below each other, whichever makes the diagrams larger. Where the least rows
+ * do not fit into the room, the reader scrolls.
  */
-export function arrange(shape: Shape, { width, height }: Room): PairArrangement {
-  const [half, wide] = [(width - GAP) / 2, width - 2];
-  const beside = { width: half, height: height - CAPTION };
-  const below = { width: wide, height: height / 2 - CAPTION };
-  const isBeside = qualityOf(shape, beside) >= qualityOf(shape, below);
-  const room = isBeside ? beside : below;
-  return { isBeside, width: room.width, ...fitted(shape, room) };
-}
-
-/**
- * How close rows and rounds come to a good size, or how far they exceed it. Where the least rows do
- * not fit, the reader scrolls.
- */
-function qualityOf(shape: Shape, room: Room): number {
-  const row = Math.max(ROW.least, rowHeight(shape, room)) / ROW.good;
-  const round = roundWidth(shape, room) / ROUND.good;
-  return Math.min(LARGEST, row, round);
-}
-
-function rowHeight({ rows }: Shape, { height }: Room): number {
-  const { header, edge } = METRICS.full;
-  return (height - header - edge) / rows;
-}
-
-function roundWidth({ rounds, gaps, margin }: Shape, { width }: Room): number {
-  return (width - margin - gaps * METRICS.full.gap) / Math.max(1, rounds);
-}
-
-/** Rows and rounds become smaller where space is short, but text remains readable. */
-function fitted(shape: Shape, room: Room): Pick<PairArrangement, 'scale' | 'metrics'> {
-  const scale = Math.max(1, qualityOf(shape, room));
-  const inner = { width: room.width / scale, height: room.height / scale };
-  const row = clamp(rowHeight(shape, inner), ROW);
-  const round = clamp(roundWidth(shape, inner), ROUND);
-  const { full } = METRICS;
-  const metrics: Metrics = {
-    ...full,
-    row,
-    crowdedRow: row,
-    roundMin: round,
-    roundMax: round,
-    font: Math.min(full.font, Math.max(12, 0.6 * row)),
-    small: Math.min(full.small, Math.max(11, 0.5 * row)),
-    pill: Math.min(full.pill, 0.42 * row),
+export function arrange(shown: Diagram, { width, height }: Room): PairArrangement {
+  // There is room for the longest names and for decisions, so nothing jumps from link to link.
+  const rows = shown.rows.map((row) => ({ ...row, name: 'p00!?', omits: undefined }));
+  const [diagram, base] = [
+    { ...shown, rows, marks: [] },
+    { ...METRICS.full, tail: 28 },
+  ];
+  const qualityOf = (room: Room): number => {
+    const { row, roundMin } = stretched(diagram, base, room, { ...LIMITS, column: [0, width] });
+    return Math.min(GOOD.scale, row / GOOD.row, roundMin / GOOD.column);
   };
-  return { scale, metrics };
-}
-
-function clamp(value: number, { least, most }: { least: number; most: number }): number {
-  return Math.min(most, Math.max(least, value));
+  const beside = { width: (width - GAP) / 2, height: height - CAPTION };
+  const below = { width: width - 2, height: height / 2 - CAPTION };
+  const room = qualityOf(beside) >= qualityOf(below) ? beside : below;
+  const scale = Math.max(1, qualityOf(room));
+  const inner = { width: room.width / scale, height: room.height / scale };
+  const metrics = { ...stretched(diagram, base, inner, LIMITS), tail: 0 };
+  return { isBeside: room === beside, width: room.width, scale, metrics };
 }

@@ -142,17 +142,21 @@ test('no text leaves the frame in the pictures of worksheets, for 3 to 8 process
   }
 });
 
-test('a picture is light or dark as its reader prefers, shared groups too', async (context) => {
-  const coloursIn = async (colorScheme: 'light' | 'dark'): Promise<readonly string[]> => {
+test('a picture is light, unless it is asked to be dark or to follow the screen', async (context) => {
+  const coloursIn = async (
+    colorScheme: 'light' | 'dark',
+    theme?: 'auto' | 'dark',
+  ): Promise<readonly string[]> => {
     const page = await open(context, { colorScheme });
-    await page.setContent(svg(layOutPicture(PICTURES.strip)));
+    await page.setContent(svg(layOutPicture(PICTURES.strip), { theme }));
     return page.evaluate(() => {
       const styleOf = (selector: string) => getComputedStyle(document.querySelector(selector)!);
       const { fill } = styleOf('rect.paper');
       return [fill, styleOf('path.process').stroke, styleOf('text.name').fill];
     });
   };
-  const [light, dark] = [await coloursIn('light'), await coloursIn('dark')];
+  const [light, dark] = [await coloursIn('light', 'auto'), await coloursIn('dark', 'auto')];
+  expect([await coloursIn('dark'), await coloursIn('light', 'dark')]).toEqual([light, dark]);
   expect(light[0]).toBe('rgb(255, 255, 255)');
   expect(light.filter((colour, i) => colour === dark[i])).toEqual([]);
 });

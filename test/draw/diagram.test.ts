@@ -161,12 +161,12 @@ test(
   'an omitted message ends near the process that omits it, and a message that is lost by a ' +
     'crash ends between',
   () => {
-    const crosses = ['0000 p0!1-p3', '0000 p0@1-p3', '0000 p3?1-p0'].map((execution) => {
+    const bars = ['0000 p0!1-p3', '0000 p0@1-p3', '0000 p3?1-p0'].map((execution) => {
       const drawn = svg(layOutPicture(single({ run: run(execution, 1) })));
-      return Number(/class="sv lost cross" d="M[\d.]+,([\d.]+)/.exec(drawn)?.[1]);
+      return Number(/class="sv lost" d="M[^L]+L[\d.]+,([\d.]+)/.exec(drawn)?.[1]);
     });
-    expect(crosses.toSorted((a, b) => a - b)).toEqual(crosses);
-    expect(new Set(crosses).size).toBe(3);
+    expect(bars.toSorted((a, b) => a - b)).toEqual(bars);
+    expect(new Set(bars).size).toBe(3);
   },
 );
 

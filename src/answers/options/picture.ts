@@ -4,6 +4,7 @@ import {
   Option,
   type OptionValues,
 } from '@commander-js/extra-typings';
+import type { PictureTheme } from '../../draw/svg-style.js';
 import { type PictureWidth, parseWidth } from '../../present/pictures/width.js';
 import {
   firstProcessOption,
@@ -18,6 +19,8 @@ import { formatOption, outputOption } from './output.js';
 export interface PictureSize extends NamingOptions {
   readonly standalone?: true | undefined;
   readonly width?: PictureWidth | undefined;
+  readonly theme?: PictureTheme | undefined;
+  readonly legend?: boolean | undefined;
   readonly scale?: number | undefined;
 }
 
@@ -48,6 +51,11 @@ export function withPicture<
     new Option('--scale <factor>', 'draw everything larger or smaller').argParser(
       positiveNumber,
     ) as Option,
+    new Option(
+      '--theme <colours>',
+      'with auto, an SVG follows the screen (default: light)',
+    ).choices(['light', 'dark', 'auto']) as Option,
+    new Option('--no-legend', 'leave out the legend below a diagram') as Option,
     processNamesOption() as Option,
     firstProcessOption() as Option,
     valueNamesOption() as Option,

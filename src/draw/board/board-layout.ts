@@ -1,37 +1,51 @@
 import type { Model } from '../../kernel/model/model.js';
+import type { Diagram } from '../diagram.js';
+import type { Point } from '../figure.js';
+import { Geometry } from '../geometry.js';
+import type { Spot } from '../grid.js';
+import { METRICS, type Metrics } from '../metrics.js';
+import { along, distance } from '../plane.js';
+import { stretched } from '../stretch.js';
 import type { Handle, MessageHandle } from './board.js';
-import { along, type BoardSpot, distance } from './signs.js';
 
 /** A touch this far from a handle still means it. */
 const REACH = 24;
 
-/** Where things stand on a board that has this much room, in pixels. */
+const LARGE: Metrics = {
+  ...METRICS.full,
+  names: 'bold',
+  font: 16,
+  small: 13,
+  pill: 14,
+  header: 34,
+  edge: 4,
+  pad: 6,
+  dot: 2,
+  cross: 6,
+};
+
+/** Where the lines and the handles are on a board that has this much room, in pixels. */
 export class BoardLayout {
   /** A narrow board has signs instead of words on the right. */
   readonly isWide: boolean;
-  readonly top = 30;
-  readonly row: number;
-  readonly height: number;
+  /** Of the diagram in which nothing happens. */
+  readonly geometry: Geometry;
 
-  constructor(
-    readonly model: Model,
-    readonly width: number,
-    room: number,
-  ) {
+  constructor(model: Model, width: number, height: number) {
     this.isWide = width > 620;
-    this.row = Math.max(36, Math.min(110, (room - this.top) / model.n));
-    this.height = this.top + this.row * model.n;
+    const [diagram, base] = [emptyDiagram(model), { ...LARGE, tail: this.isWide ? 190 : 60 }];
+    const limits = { row: [36, 110], column: [20, width] } as const;
+    this.geometry = new Geometry(diagram, stretched(diagram, base, { width, height }, limits));
   }
 
-  /** A process at the end of a round, moved to the right by `shift`. */
-  at(process: number, round: number, shift = 0): BoardSpot {
-    const [left, right] = this.isWide ? [88, 200] : [66, 68];
-    const x = left + ((this.width - left - right) * round) / this.model.rounds;
-    return [x + shift, this.top + this.row * (process + 0.5)];
+  /** So far right of the end of a process's line. */
+  after(process: number, shift: number): Point {
+    return { x: this.geometry.end + shift, y: this.geometry.y(process) };
   }
 
-  ends({ process, to, round }: MessageHandle): readonly [BoardSpot, BoardSpot] {
-    return [this.at(process, round - 1, 5), this.at(to, round, -5)];
+  ends(message: MessageHandle): readonly [Point, Point] {
+    const { from, to } = spotsOf(message);
+    return [this.geometry.point(from), this.geometry.point(to)];
   }
 
   /** How far along a message its bead is. A narrow board spreads them, to be a finger apart. */
@@ -40,15 +54,15 @@ export class BoardLayout {
     return shares[Math.abs(process - to) - 1] ?? 0.45;
   }
 
-  spot(handle: Handle): BoardSpot {
+  spot(handle: Handle): Point {
     if (handle.kind === 'message') return along(...this.ends(handle), this.share(handle));
     const { kind, process } = handle;
-    return kind === 'input' ? this.at(process, 0, -20) : this.at(process, this.model.rounds, 46);
+    return kind === 'input' ? this.geometry.value(process) : this.after(process, 42);
   }
 
   /** What a touch means: the nearest bead or value, else the nearest message. */
-  nearest(handles: readonly Handle[], touch: BoardSpot): Handle | undefined {
-    const by = (spotOf: (handle: Handle) => BoardSpot): Handle | undefined => {
+  nearest(handles: readonly Handle[], touch: Point): Handle | undefined {
+    const by = (spotOf: (handle: Handle) => Point): Handle | undefined => {
       const gap = (handle: Handle): number => distance(spotOf(handle), touch);
       return handles.filter((it) => gap(it) < REACH).sort((a, b) => gap(a) - gap(b))[0];
     };
@@ -59,8 +73,26 @@ export class BoardLayout {
   }
 }
 
-/** The spot of a line that is nearest to another spot. */
-function foot(a: BoardSpot, b: BoardSpot, [x, y]: BoardSpot): BoardSpot {
-  const share = ((x - a[0]) * (b[0] - a[0]) + (y - a[1]) * (b[1] - a[1])) / distance(a, b) ** 2;
+export function spotsOf({ process, to, round }: MessageHandle): Record<'from' | 'to', Spot> {
+  const column = round - 1;
+  return { from: { row: process, column, side: 'start' }, to: { row: to, column, side: 'end' } };
+}
+
+function emptyDiagram({ n, rounds }: Model): Diagram {
+  const row = { value: '', changed: false, lit: undefined, crash: undefined };
+  return {
+    columns: Array.from({ length: rounds }, (_, k) => ({ kind: 'round', round: k + 1 })),
+    rows: Array.from({ length: n }, (_, process) => ({ ...row, process, emphasis: 'plain' })),
+    arrows: [],
+    marks: [],
+    labels: true,
+    cut: undefined,
+    notes: [],
+  };
+}
+
+/** The point of a line that is nearest to another point. */
+function foot(a: Point, b: Point, { x, y }: Point): Point {
+  const share = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / distance(a, b) ** 2;
   return along(a, b, Math.max(0.1, Math.min(0.95, share)));
 }

@@ -11,6 +11,10 @@ export interface Board {
   readonly wrong?: WrongDecisions | undefined;
   /** The process with the band; left out: every witness. */
   readonly viewer?: number | undefined;
+  /** Which messages an algorithm sends; left out: all. */
+  readonly isSent?: (message: MessageHandle) => boolean;
+  /** The reader is at the end of this round, and later messages are faint. 0 is the start. */
+  readonly round?: number;
   readonly handles?: readonly Handle[];
 }
 
@@ -47,7 +51,11 @@ export interface BoardMessage extends MessageHandle {
 }
 
 /** The messages to processes that still listen. Of a crash, only its own round shows losses. */
-export function boardMessages({ comparison, marks }: Board): readonly BoardMessage[] {
+export function boardMessages({
+  comparison,
+  marks,
+  isSent = () => true,
+}: Board): readonly BoardMessage[] {
   const { model, processes, first, second, hasParted } = comparison;
   const between = (process: number, to: number, round: number): readonly BoardMessage[] => {
     if (process === to || !second.pattern.computes(to, round)) return [];
@@ -62,7 +70,9 @@ export function boardMessages({ comparison, marks }: Board): readonly BoardMessa
   };
   return Array.from({ length: model.rounds }, (_, k) =>
     processes.flatMap((from) => processes.flatMap((to) => between(from, to, k + 1))),
-  ).flat();
+  )
+    .flat()
+    .filter(isSent);
 }
 
 /** What stands at the end of a process's line. */
@@ -88,8 +98,8 @@ export function lineEnd({ comparison, marks, wrong }: Board, p: number): LineEnd
 export function boardWords(board: Board): string {
   const { processes, second } = board.comparison;
   const lines = processes.map((p) => {
-    const decides =
-      board.decisions[p] === '?' ? 'decision unknown' : `decides ${board.decisions[p]}`;
+    const value = board.decisions[p] === '–' ? 'nothing' : board.decisions[p];
+    const decides = value === '?' ? 'decision unknown' : `decides ${value}`;
     const crash = second.crashOf(p);
     const end = crash ? [`crashes in round ${crash.round}`] : [decides, lineEnd(board, p).words];
     return `p${p} proposes ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;

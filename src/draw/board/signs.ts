@@ -1,6 +1,8 @@
 import { escapeXml } from '../../words/xml.js';
+import { disc as discItems } from '../signs.js';
+import { elements } from '../svg.js';
 
-/* The signs of the board, its legend and the strip, as SVG. A style sheet knows their classes. */
+/* SVG for what only the page shows: the strip, and handles. A style sheet knows their classes. */
 
 export type BoardSpot = readonly [x: number, y: number];
 
@@ -23,42 +25,8 @@ export function caption(kind: string, [x, y]: BoardSpot, words: string): string 
   return tag('text', { class: kind, x, y, dy: '.35em' }, escapeXml(words));
 }
 
-export function circle(kind: string, [cx, cy]: BoardSpot, r: number): string {
-  return tag('circle', { class: kind, cx, cy, r });
+export function disc([x, y]: BoardSpot, value: string, pill = 14): string {
+  return elements(discItems({ x, y }, value, { pill, small: 1.3 * pill }));
 }
 
-/** A value: solid for 1, else hollow. */
-export function disc(at: BoardSpot, value: string, radius = 14): string {
-  const tone = value === '1' ? ' solid' : '';
-  return circle(`disc${tone}`, at, radius) + caption(`digit mid${tone}`, at, value);
-}
-
-export function cross([x, y]: BoardSpot): string {
-  return tag('path', { class: 'cross', d: `M${x - 6} ${y - 6}l12 12m0-12l-12 12` });
-}
-
-/** A message that arrives. */
-export function arrow(from: BoardSpot, to: BoardSpot, size = 9): string {
-  const base = along(to, from, size / distance(from, to));
-  return stroke('sent', from, base) + stroke('point', to, ...across(from, base, size * 0.4));
-}
-
-/** A lost message: it ends at a bar. */
-export function stub(from: BoardSpot, end: BoardSpot): string {
-  return stroke('dashed', from, end) + stroke('stop', ...across(from, end, 7));
-}
-
-export function along([x, y]: BoardSpot, to: BoardSpot, share: number): BoardSpot {
-  return [x + (to[0] - x) * share, y + (to[1] - y) * share];
-}
-
-export function distance(a: BoardSpot, b: BoardSpot): number {
-  return Math.hypot(a[0] - b[0], a[1] - b[1]);
-}
-
-/** The two spots left and right of the end of a line. */
-function across(from: BoardSpot, end: BoardSpot, half: number): readonly BoardSpot[] {
-  const [x, y] = end;
-  const scale = half / distance(from, end);
-  return [scale, -scale].map((it) => [x + (from[1] - y) * it, y + (x - from[0]) * it]);
-}
+export { distance } from '../plane.js';

@@ -1,8 +1,9 @@
 import { type Board, handleName } from '../../draw/board/board.js';
+import { boardDiagram, boardLegend } from '../../draw/board/board-diagram.js';
 import { BoardLayout } from '../../draw/board/board-layout.js';
 import { boardSvg } from '../../draw/board/board-svg.js';
-import { boardLegend } from '../../draw/board/legend.js';
-import { h, set } from './dom.js';
+import { fill, h, set } from './dom.js';
+import { legendItem, legendList } from './drawing.js';
 
 const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
@@ -24,7 +25,7 @@ export class BoardView {
       event.preventDefault();
     },
   });
-  readonly legend = h('ul', { class: 'board-legend', 'aria-label': 'Legend' });
+  readonly legend = legendList();
   #board: Board | undefined;
   #layout: BoardLayout | undefined;
 
@@ -35,7 +36,9 @@ export class BoardView {
   /** `motion`: the handles pulse, the difference spreads round by round, or the board shakes. */
   show(board: Board, motion?: 'pulse' | 'spread' | 'shake'): void {
     this.#board = board;
-    this.legend.innerHTML = boardLegend(board);
+    // The legend comes first: the board gets the room that it leaves.
+    const diagram = boardDiagram(board, new BoardLayout(board.comparison.model, 0, 0));
+    fill(this.legend, boardLegend(board, diagram).map(legendItem));
     set(this.element, 'data-motion', motion);
     this.#draw();
   }
@@ -45,10 +48,25 @@ export class BoardView {
     if (this.#board === undefined || element.clientWidth === 0) return;
     const focused = nameOf(document.activeElement);
     this.#layout = new BoardLayout(this.#board.comparison.model, ...roomIn(element));
-    element.innerHTML = boardSvg(this.#board, this.#layout);
+    element.innerHTML = boardSvg(
+      this.#board,
+      boardDiagram(this.#board, this.#layout),
+      this.#layout,
+    );
+    if (element.matches('[data-motion=spread]')) this.#delay(this.#layout);
     const buttons = this.#buttons();
     if (focused)
       (buttons.find((it) => nameOf(it) === focused) ?? buttons[0])?.focus({ preventScroll: true });
+  }
+
+  /** A difference travels: what happens in a later round appears later. */
+  #delay({ geometry }: BoardLayout): void {
+    const parts = [...this.element.querySelectorAll<SVGGraphicsElement>('.changed')];
+    const rounds = parts.map((it) => geometry.edges.findLastIndex((x) => x < it.getBBox().x + 9));
+    for (const [i, it] of parts.entries())
+      it.style.setProperty('--round', `${Math.max(0, rounds[i]!)}`);
+    const last = parts.length === 0 ? 0 : geometry.edges.length - 1;
+    this.element.style.setProperty('--round', `${last}`);
   }
 
   #buttons(): readonly SVGElement[] {
@@ -57,8 +75,8 @@ export class BoardView {
 
   #nearest({ clientX, clientY }: MouseEvent): string | undefined {
     const matrix = this.element.querySelector('svg')?.getScreenCTM()?.inverse();
-    const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(matrix);
-    const handle = this.#layout?.nearest(this.#board?.handles ?? [], [x, y]);
+    const touch = new DOMPoint(clientX, clientY).matrixTransform(matrix);
+    const handle = this.#layout?.nearest(this.#board?.handles ?? [], touch);
     return handle && handleName(handle);
   }
 

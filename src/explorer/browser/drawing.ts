@@ -1,130 +1,75 @@
 import type { Diagram } from '../../draw/diagram.js';
-import type { Block, Item, ItemGroup, SimpleItem } from '../../draw/figure.js';
-import { Geometry } from '../../draw/geometry.js';
-import { type ItemCache, layOut } from '../../draw/layout.js';
+import type { Block } from '../../draw/figure.js';
+import { layOut } from '../../draw/layout.js';
+import { KEY, type LegendEntry, type LegendWords, legendOf } from '../../draw/legend.js';
 import { METRICS } from '../../draw/metrics.js';
 import { elements } from '../../draw/svg.js';
-import type { PairArrangement } from '../pair-arrangement.js';
-import { fill, h, set, svgElement } from './dom.js';
+import { fill, h, path, svgElement } from './dom.js';
 
 /** How much a diagram may be scaled to fit into the page. */
-const SMALLEST = 0.92;
-const LARGEST = 1.4;
+export const [SMALLEST, LARGEST] = [0.92, 1.4];
 
-/** The cache is emptied when it has more entries than this. */
-const MOST_CACHED = 3000;
+/** On a page, a run is also shown while it goes on. */
+const WORDS: LegendWords = { kept: 'done, and not undone', cut: 'where the processes are now' };
 
-/** A diagram on the page. When it changes, only the parts that are different are drawn again. */
+/** A diagram with its legend. It is drawn again whenever its room changes. */
 export class Drawing {
-  readonly element = h('div', { class: 'drawing' });
-  readonly #cache: ItemCache = new Map();
+  readonly #panels = h('div', { class: 'drawing' });
+  readonly #legend = legendList();
+  readonly element = h('div', {}, this.#panels, this.#legend);
+  #redraw: (() => void) | undefined;
 
   /** A diagram that would be smaller than `smallest` takes several panels. */
-  constructor(readonly smallest = SMALLEST) {}
-
-  /**
-   * Shows a diagram in `room` pixels, in several panels if it is too wide. The description is for
-   * readers who do not see it.
-   */
-  show(diagram: Diagram, description: string, room: number): void {
-    const panels = this.#panels(diagram, room);
-    const widest = Math.max(...panels.map(({ width }) => width));
-    this.#fill(panels, description, Math.min(LARGEST, Math.max(this.smallest, room / widest)));
+  constructor(readonly smallest = SMALLEST) {
+    new ResizeObserver(() => requestAnimationFrame(() => this.#redraw?.())).observe(this.element);
   }
 
-  /** Shows a diagram as it was arranged, in several panels if it is too wide. */
-  showArranged(
-    diagram: Diagram,
-    description: string,
-    { width, scale, metrics }: PairArrangement,
-  ): void {
-    this.#fill(layOut(diagram, metrics, width / scale, this.#cache), description, scale);
-  }
-
-  #fill(panels: readonly Block[], description: string, scale: number): void {
-    if (this.#cache.size > MOST_CACHED) this.#cache.clear();
-    removeFrom(this.element, panels.length);
-    for (const [i, panel] of panels.entries()) {
-      const part = panels.length === 1 ? '' : ` (part ${i + 1} of ${panels.length})`;
-      const svg = this.element.children[i] ?? this.element.appendChild(svgElement('svg'));
-      const [width, height] = [Math.ceil(panel.width), Math.ceil(panel.height)];
-      set(svg, 'role', 'img');
-      set(svg, 'preserveAspectRatio', 'xMinYMin');
-      set(svg, 'aria-label', `${description}${part}`);
-      set(svg, 'viewBox', `0 0 ${width} ${height}`);
-      set(svg, 'width', Math.floor(width * scale));
-      set(svg, 'height', Math.floor(height * scale));
-      update(svg, panel.items);
-    }
-  }
-
-  /** One panel if the diagram fits when it is scaled, else as many as it takes. */
-  #panels(diagram: Diagram, room: number): readonly Block[] {
-    const whole = layOut(diagram, METRICS.full, Number.POSITIVE_INFINITY, this.#cache);
-    return whole.every(({ width }) => width * this.smallest <= room)
-      ? whole
-      : layOut(diagram, METRICS.full, room / this.smallest, this.#cache);
+  /** The description is for readers who do not see the diagram. `room` counts pixels. */
+  show(diagram: Diagram, description: string, room?: number): void {
+    this.#redraw = room ? undefined : () => this.show(diagram, description);
+    const width = room ?? this.element.clientWidth;
+    if (width === 0) return;
+    const panels = layOut(diagram, METRICS.full, width / this.smallest);
+    const fitting = width / Math.max(...panels.map((it) => it.width));
+    const scale = Math.min(LARGEST, Math.max(this.smallest, fitting));
+    fill(this.#panels, panelElements(panels, description, scale));
+    fill(this.#legend, legendOf([diagram], WORDS).map(legendItem));
   }
 }
 
-/** The size of a diagram that is not scaled. */
-export function naturalSize(diagram: Diagram): { readonly width: number; readonly height: number } {
-  const { end, height, metrics } = new Geometry(diagram, METRICS.full);
-  return { width: end + metrics.edge, height };
+export function panelElements(panels: readonly Block[], words: string, scale: number): Node[] {
+  return panels.map((panel, i) => {
+    const part = panels.length === 1 ? '' : ` (part ${i + 1} of ${panels.length})`;
+    return blockElement(panel, scale, { role: 'img', 'aria-label': words + part });
+  });
 }
 
-function removeFrom(element: Element, count: number): void {
-  while (element.childElementCount > count) element.lastElementChild?.remove();
+export function legendList(...items: readonly HTMLElement[]): HTMLElement {
+  return h('ul', { class: 'board-legend', 'aria-label': 'Legend' }, items);
 }
 
-/** The items that an element shows; `isNested`: there is a child element for each part of them. */
-interface Shown {
-  readonly items: readonly Item[];
-  readonly isNested: boolean;
+export function legendItem({ items, words }: LegendEntry): HTMLElement {
+  const sign = blockElement({ ...KEY, items }, 1, { 'aria-hidden': 'true' });
+  return h('li', {}, items.length === 0 ? undefined : sign, words);
 }
 
-const shown = new WeakMap<Element, Shown>();
-
-/** Draws items into an element, except for those that it shows already. */
-function update(element: Element, items: readonly Item[]): void {
-  const before = shown.get(element);
-  if (before?.items === items) return;
-  const isNested = !items.every(isSimple);
-  shown.set(element, { items, isNested });
-  if (isNested) {
-    if (!before?.isNested) fill(element);
-    updateParts(element, partsOf(items));
-  } else {
-    // This markup comes from our own renderer, which escapes all text in it.
-    element.innerHTML = elements(items as readonly SimpleItem[]);
-  }
+/** A legend for a picture of paths, whose looks are in the style sheet: words for each class. */
+export function pathLegend(shape: string, words: Readonly<Record<string, string>>): HTMLElement {
+  const items = Object.entries(words).map(([kind, meaning]) => {
+    const sign = svgElement('svg', { viewBox: '0 0 24 16', 'aria-hidden': 'true' });
+    sign.append(path(kind, shape));
+    return h('li', {}, sign, meaning);
+  });
+  return legendList(...items);
 }
 
-function updateParts(element: Element, parts: readonly ItemGroup[]): void {
-  removeFrom(element, parts.length);
-  for (const [i, { at, items }] of parts.entries()) {
-    const child = element.children[i] ?? element.appendChild(svgElement('g'));
-    set(child, 'transform', at.x === 0 && at.y === 0 ? undefined : `translate(${at.x} ${at.y})`);
-    update(child, items);
-  }
-}
-
-function isSimple(item: Item): item is SimpleItem {
-  return item.kind !== 'group';
-}
-
-/** The groups among the items; items between two groups become a group, too. */
-function partsOf(items: readonly Item[]): readonly ItemGroup[] {
-  const parts: ItemGroup[] = [];
-  let between: Item[] | undefined;
-  for (const item of items) {
-    if (item.kind === 'group') {
-      parts.push(item);
-      between = undefined;
-    } else if (between === undefined) {
-      between = [item];
-      parts.push({ kind: 'group', at: { x: 0, y: 0 }, items: between });
-    } else between.push(item);
-  }
-  return parts;
+function blockElement(
+  { width, height, items }: Block,
+  scale: number,
+  role: Readonly<Record<string, string>>,
+): SVGElement {
+  const size = { width: `${width * scale}`, height: `${height * scale}` };
+  const svg = svgElement('svg', { ...role, ...size, viewBox: `0 0 ${width} ${height}` });
+  svg.innerHTML = elements(items);
+  return svg;
 }

@@ -5,6 +5,7 @@ import { distancesFrom } from '../graph-distances.js';
 import type { GraphLayout } from '../graph-layout.js';
 import type { ExecutionGraph } from '../subject/subject.js';
 import { fill, h, label, path, set, svgElement } from './dom.js';
+import { pathLegend } from './drawing.js';
 import { start } from './worker.js';
 
 /** The space around the graph, as a part of its width. */
@@ -37,7 +38,12 @@ export class GraphView {
       'figure',
       { class: 'graph' },
       this.#picture,
-      legend(),
+      pathLegend('M5 8h14', {
+        chain: 'the chain of this page',
+        shortest: 'a shortest chain',
+        here: 'this link',
+        spokes: 'to a view that executions share',
+      }),
       this.#words,
       h('p', { class: 'notes' }, ...label(summary)),
     );
@@ -145,21 +151,7 @@ function summaryOf({ nodes, of, chain, shortest }: ExecutionGraph): string {
     `${grouped(of)} classes of executions that no correct process tells apart; ` +
     `${grouped(nodes.length)} of them are connected with α^0 and drawn. The chain of this page ` +
     `goes ${links(chain)} through ${grouped(new Set(chain).size)} of these; a shortest chain ` +
-    `has ${links(shortest)}.`
-  );
-}
-
-function legend(): HTMLElement {
-  const key = (kind: string, words: string) => h('span', { class: `key ${kind}` }, ...label(words));
-  return h(
-    'figcaption',
-    {},
-    key('chain', 'the chain of this page'),
-    key('shortest', 'a shortest chain'),
-    key('here', 'this link'),
-    key('ends', 'α^0, α^n'),
-    ...label('. From left to right: the distance from α^0. '),
-    'Thin lines lead to a view that executions share.',
+    `has ${links(shortest)}. From left to right: the distance from α^0.`
   );
 }
 

@@ -11,7 +11,7 @@ const CHAIN_KEYS: readonly KeyRow[] = [
   ['w', 'show what the witness sees'],
   ['v', 'both executions, or the view of one process'],
   ['p', 'present: one picture and one sentence'],
-  ['g', 'what the pictures and words mean'],
+  ['g', 'what the words mean'],
   ['?', 'this help'],
 ];
 
@@ -21,7 +21,7 @@ const RUN_KEYS: readonly KeyRow[] = [
   ['Home End', 'to the first step, to the last one'],
   ['space', 'play, pause'],
   ['/', 'jump to a number, to 50%'],
-  ['g', 'what the pictures and words mean'],
+  ['g', 'what the words mean'],
   ['?', 'this help'],
 ];
 
@@ -32,7 +32,7 @@ const LESSON_KEYS: readonly KeyRow[] = [
   ['s u r', 'show a step, undo, restart the scene'],
   ['p', 'present: one picture and one sentence'],
   ['b', 'hide the picture, show it again'],
-  ['g', 'what the pictures and words mean'],
+  ['g', 'what the words mean'],
   ['?', 'this help'],
 ];
 

@@ -1,9 +1,8 @@
 import type { Diagram } from '../../draw/diagram.js';
 import type { Decisions } from '../../draw/execution-diagram.js';
-import { Geometry } from '../../draw/geometry.js';
+import { layOut } from '../../draw/layout.js';
+import { legendOf } from '../../draw/legend.js';
 import { defaultMessages, linkDiagrams } from '../../draw/link-diagrams.js';
-import { METRICS } from '../../draw/metrics.js';
-import { omissionLegend } from '../../draw/omission.js';
 import { type Picture, picture } from '../../draw/picture.js';
 import { type DrawnRelation, signOf } from '../../draw/relation.js';
 import {
@@ -16,17 +15,17 @@ import {
 import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { executionSummary } from '../../lower-bound/link/execution-summary.js';
 import type { ComparedLink } from '../compared-links.js';
-import { arrange, type Shape } from '../pair-arrangement.js';
+import { arrange } from '../pair-arrangement.js';
 import { positionWords } from '../position.js';
 import { fill, h, label, set } from './dom.js';
-import { Drawing } from './drawing.js';
+import { legendItem, legendList, panelElements } from './drawing.js';
 import { Minimap } from './minimap.js';
 import { ZoomControls } from './zoom-controls.js';
 
 /** A longer name of an execution stands only in the reason. */
 export const LONGEST_NAME = 24;
 
-/** The notes below the diagrams, in pixels. */
+/** The legend below the diagrams, in pixels. */
 const NOTES = 34;
 
 /** A link of the chain as it is shown. */
@@ -44,7 +43,8 @@ export interface ShownLink extends ComparedLink {
  */
 export class LinkView {
   readonly element: HTMLElement;
-  readonly #drawings = [new Drawing(), new Drawing()] as const;
+  readonly #drawings = [0, 1].map(() => h('div', { class: 'drawing' }));
+  readonly #legend = legendList();
   readonly #captions = [h('figcaption'), h('figcaption')] as const;
   readonly #relation = h('div', { class: 'relation' });
   readonly #pair: HTMLElement;
@@ -60,9 +60,9 @@ export class LinkView {
 
   constructor() {
     const figure = (i: 0 | 1) =>
-      h('figure', { class: 'execution' }, this.#captions[i], this.#drawings[i].element);
+      h('figure', { class: 'execution' }, this.#captions[i], this.#drawings[i]);
     this.#pair = h('div', { class: 'pair' }, figure(0), this.#relation, figure(1));
-    const below = h('div', { class: 'below' }, this.#messages, this.#notes);
+    const below = h('div', { class: 'below' }, this.#legend, this.#messages, this.#notes);
     const parts = [this.#pair, below, this.#controls.element, this.#minimap.element];
     this.element = h('div', { class: 'link-view' }, ...parts);
     new ResizeObserver(() => this.#measure()).observe(this.element);
@@ -117,11 +117,14 @@ export class LinkView {
     const { before, after } = this.#shown;
     const viewport = this.#viewport();
     const diagrams = this.#diagrams(viewport);
-    const arrangement = arrange(shapeOf(diagrams[0]), this.#room);
-    set(this.#pair, 'data-beside', arrangement.isBeside ? 'true' : undefined);
-    this.#drawings[0].showArranged(diagrams[0], describe(before), arrangement);
-    if (before !== after) this.#drawings[1].showArranged(diagrams[1], describe(after), arrangement);
-    this.#notes.textContent = [...omissionLegend(diagrams), ...diagrams[1].notes].join('; ');
+    const { isBeside, width, scale, metrics } = arrange(diagrams[0], this.#room);
+    set(this.#pair, 'data-beside', isBeside);
+    for (const [i, step] of [before, after].entries()) {
+      const panels = layOut(diagrams[i]!, metrics, width / scale);
+      fill(this.#drawings[i]!, panelElements(panels, describe(step), scale));
+    }
+    fill(this.#legend, legendOf(diagrams).map(legendItem));
+    this.#notes.textContent = diagrams[1].notes.join('; ');
     this.#showZoom(viewport);
   }
 
@@ -197,15 +200,6 @@ export class LinkView {
       h('span', { class: 'who' }, ...label(witness)),
     );
   }
-}
-
-/** What there is to be arranged. */
-function shapeOf(diagram: Diagram): Shape {
-  const { columns, rows } = diagram;
-  const rounds = columns.filter(({ kind }) => kind === 'round').length;
-  const { edges, end, metrics } = new Geometry(diagram, METRICS.full);
-  const margin = end + 2 * metrics.edge + metrics.pad - (edges.at(-1)! - edges[0]!);
-  return { rows: rows.length, rounds, gaps: columns.length - rounds, margin };
 }
 
 function captionOf({ index, execution, name }: NumberedStep): readonly Node[] {

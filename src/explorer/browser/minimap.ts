@@ -1,6 +1,7 @@
 import type { Viewport } from '../../draw/viewport.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
 import { fill, h, path, svgElement } from './dom.js';
+import { pathLegend } from './drawing.js';
 
 /**
  * A map of all processes (rows) and rounds (columns): which processes are alive, which have seen a
@@ -12,15 +13,13 @@ export class Minimap {
     'figure',
     { class: 'minimap' },
     this.#map,
-    h(
-      'figcaption',
-      {},
-      'All processes (down) and rounds (right): ',
-      key('alive', 'alive'),
-      key('parted', 'has seen a difference'),
-      key('viewport', 'drawn above'),
-      '. Choose a place to look there.',
-    ),
+    pathLegend('M6 2h12v12H6z', {
+      alive: 'alive',
+      parted: 'has seen a difference',
+      witness: 'the witness',
+      viewport: 'drawn above',
+    }),
+    h('figcaption', {}, 'All processes (down) and rounds (right). Choose a place to look there.'),
   );
 
   constructor(onChoose: (round: number, process: number) => void) {
@@ -47,10 +46,6 @@ export class Minimap {
       path('viewport', drawn.map((p) => bar(p, from - 1, to)).join('')),
     );
   }
-}
-
-function key(kind: string, words: string): HTMLElement {
-  return h('span', { class: `key ${kind}` }, words);
 }
 
 /** The row of a process, from the end of one round to the end of another. */

@@ -1,6 +1,6 @@
 import { executionDiagram } from '../../draw/execution-diagram.js';
 import { defaultZoom, viewportOf } from '../../draw/viewport.js';
-import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
+import { compare } from '../../lower-bound/link/comparison.js';
 import { embeddedExecution } from '../embedded-chain.js';
 import type { RefutedAlgorithm } from '../subject/subject.js';
 import { h, label } from './dom.js';
@@ -82,27 +82,13 @@ function picture({
 }: RefutedAlgorithm['counterexample']): HTMLElement {
   const execution = embeddedExecution(notation);
   const comparison = compare({ n: execution.inputs.length, f, rounds }, execution, execution);
-  const diagram = diagramOf(comparison, decisions);
-  const drawing = new Drawing();
-  const caption = h('figcaption', {}, h('code', {}, notation));
-  const figure = h('figure', { class: 'execution' }, caption, drawing.element);
-  const words = `Space-time diagram of the counterexample ${notation}`;
-  new ResizeObserver(() => drawing.show(diagram, words, figure.clientWidth)).observe(figure);
-  return figure;
-}
-
-function diagramOf(
-  comparison: Comparison,
-  decisions: RefutedAlgorithm['counterexample']['decisions'],
-): ReturnType<typeof executionDiagram> {
   const { model, first: shown } = comparison;
   const viewport = viewportOf(comparison, defaultZoom(model));
-  return executionDiagram({
-    model,
-    shown,
-    marks: undefined,
-    past: undefined,
-    viewport,
-    decisions,
-  });
+  const drawing = new Drawing();
+  drawing.show(
+    executionDiagram({ model, shown, viewport, decisions }),
+    `Space-time diagram of the counterexample ${notation}`,
+  );
+  const caption = h('figcaption', {}, h('code', {}, notation));
+  return h('figure', { class: 'execution' }, caption, drawing.element);
 }

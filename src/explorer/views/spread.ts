@@ -1,4 +1,5 @@
-import type { Arrow, Diagram, Mark, Row } from '../../draw/diagram.js';
+import type { Diagram } from '../../draw/diagram.js';
+import { comparedRows, lastRoundOf } from '../../draw/difference.js';
 import { executionDiagram } from '../../draw/execution-diagram.js';
 import type { Spot } from '../../draw/grid.js';
 import type { Viewport } from '../../draw/viewport.js';
@@ -21,50 +22,27 @@ function isInformed({ standings }: Comparison, process: number, round: number): 
   return difference !== undefined && difference.round <= round;
 }
 
-/**
- * How a difference spreads until the end of a round (theory: D_k). What looks the same in both
- * executions is lit, and what carries the difference is muted: the style sheet of the page gives it
- * a colour of its own. Later rounds are empty.
- */
+/** How a difference spreads until the end of a round (theory: D_k). Later rounds are empty. */
 export function spreadDiagram(comparison: Comparison, round: number, viewport: Viewport): Diagram {
   const { model, second } = comparison;
   const marks = marksOf(comparison);
   const drawing = { model, shown: second, marks, past: undefined, viewport };
   const diagram = executionDiagram(drawing);
-  const isNew = ({ row, column }: Spot, before: number): boolean =>
-    isInformed(comparison, diagram.rows[row]!.process, roundAt(diagram, column) - before);
+  const roundAt = ({ column }: Spot): number => lastRoundOf(diagram.columns[column]!);
   return {
     ...diagram,
-    rows: diagram.rows.map((_, row) => spreadRow(diagram, comparison, row, round)),
-    arrows: diagram.arrows.map((arrow): Arrow => {
-      const isNews = arrow.fate === 'received' && isNew(arrow.from, 1);
-      const hidden = roundAt(diagram, arrow.from.column) > round;
-      return { ...arrow, emphasis: isNews ? 'muted' : 'plain', hidden };
-    }),
-    marks: diagram.marks.map((mark): Mark => {
-      const hidden = roundAt(diagram, mark.at.column) > round;
-      return { ...mark, emphasis: isNew(mark.at, 0) ? 'muted' : 'lit', hidden };
-    }),
+    rows: comparedRows(diagram, comparison, round).map((row) =>
+      row.sign === '=' ? { ...row, emphasis: 'lit' } : row,
+    ),
+    arrows: diagram.arrows
+      .filter(({ from }) => roundAt(from) <= round)
+      .map((arrow) => {
+        const { from, fate } = arrow;
+        const knows = isInformed(comparison, diagram.rows[from.row]!.process, roundAt(from) - 1);
+        return { ...arrow, tells: fate === 'received' && knows };
+      }),
+    marks: diagram.marks.filter(({ at }) => roundAt(at) <= round),
   };
-}
-
-/** The line of a process is lit until the process can tell the executions apart. */
-function spreadRow(diagram: Diagram, comparison: Comparison, index: number, until: number): Row {
-  const row = diagram.rows[index]!;
-  const since = comparison.standings[row.process]?.difference?.round;
-  if (row.name !== undefined) return row;
-  if (since === undefined || since > until) return { ...row, lit: 'end' };
-  const column = diagram.columns.findIndex((_, i) => roundAt(diagram, i) === since);
-  return column < 0
-    ? { ...row, emphasis: 'muted', lit: undefined }
-    : { ...row, lit: { row: index, column, side: 'end' } };
-}
-
-/** The round of a column; of a gap its last round. */
-function roundAt({ columns }: Diagram, column: number): number {
-  const found = columns[column];
-  if (found?.kind === 'round') return found.round;
-  return found?.kind === 'gap' ? found.to : 0;
 }
 
 /** Which processes can tell the executions apart after a round, why, and which fall silent. */

@@ -18,12 +18,19 @@ const [LONGEST_LINE, MOST_LINES] = [160, 10];
 export function outcomePicture(
   outcome: Outcome,
   { rounds }: Model,
-  { name, trace }: { readonly name?: string; readonly trace?: Trace | undefined } = {},
+  { name, trace, run: sent }: OutcomeDetails = {},
 ): Picture {
-  const run = decided(unfold(outcome.execution, rounds), outcome);
+  const run = decided(sent ?? unfold(outcome.execution, rounds), outcome);
   return trace === undefined
     ? single({ run, name })
     : single({ run: labelled(run, trace), name }, { remarks: statesOf(trace) });
+}
+
+interface OutcomeDetails {
+  readonly name?: string;
+  readonly trace?: Trace | undefined;
+  /** The messages that were sent; left out: every process sends to all others. */
+  readonly run?: Run | undefined;
 }
 
 type Trace = readonly TracedRound[];

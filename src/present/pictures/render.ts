@@ -1,7 +1,7 @@
 import { beamer } from '../../draw/beamer.js';
 import type { Figure } from '../../draw/figure.js';
 import { frames } from '../../draw/frames.js';
-import { layOutPicture } from '../../draw/lay-out-picture.js';
+import { layOutPicture, type SheetOptions } from '../../draw/lay-out-picture.js';
 import { mermaid, mermaidOutline, mermaidRing } from '../../draw/mermaid.js';
 import type { ChainOutline } from '../../draw/outline.js';
 import { overview } from '../../draw/overview.js';
@@ -12,6 +12,7 @@ import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
 import { renameServers, type SlotTables } from '../../draw/slots/slot-tables.js';
 import { slotText } from '../../draw/slots/slot-text.js';
 import { svg } from '../../draw/svg.js';
+import type { PictureTheme } from '../../draw/svg-style.js';
 import { text } from '../../draw/text.js';
 import { textOutline } from '../../draw/text-outline.js';
 import { textRing } from '../../draw/text-ring.js';
@@ -41,6 +42,9 @@ export interface Rendering {
   readonly width?: PictureWidth | undefined;
   readonly scale?: number | undefined;
   readonly standalone?: boolean | undefined;
+  /** Default: light. TeX cannot ask the screen, so there `auto` is light. */
+  readonly theme?: PictureTheme | undefined;
+  readonly legend?: SheetOptions['legend'];
   readonly naming?: Naming | undefined;
   /** The greatest height of TikZ, in points; default: a page. */
   readonly height?: number | undefined;
@@ -59,12 +63,16 @@ export function renderPicture(original: Picture, how: Rendering): string {
   const { format, naming } = how;
   const picture = naming === undefined ? original : renamePicture(original, naming);
   if (format === 'text' || format === 'ascii')
-    return text(picture, { width: charactersOf(how), ascii: format === 'ascii' });
+    return text(picture, {
+      width: charactersOf(how),
+      ascii: format === 'ascii',
+      legend: how.legend !== false,
+    });
   if (format === 'mermaid') return mermaid(picture);
   const steps = format === 'beamer' ? frames(picture) : [];
   return format === 'beamer'
     ? slides(picture.title, (width) => steps.map((it) => layOutPicture(it, { width })), how)
-    : renderFigure((width) => layOutPicture(picture, { width }), how);
+    : renderFigure((width) => layOutPicture(picture, { width, legend: how.legend }), how);
 }
 
 export function renderOutline(outline: ChainOutline, how: Rendering): string {
@@ -105,9 +113,9 @@ type LayOut = (width?: number) => Figure;
 function renderFigure(layOut: LayOut, how: Rendering): string {
   const { width, standalone, format } = how;
   const { figure, scale } = fitted(layOut, how);
-  if (format !== 'tikz') return svg(figure, { scale });
+  if (format !== 'tikz') return svg(figure, { scale, theme: how.theme });
   const within = width?.kind === 'tex' ? width.length : undefined;
-  return tikz(figure, { scale, standalone, within });
+  return tikz(figure, { scale, standalone, within, theme: how.theme });
 }
 
 /**

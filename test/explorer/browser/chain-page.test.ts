@@ -245,12 +245,12 @@ describe('the graph of all executions', () => {
       `${await chromium.write('explore -n 3 -f 1')}#tab=graph&link=7`,
     );
     const { page } = visit;
-    const here = page.locator('.graph path.here');
+    const here = page.locator('.graph > svg .here');
     await here.waitFor({ state: 'attached' });
     const before = await here.getAttribute('d');
     await visit.press('ArrowRight');
     expect(await here.getAttribute('d')).not.toBe(before);
-    await page.locator('.graph svg').click({ position: { x: 5, y: 200 } });
+    await page.locator('.graph > svg').click({ position: { x: 5, y: 200 } });
     expect(await visit.title()).not.toBe('Link 8');
     expect(await visit.violations()).toEqual([]);
     await visit.expectQuiet();
@@ -345,7 +345,7 @@ describe('the page of a chain that the user wrote', () => {
       expect(await visit.text('.top')).toContain('failures: general-omission3 values');
       const names = await visit.page.locator('.execution svg text.process').allTextContents();
       expect(names).toEqual(['p0!', 'p1', 'p2', 'p3', 'p0', 'p1', 'p2', 'p3?']);
-      expect(await visit.text('.notes')).toBe('! omits to send; ? omits to receive');
+      expect(await visit.text('.board-legend')).toContain('! omits to send? omits to receive');
       const why = await visit.text('.reason');
       expect(why).toContain(
         'p0 does not fail any more, but this changes no message. p3 fails, but this changes no',
@@ -396,7 +396,7 @@ describe('the page of a chain that the user wrote', () => {
     const html = readFileSync(fileURLToPath(page), 'utf8');
     const smuggled = html.replace(
       '</body>',
-      '<script>document.title = "caught"</script><img src="https://example.org/x.png"></body>',
+      '<script>document.title = "caught"</script><img src="x.png"></body>',
     );
     const visit = await chromium.open(chromium.save(smuggled));
     expect(await visit.page.title()).not.toBe('caught');
@@ -413,7 +413,8 @@ describe('the page of an algorithm', () => {
     const { page } = visit;
     await page.getByRole('button', { name: 'Tipping point' }).click();
     expect(await visit.title()).toBe('Link 126');
-    expect(await page.locator('.link-view rect.decide').count()).toBe(4);
+    // Four inputs and two decisions in each execution.
+    expect(await page.locator('.link-view rect:is(.value, .one)').count()).toBe(12);
     await page.getByRole('tab', { name: 'Counterexample' }).click();
     expect(await visit.text('.counterexample .fault')).toMatch(
       /decides 0 and .* decides 1, and both are correct/,

@@ -53,12 +53,12 @@ describe('the proof in motion', () => {
   });
 });
 
-describe('the legend and the glossary', () => {
-  test('open by a key, and at a word that is explained where it stands', async () => {
+describe('the glossary', () => {
+  test('opens by a key, and at a word that is explained where it stands', async () => {
     const visit = await chromium.visit(`${await chromium.write('explore -n 3 -f 1')}#link=1`);
     const { page } = visit;
     await visit.press('g');
-    const glossary = page.getByRole('complementary', { name: 'Legend and glossary' });
+    const glossary = page.getByRole('complementary', { name: 'Glossary' });
     await glossary.waitFor();
     expect(await visit.violations()).toEqual([]);
     await visit.press('Escape');

@@ -17,22 +17,20 @@ import { isUp, nestedView } from '../../oracle/views.js';
 
 describe('the spread of a difference', () => {
   law([pairs(smallVariant), fc.nat(4)])(
-    'mutes the messages and computations whose process has another view, and no others',
+    'marks the messages and lines whose process has another view, and no others',
     ({ model, a, b }, asked) => {
       const round = asked % (model.rounds + 1);
       const comparison = compare(model, a, b);
       const viewport = viewportOf(comparison, defaultZoom(model));
-      const { arrows, marks } = spreadDiagram(comparison, round, viewport);
-      expect(arrows.every(({ from, hidden }) => hidden === from.column + 1 > round)).toBe(true);
+      const { arrows, rows } = spreadDiagram(comparison, round, viewport);
+      expect(arrows.every(({ from }) => from.column < round)).toBe(true);
       const sent = arrows
         .filter(({ fate }) => fate === 'received')
-        .map(({ from, emphasis }) => ({ process: from.row, round: from.column, emphasis }));
-      const computed = marks
-        .filter(({ kind }) => kind === 'compute')
-        .map(({ at, emphasis }) => ({ process: at.row, round: at.column + 1, emphasis }));
-      for (const it of [...sent, ...computed])
+        .map(({ from, tells }) => ({ process: from.row, round: from.column, isMarked: tells }));
+      const lines = rows.map(({ process, notices }) => ({ process, round, isMarked: !!notices }));
+      for (const it of [...sent, ...lines])
         if (isUp(a, it.process, it.round) && isUp(b, it.process, it.round))
-          expect(it.emphasis === 'muted').toBe(
+          expect(it.isMarked).toBe(
             nestedView(a, it.process, it.round) !== nestedView(b, it.process, it.round),
           );
     },

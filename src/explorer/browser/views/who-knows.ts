@@ -1,12 +1,13 @@
+import { Geometry } from '../../../draw/geometry.js';
+import { METRICS } from '../../../draw/metrics.js';
 import { defaultZoom, firstDifference, viewportOf } from '../../../draw/viewport.js';
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import { type Leak, leakOf } from '../../views/leak.js';
 import { endWords, hidingWords, spreadDiagram, spreadWords } from '../../views/spread.js';
 import { button } from '../button.js';
 import { fill, h, label, set } from '../dom.js';
-import { naturalSize } from '../drawing.js';
+import { Drawing, LARGEST, SMALLEST } from '../drawing.js';
 import { icon } from '../icon.js';
-import { DiagramFigure } from './diagram-figure.js';
 
 /**
  * Which processes can tell the two executions of a link apart, round by round: once as the link
@@ -22,12 +23,6 @@ export class WhoKnows {
     h('p', { class: 'lead' }, LEAD),
     this.#rounds.element,
     h('div', { class: 'beside' }, this.#hidden.element, this.#leaking.element),
-    h(
-      'p',
-      { class: 'notes' },
-      h('span', { class: 'key same' }, 'looks the same in both executions'),
-      h('span', { class: 'key news' }, 'has noticed the difference, and tells it'),
-    ),
   );
   #last = 0;
   #shown: { readonly comparison: Comparison; readonly leak: Leak | undefined } | undefined;
@@ -67,12 +62,9 @@ const LEAKS: Readonly<Record<Leak['kind'], string>> = {
 /** The round of the change is drawn, and the next one. */
 const ROUNDS = 2;
 
-/** The least scale at which texts are readable, and the greatest one that is useful. */
-const [READABLE, LARGE] = [0.92, 1.4];
-
 /** The spread of one difference: a picture and a sentence. */
 class Spread {
-  readonly #figure = new DiagramFigure();
+  readonly #figure = new Drawing();
   readonly #title = h('h3');
   readonly #words = h('p', { 'aria-live': 'polite' });
   readonly element = h('div', { class: 'spread' }, this.#title, this.#figure.element, this.#words);
@@ -86,9 +78,9 @@ class Spread {
     fill(this.#title, ...label(title));
     const diagram = spreadDiagram(comparison, round, viewport);
     // Below each other, if their texts would be too small beside each other.
-    const { width } = naturalSize(diagram);
-    this.element.style.flexBasis = `${Math.round(READABLE * width)}px`;
-    this.element.style.maxWidth = `${Math.round(LARGE * width)}px`;
+    const { width } = new Geometry(diagram, { ...METRICS.full, tail: 20 });
+    this.element.style.flexBasis = `${Math.ceil(SMALLEST * width)}px`;
+    this.element.style.maxWidth = `${Math.round(LARGEST * width)}px`;
     this.#figure.show(diagram, words);
     const end = round < model.rounds ? '' : ` ${endWords(comparison)}`;
     fill(this.#words, ...label(words + end));

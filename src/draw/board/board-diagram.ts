@@ -1,0 +1,69 @@
+import { count } from '../../words/count.js';
+import type { Arrow, Diagram, Mark, Row } from '../diagram.js';
+import { comparedRows } from '../difference.js';
+import { text } from '../items.js';
+import { type LegendEntry, legendOf, MIDDLE } from '../legend.js';
+import { distance } from '../plane.js';
+import { dot, equality } from '../signs.js';
+import { type Board, boardMessages, handleName, lineEnd } from './board.js';
+import { type BoardLayout, spotsOf } from './board-layout.js';
+
+/** The execution on a board. A lost message reaches beyond its bead. */
+export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
+  const { comparison, viewer, handles = [], round: now } = board;
+  const { second, witnesses } = comparison;
+  const { diagram } = layout.geometry;
+  const marks = second.execution.crashes.map(({ process, round }): Mark => {
+    const at = { row: process, column: round - 1, side: 'start' } as const;
+    return { kind: 'crash', at, text: undefined, emphasis: 'plain', changed: false };
+  });
+  const lines = board.marks === 'none' ? diagram.rows : comparedRows(diagram, comparison);
+  const rows = lines.map(
+    (row, p): Row => ({
+      ...row,
+      value: String(second.execution.inputs[p]),
+      changed: row.notices === 'before',
+      emphasis:
+        board.marks === 'step' && witnesses.includes(p) && (viewer ?? p) === p ? 'lit' : 'plain',
+      crash: marks.find(({ at }) => at.row === p)?.at,
+      sign: lineEnd(board, p).sign || undefined,
+    }),
+  );
+  const beads = new Set(handles.map(handleName));
+  const arrows = boardMessages(board).map((it, message): Arrow => {
+    const bead = layout.share(it) + 16 / distance(...layout.ends(it));
+    return {
+      ...spotsOf(it),
+      message,
+      fate: it.arrives ? 'received' : 'lost',
+      reach: Math.max(0.4, beads.has(handleName(it)) ? bead : 0),
+      changed: it.isNews,
+      control: false,
+      emphasis: it.round > (now ?? it.round) ? 'muted' : 'plain',
+      label: undefined,
+      cut: undefined,
+    };
+  });
+  const cut =
+    now === undefined
+      ? undefined
+      : rows.map((_, row) => ({ row, column: now - 1, side: 'end' as const }));
+  return { ...diagram, rows, arrows, marks, cut };
+}
+
+/** The legend of a board counts the crashes, and explains beads and decisions, too. */
+export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntry[] {
+  const { comparison, handles, wrong, decisions } = board;
+  const signs = legendOf([diagram], {
+    message: diagram.arrows.some(({ fate }) => fate === 'lost') ? '' : 'message',
+    crash: `${diagram.marks.length} of ${count(comparison.model.f, 'crash', 'crashes')}`,
+    cut: 'now',
+    changed: board.marks === 'zero' ? 'brings the 0' : 'differs from before',
+  });
+  if (handles?.some(({ kind }) => kind === 'message'))
+    signs.unshift({ items: [dot(MIDDLE, 6)], words: 'tap to take away or give back' });
+  if (wrong) signs.push({ items: equality(MIDDLE, '≠', 5), words: `must be ${wrong.demanded}` });
+  if (decisions.includes('?'))
+    signs.push({ items: [text(MIDDLE, 'middle', '?', 16, 'bold')], words: 'unknown' });
+  return signs;
+}

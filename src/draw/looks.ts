@@ -1,0 +1,109 @@
+import type { Role, SimpleItem, TextItem } from './figure.js';
+
+/**
+ * Every colour, light and dark. Black is what is; blue (`lit`, `band`) is what a process sees;
+ * orange (`lost`, `change`) is what differs. The tints tell ballots and terms apart.
+ */
+export const COLOURS = {
+  paper: ['#ffffff', '#15181c'],
+  ink: ['#1b1b1b', '#f0f0f0'],
+  line: ['#555555', '#b9b9b9'],
+  muted: ['#8a8a8a', '#808080'],
+  faint: ['#a5a5a5', '#737373'],
+  lit: ['#005a9e', '#7cc0f5'],
+  band: ['#d9ebf9', '#163650'],
+  lost: ['#b94700', '#ff9d57'],
+  change: ['#ffdcc2', '#59300f'],
+  tint0: ['#d5ead0', '#28432a'],
+  tint1: ['#f6e9ae', '#4b4218'],
+  tint2: ['#e3d6f0', '#3d3054'],
+  tint3: ['#c6e9e8', '#1c4446'],
+  tint4: ['#f5d3df', '#52293a'],
+  tint5: ['#e2ddd3', '#403c35'],
+} as const;
+
+export type ColourName = keyof typeof COLOURS;
+
+/** How an item looks in every format. Widths and dashes are in units; a dash of 0 is a dot. */
+export interface ItemLook {
+  readonly pen?: ColourName | undefined;
+  readonly fill?: ColourName | undefined;
+  readonly width?: number;
+  readonly dash?: readonly [on: number, off: number] | undefined;
+}
+
+const DOTTED: ItemLook = { pen: 'muted', width: 1.1, dash: [0, 4.5] };
+const HOLLOW: ItemLook = { pen: 'ink', fill: 'paper', width: 1.3 };
+const SOLID: ItemLook = { ...HOLLOW, fill: 'ink' };
+const THICK = 2.5;
+
+const LOOKS: Readonly<Record<Role, ItemLook>> = {
+  process: { pen: 'ink', width: 1.4 },
+  dead: DOTTED,
+  boundary: DOTTED,
+  unseen: DOTTED,
+  message: { pen: 'line' },
+  control: { pen: 'line', dash: [2, 2.5] },
+  cut: { pen: 'ink', width: 1.5, dash: [7, 4] },
+  reason: { pen: 'lost', width: THICK },
+  witness: { fill: 'band' },
+  compute: { fill: 'line' },
+  crash: { pen: 'ink', width: THICK },
+  sign: { pen: 'lit', width: 2 },
+  value: HOLLOW,
+  one: SOLID,
+  decide: { ...HOLLOW, width: 1.8 },
+  checkpoint: HOLLOW,
+  blank: { pen: 'ink' },
+  lemma: { pen: 'line', fill: 'band' },
+  link: SOLID,
+  more: { pen: 'faint', fill: 'paper', dash: [4, 3] },
+  lost: { pen: 'line', dash: [4, 3] },
+  change: { pen: 'lost', fill: 'change', width: THICK },
+  paper: { fill: 'paper' },
+  tint0: { fill: 'tint0' },
+  tint1: { fill: 'tint1' },
+  tint2: { fill: 'tint2' },
+  tint3: { fill: 'tint3' },
+  tint4: { fill: 'tint4' },
+  tint5: { fill: 'tint5' },
+};
+
+/** An emphasis changes the weight of a line as well as its colour, for print in grey. */
+const EMPHASES = {
+  plain: undefined,
+  lit: { colour: 'lit', width: 1.7 },
+  muted: { colour: 'muted', width: 0.9 },
+  changed: { colour: 'lost', width: THICK },
+} as const;
+
+export function lookOf(item: SimpleItem): ItemLook {
+  return item.kind === 'text' ? { fill: textColour(item) } : shapeLook(item);
+}
+
+function shapeLook(item: Exclude<SimpleItem, TextItem>): ItemLook {
+  const [look, emphasis] = [LOOKS[item.role], EMPHASES[item.emphasis]];
+  const pen = look.pen && (emphasis?.colour ?? look.pen);
+  if (item.kind === 'line') {
+    const width = (item.role === 'sign' ? look : (emphasis ?? look)).width ?? 1;
+    return { ...look, pen, width, fill: item.head ? pen : undefined };
+  }
+  if (item.kind === 'cross') return { ...look, pen, dash: undefined };
+  if (item.kind === 'dot') return { fill: emphasis?.colour ?? look.fill };
+  if (look.fill !== 'ink') return { ...look, pen };
+  // The digit on a muted disc must remain readable.
+  return { ...look, pen, fill: pen === 'muted' ? 'line' : pen };
+}
+
+function textColour({ role, emphasis }: TextItem): ColourName {
+  if (role === 'inverse') return 'paper';
+  if (emphasis === 'changed') return 'lost';
+  if (role === 'process' && emphasis === 'lit') return 'lit';
+  return role === 'round' || role === 'note' || emphasis === 'muted' ? 'line' : 'ink';
+}
+
+/** Items of one kind that have the same name look the same. */
+export function lookName(item: SimpleItem): string {
+  const shape = item.kind === 'cross' ? ' cross' : item.kind === 'line' && item.head ? ' head' : '';
+  return `sv ${item.role}${item.emphasis === 'plain' ? '' : ` ${item.emphasis}`}${shape}`;
+}

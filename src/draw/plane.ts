@@ -1,0 +1,29 @@
+import type { LineItem, Point } from './figure.js';
+import { lookOf } from './looks.js';
+
+export function moved({ x, y }: Point, right: number, down = 0): Point {
+  return { x: x + right, y: y + down };
+}
+
+export function along(from: Point, to: Point, share: number): Point {
+  return moved(from, (to.x - from.x) * share, (to.y - from.y) * share);
+}
+
+export function distance(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y);
+}
+
+/** The two points left and right of the end of a line. */
+export function across(from: Point, end: Point, half: number): readonly [Point, Point] {
+  const scale = half / (distance(from, end) || 1);
+  const [x, y] = [(from.y - end.y) * scale, (end.x - from.x) * scale];
+  return [moved(end, x, y), moved(end, -x, -y)];
+}
+
+/** The corners of an arrow's head, its tip first. They leave room for the width of the pen. */
+export function arrowHead(arrow: LineItem, stroke: number): readonly Point[] {
+  const { from, to } = arrow;
+  const back = (way: number): Point => along(to, from, way / (distance(from, to) || 1));
+  const [inset, size] = [1.5 * lookOf(arrow).width! * stroke, 4.6 * Math.sqrt(stroke)];
+  return [back(inset), ...across(from, back(inset + size), 0.37 * size)];
+}
