@@ -28,5 +28,3 @@ export function caption(kind: string, [x, y]: BoardSpot, words: string): string 
 export function disc([x, y]: BoardSpot, value: string, pill = 14): string {
   return elements(discItems({ x, y }, value, { pill, small: 1.3 * pill }));
 }
-
-export { distance } from '../plane.js';

@@ -41,8 +41,8 @@ export function stripPoster(strip: ChainStrip, title: string): string {
   const size = { width: 1000, height: strip.model.n * 40 + 120 };
   const style =
     `svg{${properties('light')};font:15px sans-serif;fill:var(--sv-ink)}` +
-    '.voice,.disc{stroke:var(--sv-ink)}.mid{text-anchor:middle}' +
-    'rect,.voice:not(.solid),.disc:not(.solid),.digit.solid{fill:var(--sv-paper)}' +
+    '.voice{stroke:var(--sv-ink)}' +
+    'svg>rect,.voice:not(.solid){fill:var(--sv-paper)}' +
     '.held{stroke:var(--sv-lit);stroke-width:4}.name{font-weight:700}';
   return tag(
     'svg',
