@@ -36,7 +36,7 @@ export const FORMATS = {
     readBy: ['recover --log', 'explore --log'],
   },
   spans: {
-    title: 'an export of OpenTelemetry or Jaeger',
+    title: 'an export of spans',
     latest: undefined,
     readBy: ['recover', 'explore', 'recover --log', 'explore --log'],
   },

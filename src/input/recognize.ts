@@ -61,12 +61,18 @@ function inJson(text: string): Recognized | undefined | 'unclear' {
 }
 
 /** A clock in the first object of a log in JSON, and what only an export of spans has. */
-const CLOCK_FIELD = /"(?:vector[_-]?|v)?(?:clock|c)" ?: ?\{"[^"]*" ?: ?\d+[,}]/i;
+const CLOCK_FIELD = /"(?:vector[_-]?|v)?(?:clock|c)" ?: ?\{\s*"[^"]*" ?: ?\d+\s*[,}]/i;
 const SPAN_FIELD = /"(?:resourceSpans|spanID)"\s*:/;
+
+/** What gives spans away also among other text: OTLP, Zipkin, Go, Python and Node. */
+const SPANS =
+  /"(?:endTimeUnixNano|localEndpoint|SpanKind)\\?"\s*:|"SpanKind\.| {2}traceId: \S{0,9}'/;
 
 /** What JSON looks like that does not say its format. */
 function undeclaredJson(text: string): Recognized | undefined {
-  const name = SPAN_FIELD.test(text) ? 'spans' : CLOCK_FIELD.test(text) ? 'log' : undefined;
+  const isLog = CLOCK_FIELD.test(text);
+  const isExport = SPAN_FIELD.test(text) || (!isLog && SPANS.test(text));
+  const name = isExport ? 'spans' : isLog ? 'log' : undefined;
   return name && { name, at: START, isDeclared: false };
 }
 
@@ -103,9 +109,11 @@ function inText(text: string, isStrict: boolean): Recognized | undefined | 'uncl
   if (/^\s*p\d+\s*:/.test(line)) return { name: 'run', at, isDeclared: false };
   if (!text.includes('sameview/') && /^[ \t]*p\d+=\d[a-z]? hears /m.test(text))
     return { name: 'windows', at, isDeclared: false };
+  if (!text.includes('sameview/') && (SPANS.test(text) || /^\s*\[[\s[]*\{\s*"/.test(text)))
+    return undeclaredJson(text) ?? 'unclear';
   // A damaged document of ours has a model, which looks like a clock.
   const isLog = CLOCK.test(text) && !text.includes('"sameview/');
   if (isLog) return { name: 'log', at: START, isDeclared: false };
-  if (/^\s*p\d+[ \t].*:(?!\S)/.test(line)) return { name: 'run', at, isDeclared: false };
+  if (/^\s*p\d+(?:[ \t].*)?:(?!\S)/i.test(line)) return { name: 'run', at, isDeclared: false };
   return (isStrict ? undefined : belowTitle(lines)) ?? 'unclear';
 }
