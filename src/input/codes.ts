@@ -259,6 +259,10 @@ export const CODES = {
   'submission.part': 'the name of a file does not say for which part it is',
   'submission.other-part': 'the file for one part has the answer to another',
   'submission.not-a-file': 'a symbolic link or a device was handed in, and is not read',
+  'submission.other-sheet':
+    'an answer is for another sheet, or the sheet of a student is not known',
+  'answer.wrong': 'a line of an answer form is wrong, or not filled in',
+  'answer.unclear': 'a line of an answer form cannot be understood',
   'picture.too-large': 'one picture cannot show this many executions or messages',
   'algorithm.unloadable': 'the module cannot be found or loaded',
   'algorithm.shape': 'the module does not export an algorithm',
