@@ -1,17 +1,9 @@
 import { Option } from '@commander-js/extra-typings';
-import { renameServers } from '../../../draw/slots/slot-tables.js';
-import { slotText } from '../../../draw/slots/slot-text.js';
 import type { Answer } from '../../../present/answer.js';
-import { renameProcesses } from '../../../present/pictures/naming.js';
 import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
 import { storyFinding } from '../../../present/replication/findings.js';
-import { changingSteps, MOST_TABLES, slotTables } from '../../../present/replication/slot-grid.js';
-import {
-  slotColours,
-  storyData,
-  storyPicture,
-  storyText,
-} from '../../../present/replication/story.js';
+import { changingSteps } from '../../../present/replication/slot-grid.js';
+import { storyData, storyPicture, storyText } from '../../../present/replication/story.js';
 import { slotsByEvent } from '../../../present/replication/story-slots.js';
 import { slotsByStage } from '../../../present/replication/story-stages.js';
 import { lastSlot } from '../../../replication/protocol/server.js';
@@ -22,13 +14,12 @@ import type { Story, StoryOutcome } from '../../../replication/story/story.js';
 import { count, groupedCount } from '../../../words/count.js';
 import { assertDrawable } from '../../drawable.js';
 import { type InputFile, openFor, sourceName } from '../../input.js';
-import { namingOf } from '../../options/naming.js';
-import { wholeNumber } from '../../options/number.js';
 import { formatOf } from '../../options/output.js';
 import { withPicture } from '../../options/picture.js';
 import type { Declare, Form } from '../../question.js';
 import { Refusal, usageError } from '../../refusal.js';
 import { reporterOption } from '../../reporters/report.js';
+import { slotsAnswer, tableOption } from './slots.js';
 
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
@@ -58,11 +49,7 @@ export const declareStory: Declare = (replicate, context, answering) => {
         'reporter',
       ]),
     )
-    .addOption(
-      new Option('--table <number>', 'draw only this table of --slots, from 1')
-        .argParser(wholeNumber)
-        .implies({ slots: true }),
-    )
+    .addOption(tableOption())
     .option('--outcomes', 'tell which values can still be chosen before the story begins');
   withPicture(ofStory, FORMATS)
     .addOption(reporterOption().conflicts('format'))
@@ -72,7 +59,9 @@ export const declareStory: Declare = (replicate, context, answering) => {
         refuseTextOptions(options);
         const played = await playStoryFile(await openFor(context, path, 'replicate'));
         const answer = answerTo(played, sourceName(path), options);
-        return options.slots ? { ...answer, ...slotsAnswer(played, options) } : answer;
+        if (!options.slots) return answer;
+        const history = (options.steps ? slotsByEvent : slotsByStage)(played.story, played.found);
+        return { ...answer, ...slotsAnswer(history, changingSteps(history), options) };
       }),
     );
 };
@@ -83,7 +72,6 @@ interface StoryOptions extends Form {
   readonly steps?: boolean | undefined;
   readonly outcomes?: boolean | undefined;
   readonly slots?: boolean | undefined;
-  readonly table?: number | undefined;
 }
 
 function refuseTextOptions(options: StoryOptions): void {
@@ -117,39 +105,6 @@ function answerTo(
       return storyPicture(story, found);
     },
   };
-}
-
-function slotsAnswer(
-  { story, found }: PlayedStory,
-  options: StoryOptions,
-): Pick<Answer, 'text' | 'picture'> {
-  const history = (options.steps ? slotsByEvent : slotsByStage)(story, found);
-  const tables = slotTables(history, chosenTables(changingSteps(history), options.table));
-  return {
-    picture: () => tables,
-    text: (screen) => {
-      const width = options.width ?? screen.width;
-      const named = renameServers(tables, (it) => renameProcesses(it, namingOf(options) ?? {}));
-      const paint = slotColours(screen.style);
-      return slotText(named, { paint, width: width?.kind === 'plain' ? width.value : undefined });
-    },
-  };
-}
-
-function chosenTables(all: readonly number[], table: number | undefined): readonly number[] {
-  const has = `the story has ${groupedCount(all.length, 'table')}`;
-  if (table !== undefined) {
-    if (all[table - 1] === undefined)
-      throw usageError(`there is no table ${table}: ${has}, counted from 1`);
-    return [all[table - 1]!];
-  }
-  if (all.length <= MOST_TABLES) return all;
-  throw new Refusal({
-    code: 'picture.too-large',
-    at: undefined,
-    message: `${has}, and a picture at most ${MOST_TABLES}`,
-    hint: '--table chooses one',
-  });
 }
 
 /** Step by step, a story shows each of its slots at each server after each event. */
