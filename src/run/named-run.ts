@@ -10,6 +10,8 @@ export interface NamedRun {
   readonly run: Run;
   /** One name per process, p0 first. */
   readonly names: readonly string[];
+  /** 1 if the file calls its processes p1 … pn. */
+  readonly first?: number;
   /** Where an event stands in the file. Left out where the file does not list events. */
   readonly placeOf?: (event: EventPosition) => Position;
 }

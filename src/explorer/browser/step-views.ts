@@ -24,7 +24,7 @@ export interface StepView {
 
 export function runView(subject: AnnotatedRun): StepView {
   const { run, title, steps, remarks } = subject;
-  const [drawing, dominoes] = [new RunDrawing(subject), new Dominoes(steps)];
+  const [drawing, dominoes] = [new RunDrawing(subject), new Dominoes(subject)];
   const slots = steps.some((it) => it.learned !== undefined) ? new SlotView(subject) : undefined;
   const hasDiagram = slots === undefined || run.events.some((log) => log.length > 0);
   let width: number | undefined;

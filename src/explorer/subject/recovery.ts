@@ -29,6 +29,7 @@ export function recoverySubject(subject: NamedRun, file: string): SubjectResult 
       title: `Recovery: ${EXTENT_WORDS[extent]}`,
       verdict,
       run: labelled(subject.run),
+      names: subject.first ? subject.names : undefined,
       steps: stepsOf(subject, recovery),
       remarks: [
         ...nameRemarks(subject),

@@ -27,7 +27,8 @@ export function traceSubject(trace: RecordedTrace, file: string): SubjectResult 
         blamed: undefined,
       })),
       slots: { names, words },
-      remarks: [names.map((name, p) => `p${p} is ${name}`).join(', '), GUESSED],
+      names,
+      remarks: [GUESSED],
     },
   };
 }

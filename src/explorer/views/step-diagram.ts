@@ -1,4 +1,5 @@
 import { type Diagram, diagram } from '../../draw/diagram.js';
+import { withNames } from '../../present/rollback-recovery/row-names.js';
 import type { Prefix } from '../../run/causal.js';
 import type { Event, Run } from '../../run/run.js';
 import type { AnnotatedRun } from '../subject/subject.js';
@@ -15,7 +16,7 @@ export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
   const kept = lengthsOf(steps[step]!.kept);
   const messages = new Set(blamed === undefined ? [] : [blamed]);
   const changes = { values: new Set<number>(), messages, crashes: new Set<number>() };
-  const drawn = diagram(run, { kept, changes });
+  const drawn = withNames(diagram(run, { kept, changes }), subject.names);
   if (learned === undefined) return drawn;
   const current = messagesOf(run, step === 0 ? kept : lengthsOf(steps[step - 1]!.kept), kept);
   const arrows = drawn.arrows.map((arrow) =>

@@ -4,6 +4,7 @@ import type { Recovery } from '../../rollback-recovery/recovery.js';
 import { nameOf } from '../../run/format/name.js';
 import type { NamedRun } from '../../run/named-run.js';
 import type { Run } from '../../run/run.js';
+import { withNames } from './row-names.js';
 import { EXTENT_WORDS, rollbackWords } from './words.js';
 
 /** With more of these than that, a picture in characters is not worth its lines. */
@@ -21,7 +22,7 @@ export function fitsText({ events }: Run): boolean {
 export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
   const { pattern, line, extent } = recovery;
   const kept = line.map((state, p) => pattern.states[p]![state]!.kept);
-  return rollback(
+  const picture = rollback(
     labelled(subject.run),
     steps ? recoveryStages(subject, recovery) : [{ kept }],
     `Recovery: ${EXTENT_WORDS[extent]}`,
@@ -29,6 +30,12 @@ export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: bo
       remarks: nameRemarks(subject),
     },
   );
+  if (!subject.first) return picture;
+  const cells = picture.cells.map((it) => ({
+    ...it,
+    diagram: withNames(it.diagram, subject.names),
+  }));
+  return { ...picture, cells };
 }
 
 /** The run with names for all messages, so that they are drawn. */
@@ -55,9 +62,9 @@ export function recoveryStages(
   return stages;
 }
 
-/** Pictures number the processes; what else they are called is said below. */
-export function nameRemarks({ names }: NamedRun): readonly string[] {
-  return names.every((name, p) => name === `p${p}`)
+/** Pictures number the processes from 0, and say their names below. Those from 1 have names. */
+export function nameRemarks({ names, first }: NamedRun): readonly string[] {
+  return first || names.every((name, p) => name === `p${p}`)
     ? []
     : [names.map((name, p) => `p${p} is ${name}`).join(', ')];
 }

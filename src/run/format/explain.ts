@@ -10,8 +10,8 @@ interface Explanation {
   readonly hint?: string;
 }
 
-/** Says why events and messages are not a run. */
-export function explainRunFault(fault: RunFault, run: Run): Explanation {
+/** Says why events and messages are not a run. `first` is the number of the first process. */
+export function explainRunFault(fault: RunFault, run: Run, first = 0): Explanation {
   switch (fault.code) {
     case 'run.empty':
       return {
@@ -20,12 +20,12 @@ export function explainRunFault(fault: RunFault, run: Run): Explanation {
       };
     case 'run.initial-state':
       return {
-        message: `the initial state of p${fault.at.process} comes after an event`,
+        message: `the initial state of p${fault.at.process + first} comes after an event`,
         hint: 'it stands before all events',
       };
     case 'run.after-crash':
       return {
-        message: `p${fault.at.process} goes on after its crash`,
+        message: `p${fault.at.process + first} goes on after its crash`,
         hint: 'a crash is the last event of its process',
       };
     case 'run.message-range':
@@ -36,7 +36,7 @@ export function explainRunFault(fault: RunFault, run: Run): Explanation {
           `${plural(run.messages.length, 'is', 'are')} ${run.messages.length}`,
       };
     default:
-      return explainMessage(fault, run);
+      return explainMessage(fault, run, first);
   }
 }
 
@@ -45,7 +45,7 @@ type MessageFault = Exclude<
   { code: 'run.empty' | 'run.initial-state' | 'run.after-crash' | 'run.message-range' }
 >;
 
-function explainMessage(fault: MessageFault, run: Run): Explanation {
+function explainMessage(fault: MessageFault, run: Run, first: number): Explanation {
   const name = nameOf(run, fault.message);
   const { from, to } = run.messages[fault.message]!;
   switch (fault.code) {
@@ -53,35 +53,43 @@ function explainMessage(fault: MessageFault, run: Run): Explanation {
       return {
         message:
           `${name} goes to or comes from a process that does not exist: ` +
-          range('process', 0, run.events.length - 1),
+          range('process', first, run.events.length - 1 + first),
       };
     case 'run.to-itself':
       return {
-        message: `p${from} sends ${name} to itself`,
+        message: `p${from + first} sends ${name} to itself`,
         hint: 'a message goes to another process',
       };
     case 'run.never-sent':
       return { message: `${name} is never sent` };
     case 'run.received-unsent':
-      return { message: `p${fault.at.process} receives ${name}, which no process sends` };
+      return { message: `p${fault.at.process + first} receives ${name}, which no process sends` };
     case 'run.wrong-sender':
-      return { message: `p${fault.at.process} sends ${name}, which comes from p${from}` };
+      return {
+        message: `p${fault.at.process + first} sends ${name}, which comes from p${from + first}`,
+      };
     case 'run.wrong-receiver':
-      return { message: `p${fault.at.process} receives ${name}, which goes to p${to}` };
+      return {
+        message: `p${fault.at.process + first} receives ${name}, which goes to p${to + first}`,
+      };
     case 'run.received-though-lost':
-      return { message: `p${fault.at.process} receives ${name}, which is lost` };
+      return { message: `p${fault.at.process + first} receives ${name}, which is lost` };
     case 'run.sent-twice':
       return {
-        message: `${name} is sent twice: first by p${fault.first.process}`,
+        message: `${name} is sent twice: first by p${fault.first.process + first}`,
         hint: 'give every message a name of its own',
       };
     case 'run.received-twice':
       return {
-        message: `${name} is received twice: first by p${fault.first.process}`,
+        message: `${name} is received twice: first by p${fault.first.process + first}`,
         hint: 'give every message a name of its own',
       };
     case 'run.cycle':
-      return { message: `p${fault.at.process} cannot receive ${name} yet: ${circle(fault.cycle)}` };
+      return {
+        message:
+          `p${fault.at.process + first} cannot receive ${name} yet: ` +
+          circle(fault.cycle.map((p) => p + first)),
+      };
   }
 }
 

@@ -3,6 +3,7 @@ import { withoutFrame } from '../../input/frame.js';
 import type { TextSource } from '../../input/input.js';
 import { read, WholeReader } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
+import { readableText } from '../../input/utf8.js';
 import { withVisibleNames } from '../named-run.js';
 import type { LogOptions } from './log/read-log.js';
 import type { RunResult } from './result.js';
@@ -15,7 +16,7 @@ import { RunGrammar } from './text.js';
 const LIMIT = 256 * 1024 * 1024;
 
 /**
- * Reads a run, as text or JSON, or from an export of OpenTelemetry or Jaeger; with `log`, a log
+ * Reads a run, as text or JSON, or from exported spans; with `log`, a log
  * with vector clocks.
  */
 export async function readRun(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
@@ -25,8 +26,8 @@ export async function readRun(chunks: TextSource, log?: LogOptions): Promise<Run
 
 /** Most programs read runs as text, so the readers of other formats are loaded when needed. */
 function readRaw(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
-  return read<RunResult>(chunks, async ({ isJson, format, reading }) => {
-    if (format?.name === 'spans') {
+  return read<RunResult>(chunks, async ({ isJson, format, reading, head }) => {
+    if (format?.name === 'spans' || (!log && format === undefined && isForeignJson(head))) {
       const { SpansReader } = await import('./spans/read-spans.js');
       return new SpansReader(log?.checkpoint);
     }
@@ -36,11 +37,24 @@ function readRaw(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
         const decoded = decode(bytes, { line: 1, column: 1 }, reading);
         if (decoded.kind === 'invalid') return decoded;
         // A user who gives an expression knows what stands in the log.
-        return readLog(log.parser ? decoded.text : withoutFrame(decoded.text, reading), log);
+        return readLog(
+          log.parser ? decoded.text : withoutFrame(decoded.text, reading),
+          log,
+          reading,
+        );
       });
     }
     return isJson
       ? new WholeReader(LIMIT, (await import('./json.js')).readJson)
       : new TextReader(new RunGrammar(), undefined, reading);
   });
+}
+
+/** Whether a text begins like JSON, but not like a run. */
+function isForeignJson(head: Uint8Array): boolean {
+  const text = readableText(head.subarray(0, 1 << 16));
+  return (
+    /^[\s[]*\{/.test(text) &&
+    !/"sameview\/|^\s*\{\s*"(?:\$schema|format|version|names|messages|events)"/.test(text)
+  );
 }

@@ -25,6 +25,7 @@ type Draft = { -readonly [Key in keyof Message]: Message[Key] };
  * The text format of runs, with one line per process: `p0: [] a! b? [] c! x`. `a!` sends a, `a?`
  * receives it, `[]` is a checkpoint, `x` a crash. If no process receives a message, its sender says
  * where it goes, `a!p2`, and if it is lost, `a!-p2`. A process may have a name: `p0 bank: []`.
+ * Without a line for p0, the processes count from 1.
  */
 export class RunGrammar implements TextGrammar<RunResult> {
   readonly format = 'run';
@@ -70,27 +71,39 @@ export class RunGrammar implements TextGrammar<RunResult> {
   }
 
   end(end: Position): RunResult {
-    const missing = this.#lines.findIndex((line) => !line);
+    const first = this.#lines[0] === undefined && this.#lines[1] !== undefined ? 1 : 0;
+    const missing = this.#lines.findIndex((line, p) => !line && p >= first);
     if (missing >= 0) {
       const last = this.#lines.length - 1;
       const { text, line } = this.#lines[last]!;
       return invalid(
         'run.process-range',
-        { line, column: text.indexOf('p') + 1 },
+        { line, column: text.search(/p/i) + 1 },
         `there is no process p${last}: p${missing} has no line, and processes are numbered ` +
-          'from 0 without gaps',
+          'from 0 or 1 without gaps',
       );
     }
+    if (first === 1) this.#countFromZero();
     const run: Run = { events: this.#events, messages: this.#messages };
     const fault = runFault(run);
     if (fault)
       return refused({
         code: fault.code,
         at: this.#place(fault) ?? end,
-        ...explainRunFault(fault, run),
+        ...explainRunFault(fault, run, first),
       });
     const placeOf = (event: EventPosition): Position => this.#placeOf(event);
-    return this.#unaddressed() ?? { ...complete(run, this.#names), placeOf };
+    const counting = first === 1 && { first, notes: ['there is no p0: processes count from 1'] };
+    return this.#unaddressed() ?? { ...complete(run, this.#names), placeOf, ...counting };
+  }
+
+  /** A message to p0 then goes to a process that does not exist. */
+  #countFromZero(): void {
+    for (const all of [this.#lines, this.#names, this.#events]) all.shift();
+    for (const message of this.#messages) {
+      if (message.from > 0) message.from--;
+      if (message.to >= 0) message.to = message.to === 0 ? MAX_PROCESSES : message.to - 1;
+    }
   }
 
   #read(process: number): Invalid | undefined {
@@ -202,11 +215,11 @@ interface Head {
  * that a name may be an address with a port.
  */
 function headOf(text: string): Head | undefined {
-  const match = /^\s*p(\d{1,15})[ \t]*(:?)/.exec(text);
+  const match = /^\s*(p)(\d{1,15})[ \t]*(:?)/i.exec(text);
   if (match === null) return undefined;
-  const [start, digits, colon] = match;
+  const [start, letter, digits, colon] = match;
   const process = Number(digits);
-  if (colon !== '') return { process, name: `p${process}`, length: start.length };
+  if (colon !== '') return { process, name: `${letter}${process}`, length: start.length };
   const end = text.slice(start.length).search(/:(?:\s|$)/);
   if (end < 0 || !/[ \t]$/.test(start)) return undefined;
   const name = text.slice(start.length, start.length + end).trimEnd();

@@ -39,6 +39,8 @@ const AS_TEXT: readonly Refusal<string>[] = [
     '3:5',
   ],
   ['a process without a line', 'p0: []\np2: []', 'run.process-range', '2:1'],
+  ['a message to p0 where they count from 1', 'P1: a!P0\nP2:', 'run.process-range', '1:7'],
+  ['a cycle where they count from 1', 'P1: a? b!\nP2: b? a!', 'run.cycle', '1:5'],
   ['a line for a process far away', '  p17: []', 'run.process-range', '1:3'],
   [
     'a message to a process that is not there',
@@ -178,7 +180,7 @@ const LOGGED = byCode({
     ['a log without events', 'nothing\nto see', '1:1'],
     ['an expression and no log', `${UPLOADED}\n`, '2:1'],
   ],
-  'log.layout': [['the first or last event cut off', 'a {"a":1}\nx\na   {"a":2}', '1:1']],
+  'log.layout': [['two clocks on each line', 'a {"a":1} tells b {"b":1}', '1:1']],
   'log.expression': [
     ['an expression without a host', '(?<clock>.*) (?<event>.*)\n\n{}', '1:1'],
     ['an expression that is none', `${UPLOADED})\n\na {"a":1} x`, '1:1'],
@@ -187,7 +189,7 @@ const LOGGED = byCode({
   'format.encoding': [['a NUL byte', 'a {"a":1}\nx\0', '2:2']],
   'log.clock': [
     ['a clock without numbers', SENT + event('oops', 'b', '{b:one}'), '4:3'],
-    ['numbers that count no events', event('x', 'a', '[1, 0]').repeat(2), '2:3'],
+    ['numbers that count no events', event('x', 'a', '[1, 0]') + event('y', 'a', '[1, 1]'), '2:3'],
     ['clocks with and without names', event('x', 'a', '{"a":1}') + event('y', 'a', '{2}'), '4:3'],
     ['a clock with a fraction', event('oops', 'b', '{"b":1.5}'), '2:3'],
     ['a clock without its own host', SENT + event('oops', 'b', '{"a":1}'), '4:3'],
@@ -204,7 +206,7 @@ const LOGGED = byCode({
   ],
   'log.clock-gap': [
     ['a clock that leaves a number out', SENT + event('again', 'a', '{"a":3}'), '4:3'],
-    ['two events with the same count', SENT + event('again', 'a', '{"a":1}'), '4:3'],
+    ['two events with the same count', SENT + event('again', 'a', '{"a":1,"b":1}'), '4:3'],
     [
       'a clock that forgets',
       SENT + event('r', 'b', '{"b":1,"a":1}') + event('s', 'b', '{"b":2}'),
@@ -257,9 +259,9 @@ const WITH_OPTIONS: readonly Refusal<readonly [log: string, options: LogOptions]
   ['an event has no clock', ['a  x', { parser }], 'log.clock', '1:5'],
   [
     'two events have the same count, though some may be missing',
-    [SENT + SENT, { isIncomplete: true }],
+    [SENT + event('x', 'a', '{"a":2}') + SENT, { isIncomplete: true }],
     'log.clock-gap',
-    '4:3',
+    '6:3',
   ],
 ];
 

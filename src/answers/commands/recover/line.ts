@@ -106,7 +106,9 @@ function textWithPicture(findings: Findings, options: LineOptions, screen: Scree
   return `${words}\n${renderPicture(pictureOf(findings, options), how)}`;
 }
 
-function pictureOf({ subject, recovery }: Findings, { steps = false }: LineOptions): Picture {
+function pictureOf({ subject, recovery }: Findings, options: LineOptions): Picture {
+  const { steps = false, processNames } = options;
   assertDrawable(subject.run, steps ? recovery.steps.length : 1);
-  return recoveryPicture(subject, recovery, steps);
+  const names = subject.names.map((name, p) => processNames?.[p] ?? name);
+  return recoveryPicture(subject.first ? { ...subject, names } : subject, recovery, steps);
 }

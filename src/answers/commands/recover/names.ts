@@ -43,11 +43,13 @@ export function checkpointNamed(named: NamedRun, word: string): Checkpoint {
   return { process, checkpoint: Number(number) };
 }
 
-function processNamed({ names }: NamedRun, name: string): number {
-  const process = names.indexOf(name);
-  if (process >= 0) return process;
-  const number = /^p(\d{1,9})$/.exec(name)?.[1];
-  if (number !== undefined && Number(number) < names.length) return Number(number);
+function processNamed({ names, first = 0 }: NamedRun, name: string): number {
+  const process = [
+    names.indexOf(name),
+    names.indexOf(name.replace(/^\[(.+)\]:?$/, '$1')),
+    Number(/^p(\d{1,9})$/.exec(name)?.[1]) - first,
+  ].find((it) => names[it] !== undefined);
+  if (process !== undefined) return process;
   throw usageError(
     `there is no process ${quote(name)}: the processes are ` +
       `${names.length > 6 ? `${names[0]} to ${names.at(-1)}` : list(names)}`,

@@ -25,7 +25,8 @@ export async function readNamedRun(
   source: LogFileOptions,
 ): Promise<NamedRun> {
   const result = await readRun(input, logOptions(source));
-  if (result.kind === 'invalid') throw new Refusal(withOption(result.diagnostic), name);
+  const mayBeLog = input.format === undefined && logOptions(source) === undefined;
+  if (result.kind === 'invalid') throw new Refusal(withOption(result.diagnostic, mayBeLog), name);
   for (const note of result.notes) await context.note(`${visible(`${name}: ${note}`)}\n`);
   return result;
 }
@@ -40,7 +41,9 @@ const HELP: Partial<Record<Code, string>> = {
   'log.unknown-event': '--incomplete reads a log that lacks events',
 };
 
-function withOption(fault: Diagnostic): Diagnostic {
+function withOption(fault: Diagnostic, mayBeLog: boolean): Diagnostic {
+  if (mayBeLog && fault.hint !== undefined && fault.code !== 'format.encoding')
+    return { ...fault, hint: `${fault.hint}; --log reads a log with vector clocks` };
   const help = HELP[fault.code];
   return help === undefined ? fault : { ...fault, hint: help };
 }

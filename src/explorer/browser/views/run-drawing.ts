@@ -1,5 +1,5 @@
 import type { Diagram } from '../../../draw/diagram.js';
-import type { AnnotatedRun, RunStep } from '../../subject/subject.js';
+import type { AnnotatedRun } from '../../subject/subject.js';
 import { stepDiagram } from '../../views/step-diagram.js';
 import { isFall, sweepingLine } from '../../views/sweep.js';
 import { h, set } from '../dom.js';
@@ -49,12 +49,12 @@ export class Dominoes {
   readonly element = h('div', { class: 'dominoes', 'aria-hidden': 'true' });
   readonly #tiles: readonly { readonly step: number; readonly tile: HTMLElement }[];
 
-  constructor(steps: readonly RunStep[]) {
+  constructor({ steps, names }: AnnotatedRun) {
     this.#tiles = steps.flatMap(({ kept }, step) => {
       const before = steps[step - 1]?.kept;
       if (!isFall(before, kept)) return [];
       const process = kept.findIndex((count, p) => count < before![p]!);
-      return [{ step, tile: h('span', {}, `p${process}`) }];
+      return [{ step, tile: h('span', {}, names?.[process] ?? `p${process}`) }];
     });
     const isShown = this.#tiles.length > 1 && this.#tiles.length <= MOST_DOMINOES;
     if (isShown) this.element.append(...this.#tiles.map(({ tile }) => tile));

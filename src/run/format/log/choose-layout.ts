@@ -1,30 +1,53 @@
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import { quote } from '../../../words/quote.js';
+import { cleanLine } from '../clean-line.js';
 import { isClockOf } from './clock.js';
+import { withoutPrefixes } from './container-log.js';
 import { placeIn } from './entry.js';
-import { LAYOUTS } from './known-layouts.js';
+import { LAYOUTS, LOOSE_LAYOUTS, TEXT_ABOVE, TEXT_BELOW } from './known-layouts.js';
 import { type Layout, layoutOf, type Span } from './layout.js';
+import { chooseSide } from './text-side.js';
 
 /** A longer log is judged by its beginning and its end, each of this many characters. */
 const ENOUGH = 1 << 16;
 
 /**
  * The layout that explains the most lines of a log; that of ShiViz if none explains anything.
- * Refuses a log that two layouts explain equally well: they give the events different texts.
+ * Refuses a log that two layouts explain equally well, unless a line more or less is the reason.
  */
 export function chooseLayout(whole: string, span: Span): Layout | Invalid {
   const sample = sampleOf(whole, span);
-  const scores = LAYOUTS.map((layout) => explainedLines(sample, layout));
-  const best = Math.max(...scores);
-  const found = LAYOUTS.filter((_, i) => scores[i] === best);
+  const { found, best } = bestLayouts(sample);
   const [layout, other] = [found[0]!, found[1]];
   if (other === undefined || best === 0) return layout;
+  if (found.length === 2 && layout.title === TEXT_ABOVE && other.title === TEXT_BELOW)
+    return chooseSide(sample, layout, other);
   return invalid(
     'log.layout',
     placeIn(whole, span.start),
     `two layouts explain the log equally well: ${layout.title}; or ${other.title}`,
-    'say how an event is written, or complete its first or last event',
+    'say how an event is written',
   );
+}
+
+/** Loose layouts count only if they explain more than the others. */
+function bestLayouts(sample: string, groups = [LAYOUTS, LOOSE_LAYOUTS]) {
+  const results = groups.map((layouts) => {
+    const scores = layouts.map((layout) => explainedLines(sample, layout));
+    const best = Math.max(...scores);
+    return { best, found: layouts.filter((_, i) => scores[i] === best) };
+  });
+  return results.reduce((first, next) => (next.best > first.best ? next : first));
+}
+
+/** Whether more of a log is explained without what looks like the prefixes of containers. */
+export function hasPrefixes(whole: string, parser: RegExp | undefined): boolean {
+  const sample = sampleOf(whole, { start: 0, end: whole.length });
+  if (sample.split('\n').every((line) => cleanLine(line).text === line)) return false;
+  const head = uploadForm(whole);
+  const given = parser ? layoutOf(parser, '') : head && 'layout' in head ? head.layout : undefined;
+  const score = (text: string) => bestLayouts(text, given && [[given]]).best;
+  return score(withoutPrefixes(sample, true).text) > score(sample);
 }
 
 export function noEvent(whole: string, { start }: Span): Invalid {
@@ -49,7 +72,7 @@ function explainedLines(text: string, layout: Layout): number {
   let lines = 0;
   for (const event of layout.events(text, { start: 0, end: text.length })) {
     if (event.text.trim() === '') continue;
-    const count = text.slice(event.start, event.end).match(/\S.*/g)!.length;
+    const count = text.slice(event.start, event.end).match(/\S.*/g)?.length ?? 0;
     lines += isClockOf(event.clock, event.host) ? count : count / 2;
   }
   return lines;

@@ -44,13 +44,20 @@ export type ClockOfPlaces = readonly number[];
  * - JSON, `{"a":1,"b":2}`, also with escapes as in a string of TLA+, `{\"a\":1}`
  * - pairs of Erlang, Lisp or TLA+, `[{a,1},{b,2}]`, `((a . 1) (b . 2))`, `(a :> 1 @@ b :> 2)`
  * - a list, `a:1, b:2`, `a=1 b=2`, `a.1 b.2`
- * - numbers alone, `[1, 2]`, `<<1, 2>>`
+ * - numbers alone, `[1, 2]`, `<<1, 2>>`, `<1,2>`, `1,2`
+ * - any of these with the name of its type, `map[a:1]`, `%{a: 1}`, `Counter({'a': 1})`
  *
  * Typographic quotation marks count as plain ones. Returns undefined for everything else.
  */
 export function parseClock(text: string): Clock | ClockOfPlaces | undefined {
   const plain = text.replaceAll(/[“”„‟]/g, '"');
-  return clockInJson(plain) ?? clockOfPlaces(plain) ?? clockOfPairs(plain);
+  return bareClock(plain) ?? bareClock(plain.replace(TYPED, '$1$2'));
+}
+
+const TYPED = /^(?:[\w.]+\((?:<[^<>]*>, )?([{[].*)\)|[%\w.=]+([{[(<].*))$/;
+
+function bareClock(text: string): Clock | ClockOfPlaces | undefined {
+  return clockInJson(text) ?? clockOfPlaces(text) ?? clockOfPairs(text);
 }
 
 function clockInJson(text: string): Clock | undefined {
@@ -79,7 +86,8 @@ function isCount(value: unknown): value is number {
 }
 
 function clockOfPlaces(text: string): ClockOfPlaces | undefined {
-  if (!/^(?:\[|<<?|\()[\s\d,]*\d[\s\d,]*(?:\]|>>?|\))$/.test(text)) return undefined;
+  if (!/^(?:(?:\[|<<?|\()[\s,]*\d[\s\d,]*(?:\]|>>?|\))|\d+,[ \d,]*\d)$/.test(text))
+    return undefined;
   const counts = Array.from(text.matchAll(/\d+/g), ([digits]) => Number(digits));
   return counts.every(isCount) ? counts : undefined;
 }
@@ -109,5 +117,18 @@ function clockOfPairs(text: string): Clock | undefined {
 /** Whether a text is a clock that this host can have written. */
 export function isClockOf(text: string, host: string): boolean {
   const clock = parseClock(text);
-  return clock instanceof Map ? clock.has(host) : clock !== undefined;
+  return clock instanceof Map ? clock.has(hostIn(clock, host)) : clock !== undefined;
+}
+
+/** The host that `[bank]` or `bank:` stands for, unless the clock calls it just so. */
+export function hostIn(clock: Clock | ClockOfPlaces, written: string): string {
+  const bare = written.replace(/^\[(.+)\]:?$/, '$1');
+  if (!(clock instanceof Map)) return bare;
+  return clock.has(written) ? written : bare.replace(/:$/, '');
+}
+
+export function isSameClock(a: Clock | ClockOfPlaces, b: Clock | ClockOfPlaces): boolean {
+  if (!(a instanceof Map && b instanceof Map)) return String(a) === String(b);
+  for (const [host, count] of a) if (b.get(host) !== count) return false;
+  return a.size === b.size;
 }

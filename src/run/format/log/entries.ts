@@ -3,7 +3,7 @@ import { plural } from '../../../words/count.js';
 import { list } from '../../../words/list.js';
 import { quote } from '../../../words/quote.js';
 import { noEvent } from './choose-layout.js';
-import { type Clock, type ClockOfPlaces, parseClock } from './clock.js';
+import { type Clock, type ClockOfPlaces, hostIn, isSameClock, parseClock } from './clock.js';
 import { countOf, type Entry, type Hosts, placeIn } from './entry.js';
 import type { Layout, Span, WrittenEvent } from './layout.js';
 
@@ -30,7 +30,11 @@ export function entriesOf(
     const entry = entryOf(event, whole);
     if ('kind' in entry) return entry;
     const entries = hosts.get(entry.host);
-    if (entries) entries.push(entry);
+    const before = entries?.at(-1);
+    if (before && isSameClock(before.clock, entry.clock)) {
+      before.followers ??= [];
+      before.followers.push(entry);
+    } else if (entries) entries.push(entry);
     else hosts.set(entry.host, [entry]);
   }
   ignored.push({ start: at, end: span.end });
@@ -41,7 +45,7 @@ export function entriesOf(
 }
 
 function entryOf(
-  { host, clock: written, text, clockStart: start }: WrittenEvent,
+  { host: name, clock: written, text, clockStart: start }: WrittenEvent,
   whole: string,
 ): Entry<Clock | ClockOfPlaces> | Invalid {
   const clock = parseClock(written);
@@ -51,6 +55,7 @@ function entryOf(
       placeIn(whole, start),
       `expected a vector clock, as in {"a":1,"b":2}, found ${quote(written)}`,
     );
+  const host = hostIn(clock, name);
   if (clock instanceof Map && !clock.has(host))
     return invalid(
       'log.clock',

@@ -8,6 +8,16 @@ export interface Entry<C = Clock> {
   readonly clock: C;
   readonly text: string;
   readonly start: number;
+  /** The next lines of its host, if they have the same clock. They neither send nor receive. */
+  followers?: Pick<Entry, 'text' | 'start'>[];
+}
+
+/** The events of a host, each line with a clock as one of its own. */
+export function withFollowers(entries: readonly Entry[]): readonly Entry[] {
+  return entries.flatMap((entry) => {
+    const { host, clock, followers } = entry;
+    return followers ? [entry, ...followers.map((it) => ({ ...it, host, clock }))] : entry;
+  });
 }
 
 /** The events of a log by host, in their order. */

@@ -17,16 +17,33 @@ const NAMES = {
   text: ['event', 'text', 'message', 'msg', 'action', 'type', 'name'],
 } as const;
 
-/** One JSON object per line, with a field for each part of an event. */
-export const jsonLines: Layout = { title: 'a JSON object per line', events };
+/** A JSON object for each event, with a field for each part: on a line, on several, or in a list. */
+export const jsonLines: Layout = { title: 'a JSON object per event', events };
 
 function* events(whole: string, { start, end }: Span): Generator<WrittenEvent> {
-  for (let [from, to] = [start, 0]; from < end; from = to + 1) {
-    to = whole.indexOf('\n', from);
-    if (to < 0 || to > end) to = end;
-    const event = eventOf(whole.slice(from, to));
+  const text = whole.slice(0, end);
+  const beginning = /(?:^|(?<=\}))[ \t[,]*\{/gm;
+  for (beginning.lastIndex = start; beginning.test(text); ) {
+    const from = beginning.lastIndex - 1;
+    const to = endOfObject(text, from);
+    const event = eventOf(text.slice(from, to));
     if (event) yield { ...event, start: from, end: to, clockStart: from + event.clockStart };
+    beginning.lastIndex = to;
   }
+}
+
+/** Only an object whose brace ends its line goes on below. One that is cut off ends at the next. */
+function endOfObject(text: string, from: number): number {
+  const isOneLine = !/^\{[ \t]*\n/.test(text.slice(from, from + 20));
+  const token = /"(?:[^"\\\n]{1,999}|\\.){0,9999}"?|[{}\n]/g;
+  token.lastIndex = from;
+  for (let depth = 0, found = token.exec(text); found; found = token.exec(text)) {
+    const { 0: sign, index } = found;
+    if (sign === '\n' && (isOneLine || text[index + 1] === '{')) return index;
+    if (sign === '{') depth++;
+    if (sign === '}' && --depth === 0) return index + 1;
+  }
+  return text.length;
 }
 
 /** The first clock that counts events of a host in the same line. Others tell the time of day. */
@@ -44,7 +61,6 @@ function eventOf(line: string): Omit<WrittenEvent, keyof Span> | undefined {
 }
 
 function fieldsOf(line: string): Fields {
-  if (!line.trimStart().startsWith('{')) return new Map();
   try {
     const entries = Object.entries(JSON.parse(line) as object);
     return new Map(

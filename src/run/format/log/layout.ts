@@ -16,6 +16,8 @@ export interface WrittenEvent extends Span {
 export interface Layout {
   /** As in "host, clock and text on one line". */
   readonly title: string;
+  /** What was assumed in choosing it. */
+  readonly doubt?: string;
   /** The events in a part of a text, in their order. */
   readonly events: (whole: string, span: Span) => Iterable<WrittenEvent>;
 }

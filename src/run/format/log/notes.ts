@@ -3,16 +3,23 @@ import { list } from '../../../words/list.js';
 import { quote } from '../../../words/quote.js';
 import { checkpointNote } from '../checkpoints.js';
 import { firstOf, MANY } from '../first-of.js';
-import { type Entry, type Hosts, placeIn } from './entry.js';
+import type { LogText } from './container-log.js';
+import { type Entry, type Hosts, placeIn, withFollowers } from './entry.js';
 import type { EventOptions } from './events-of-run.js';
 import type { Layout, Span } from './layout.js';
 import type { LogMessages } from './messages.js';
 import { missingOf } from './missing-events.js';
 
 /** How many events a log has, and how they are written. */
-export function layoutNote(hosts: Hosts, { title }: Layout): string {
-  const events = [...hosts.values()].reduce((sum, entries) => sum + entries.length, 0);
-  return `layout: ${title} (${count(events, 'event')})`;
+export function layoutNotes(hosts: Hosts, { title, doubt }: Layout): readonly string[] {
+  const entries = [...hosts.values()].flat();
+  const followers = entries.reduce((sum, it) => sum + (it.followers?.length ?? 0), 0);
+  const repeat = `${count(followers, 'event')} ${plural(followers, 'repeats', 'repeat')}`;
+  return [
+    `layout: ${title} (${count(entries.length + followers, 'event')})`,
+    ...(doubt === undefined ? [] : [doubt]),
+    ...(followers === 0 ? [] : [`${repeat} a clock: only the first with it sends or receives`]),
+  ];
 }
 
 /** Which events are checkpoints, and what happens where they also send. */
@@ -35,7 +42,9 @@ export function checkpointNotes(
 export function recoveryNotes(hosts: Hosts, { crash }: EventOptions): readonly string[] {
   if (crash === undefined) return [];
   const recovered = [...hosts].filter(([, entries]) =>
-    entries.slice(0, -1).some(({ text }) => crash.test(text)),
+    withFollowers(entries)
+      .slice(0, -1)
+      .some(({ text }) => crash.test(text)),
   );
   return recovered.length === 0
     ? []
@@ -54,13 +63,20 @@ export function missingNotes(hosts: Hosts, { fromOutside }: LogMessages): readon
 }
 
 /** The lines that belong to no event. */
-export function ignoredNotes(ignored: readonly Span[], whole: string): readonly string[] {
-  const lines = ignored.flatMap((span) => linesIn(whole, span));
+export function ignoredNotes(
+  ignored: readonly Span[],
+  { text: whole, inFile }: LogText,
+): readonly string[] {
+  // The signs of a list in JSON are not worth a note.
+  const lines = ignored
+    .flatMap((span) => linesIn(whole, span))
+    .filter(({ start, end }) => !/^[[\],]$/.test(whole.slice(start, end)));
   if (lines.length === 0) return [];
   const texts = lines
     .slice(0, MANY + 1)
     .map(
-      ({ start, end }) => `line ${placeIn(whole, start).line} ${quote(whole.slice(start, end))}`,
+      ({ start, end }) =>
+        `line ${inFile(placeIn(whole, start)).line} ${quote(whole.slice(start, end))}`,
     );
   const more = lines.length - texts.length;
   return [

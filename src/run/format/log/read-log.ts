@@ -1,16 +1,24 @@
 import { type Invalid, invalid, refused } from '../../../input/diagnostic.js';
+import type { Reading } from '../../../input/reading.js';
 import { type RunFault, runFault } from '../../fault.js';
 import type { Run } from '../../run.js';
 import { explainRunFault } from '../explain.js';
 import type { RunResult } from '../result.js';
-import { chooseLayout, uploadForm } from './choose-layout.js';
+import { chooseLayout, hasPrefixes, uploadForm } from './choose-layout.js';
+import { type LogText, withoutPrefixes } from './container-log.js';
 import { type Entries, entriesOf } from './entries.js';
-import { placeIn } from './entry.js';
+import { placeIn, withFollowers } from './entry.js';
 import { type DraftedEvent, type EventOptions, eventsOfRun } from './events-of-run.js';
 import { everywhere, type Layout, layoutOf, type Span } from './layout.js';
 import { type LogMessages, messagesOf, type UnknownSource } from './messages.js';
 import { withMissingEvents } from './missing-events.js';
-import { checkpointNotes, ignoredNotes, layoutNote, missingNotes, recoveryNotes } from './notes.js';
+import {
+  checkpointNotes,
+  ignoredNotes,
+  layoutNotes,
+  missingNotes,
+  recoveryNotes,
+} from './notes.js';
 
 /** How to read a log. What is left out is found in the log itself. */
 export interface LogOptions extends EventOptions {
@@ -38,7 +46,19 @@ export interface LogOptions extends EventOptions {
  * and no other event has told it, there is a message. Hosts become processes in the order in which
  * they first appear.
  */
-export function readLog(whole: string, options: LogOptions): RunResult {
+export function readLog(whole: string, options: LogOptions, reading?: Reading): RunResult {
+  if (reading?.isStrict || !hasPrefixes(whole, options.parser))
+    return readText({ text: whole, inFile: (at) => at }, options);
+  reading?.note({ line: 1, column: 1 }, 'what containers or terminals add to lines was left out');
+  const log = withoutPrefixes(whole, options.separator === undefined);
+  const result = readText(log, options);
+  if (result.kind === 'run') return result;
+  const { diagnostic } = result;
+  return refused({ ...diagnostic, at: diagnostic.at && log.inFile(diagnostic.at) });
+}
+
+function readText(log: LogText, options: LogOptions): RunResult {
+  const whole = log.text;
   const head = uploadForm(whole);
   if (head && 'kind' in head) return head;
   const separator = options.separator ?? head?.separator;
@@ -49,15 +69,16 @@ export function readLog(whole: string, options: LogOptions): RunResult {
     : (head?.layout ?? chooseLayout(whole, span));
   if ('kind' in layout) return layout;
   const entries = entriesOf(whole, span, layout, options.isIncomplete ?? false);
-  return entries.kind === 'entries' ? runOf(entries, whole, layout, options) : entries;
+  return entries.kind === 'entries' ? runOf(entries, log, layout, options) : entries;
 }
 
-function runOf(entries: Entries, whole: string, layout: Layout, options: LogOptions): RunResult {
+function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOptions): RunResult {
+  const whole = text.text;
   const { isIncomplete = false } = options;
   const hosts = isIncomplete ? withMissingEvents(entries.hosts) : entries.hosts;
   const found = messagesOf(hosts, isIncomplete);
   if (found.kind === 'unknown') return unknownEvent(found, whole);
-  const drafts = [...hosts.values()].map((log) => eventsOfRun(log, found, options));
+  const drafts = [...hosts.values()].map((log) => eventsOfRun(withFollowers(log), found, options));
   const run = assembled(drafts, found);
   const fault = runFault(run);
   if (fault)
@@ -70,11 +91,11 @@ function runOf(entries: Entries, whole: string, layout: Layout, options: LogOpti
     log.flatMap(({ event, entry }) => (event.kind === 'checkpoint' ? [entry] : [])),
   );
   const notes = [
-    layoutNote(entries.hosts, layout),
+    ...layoutNotes(entries.hosts, layout),
     ...checkpointNotes(checkpoints, found, options),
     ...recoveryNotes(hosts, options),
     ...missingNotes(entries.hosts, found),
-    ...ignoredNotes(entries.ignored, whole),
+    ...ignoredNotes(entries.ignored, text),
   ];
   const outside = run.events.length > hosts.size ? [outsideName(hosts)] : [];
   return { kind: 'run', run, names: [...hosts.keys(), ...outside], notes };

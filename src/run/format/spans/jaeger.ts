@@ -1,6 +1,7 @@
 import { spanId } from './span-id.js';
 import {
   type Attributes,
+  attributesFrom,
   instanceOf,
   isAnswered,
   type PlaceInList,
@@ -39,15 +40,11 @@ interface Trace {
   readonly processes: Readonly<Record<string, Process>>;
 }
 
-/** One trace in the JSON of Jaeger, or several, as their schemas allow it. */
-export type JaegerExport = Trace | { readonly data: readonly Trace[] };
-
-export function* spansOfJaeger(json: JaegerExport): Generator<TracedSpan> {
-  if (!('data' in json)) yield* spansOfTrace(json, '');
-  else for (const [t, trace] of json.data.entries()) yield* spansOfTrace(trace, `/data/${t}`);
+export function* spansOfJaeger({ data }: { data: readonly Trace[] }): Generator<TracedSpan> {
+  for (const [t, trace] of data.entries()) yield* spansOfTrace(trace, `/data/${t}`);
 }
 
-function* spansOfTrace({ spans, processes }: Trace, pointer: string): Generator<TracedSpan> {
+export function* spansOfTrace({ spans, processes }: Trace, pointer: string): Generator<TracedSpan> {
   const list = `${pointer}/spans`;
   for (const [index, span] of spans.entries())
     yield tracedSpan(span, processes[span.processID] ?? {}, { list, index });
@@ -63,13 +60,13 @@ function tracedSpan(span: WrittenSpan, process: Process, place: PlaceInList): Tr
     instance: instanceOf(tagsOf(process.tags)),
     kind: String(tags.get('span.kind')).toLowerCase(),
     name: span.operationName ?? '',
-    start: BigInt(span.startTime),
-    end: BigInt(span.startTime) + BigInt(span.duration),
+    start: 1000n * BigInt(span.startTime),
+    end: 1000n * (BigInt(span.startTime) + BigInt(span.duration)),
     events: (span.logs ?? []).map(({ timestamp, fields }) => {
       const texts = tagsOf(fields);
       return {
         name: String(texts.get('event') ?? texts.get('message') ?? ''),
-        time: BigInt(timestamp),
+        time: 1000n * BigInt(timestamp),
       };
     }),
     isAnswered: isAnswered(tags, isError),
@@ -78,5 +75,5 @@ function tracedSpan(span: WrittenSpan, process: Process, place: PlaceInList): Tr
 }
 
 function tagsOf(tags: readonly Tag[] | null | undefined): Attributes {
-  return new Map(tags?.map(({ key, value }) => [key, value]));
+  return attributesFrom(tags?.map(({ key, value }) => [key, value]));
 }

@@ -1,14 +1,13 @@
+import type { Optional } from './schema.js';
 import { namesSpan, spanId } from './span-id.js';
 import {
   type Attributes,
+  attributesFrom,
   instanceOf,
   isAnswered,
   type PlaceInList,
   type TracedSpan,
 } from './traced-span.js';
-
-/** A field that may be left out, or null, which means the same. */
-type Optional<T> = T | null | undefined;
 
 interface KeyValue {
   readonly key?: Optional<string>;
@@ -46,8 +45,10 @@ interface WrittenSpan {
 }
 
 /** An export of OpenTelemetry in JSON (OTLP), as its schema allows it. */
-export interface OpenTelemetryExport {
-  readonly resourceSpans: Optional<readonly Resource[]>;
+interface OpenTelemetryExport {
+  readonly resourceSpans?: Optional<readonly Resource[]>;
+  /** What Tempo calls them. */
+  readonly batches?: Optional<readonly Resource[]>;
 }
 
 /** The kinds that count, by their numbers. */
@@ -57,11 +58,12 @@ const KINDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 export function* spansOfOpenTelemetry(json: OpenTelemetryExport): Generator<TracedSpan> {
-  for (const [r, { resource, ...scopes }] of (json.resourceSpans ?? []).entries()) {
+  const name = json.resourceSpans ? 'resourceSpans' : 'batches';
+  for (const [r, { resource, ...scopes }] of (json[name] ?? []).entries()) {
     const attributes = attributesOf(resource?.attributes);
     for (const field of ['scopeSpans', 'instrumentationLibrarySpans'] as const)
       for (const [s, { spans }] of (scopes[field] ?? []).entries()) {
-        const list = `/resourceSpans/${r}/${field}/${s}/spans`;
+        const list = `/${name}/${r}/${field}/${s}/spans`;
         for (const [index, span] of (spans ?? []).entries())
           yield tracedSpan(span, attributes, { list, index });
       }
@@ -71,7 +73,7 @@ export function* spansOfOpenTelemetry(json: OpenTelemetryExport): Generator<Trac
 function tracedSpan(span: WrittenSpan, resource: Attributes, place: PlaceInList): TracedSpan {
   const { traceId, parentSpanId } = span;
   const links = (span.links ?? []).map((it) => spanId(it.traceId ?? traceId, it.spanId));
-  const [kind, code] = [String(span.kind), String(span.status?.code)];
+  const [kind, code] = [String(span.kind), span.status?.code];
   return {
     id: spanId(traceId, span.spanId),
     causes: namesSpan(parentSpanId) ? [spanId(traceId, parentSpanId), ...links] : links,
@@ -87,7 +89,7 @@ function tracedSpan(span: WrittenSpan, resource: Attributes, place: PlaceInList)
     })),
     isAnswered: isAnswered(
       attributesOf(span.attributes),
-      code === '2' || code === 'STATUS_CODE_ERROR',
+      code === 2 || code === '2' || code === 'STATUS_CODE_ERROR',
     ),
     place,
   };
@@ -95,5 +97,5 @@ function tracedSpan(span: WrittenSpan, resource: Attributes, place: PlaceInList)
 
 function attributesOf(attributes: Optional<readonly KeyValue[]>): Attributes {
   const written = (it: KeyValue) => Object.values(it.value ?? {}).find((value) => value !== null);
-  return new Map(attributes?.map((it) => [it.key ?? '', written(it)]));
+  return attributesFrom(attributes?.map((it) => [it.key ?? '', written(it)]));
 }

@@ -4,36 +4,39 @@ import { LINE_FEED, LONGEST } from '../../../input/lines.js';
 import { type Located, locateJson, pointerOf } from '../../../input/located.js';
 import { parseQuickly } from '../../../input/quick-json.js';
 import type { Reader } from '../../../input/reader.js';
-import { isBlank } from '../../../input/space.js';
-import { readableText } from '../../../input/utf8.js';
-import { type Validate, validator } from '../../../input/validate.js';
+import { bytesOf, readableText } from '../../../input/utf8.js';
 import { count, groupedCount, plural } from '../../../words/count.js';
+import { quote } from '../../../words/quote.js';
 import { runFault } from '../../fault.js';
 import { CHECKPOINT, checkpointNote } from '../checkpoints.js';
 import { explainRunFault } from '../explain.js';
+import { firstOf, MANY } from '../first-of.js';
 import type { RunResult } from '../result.js';
-import { type JaegerExport, spansOfJaeger } from './jaeger.js';
-import { type OpenTelemetryExport, spansOfOpenTelemetry } from './open-telemetry.js';
+import { ExportCutter, type ExportPart } from './documents.js';
+import { exportsIn, unknownExport } from './exporters.js';
+import { printedAsJson } from './printed-object.js';
 import { type RunOfSpans, runOfSpans } from './run-of-spans.js';
-import { jaegerSchema, jaegerTraceSchema, openTelemetrySchema } from './schema.js';
 import { type StoredSpan, StoredSpans } from './stored-spans.js';
-import type { TracedSpan } from './traced-span.js';
+import type { PlaceInList, TracedSpan } from './traced-span.js';
 
 /** More would not fit into the memory that a program of Node has. */
 const [MOST_SPANS, MOST_MEGABYTES] = [2_000_000, 128];
 
 /**
- * Reads a run from an export of OpenTelemetry or Jaeger in JSON: one document, or one on each line,
- * as the collector of OpenTelemetry writes them. Only one document at a time is in memory.
+ * Reads a run from exported spans: one document or many, also among the other output of programs.
+ * Only documents that have not ended yet are in memory.
  */
 export class SpansReader implements Reader<RunResult> {
   readonly limit = Number.POSITIVE_INFINITY;
   readonly #spans: StoredSpans;
-  /** What has arrived of a document, which begins on this line. */
+  /** What has arrived of a line. */
   readonly #text = new GrowingBuffer();
-  #line = 1;
-  /** Whether the whole text is one document, over several lines. */
-  #isWhole = false;
+  readonly #cutter = new ExportCutter();
+  /** The first parts that were passed over, and how many there are. */
+  readonly #passed = { first: [] as string[], count: 0 };
+  /** Why the first document was passed over: the answer if no other has a span. */
+  #doubt: Invalid | undefined;
+  #untimed = 0;
   /** The first document, to find places in it. */
   #first: { readonly text: Uint8Array; readonly line: number } | undefined;
 
@@ -45,60 +48,98 @@ export class SpansReader implements Reader<RunResult> {
   }
 
   write(chunk: Uint8Array): Invalid | undefined {
-    let start = 0;
-    while (!this.#isWhole) {
+    for (let start = 0; start < chunk.length; ) {
       const end = chunk.indexOf(LINE_FEED, start) + 1;
-      if (end === 0) break;
-      const fault = this.#readLine(this.#text.take(chunk.subarray(start, end)));
+      const piece = chunk.subarray(start, end || chunk.length);
+      if (this.#cutter.size + this.#text.length + piece.length > MOST_MEGABYTES * 1e6)
+        return this.#refuseLength();
+      start += piece.length;
+      if (end === 0) this.#text.add(piece);
+      const fault = end === 0 ? undefined : this.#read(this.#cutter.take(this.#text.take(piece)));
       if (fault) return fault;
-      start = end;
     }
-    this.#text.add(chunk.subarray(start));
-    return this.#text.length > MOST_MEGABYTES * 1e6 ? this.#refuseLength() : undefined;
+    return undefined;
   }
 
   end(): RunResult {
-    const fault = this.#isWhole ? this.#readDocument(this.#text.bytes) : undefined;
+    const fault = this.#read(this.#cutter.end());
     if (fault) return fault;
-    if (this.#spans.all.length === 0)
-      return invalid('spans.empty', { line: 1, column: 1 }, 'the export has no span');
+    if (this.#spans.all.length === 0) {
+      const message = `the export has no span${this.#untimed > 0 ? ' with a time' : ''}`;
+      return this.#doubt ?? invalid('spans.empty', { line: 1, column: 1 }, message);
+    }
     this.#spans.close();
     return this.#resultOf(runOfSpans(this.#spans));
   }
 
-  /** Reads a line. If the first is no document, it is the beginning of one. */
-  #readLine(text: Uint8Array): Invalid | undefined {
-    const fault = isBlank(text) ? undefined : this.#readDocument(text);
-    if (fault && this.#first === undefined && !isJson(text)) {
-      this.#isWhole = true;
-      this.#text.add(text);
-      return undefined;
+  #read(parts: Iterable<ExportPart>): Invalid | undefined {
+    for (const part of parts) {
+      const fault = part.kind === 'text' ? this.#pass(part) : this.#readDocument(part);
+      if (fault) return fault;
+      if (this.#spans.all.length > this.mostSpans) return this.#refuseNumber(part.line);
     }
-    this.#line++;
-    return fault;
+    return undefined;
   }
 
-  #readDocument(text: Uint8Array): Invalid | undefined {
-    const spans = spansInDocument(text, this.#line);
-    if ('kind' in spans) return spans;
-    for (const span of spans) this.#spans.add(span, this.#line);
-    this.#first ??= { text: text.slice(0, LONGEST), line: this.#line };
-    return this.#spans.all.length > this.mostSpans ? this.#refuseNumber() : undefined;
+  /** Programs print other things in braces, too. Only spans that are damaged are refused. */
+  #readDocument(part: ExportPart): Invalid | undefined {
+    const text = asJson(part.text);
+    const value = parseQuickly(text, text.length);
+    if (value !== undefined) return this.#readSpans(value, { ...part, text });
+    if (part.kind === 'document' && SPAN_ID.test(readableText(text)))
+      return refusedJson(text, part.line);
+    this.#doubt ??= refusedJson(text, part.line);
+    return this.#pass(part);
+  }
+
+  #readSpans(document: unknown, part: ExportPart): Invalid | undefined {
+    const { text, line, source } = part;
+    for (const { value, path, exporter } of exportsIn(document)) {
+      const at: Located['at'] = (inner) => placeIn(text, line, [...path, ...inner]);
+      if (exporter === undefined) {
+        this.#doubt ??= unknownExport(readableText(text.subarray(0, 1 << 16)), at([]));
+        this.#pass(part, pointerOf(path));
+        continue;
+      }
+      const fault = exporter.validate({ kind: 'value', value, at });
+      if (fault) return refused(fault);
+      for (const span of exporter.spans(value as never, source))
+        if (span) this.#spans.add(span, placeBelow(path, span), line);
+        else this.#untimed++;
+      this.#first ??= { text: text.slice(0, LONGEST), line };
+    }
+    return undefined;
+  }
+
+  #pass({ kind, line, text }: ExportPart, pointer = ''): undefined {
+    if (this.#passed.count++ >= MANY) return;
+    const what = pointer || quote(readableText(text.subarray(0, 200)).trim().replace(/\s+/g, ' '));
+    this.#passed.first.push(`line ${line} ${kind === 'cut-off' ? '(cut off)' : what}`);
+  }
+
+  #passedNotes(): readonly string[] {
+    const { first, count: all } = this.#passed;
+    return [
+      ...(all === 0 ? [] : [`passed over: ${firstOf(first, all - first.length)}`]),
+      ...(this.#untimed === 0
+        ? []
+        : [`passed over: ${count(this.#untimed, 'span')} without a time`]),
+    ];
   }
 
   #refuseLength(): Invalid {
     return invalid(
       'spans.too-large',
-      { line: this.#line, column: 1 },
+      { line: this.#cutter.line, column: 1 },
       `this document has more than ${MOST_MEGABYTES} MB`,
       'write a document for each trace, on a line of its own',
     );
   }
 
-  #refuseNumber(): Invalid {
+  #refuseNumber(line: number): Invalid {
     return invalid(
       'spans.too-large',
-      { line: this.#line, column: 1 },
+      { line, column: 1 },
       `there are more than ${groupedCount(this.mostSpans, 'span')} up to here`,
       'export a shorter time',
     );
@@ -107,7 +148,8 @@ export class SpansReader implements Reader<RunResult> {
   #resultOf(found: RunOfSpans): RunResult {
     const { run, names, events } = found;
     const fault = runFault(run);
-    if (fault === undefined) return { kind: 'run', run, names, notes: notesOn(found) };
+    if (fault === undefined)
+      return { kind: 'run', run, names, notes: [...notesOn(found), ...this.#passedNotes()] };
     if (fault.code === 'run.empty' || fault.at === 'message')
       throw new Error(`spans cannot have this fault: ${fault.code}`);
     const at = this.#placeOf(events[fault.at.process]![fault.at.index]!.span);
@@ -116,19 +158,35 @@ export class SpansReader implements Reader<RunResult> {
 
   /** The place of a span. Of most documents only the line is known still. */
   #placeOf({ line, list, index }: StoredSpan): Position {
-    const start = { line, column: 1 };
-    const json = this.#first?.line === line ? locateJson(this.#first.text, start) : undefined;
-    if (json?.kind === 'value') return json.at([...list.split('/').slice(1), index]);
-    return { ...start, pointer: `${list}/${index}` };
+    const path = [...list.split('/').slice(1), ...(index < 0 ? [] : [index])];
+    return placeIn(this.#first?.line === line ? this.#first.text : undefined, line, path);
   }
 }
 
-function isJson(text: Uint8Array): boolean {
-  try {
-    return typeof JSON.parse(readableText(text)) === 'object';
-  } catch {
-    return false;
-  }
+const SPAN_ID = /"(?:span_?id|traceId|resourceSpans)"/i;
+
+/** Node prints its spans with keys that have no quotes. */
+function asJson(text: Uint8Array): Uint8Array {
+  const start = text.indexOf(0x7b);
+  const first = text.find((byte, i) => i > start && byte > 0x20);
+  const isPrinted = first !== 0x22 && /\straceId: '/.test(readableText(text));
+  return isPrinted ? bytesOf(printedAsJson(readableText(text))) : text;
+}
+
+type Path = readonly (string | number)[];
+
+/** Without its text, or in a large document, a value has only a pointer. */
+function placeIn(text: Uint8Array | undefined, line: number, path: Path): Position {
+  const json = text && locateJson(text, { line, column: 1 });
+  return json?.kind === 'value' ? json.at(path) : { line, column: 1, pointer: pointerOf(path) };
+}
+
+function placeBelow(path: Path, { place }: TracedSpan): PlaceInList {
+  if (place) return { list: pointerOf(path) + place.list, index: place.index };
+  const index = path.at(-1);
+  return typeof index === 'number'
+    ? { list: pointerOf(path.slice(0, -1)), index }
+    : { list: pointerOf(path), index: -1 };
 }
 
 function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[] {
@@ -144,22 +202,6 @@ function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[]
   ];
 }
 
-/** The spans in a JSON document that begins on this line of the export. */
-function spansInDocument(text: Uint8Array, line: number): Iterable<TracedSpan> | Invalid {
-  const value = parseQuickly(text, text.length);
-  if (value === undefined) return refusedJson(text, line);
-  const [validate, spansOf] = kindOf(value);
-  const quick: Located = {
-    kind: 'value',
-    value,
-    at: (path) => ({ line, column: 1, pointer: pointerOf(path) }),
-  };
-  const fault = validate(quick);
-  if (fault === undefined) return spansOf(value);
-  const json = locateJson(text, { line, column: 1 });
-  return refused((json.kind === 'value' && validate(json)) || fault);
-}
-
 /** Finds the place of what is wrong, for which large documents have too many values. */
 function refusedJson(text: Uint8Array, line: number): Invalid {
   const start: Position = { line, column: 1 };
@@ -168,18 +210,4 @@ function refusedJson(text: Uint8Array, line: number): Invalid {
   if (json.diagnostic.code !== 'format.too-long') return json;
   const hint = 'the document is too large to say where';
   return invalid('format.syntax', start, 'not JSON, or a key is given twice', hint);
-}
-
-const HINT = 'export it as JSON, from OpenTelemetry (OTLP) or from Jaeger';
-const openTelemetryFault = validator(openTelemetrySchema, HINT);
-const jaegerFault = validator(jaegerSchema, HINT);
-const jaegerTraceFault = validator(jaegerTraceSchema, HINT);
-
-/** The fields of a document tell which program wrote it. */
-function kindOf(value: unknown): readonly [Validate, (value: unknown) => Iterable<TracedSpan>] {
-  const fields = Object.keys(value as object);
-  if (fields.includes('resourceSpans'))
-    return [openTelemetryFault, (json) => spansOfOpenTelemetry(json as OpenTelemetryExport)];
-  const ofJaeger = (json: unknown) => spansOfJaeger(json as JaegerExport);
-  return [fields.includes('data') ? jaegerFault : jaegerTraceFault, ofJaeger];
 }

@@ -30,7 +30,7 @@ export interface RunOfSpans {
  */
 export function runOfSpans(spans: StoredSpans): RunOfSpans {
   const draft = new Draft(spans);
-  for (const span of spans.all) for (const cause of span.causes) draft.follow(cause, span);
+  for (const span of spans.all) for (const cause of draft.causesOf(span)) draft.follow(cause, span);
   for (const span of spans.all) draft.complete(span);
   return draft.end();
 }
@@ -45,6 +45,8 @@ class Draft {
   readonly #names: readonly string[];
   readonly #events: readonly TimedEvent[][];
   readonly #byId: StoredSpan[] = [];
+  /** The spans of servers that have the id of their client, by this id and their process. */
+  readonly #sharing = new Map<number, Map<number, StoredSpan>>();
   readonly #messages: Message[] = [];
   readonly #busy = new Set<StoredSpan>();
   #missing = 0;
@@ -52,12 +54,29 @@ class Draft {
   constructor(spans: StoredSpans) {
     this.#names = spans.processNames();
     this.#events = this.#names.map(() => []);
-    for (const span of spans.all) this.#byId[span.id] = span;
+    for (const span of spans.all) if (!span.mayShareId) this.#byId[span.id] = span;
+    for (const span of spans.all) {
+      if (!span.mayShareId) continue;
+      const { id, process } = span;
+      if (this.#byId[id]?.kind !== 'client') this.#byId[id] = span;
+      else this.#sharing.set(id, (this.#sharing.get(id) ?? new Map()).set(process, span));
+    }
+  }
+
+  /** Undefined for each that the export lacks. Of spans with one id, the nearest is meant. */
+  causesOf({ id: own, causes, process, mayShareId }: StoredSpan): (StoredSpan | undefined)[] {
+    if (mayShareId && this.#sharing.has(own)) return [this.#byId[own]];
+    return causes.map((id) => {
+      const [span, servers] = [this.#byId[id], this.#sharing.get(id)];
+      if (servers === undefined) return span;
+      return (
+        servers.get(process) ?? (span?.process === process ? span : servers.values().next().value)
+      );
+    });
   }
 
   /** Adds the messages between a span and one of its causes, if they are in different processes. */
-  follow(id: number, span: StoredSpan): void {
-    const cause = this.#byId[id];
+  follow(cause: StoredSpan | undefined, span: StoredSpan): void {
     if (cause === undefined) this.#missing++;
     if (cause === undefined || cause.process === span.process) return;
     this.#send(cause, span, 'start');
@@ -114,8 +133,7 @@ class Draft {
   }
 
   #depthOf(span: StoredSpan): number {
-    const causeOf = ({ causes: [first] }: StoredSpan) =>
-      first === undefined ? undefined : this.#byId[first];
+    const causeOf = (it: StoredSpan) => this.causesOf(it)[0];
     let depth = 0;
     for (let up = causeOf(span); up && depth < DEEPEST - 1; up = causeOf(up)) depth++;
     return depth;

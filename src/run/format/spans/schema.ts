@@ -1,19 +1,22 @@
-const text = { type: 'string' } as const;
-const list = (items: object) => ({ type: 'array', items }) as const;
+/** A field that may be left out, or null, which means the same. */
+export type Optional<T> = T | null | undefined;
+
+export const text = { type: 'string' } as const;
+export const list = (items: object) => ({ type: 'array', items }) as const;
 const nanoseconds = {
   anyOf: [
     { type: 'string', pattern: '^\\d{1,30}$' },
     { type: 'integer', minimum: 0 },
   ],
 } as const;
-const microseconds = { type: 'integer', minimum: 0 } as const;
+export const microseconds = { type: 'integer', minimum: 0 } as const;
 
 /**
  * An object with these fields, of which some are required. The others may be left out or null,
  * which means the same: OpenTelemetry says so, and Jaeger writes null for an empty list. Other
  * fields mean nothing.
  */
-function record(fields: Readonly<Record<string, object>>, ...required: readonly string[]) {
+export function record(fields: Readonly<Record<string, object>>, ...required: readonly string[]) {
   const properties = Object.fromEntries(
     Object.entries(fields).map(([name, schema]) => [
       name,
@@ -47,16 +50,16 @@ const otlpSpan = record(
 
 const scopes = list(record({ spans: list(otlpSpan) }));
 
+const resources = list(
+  record({
+    resource: record({ attributes: keyValues }),
+    scopeSpans: scopes,
+    instrumentationLibrarySpans: scopes,
+  }),
+);
+
 /** What the reader needs of an export of OpenTelemetry; everything else may be there. */
-export const openTelemetrySchema = record({
-  resourceSpans: list(
-    record({
-      resource: record({ attributes: keyValues }),
-      scopeSpans: scopes,
-      instrumentationLibrarySpans: scopes,
-    }),
-  ),
-});
+export const openTelemetrySchema = record({ resourceSpans: resources, batches: resources });
 
 const jaegerSpan = record(
   {

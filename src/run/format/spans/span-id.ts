@@ -9,9 +9,9 @@ export function spanId(trace: string | null | undefined, span: string): string {
 
 /** Whether a span is named at all. Some exporters write only zeros for none. */
 export function namesSpan(span: string | null | undefined): span is string {
-  return typeof span === 'string' && span !== '' && !/^0{16}$/.test(span);
+  return typeof span === 'string' && span !== '' && !/^(?:(?:0x)?0{16}|A{11}=)$/.test(span);
 }
 
 function withoutCase(id: string): string {
-  return /^[\da-f]*$/i.test(id) ? id.toLowerCase() : id;
+  return /^(?:0x)?[\da-f]*$/i.test(id) ? id.toLowerCase().replace('0x', '') : id;
 }

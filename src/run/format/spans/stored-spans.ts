@@ -3,7 +3,7 @@ import type { PlaceInList, SpanEvent, TracedSpan } from './traced-span.js';
 
 /** What a run needs of a span. There can be millions of them, so names are numbers. */
 export interface StoredSpan
-  extends Pick<TracedSpan, 'kind' | 'start' | 'end' | 'isAnswered'>,
+  extends Pick<TracedSpan, 'kind' | 'start' | 'end' | 'isAnswered' | 'mayShareId'>,
     PlaceInList {
   readonly id: number;
   readonly causes: readonly number[];
@@ -31,7 +31,8 @@ export class StoredSpans {
   constructor(readonly checkpoint: RegExp) {}
 
   add(
-    { id, causes, kind, start, end, isAnswered, place, ...span }: TracedSpan,
+    { id, causes, kind, start, end, isAnswered, mayShareId, ...span }: TracedSpan,
+    place: PlaceInList,
     line: number,
   ): void {
     // Most documents with a line of their own look alike, so that they can share the pointer.
@@ -45,6 +46,7 @@ export class StoredSpans {
       start,
       end,
       isAnswered,
+      mayShareId,
       checkpoint: this.checkpoint.test(span.name) ? span.name : undefined,
       checkpoints: checkpoints.length === 0 ? NONE : checkpoints,
       line,

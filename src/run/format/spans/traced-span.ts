@@ -14,15 +14,19 @@ export interface TracedSpan {
   /** Whether it is a `client` or a `server`. No other kind counts. */
   readonly kind: string;
   readonly name: string;
+  /** In nanoseconds, like all times. */
   readonly start: bigint;
   readonly end: bigint;
   readonly events: readonly SpanEvent[];
   /** Whether a client got a response, and did not give up. */
   readonly isAnswered: boolean;
-  readonly place: PlaceInList;
+  /** In Zipkin, the span of a server may have the id of its client, which then is its cause. */
+  readonly mayShareId?: boolean | undefined;
+  /** Left out: it is the whole value that was read. */
+  readonly place?: PlaceInList;
 }
 
-/** An element of a list in a document: the JSON pointer to the list, and the index in it. */
+/** An item of a list in a document: the JSON pointer to the list, and the index; −1 for none. */
 export interface PlaceInList {
   readonly list: string;
   readonly index: number;
@@ -36,6 +40,11 @@ export interface SpanEvent {
 
 /** The attributes, or tags, of a span or a service. */
 export type Attributes = ReadonlyMap<string, unknown>;
+
+/** Lists and objects are left out: no attribute that counts is one. */
+export function attributesFrom(pairs: readonly (readonly [string, unknown])[] = []): Attributes {
+  return new Map(pairs.filter(([, value]) => typeof value !== 'object'));
+}
 
 /** What tells the processes of a service apart, the surest first. */
 const INSTANCE = ['service.instance.id', 'k8s.pod.name', 'host.name', 'hostname'];

@@ -25,11 +25,16 @@ test.each(SAMPLES)('$name: tells the run, the layout and the checkpoints', async
 describe('the layout of a log', () => {
   const read = (text: string) => readRun([Buffer.from(text)], {});
 
-  test('is unclear if the first or the last event may be cut off', async () => {
-    const result = await read('a {"a":1}\nwent\na {"a":2}\ncame\na {"a":3,"b":1}\n');
-    if (result.kind === 'run') throw new Error('this log has two readings');
-    expect(found(result.diagnostic)).toMatchObject({ code: 'log.layout', at: '1:1' });
-    expect(result.diagnostic.message).toContain(`${TEXT_FIRST}; or ${HOST_FIRST}`);
+  test.each([
+    ['went\na {"a":1}\ncame\na {"a":2}\nwe', TEXT_FIRST, 'line 5 "we"'],
+    ['went\na {"a":1}\ncame\na {"a', TEXT_FIRST, 'line 3 "came", line 4'],
+    ['a {"a":1}\nwent\na {"a":2}\ncame\na {"a":3}', HOST_FIRST, 'below is assumed'],
+    ['== shop ==\na {"a":1}\nwent\na {"a":2}\ncame', HOST_FIRST, 'line 1 "== shop =="'],
+    ['hello\na {"a":1}\nwent\nb {"a":1,"b":1}\nreceived it', HOST_FIRST, 'line 1 "hello"'],
+    ['hello\na {"a":1}\nInitialization Complete', HOST_FIRST, 'going by their words'],
+  ])('is found with a line more or less: %j', async (log, layout, note) => {
+    const notes = expect.arrayContaining([layout, note].map((it) => expect.stringContaining(it)));
+    expect(await read(log)).toMatchObject({ notes });
   });
 
   test('is found in a log that begins with much noise', async () => {

@@ -129,7 +129,7 @@ export const SAMPLES: readonly Sample[] = [
   },
   {
     name: 'JSON',
-    layout: 'a JSON object per line',
+    layout: 'a JSON object per event',
     log: told(
       (it, i) =>
         `{"time": "2026-12-17T10:00:0${i}Z", "level": "info", "node": "${it.host}", ` +

@@ -1,0 +1,134 @@
+import { GrowingBuffer } from '../../../input/growing-buffer.js';
+import { isBlank } from '../../../input/space.js';
+import { bytesOf, readableText } from '../../../input/utf8.js';
+import { cleanLine } from '../clean-line.js';
+
+/** A document from its first bracket to its last, one that is cut off, or a line of other text. */
+export interface ExportPart {
+  readonly kind: 'document' | 'cut-off' | 'text';
+  /** Its lines and columns are those of the file, from `line` on. */
+  readonly text: Uint8Array;
+  readonly line: number;
+  /** The container that has written it. */
+  readonly source: string | undefined;
+}
+
+/**
+ * Finds the documents in the output of programs, by their brackets. A document begins a line, and
+ * may go on over many; other text, and the lines of other containers, may stand between them.
+ */
+export class ExportCutter {
+  readonly #open = new Map<string | undefined, OpenDocument>();
+  #line = 0;
+  /** How many bytes the open documents have. */
+  size = 0;
+
+  /** The line on which the oldest open document begins, or else the next one. */
+  get line(): number {
+    return this.#open.values().next().value?.line ?? this.#line + 1;
+  }
+
+  /** The parts that end with this line. They are valid until the next one. */
+  *take(written: Uint8Array): Generator<ExportPart> {
+    const line = ++this.#line;
+    const { text, source, offset } = cleaned(written);
+    if (isBlank(text)) return;
+    if (text[0] === BRACE && this.#open.get(source)?.takesValue === false)
+      yield this.#close(source);
+    const begun = this.#open.get(source);
+    if (begun ? isProse(text) : !BEGINNING.test(startOf(text, 200)))
+      return yield { kind: 'text', text, line, source };
+    const open = begun ?? new OpenDocument(line);
+    this.#open.set(source, open);
+    this.size += open.add(text, line, offset);
+    if (open.depth <= 0) yield this.#close(source);
+  }
+
+  *end(): Generator<ExportPart> {
+    for (const source of this.#open.keys()) yield this.#close(source);
+  }
+
+  #close(source: string | undefined): ExportPart {
+    const { buffer, line, depth, beginnings } = this.#open.get(source)!;
+    this.#open.delete(source);
+    this.size -= buffer.length;
+    // What may have swallowed whole documents is not passed over.
+    const kind = depth > 0 && beginnings <= 1 ? 'cut-off' : 'document';
+    return { kind, text: buffer.bytes, line, source };
+  }
+}
+
+const BEGINNING = /^\s*(?:\{|\[\s*(?:[{[\]]|$)|$)/;
+const [ESCAPE, SPACE, BACKSLASH, BRACE] = [0x1b, 0x20, 0x5c, 0x7b];
+
+function startOf(text: Uint8Array, length: number): string {
+  return readableText(text.subarray(0, length));
+}
+
+/** Whether a line begins with a word or a time, as no line of a document does. */
+function isProse(text: Uint8Array): boolean {
+  return (
+    text[0]! > SPACE && /^(?!\[?(?:true|false|null))\[?(?:[a-z]|\d+[-/:])/i.test(startOf(text, 9))
+  );
+}
+
+/** Most lines show by their first bytes that they have no prefix. */
+function cleaned(line: Uint8Array) {
+  const isBare = line[0]! <= SPACE || (line[0] === BRACE && startOf(line, 6) !== '{"log"');
+  if (isBare && !line.includes(ESCAPE)) return { text: line, source: undefined, offset: 0 };
+  const clean = cleanLine(readableText(line.subarray(0, -1)));
+  return { ...clean, text: bytesOf(`${clean.text}\n`) };
+}
+
+const [OPENS, CLOSES, QUOTES] = [1, 2, 3];
+const SIGNS = new Uint8Array(256);
+for (const [signs, meaning] of [
+  ['{[', OPENS],
+  ['}]', CLOSES],
+  ['"\'`', QUOTES],
+] as const)
+  for (const byte of bytesOf(signs)) SIGNS[byte] = meaning;
+const BEFORE_VALUE = bytesOf(',:[');
+
+class OpenDocument {
+  readonly buffer = new GrowingBuffer();
+  depth = 0;
+  /** Whether an object can come next. If not, a brace begins the next document. */
+  takesValue = true;
+  /** How many of its lines begin with a brace. */
+  beginnings = 0;
+  #next: number;
+
+  constructor(readonly line: number) {
+    this.#next = line;
+  }
+
+  /** Adds a line at its place, and returns how many bytes that takes. */
+  add(text: Uint8Array, line: number, offset: number): number {
+    const padding = '\n'.repeat(line - this.#next) + ' '.repeat(offset);
+    if (padding !== '') this.buffer.add(bytesOf(padding));
+    this.buffer.add(text);
+    this.#next = line + 1;
+    if (text[0] === BRACE) this.beginnings++;
+    this.#scan(text);
+    return padding.length + text.length;
+  }
+
+  #scan(text: Uint8Array): void {
+    let last = 0;
+    for (let i = 0; i < text.length; i++) {
+      const byte = text[i]!;
+      if (byte > SPACE) last = byte;
+      if (SIGNS[byte] === OPENS) this.depth++;
+      else if (SIGNS[byte] === CLOSES) this.depth--;
+      else if (SIGNS[byte] === QUOTES) i = endOfString(text, i);
+    }
+    this.takesValue = BEFORE_VALUE.includes(last);
+  }
+}
+
+function endOfString(line: Uint8Array, start: number): number {
+  let i = start + 1;
+  while (i < line.length && line[i] !== line[start]) i += line[i] === BACKSLASH ? 2 : 1;
+  return i;
+}

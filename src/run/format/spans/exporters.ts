@@ -1,0 +1,109 @@
+import { type Invalid, invalid, type Position } from '../../../input/diagnostic.js';
+import { type Validate, validator } from '../../../input/validate.js';
+import {
+  goSchema,
+  nodeSchema,
+  pythonSchema,
+  spanOfGo,
+  spanOfNode,
+  spanOfPython,
+} from './console.js';
+import { spansOfJaeger, spansOfTrace } from './jaeger.js';
+import { spansOfOpenTelemetry } from './open-telemetry.js';
+import { jaegerSchema, jaegerTraceSchema, openTelemetrySchema } from './schema.js';
+import type { TracedSpan } from './traced-span.js';
+import { spanOfZipkin, zipkinSchema } from './zipkin.js';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** A program that writes spans. */
+interface Exporter {
+  readonly hasWritten: (fields: Fields) => boolean;
+  readonly validate: Validate;
+  /** The spans in a value that is valid; undefined for each that has no time. */
+  readonly spans: (value: never, source?: string) => Iterable<TracedSpan | undefined>;
+}
+
+const HINT =
+  'spans are read from the JSON of OpenTelemetry (OTLP, console), Jaeger, Zipkin 2 and Tempo';
+
+function exporter(
+  schema: object,
+  spans: Exporter['spans'],
+  hasWritten: Exporter['hasWritten'],
+): Exporter {
+  return { hasWritten, spans, validate: validator(schema, HINT) };
+}
+
+function one(span: (value: never, source?: string) => TracedSpan | undefined): Exporter['spans'] {
+  return (value, source) => [span(value, source)];
+}
+
+function has(value: unknown, ...fields: readonly string[]): value is Fields {
+  return typeof value === 'object' && value !== null && fields.every((it) => it in value);
+}
+
+const EXPORTERS: readonly Exporter[] = [
+  exporter(
+    openTelemetrySchema,
+    spansOfOpenTelemetry,
+    (it) => 'resourceSpans' in it || Array.isArray(it['batches']),
+  ),
+  exporter(
+    jaegerSchema,
+    spansOfJaeger,
+    ({ data }) => Array.isArray(data) && data.some((it) => has(it, 'spans')),
+  ),
+  exporter(
+    jaegerTraceSchema,
+    (it) => spansOfTrace(it, ''),
+    (it) =>
+      'spans' in it &&
+      ('processes' in it || [it['spans']].flat().some((span) => has(span, 'spanID'))),
+  ),
+  exporter(pythonSchema, one(spanOfPython), (it) => has(it, 'context', 'start_time')),
+  exporter(goSchema, one(spanOfGo), (it) => has(it, 'SpanContext', 'StartTime')),
+  exporter(nodeSchema, one(spanOfNode), (it) => has(it, 'traceId', 'id', 'attributes')),
+  exporter(
+    zipkinSchema,
+    one(spanOfZipkin),
+    (it) => has(it, 'traceId', 'id') && ('localEndpoint' in it || 'kind' in it),
+  ),
+];
+
+interface Exported {
+  readonly value: unknown;
+  readonly path: readonly (string | number)[];
+  /** Undefined if no known program has written it. */
+  readonly exporter: Exporter | undefined;
+}
+
+/** What stands in a document: itself, the items of lists, or the answer of an API. */
+export function* exportsIn(value: unknown, path: Exported['path'] = []): Generator<Exported> {
+  const exporter = has(value) ? EXPORTERS.find((it) => it.hasWritten(value)) : undefined;
+  const wrapper = ['result', 'trace'].find((field) => has(value, field));
+  const isOpened = exporter === undefined && path.length < 2;
+  if (isOpened && Array.isArray(value))
+    for (const [i, item] of value.entries()) yield* exportsIn(item, [...path, i]);
+  else if (isOpened && wrapper) yield* exportsIn((value as Fields)[wrapper], [...path, wrapper]);
+  else yield { value, path, exporter };
+}
+
+/** Fields that give away a program whose traces are not read. */
+const OTHERS: readonly (readonly [RegExp, string])[] = [
+  [/"binaryAnnotations"|"value":\s*"(?:cs|sr)"/, 'Zipkin in version 1'],
+  [/"traceEvents"|"ph":/, 'Chrome or Perfetto'],
+  [/"Segments"|"subsegments"|"trace_id":\s*"1-/, 'AWS X-Ray'],
+  [/"_dd\./, 'Datadog'],
+  [/"resource_spans"/, 'OpenTelemetry with the field names of protobuf'],
+  [/"preferredVisualisationType"/, 'Grafana as a data frame'],
+  [/"rootServiceName"/, 'Tempo as the result of a search'],
+  [/"event":\s*"(?:prepare|promise|accept)"|"(?:ballot|term)":/, 'replication without its header'],
+];
+
+/** Refuses JSON that no known program has written. */
+export function unknownExport(text: string, at: Position): Invalid {
+  const other = OTHERS.find(([fields]) => fields.test(text))?.[1] ?? 'another tool';
+  const message = `this JSON is neither a run nor a known export: a trace of ${other}?`;
+  return invalid('format.schema', at, message, `a run has "format": "sameview/run"; ${HINT}`);
+}
