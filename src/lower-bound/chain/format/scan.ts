@@ -14,7 +14,7 @@ import {
 const NONE: Uint8Array = new Uint8Array(0);
 const [SPACE, BACKSLASH, QUOTE, COMMA, CLOSE, BRACE] = [0x20, 0x5c, 0x22, 0x2c, 0x5d, 0x7d];
 
-/** The place of a part that was read before. It has at least four bytes. */
+/** The place of a part that was read before. It has at least eight bytes. */
 interface Known<T> {
   readonly from: number;
   /** The end of the text that it shares with others: of a crash, all before its receivers. */
@@ -76,7 +76,7 @@ export class ExecutionScanner {
 
   #readInputs(start: number): number {
     const known = this.#inputs;
-    if (known && this.#common(this.#view, known.from, known.to, start) === known.to - known.from)
+    if (known && this.#common(known, start) === known.to - known.from)
       return start + known.to - known.from;
     let at = this.#after(start, INPUTS);
     if (at < 0) return -1;
@@ -107,7 +107,7 @@ export class ExecutionScanner {
     const process = this.#number;
     const known = this.#crashes[process];
     if (known !== undefined) {
-      const same = this.#common(this.#view, known.from, known.to, start);
+      const same = this.#common(known, start);
       if (same === known.to - known.from) {
         crashes.push(known.part);
         return start + same;
@@ -183,23 +183,28 @@ export class ExecutionScanner {
     return at < this.#length ? this.#bytes[at]! : 0;
   }
 
-  /** The end of `text` if it stands at `start`, or −1. */
+  /** The end of `text` if it stands at `start`, or −1. It has 8 to 16 bytes; see `#common`. */
   #after(start: number, { view, length }: Literal): number {
-    return start >= 0 && this.#common(view, 0, length, start) === length ? start + length : -1;
+    const end = start + length;
+    if (start < 0 || end > this.#length) return -1;
+    const isThere =
+      this.#view.getFloat64(start, true) === view.getFloat64(0, true) &&
+      this.#view.getFloat64(end - 8, true) === view.getFloat64(length - 8, true);
+    return isThere ? end : -1;
   }
 
   /**
-   * The number of bytes, rounded down, that `text` from `from` to `to` and the bytes at `start`
-   * have in common. Compares four bytes at a time.
+   * The number of bytes, rounded down, that a known part and the bytes at `start` have in common.
+   * It compares eight at a time, as floating-point numbers. Printable ASCII is neither zero nor
+   * NaN, so equal numbers are equal bytes.
    */
-  #common(text: DataView, from: number, to: number, start: number): number {
-    const last = to - from - 4;
-    if (start + last + 4 > this.#length) return 0;
+  #common({ from, to }: Known<unknown>, start: number): number {
+    const view = this.#view;
+    const last = to - from - 8;
+    if (start + last + 8 > this.#length) return 0;
     let i = 0;
-    while (i < last && text.getInt32(from + i, true) === this.#view.getInt32(start + i, true))
-      i += 4;
-    const isSame =
-      i >= last && text.getInt32(from + last, true) === this.#view.getInt32(start + last, true);
-    return isSame ? last + 4 : i;
+    for (; i < last; i += 8)
+      if (view.getFloat64(from + i, true) !== view.getFloat64(start + i, true)) return i;
+    return view.getFloat64(to - 8, true) === view.getFloat64(start + last, true) ? last + 8 : i;
   }
 }
