@@ -1,7 +1,7 @@
 /** Data that is no message, and why. */
 export class NotData extends Error {}
 
-const MAX_DEPTH = 1000;
+export const MAX_DEPTH = 1000;
 
 /** Frozen copies that were made here: a message that repeats what was received shares it. */
 const copies = new WeakSet<object>();
@@ -52,14 +52,19 @@ export function sameData(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || a === null || typeof b !== 'object' || b === null) return false;
   if (Array.isArray(a))
     return Array.isArray(b) && a.length === b.length && a.every((part, i) => sameData(part, b[i]));
-  const [mine, its] = [
-    a as Readonly<Record<string, unknown>>,
-    b as Readonly<Record<string, unknown>>,
-  ];
-  const keys = Object.keys(mine);
-  return (
-    !Array.isArray(b) &&
-    keys.length === Object.keys(its).length &&
-    keys.every((key) => Object.hasOwn(its, key) && sameData(mine[key], its[key]))
-  );
+  return !Array.isArray(b) && sameFields(a as Fields, b as Fields);
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function sameFields(a: Fields, b: Fields): boolean {
+  const keys = Object.keys(a);
+  const others = Object.keys(b);
+  if (keys.length !== others.length) return false;
+  for (let i = 0; i < keys.length; i++) {
+    const key = keys[i]!;
+    if (key !== others[i] && !Object.hasOwn(b, key)) return false;
+    if (!sameData(a[key], b[key])) return false;
+  }
+  return true;
 }

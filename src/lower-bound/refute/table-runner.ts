@@ -2,7 +2,8 @@ import type { Model } from '../../kernel/model/model.js';
 import type { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
 import type { Algorithm } from './algorithm.js';
-import { Behaviour, type Sent } from './exhaustive/behaviour.js';
+import { Behaviour } from './exhaustive/behaviour.js';
+import type { Outbox } from './exhaustive/step-tables.js';
 import { unpackDecision } from './exhaustive/tally.js';
 import type { Outcome } from './outcome.js';
 import type { Recorder } from './recorder.js';
@@ -22,6 +23,17 @@ const COST_OF_ANSWER = 32;
 /** Tables begin empty: they may fill in the steps of this many executions before they must pay. */
 const FREE_EXECUTIONS = 8;
 
+/** The standing of a process that takes no more steps. */
+const STOPPED = -1;
+
+/** A round of the execution before. Bisecting and shrinking change few rounds at a time. */
+interface KnownRound {
+  readonly before: readonly number[];
+  /** See `lossesIn`. */
+  readonly losses: readonly number[];
+  readonly after: readonly number[];
+}
+
 /**
  * Runs single executions in the tables of the merged search. Processes with equal states and equal
  * inboxes share one answer of the algorithm, within an execution and across executions. `Values`
@@ -31,6 +43,7 @@ export class TableRunner {
   #tables: Behaviour;
   /** Steps of processes that these tables have answered. */
   #steps = 0;
+  #rounds: KnownRound[] = [];
   readonly #inbox: Int32Array;
 
   constructor(
@@ -48,15 +61,19 @@ export class TableRunner {
     if (this.#tables.answers * n > MOST_CELLS) this.#tables = this.#newTables();
     const tables = this.#tables;
     try {
-      const standings = pattern.inputs.map((input, p) => tables.begin(p, input));
-      let running = [...standings.keys()];
+      let standings: readonly number[] = pattern.inputs.map((input, p) => tables.begin(p, input));
+      const last = [...standings];
+      const failing = failingByRound(pattern);
       for (let round = 1; round <= rounds; round++) {
         this.recorder.noteStep();
-        this.#step(pattern, round, running, standings);
-        running = running.filter((p) => pattern.computes(p, round));
+        const lossy = failing[round]!;
+        for (const p of lossy) last[p] = standings[p]!;
+        standings = this.#round(pattern, round, lossy, standings);
       }
       if (!tables.values.isModuleUnchanged) return undefined;
-      return standings.map((it) => unpackDecision(tables.decisionOf(it)));
+      return standings.map((it, p) =>
+        unpackDecision(tables.decisionOf(it === STOPPED ? last[p]! : it)),
+      );
     } catch {
       // If the algorithm is at fault, a run without tables says where.
       return undefined;
@@ -65,52 +82,110 @@ export class TableRunner {
 
   #newTables(): Behaviour {
     this.#steps = 0;
+    this.#rounds = [];
     const options = { keepsOrder: true, mostParts: MOST_PARTS };
     return new Behaviour(this.algorithm, this.model, true, this.recorder, options);
   }
 
-  /** Changes `standings` to those after the round. */
-  #step(pattern: PackedExecution, round: number, senders: readonly number[], standings: number[]) {
-    const sent = this.#send(round, senders, standings);
-    const isLossy = senders.map((q) => losesMessages(pattern, q, round));
-    const lossy = senders.filter((_, i) => isLossy[i]);
-    for (let i = 0; i < senders.length; i++) {
-      const p = senders[i]!;
-      if (!pattern.computes(p, round)) continue;
-      // Neighbours that send each other the same message find it at the same place.
-      const isTwin = i > 0 && sent[i] === sent[i - 1] && !isLossy[i] && !isLossy[i - 1];
-      if (isTwin && hearAlike(pattern, p, senders[i - 1]!, lossy, round)) {
-        standings[p] = standings[senders[i - 1]!]!;
-        continue;
-      }
-      const inbox = this.#inbox.fill(0);
-      for (let k = 0, size = 0; k < senders.length; k++)
-        if (k !== i && (!isLossy[k] || pattern.reaches(senders[k]!, p, round)))
-          inbox[size++] = sent[k]!.messages[p]!;
-      standings[p] = this.#tables.receive(sent[i]!.standing, round, inbox, p);
-    }
-    this.#steps += senders.length;
+  /** The standings after the round. `lossy` are the senders that crash in it, or lose messages. */
+  #round(
+    pattern: PackedExecution,
+    round: number,
+    lossy: readonly number[],
+    before: readonly number[],
+  ) {
+    const losses = lossesIn(pattern, round, lossy);
+    const known = this.#rounds[round];
+    const isKnown = known && isSame(known.losses, losses) && isSame(known.before, before);
+    const after = isKnown ? known.after : this.#step(pattern, round, lossy, before);
+    this.#rounds[round] = { before, losses, after };
+    this.#steps += before.length;
+    return after;
   }
 
-  #send(round: number, senders: readonly number[], standings: readonly number[]): readonly Sent[] {
+  #step(
+    pattern: PackedExecution,
+    round: number,
+    lossy: readonly number[],
+    before: readonly number[],
+  ) {
+    const tables = this.#tables;
+    const outboxes = this.#send(round, before);
+    const after = before.slice();
+    // Neighbours that send each other the same message find it at the same place.
+    let twin = -1;
+    for (let p = 0, next = 0; p < before.length; p++) {
+      if (before[p] === STOPPED) continue;
+      const isLossy = next < lossy.length && lossy[next] === p;
+      if (isLossy) next++;
+      const isTwin = !isLossy && twin >= 0 && before[p] === before[twin];
+      if (!pattern.computes(p, round)) after[p] = STOPPED;
+      else if (isTwin && hearAlike(pattern, p, twin, lossy, round)) after[p] = after[twin]!;
+      else {
+        const inbox = this.#inboxOf(p, pattern, round, outboxes);
+        after[p] = tables.receive(tables.standingAfter(outboxes[p]!), round, inbox, p);
+      }
+      twin = isLossy ? -1 : p;
+    }
+    return after;
+  }
+
+  #inboxOf(p: number, pattern: PackedExecution, round: number, outboxes: readonly Outbox[]) {
+    const inbox = this.#inbox.fill(0);
+    for (let q = 0, size = 0; q < outboxes.length; q++)
+      if (outboxes[q] !== STOPPED && q !== p && pattern.reaches(q, p, round))
+        inbox[size++] = this.#tables.messageIn(outboxes[q]!, p);
+    return inbox;
+  }
+
+  #send(round: number, standings: readonly number[]): readonly Outbox[] {
     const { n, rounds } = this.model;
     const affordable = FREE_EXECUTIONS * n * rounds + this.#steps / COST_OF_ANSWER;
-    let last: Sent;
-    return senders.map((q, i) => {
-      if (i > 0 && standings[q] === standings[senders[i - 1]!]) return last;
-      if (this.#tables.answers > affordable) throw new RangeError('too few states are equal');
-      last = this.#tables.send(standings[q]!, q, round);
-      return last;
-    });
+    const outboxes = standings.slice();
+    for (let q = 0, standing = STOPPED, outbox = 0; q < n; q++) {
+      if (standings[q] === STOPPED) continue;
+      if (standings[q] !== standing) {
+        if (this.#tables.answers > affordable) throw new RangeError('too few states are equal');
+        standing = standings[q]!;
+        outbox = this.#tables.send(standing, q, round);
+      }
+      outboxes[q] = outbox;
+    }
+    return outboxes;
   }
 }
 
+/** For each round, in increasing order, the processes that crash in it or whose messages it loses. */
+function failingByRound(pattern: PackedExecution): readonly (readonly number[])[] {
+  const { n, rounds } = pattern.model;
+  const failing: number[][] = [];
+  for (let round = 0; round <= rounds + 1; round++) failing.push([]);
+  for (let p = 0; p < n; p++) {
+    const omits = has(pattern.omitted, p);
+    let round = 1;
+    for (; round <= rounds && pattern.computes(p, round); round++)
+      if (omits && losesMessages(pattern, p, round)) failing[round]!.push(p);
+    failing[round]!.push(p);
+  }
+  return failing;
+}
+
 function losesMessages(pattern: PackedExecution, sender: number, round: number): boolean {
-  const { everybody, omitted } = pattern;
-  if (!has(omitted, sender)) return !pattern.computes(sender, round);
-  for (let w = 0; w < everybody.length; w++)
-    if (pattern.sent(sender, round, w) !== everybody[w]) return true;
-  return false;
+  return pattern.everybody.some((all, w) => pattern.sent(sender, round, w) !== all);
+}
+
+/** All that fails in a round: each lossy sender, whether it crashes, and whom it reaches. */
+function lossesIn(pattern: PackedExecution, round: number, lossy: readonly number[]): number[] {
+  const losses: number[] = [];
+  for (const p of lossy) {
+    losses.push(p, pattern.computes(p, round) ? 0 : 1);
+    for (let w = 0; w < pattern.everybody.length; w++) losses.push(pattern.sent(p, round, w));
+  }
+  return losses;
+}
+
+function isSame(a: readonly number[], b: readonly number[]): boolean {
+  return a === b || (a.length === b.length && a.every((it, i) => it === b[i]));
 }
 
 function hearAlike(

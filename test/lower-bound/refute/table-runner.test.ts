@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { Execution } from '../../../src/kernel/model/execution.js';
 import { type Failures, OMISSIONS } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
@@ -43,13 +44,24 @@ law(
   const executions = randomExecutions(model, seed);
   const pattern = new PackedExecution(model);
   for (let i = 0; i < 6; i++) {
-    const execution = executions.next().value;
-    pattern.load(execution);
-    const decisions = tables.run(pattern);
-    if (decisions === undefined) return;
-    expect(decisions).toEqual(run(algorithm, execution, model));
+    for (const execution of withNeighbours(executions.next().value)) {
+      pattern.load(execution);
+      const decisions = tables.run(pattern);
+      if (decisions === undefined) return;
+      expect(decisions).toEqual(run(algorithm, execution, model));
+    }
   }
 });
+
+/** As in shrinking: executions that share their first or their last rounds with the one before. */
+function withNeighbours(execution: Execution): readonly Execution[] {
+  const { inputs, crashes, omissions = [] } = execution;
+  return [
+    { ...execution, inputs: inputs.with(0, 1 - inputs[0]!) },
+    { ...execution, crashes: crashes.map((it) => ({ ...it, reaches: it.reaches.slice(1) })) },
+    { inputs, crashes: crashes.slice(1), omissions: omissions.slice(1) },
+  ].flatMap((it) => [execution, it]);
+}
 
 test.each([
   ['along the chain', byProof(20, 10, 10), 0.2],

@@ -7,11 +7,12 @@ import type { Work } from '../../../work.js';
 import type { Algorithm, Received } from '../algorithm.js';
 import { copyMessage, sameData } from '../message.js';
 import type { Recorder } from '../recorder.js';
-import { type PackedDecision, packDecision } from './tally.js';
+import { MOST_REPEATED, type Outbox, StepTables } from './step-tables.js';
+import type { PackedDecision } from './tally.js';
 import { isObject, Values } from './values.js';
 
 /** What a process sends in a round. */
-export interface Sent {
+interface Sent {
   /** The number of the message to each process, 0 where there is none. */
   readonly messages: Int32Array;
   /** How it stands afterwards: `send` may change the state. */
@@ -36,59 +37,71 @@ interface TableOptions {
 /** Whether the algorithm is asked for the first or the second time. */
 type Time = 0 | 1;
 
-/** Asking a receipt again takes as long as the first time. */
-const MOST_REPEATED = 20_000;
-
 /**
- * An algorithm as tables: each of its functions is asked for each different argument, and gets a
- * copy of its own; where it answers with a state that is an object it is asked twice, as `Values`
- * wants it. A process's standing is a number for its state and what it has decided; after the last
- * round it is the decision alone.
+ * Tables in which equal states are one. Each function of the algorithm is asked for each different
+ * argument, and gets a copy of its own; where it answers with a state that is an object it is asked
+ * twice, as `Values` wants it.
  *
  * In an anonymous algorithm no process makes use of its own number or of those of others, nor of
  * the order of its messages. All of that is checked in every call.
  */
-export class Behaviour {
-  readonly values: Values;
+export class Behaviour extends StepTables {
   readonly #standings = new Rows(2);
   readonly #begun: { readonly p: number; readonly input: Value; readonly standing: number }[] = [];
   readonly #sends = new Rows(3);
   readonly #sendKey = new Int32Array(3);
-  readonly #sent: Sent[] = [];
+  readonly #sent = new IntList();
   readonly #receipts: Rows;
   readonly #received = new IntList();
   /** The messages as they arrive, for each of the two times that a receipt is asked. */
   readonly #entries = [new Map<number, Received<unknown>[]>(), new Map()] as const;
   readonly #key: Int32Array;
+  readonly #kept = { all: 0, new: 0 };
   #isSenderRead = false;
   /** Everything was asked twice: an object that belongs to the module was met. */
   #isModuleKnown = false;
 
   constructor(
-    readonly algorithm: Algorithm,
-    readonly model: Model,
-    readonly isAnonymous: boolean,
-    readonly recorder: Recorder,
+    algorithm: Algorithm,
+    model: Model,
+    isAnonymous: boolean,
+    recorder: Recorder,
     readonly options: TableOptions = {},
   ) {
-    this.values = new Values(options.mostParts);
+    super(algorithm, model, isAnonymous, recorder, new Values(options.mostParts));
     this.#key = new Int32Array(model.n + 2);
     this.#receipts = new Rows(this.#key.length);
   }
 
   /** How many steps of a process the algorithm has computed. A send is tried for each sender. */
   get answers(): number {
-    return this.#received.size + this.#sent.length * this.model.n;
+    return this.#received.size + this.#sent.size * this.model.n;
   }
 
-  /** What a process in this standing has decided, 0 where it has not. */
+  /** Of the receipts whose states are kept, the share that gave a new standing. */
+  get shareOfNew(): number {
+    return this.#kept.new / this.#kept.all;
+  }
+
   decisionOf(standing: number): PackedDecision {
     return this.#standings.cell(standing, 1);
   }
 
+  isStanding(standing: number, state: unknown, round: number, decided: PackedDecision): boolean {
+    return this.#standingOf(state, round, decided) === standing;
+  }
+
+  numberOfMessage(message: unknown): number {
+    return this.values.numberOf(copyMessage(message));
+  }
+
+  copyOfMessage(number: number): unknown {
+    return this.values.copyOf(number);
+  }
+
   /** The standing of a process that comes to `state` in `round`, and has decided that before. */
-  standingOf(state: unknown, round: number, decided: PackedDecision): number {
-    const decision = this.#decide(state, round, decided);
+  #standingOf(state: unknown, round: number, decided: PackedDecision): number {
+    const decision = this.decide(state, round, decided);
     const isOver = this.#isOver(round);
     return this.#standings.intern(
       Int32Array.of(isOver ? 0 : this.values.numberOf(state), decision),
@@ -99,10 +112,10 @@ export class Behaviour {
   #newStanding(make: (time: Time) => unknown, round: number, decided: PackedDecision): number {
     const state = make(0);
     if (!isObject(state) || this.#isOver(round) || this.#isModuleKnown)
-      return this.standingOf(state, round, decided);
-    const decision = this.#decide(state, round, decided);
+      return this.#standingOf(state, round, decided);
+    const decision = this.decide(state, round, decided);
     const again = make(1);
-    this.#decide(again, round, decided);
+    this.decide(again, round, decided);
     return this.#standings.intern(
       Int32Array.of(this.values.numberOfAnswer(state, again), decision),
     );
@@ -112,14 +125,6 @@ export class Behaviour {
     return round === this.model.rounds && !this.options.keepsLast;
   }
 
-  #decide(state: unknown, round: number, decided: PackedDecision): PackedDecision {
-    const isAsked = round === this.model.rounds || this.algorithm.early === true;
-    return decided === 0 && isAsked
-      ? packDecision(this.algorithm.decide(state), round, this.model)
-      : decided;
-  }
-
-  /** How process `p` stands before the first round. */
   begin(process: number, input: Value): number {
     const p = this.isAnonymous ? 0 : process;
     const known = this.#begun.find((it) => it.p === p && it.input === input);
@@ -129,46 +134,38 @@ export class Behaviour {
     return standing;
   }
 
-  send(standing: number, sender: number, round: number): Sent {
+  send(standing: number, sender: number, round: number): Outbox {
     const process = this.isAnonymous ? 0 : sender;
     const key = this.#sendKey;
     key[0] = standing;
     key[1] = process;
     key[2] = round;
     const call = this.#sends.intern(key);
-    if (call === this.#sent.length) this.#sent.push(this.#send(standing, process, round));
-    return this.#sent[call]!;
+    if (call === this.#sent.size) {
+      const sent = this.#send(standing, process, round);
+      this.#sent.push(this.addOutbox(sent.standing, sent.messages));
+    }
+    return this.#sent.at(call);
   }
 
-  /**
-   * @param inbox the number of the message from each process, 0 where none arrives; in an anonymous
-   * algorithm the same numbers in decreasing order, unless the tables keep the order
-   * @param process one that receives this, for reports of what the algorithm is doing
-   */
   receive(standing: number, round: number, inbox: Int32Array, process: number): number {
     const key = this.#key;
     key[0] = standing;
     key[1] = round;
-    key.set(inbox, 2);
+    for (let from = 0; from < inbox.length; from++) key[2 + from] = inbox[from]!;
     const call = this.#receipts.intern(key);
     if (call === this.#received.size) {
       this.recorder.enter('receive', process, round);
+      const { size } = this.#standings;
       this.#received.push(this.#receive(standing, round, inbox));
+      if (!this.#isOver(round)) {
+        this.#kept.all++;
+        this.#kept.new += this.#standings.size - size;
+      }
     }
     return this.#received.at(call);
   }
 
-  /** An inbox as `receive` takes it. */
-  keyOf(inbox: readonly number[]): Int32Array {
-    const key = Int32Array.from(inbox);
-    return this.isAnonymous ? key.sort().reverse() : key;
-  }
-
-  /**
-   * Asks everything again, the last first; of very many receipts only each second, third … one.
-   * False where an answer is another one now: then what the algorithm does depends on more than its
-   * arguments.
-   */
   *isRepeatable(): Work<boolean> {
     this.#isModuleKnown = true;
     const step = Math.ceil(this.#receipts.size / MOST_REPEATED);
@@ -176,14 +173,16 @@ export class Behaviour {
       const [standing, round, ...inbox] = this.#receipts.row(call);
       if (this.#receive(standing!, round!, Int32Array.from(inbox)) !== this.#received.at(call))
         return false;
-      if (call % 1024 === 0) yield 0;
+      this.recorder.noteStep();
+      if (call % (64 * step) < step) yield 0;
     }
     for (let call = this.#sends.size - 1; call >= 0; call--) {
       const [standing, process, round] = this.#sends.row(call);
       const { messages, standing: after } = this.#send(standing!, process!, round!);
-      const before = this.#sent[call]!;
-      if (after !== before.standing || messages.some((it, to) => it !== before.messages[to]))
-        return false;
+      const before = this.#sent.at(call);
+      this.recorder.noteStep();
+      if (call % 64 === 0) yield 0;
+      if (after !== this.standingAfter(before) || !this.hasMessages(before, messages)) return false;
     }
     return this.#begun.every(({ p, input, standing }) => this.#begin(p, input) === standing);
   }
@@ -261,11 +260,7 @@ export class Behaviour {
         const received: Received<unknown>[] = [];
         for (let from = 0; from < inbox.length; from++)
           if (inbox[from] !== 0) received.push(this.#entry(inbox[from]!, from, time));
-        const before = [...received];
-        const state = this.algorithm.receive(this.stateOf(standing), round, received);
-        if (received.length !== before.length || received.some((it, i) => it !== before[i]))
-          throw new Error('it changes its inbox');
-        return state;
+        return this.deliver(this.stateOf(standing), round, received);
       },
       round,
       this.decisionOf(standing),

@@ -1,6 +1,7 @@
+import { Sequences } from '../../../collections/sequences.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
-import type { Behaviour, Sent } from './behaviour.js';
+import type { Outbox, StepTables } from './step-tables.js';
 
 /**
  * Processes that are alike before a round: they stand alike, and are correct so far or all faulty.
@@ -11,7 +12,7 @@ export interface Cohort {
   readonly count: number;
   /** Where its first member stands in the state; the others follow. */
   readonly position: number;
-  readonly sent: Sent;
+  readonly outbox: Outbox;
 }
 
 /** A process in a state: 0 where it has crashed, else its standing and whether it is faulty. */
@@ -33,16 +34,16 @@ export function isFaulty(member: Member): boolean {
 export function cohortsOf(
   members: Int32Array,
   round: number,
-  behaviour: Behaviour,
+  tables: StepTables,
 ): readonly Cohort[] {
   const cohorts: Cohort[] = [];
   for (let position = 0, next = 0; position < members.length; position = next) {
     const member = members[position]!;
     next = position + 1;
-    if (behaviour.isAnonymous) while (members[next] === member) next++;
+    if (tables.isAnonymous) while (members[next] === member) next++;
     if (member === 0) continue;
-    const sent = behaviour.send(standingOf(member), position, round);
-    cohorts.push({ isFaulty: isFaulty(member), count: next - position, position, sent });
+    const outbox = tables.send(standingOf(member), position, round);
+    cohorts.push({ isFaulty: isFaulty(member), count: next - position, position, outbox });
   }
   return cohorts;
 }
@@ -60,23 +61,27 @@ export interface Failing {
  * those in which the first cohorts fail come first.
  */
 export class FailureChoices {
-  readonly #known = new Map<string, readonly Failing[]>();
+  readonly #known: (readonly Failing[])[] = [];
+  readonly #keys = new Sequences();
+  readonly #key: Int32Array;
   readonly #mayOmit: boolean;
   readonly #mostCrashes: number;
 
   constructor(model: Model) {
     const { omits, mostAtOnce } = failuresOf(model);
+    this.#key = new Int32Array(model.n + 1);
     this.#mayOmit = omits.length > 0;
     this.#mostCrashes = mostAtOnce;
   }
 
   for(cohorts: readonly Cohort[], budget: number): readonly Failing[] {
-    const key = `${budget} ${cohorts.map((it) => (it.isFaulty ? -it.count : it.count))}`;
-    const known = this.#known.get(key);
-    if (known) return known;
-    const all = [...this.#choose(cohorts, budget, this.#mostCrashes)];
-    this.#known.set(key, all);
-    return all;
+    const key = this.#key;
+    let end = 0;
+    key[end++] = budget;
+    for (const { isFaulty, count } of cohorts) key[end++] = isFaulty ? -count : count;
+    const number = this.#keys.intern(key, 0, end);
+    this.#known[number] ??= [...this.#choose(cohorts, budget, this.#mostCrashes)];
+    return this.#known[number];
   }
 
   *#choose(cohorts: readonly Cohort[], budget: number, most: number): Generator<Failing> {

@@ -93,7 +93,7 @@ export class ExecutionBuilder {
       if (kind === 'receive') this.#omit(to.process, kind, round, from.process);
       else this.#omit(from.process, kind, round, to.process);
     }
-    if (step.reception.behaviour.isAnonymous) this.#places = reordered(this.#places, hearers);
+    if (step.reception.tables.isAnonymous) this.#places = reordered(this.#places, hearers);
   }
 
   /** The members of each cohort; those that fail are the first. */

@@ -3,16 +3,15 @@ import type { Model } from '../../../kernel/model/model.js';
 import { LimitReached, runToEnd, type Work } from '../../../work.js';
 import type { Algorithm } from '../algorithm.js';
 import { describe } from '../describe.js';
-import { copyMessage } from '../message.js';
 import { NoAnswer } from '../problem.js';
 import type { Problem } from '../property.js';
-import { randomExecutions } from '../random.js';
 import type { Recorder } from '../recorder.js';
-import { Simulator } from '../simulator.js';
 import { Behaviour } from './behaviour.js';
+import { Histories } from './histories.js';
 import { Opaque } from './kind.js';
 import { MergedSearch } from './search.js';
 import { hasCustomProperty, judgeOf } from './tally.js';
+import { unfitness } from './unfitness.js';
 
 /** How much a merged search has looked at. */
 export interface MergedExtent {
@@ -37,11 +36,12 @@ export type Exhausted =
   | { readonly kind: 'limit'; readonly extent: MergedExtent }
   | { readonly kind: 'unfit'; readonly reason: string };
 
-/** Why an algorithm is more than the tables of its functions. */
-export const OUT_OF_TABLE = 'it uses more than what its states hold';
+/** Comparing states is in vain if this many parts were read, and nearly all states were new. */
+const IN_VAIN = { parts: 50_000, shareOfNew: 0.9 };
 
-/** In so many random executions the tables are held against the algorithm itself. */
-const REHEARSALS = 50;
+/** Histories are given up if many lead to one state, or if combining them takes most of the time. */
+const MOST_REPEATS = 8;
+const MOST_STATES_PER_HISTORY = 100;
 
 /** Looks at all executions of a model, merged; at most at `limit` states. */
 export function exhaust(...given: Parameters<typeof exhausting>): Exhausted {
@@ -76,80 +76,61 @@ export function* exhausting(
     const behaviour = new Behaviour(algorithm, model, isAnonymous, recorder, {
       keepsLast: judge.visit !== undefined,
     });
-    const search = new MergedSearch(behaviour, judge, limit);
-    const extent = () => ({ states: search.states, transitions: search.transitions, isAnonymous });
-    try {
-      const execution = yield* search.run();
-      if (execution !== undefined) return { kind: 'broken', execution, extent: extent() };
-    } catch (error) {
-      if (error instanceof LimitReached) return { kind: 'limit', extent: extent() };
-      throw error;
-    }
-    const reason = yield* unfitness(behaviour);
-    if (reason !== undefined) return { kind: 'unfit', reason };
-    return { kind: 'through', extent: extent(), lastDecisions: search.lastDecisions };
+    const work = conclusionOf(new MergedSearch(behaviour, judge, limit));
+    const mayReplay = !isAnonymous && judge.visit === undefined;
+    return (
+      (yield* until(work, () => mayReplay && isInVain(behaviour))) ??
+      (yield* searchHistories(new Histories(behaviour), problem, limit)) ??
+      (yield* work)
+    );
   }
 }
 
-/** Why the tables do not tell what the algorithm does; undefined where they do. */
-function* unfitness(behaviour: Behaviour): Work<string | undefined> {
-  const { model, values } = behaviour;
-  if (!(yield* behaviour.isRepeatable()))
-    return 'its functions answer differently when they are asked again';
-  if (!values.isModuleUnchanged) return 'it changes an object that its module keeps';
-  const simulator = new Simulator(besideTables(behaviour), model, behaviour.recorder);
-  const executions = randomExecutions(model, REHEARSALS);
-  for (let i = 0; i < REHEARSALS; i++)
-    if (simulator.runOnce(executions.next().value).kind === 'faulty') return OUT_OF_TABLE;
+function isInVain({ values, shareOfNew }: Behaviour): boolean {
+  return values.partsRead > IN_VAIN.parts && shareOfNew > IN_VAIN.shareOfNew;
+}
+
+/** Undefined if a search that compares states may do better, or must say what is wrong. */
+function* searchHistories(
+  histories: Histories,
+  problem: Problem,
+  limit: number,
+): Work<Exhausted | undefined> {
+  const search = new MergedSearch(histories, judgeOf(problem), limit);
+  const { sample } = histories;
+  const isWasteful = () =>
+    sample.repeats > MOST_REPEATS || search.states > MOST_STATES_PER_HISTORY * histories.size;
+  try {
+    const end = yield* until(conclusionOf(search), isWasteful);
+    return end?.kind === 'limit' && sample.repeats > 0 ? undefined : end;
+  } catch (error) {
+    if (error instanceof NoAnswer) throw error;
+    return undefined;
+  }
+}
+
+/** Runs a search. It is `through` only if its tables also pass all checks. */
+export function* conclusionOf(search: MergedSearch): Work<Exhausted> {
+  const { isAnonymous } = search.tables;
+  const extent = () => ({ states: search.states, transitions: search.transitions, isAnonymous });
+  try {
+    const execution = yield* search.run();
+    if (execution !== undefined) return { kind: 'broken', execution, extent: extent() };
+  } catch (error) {
+    if (error instanceof LimitReached) return { kind: 'limit', extent: extent() };
+    throw error;
+  }
+  const reason = yield* unfitness(search.tables);
+  if (reason !== undefined) return { kind: 'unfit', reason };
+  return { kind: 'through', extent: extent(), lastDecisions: search.lastDecisions };
+}
+
+/** Undefined if the work was paused. It can be taken up again. */
+function* until<T>(work: Work<T>, isToPause: () => boolean): Work<T | undefined> {
+  while (!isToPause()) {
+    const step = work.next();
+    if (step.done) return step.value;
+    yield step.value;
+  }
   return undefined;
-}
-
-/** A process's real state, its standing in the tables, and what it had decided before the round. */
-interface Compared {
-  readonly p: number;
-  readonly round: number;
-  readonly state: unknown;
-  readonly standing: number;
-  readonly decided: number;
-}
-
-/**
- * The algorithm on its own states, not on copies. It throws if it sends, keeps or decides something
- * else than its tables say: then it remembers something outside its states.
- */
-function besideTables(behaviour: Behaviour): Algorithm<Compared, number> {
-  const { algorithm, model, values } = behaviour;
-  return {
-    ...algorithm,
-    early: true,
-    init(p, n, f, input) {
-      const state = algorithm.init(p, n, f, input);
-      return { p, round: 0, state, standing: behaviour.begin(p, input), decided: 0 };
-    },
-    send({ p, state, standing }, round, to) {
-      const message = values.numberOf(copyMessage(algorithm.send(state, round, to)));
-      if (message !== behaviour.send(standing, p, round).messages[to])
-        throw new Error(OUT_OF_TABLE);
-      return message === 0 ? undefined : message;
-    },
-    receive({ p, state, standing }, round, inbox) {
-      const numbers = new Array<number>(model.n).fill(0);
-      const received = inbox.map(({ from, message }) => {
-        numbers[from] = message;
-        return Object.freeze({ from, message: values.copyOf(message) });
-      });
-      const sent = behaviour.send(standing, p, round);
-      return {
-        p,
-        round,
-        standing: behaviour.receive(sent.standing, round, behaviour.keyOf(numbers), p),
-        state: algorithm.receive(state, round, received),
-        decided: behaviour.decisionOf(standing),
-      };
-    },
-    decide({ state, round, decided, standing }) {
-      if (behaviour.standingOf(state, round, decided) !== standing) throw new Error(OUT_OF_TABLE);
-      return undefined;
-    },
-  };
 }

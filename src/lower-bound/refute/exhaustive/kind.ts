@@ -117,7 +117,7 @@ const BUILT_IN = new Map<object, (prototype: object | null) => Access>([
   [
     Map.prototype,
     (prototype) => ({
-      read: (map) => withoutFields(map, [...Map.prototype.entries.call(map)].flat()),
+      read: (map) => withoutFields(map, keysAndValues(map)),
       make: () => withPrototype(new Map(), prototype),
       fill: (map, { length, copy }) => {
         for (let i = 0; i < length; i += 2) Map.prototype.set.call(map, copy(i), copy(i + 1));
@@ -168,6 +168,12 @@ const BUILT_IN = new Map<object, (prototype: object | null) => Access>([
       ] as const,
   ),
 ]);
+
+function keysAndValues(map: object): readonly unknown[] {
+  const content: unknown[] = [];
+  Map.prototype.forEach.call(map, (value, key) => content.push(key, value));
+  return content;
+}
 
 function withPrototype(object: object, prototype: object | null): object {
   return Object.getPrototypeOf(object) === prototype

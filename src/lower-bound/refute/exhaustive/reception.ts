@@ -1,6 +1,6 @@
 import { failuresOf } from '../../failures/failure-kinds.js';
-import type { Behaviour } from './behaviour.js';
 import type { Cohort, Failing } from './cohorts.js';
+import type { StepTables } from './step-tables.js';
 
 /** How a process can stand after a round, depending on what it hears in it. */
 export interface NextStandings {
@@ -35,16 +35,17 @@ export class Reception {
   readonly #weights: readonly number[];
   /** For each cohort, by the least that it hears. */
   readonly #ways: readonly NextStandings[][];
-  readonly #inbox: Int32Array;
 
+  /** @param inbox room for a number for each process */
   constructor(
-    readonly behaviour: Behaviour,
+    readonly tables: StepTables,
     readonly round: number,
     readonly cohorts: readonly Cohort[],
+    readonly inbox: Int32Array,
   ) {
-    const { omits } = failuresOf(behaviour.model);
-    this.#omitsSends = omits.includes('send');
-    this.#omitsReceipts = omits.includes('receive');
+    const failures = failuresOf(tables.model);
+    this.#omitsSends = failures.lossOf(true, false) !== undefined;
+    this.#omitsReceipts = failures.lossOf(false, true) !== undefined;
     let weight = 1;
     this.#weights = cohorts.map(({ count }) => {
       const own = weight;
@@ -52,37 +53,30 @@ export class Reception {
       return own;
     });
     this.#ways = cohorts.map(() => []);
-    this.#inbox = new Int32Array(behaviour.model.n);
   }
 
   /** The processes that take a step although these fail, and how they can stand after it. */
   receivers({ crashing, omitting }: Failing): readonly Receivers[] {
     const { cohorts } = this;
-    const correct = cohorts.map(({ isFaulty, count }, g) =>
-      isFaulty ? 0 : count - crashing[g]! - omitting[g]!,
-    );
-    const faulty = cohorts.map(({ count }, g) => count - crashing[g]! - correct[g]!);
-    const certain = this.#omitsSends ? correct : correct.map((it, g) => it + faulty[g]!);
+    const certain = cohorts.map(({ isFaulty, count }, g) => {
+      if (!this.#omitsSends) return count - crashing[g]!;
+      return isFaulty ? 0 : count - crashing[g]! - omitting[g]!;
+    });
     const all: Receivers[] = [];
     for (let cohort = 0; cohort < cohorts.length; cohort++) {
-      if (correct[cohort]! > 0) {
-        const heard = certain.with(cohort, certain[cohort]! - 1);
-        all.push({
-          cohort,
-          isFaulty: false,
-          count: correct[cohort]!,
-          ...this.#waysOf(cohort, heard),
-        });
+      const running = cohorts[cohort]!.count - crashing[cohort]!;
+      const faulty = cohorts[cohort]!.isFaulty ? running : omitting[cohort]!;
+      if (running > faulty) {
+        certain[cohort]!--;
+        const { standings, heard } = this.#waysOf(cohort, certain);
+        certain[cohort]!++;
+        all.push({ cohort, isFaulty: false, count: running - faulty, standings, heard });
       }
-      if (faulty[cohort]! > 0) {
+      if (faulty > 0) {
         // If it does not omit receipts, it omits sends: then only correct senders are certain.
-        const heard = this.#omitsReceipts ? certain.map(() => 0) : [...certain];
-        all.push({
-          cohort,
-          isFaulty: true,
-          count: faulty[cohort]!,
-          ...this.#waysOf(cohort, heard),
-        });
+        const least = this.#omitsReceipts ? certain.map(() => 0) : certain;
+        const { standings, heard } = this.#waysOf(cohort, least);
+        all.push({ cohort, isFaulty: true, count: faulty, standings, heard });
       }
     }
     return all;
@@ -106,7 +100,7 @@ export class Reception {
     // A breadth-first search: the loop also visits what it adds.
     const lossesOf = new Map([[all - weights[cohort]!, 0]]);
     for (const [heard, lost] of lossesOf) {
-      this.behaviour.recorder.noteStep();
+      this.tables.recorder.noteStep();
       const digits = this.digitsOf(heard);
       const standing = this.#next(cohort, digits);
       if (!ways.standings.includes(standing, 1)) {
@@ -135,7 +129,8 @@ export class Reception {
     const known = this.#ways[cohort]![number];
     if (known) return known;
     let ways: NextStandings = { standings: [this.#next(cohort, digits)], heard: [number] };
-    for (const [g, { count }] of this.cohorts.entries()) {
+    for (let g = 0; g < digits.length; g++) {
+      const { count } = this.cohorts[g]!;
       if (digits[g] === (g === cohort ? count - 1 : count)) continue;
       digits[g]!++;
       ways = union(this.#waysFrom(cohort, number + this.#weights[g]!, digits), ways);
@@ -146,30 +141,31 @@ export class Reception {
   }
 
   #next(cohort: number, heard: readonly number[]): number {
-    const { behaviour, cohorts } = this;
-    const { position: to, sent: own } = cohorts[cohort]!;
-    const inbox = this.#inbox.fill(0);
+    const { tables, cohorts, inbox } = this;
+    const { position: to, outbox: own } = cohorts[cohort]!;
+    for (let from = 0; from < inbox.length; from++) inbox[from] = 0;
     let size = 0;
     for (let g = 0; g < cohorts.length; g++) {
-      const { position, sent } = cohorts[g]!;
-      if (!behaviour.isAnonymous) inbox[position] = heard[g] === 0 ? 0 : sent.messages[to]!;
-      else inbox.fill(sent.messages[to]!, size, size + heard[g]!);
+      const { position, outbox } = cohorts[g]!;
+      if (!tables.isAnonymous) inbox[position] = heard[g] === 0 ? 0 : tables.messageIn(outbox, to);
+      else inbox.fill(tables.messageIn(outbox, to), size, size + heard[g]!);
       size += heard[g]!;
     }
-    if (behaviour.isAnonymous) inbox.sort().reverse();
-    return behaviour.receive(own.standing, this.round, inbox, to);
+    if (tables.isAnonymous) inbox.sort().reverse();
+    return tables.receive(tables.standingAfter(own), this.round, inbox, to);
   }
 }
 
 /** One of the two where that has all the standings of the other. */
 function union(a: NextStandings, b: NextStandings): NextStandings {
-  const isNew = (standing: number) => !a.standings.includes(standing);
-  if (!b.standings.some(isNew)) return a;
-  const heard = b.heard.filter((_, i) => isNew(b.standings[i]!));
-  return {
-    standings: [...a.standings, ...b.standings.filter(isNew)],
-    heard: [...a.heard, ...heard],
-  };
+  let both: { standings: number[]; heard: number[] } | undefined;
+  for (let i = 0; i < b.standings.length; i++) {
+    if (a.standings.includes(b.standings[i]!)) continue;
+    both ??= { standings: a.standings.slice(), heard: a.heard.slice() };
+    both.standings.push(b.standings[i]!);
+    both.heard.push(b.heard[i]!);
+  }
+  return both ?? a;
 }
 
 /**

@@ -5,7 +5,6 @@ import { LimitReached, type Work } from '../../../work.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { allInputs, inputsInOrder } from '../canonical.js';
 import type { VisitedProcess } from '../round-judge.js';
-import type { Behaviour } from './behaviour.js';
 import {
   cohortsOf,
   type Failing,
@@ -16,11 +15,15 @@ import {
 } from './cohorts.js';
 import { ExecutionBuilder, type RetoldRound } from './execution-builder.js';
 import { nextStateCounts, picksLosing, type Receivers, Reception } from './reception.js';
+import type { StepTables } from './step-tables.js';
 import type { Judge, Tally } from './tally.js';
 import { unpackDecision } from './tally.js';
 
 /** What a state holds: how many rounds are over, the tally, and each process. */
 const [ROUND, TALLY, MEMBERS] = [0, 1, 2];
+
+/** States and transitions between two yields. */
+const STEPS_PER_YIELD = 64;
 
 /** One way for processes to fail in a round, and what it leaves open. */
 interface Branch {
@@ -47,23 +50,28 @@ export class MergedSearch {
   /** Of each state before the first round: what is proposed, and the process in each place. */
   readonly #starts: { readonly inputs: readonly Value[]; readonly places: readonly number[] }[] =
     [];
+  /** Room for one state, for its members, and for one inbox: new typed arrays are slow. */
   readonly #row: Int32Array;
+  readonly #members: Int32Array;
+  readonly #inbox: Int32Array;
   readonly #mostFaulty: number;
   /** How many messages the network may lose in a round. */
   readonly #mostLost: number;
   #transitions = 0;
 
   constructor(
-    readonly behaviour: Behaviour,
+    readonly tables: StepTables,
     readonly judge: Judge,
     readonly limit: number,
   ) {
-    const { model } = behaviour;
+    const { model } = tables;
     [this.#mostFaulty, this.#mostLost] = failuresOf(model).blamesProcesses
       ? [model.f, 0]
       : [0, model.f];
     this.#states = new Rows(model.n + MEMBERS);
     this.#row = new Int32Array(model.n + MEMBERS);
+    this.#members = this.#row.subarray(MEMBERS);
+    this.#inbox = new Int32Array(model.n);
     this.#choices = new FailureChoices(model);
     this.#layers = Array.from({ length: this.#mostFaulty + 1 }, () =>
       Array.from({ length: model.rounds + 1 }, () => new IntList()),
@@ -86,17 +94,19 @@ export class MergedSearch {
    * @throws LimitReached where there are more states than allowed
    */
   *run(): Work<Execution | undefined> {
-    const { rounds } = this.behaviour.model;
+    const { rounds } = this.tables.model;
     this.#begin();
-    let done = 0;
+    let [done, due] = [0, 0];
     for (let faulty = 0; faulty <= this.#mostFaulty; faulty++) {
       for (let round = 0; round <= rounds; round++) {
         const layer = this.#layers[faulty]![round]!;
         for (let i = 0; i < layer.size; i++) {
           const state = layer.at(i);
-          this.behaviour.recorder.beginState();
+          this.tables.recorder.beginState();
           if (this.#breaksOrGoesOn(state, round, faulty)) return this.#executionTo(state);
-          yield ++done;
+          if (++done + this.#transitions < due) continue;
+          due = done + this.#transitions + STEPS_PER_YIELD;
+          yield done;
         }
       }
     }
@@ -107,32 +117,32 @@ export class MergedSearch {
     const seen =
       this.judge.visit?.(this.#states.cell(state, TALLY), round, this.#visited(state)) ?? 'go';
     if (seen !== 'go') return seen === 'broken';
-    if (round === this.behaviour.model.rounds) return this.#isBroken(state, faulty);
+    if (round === this.tables.model.rounds) return this.#isBroken(state, faulty);
     this.#goOn(state, faulty);
     return false;
   }
 
   #visited(state: number): readonly (VisitedProcess | undefined)[] {
-    const { behaviour } = this;
+    const { tables } = this;
     return Array.from(this.#states.row(state).subarray(MEMBERS), (member) =>
       member === 0
         ? undefined
         : {
-            state: () => behaviour.stateOf(standingOf(member)),
-            decision: behaviour.decisionOf(standingOf(member)),
+            state: () => tables.stateOf(standingOf(member)),
+            decision: tables.decisionOf(standingOf(member)),
             isFaulty: isFaulty(member),
           },
     );
   }
 
   #begin(): void {
-    const { behaviour } = this;
-    const { n, values = 2 } = behaviour.model;
-    const all = behaviour.isAnonymous ? inputsInOrder(n, values) : allInputs(n, values);
+    const { tables } = this;
+    const { n, values = 2 } = tables.model;
+    const all = tables.isAnonymous ? inputsInOrder(n, values) : allInputs(n, values);
     for (const inputs of all) {
-      const members = inputs.map((input, p) => memberOf(behaviour.begin(p, input), false));
+      const members = inputs.map((input, p) => memberOf(tables.begin(p, input), false));
       const places = [...inputs.keys()];
-      if (behaviour.isAnonymous) places.sort((p, q) => members[p]! - members[q]!);
+      if (tables.isAnonymous) places.sort((p, q) => members[p]! - members[q]!);
       const { size } = this.#states;
       this.#put(
         Int32Array.of(0, this.judge.begin(inputs), ...places.map((p) => members[p]!)),
@@ -144,8 +154,7 @@ export class MergedSearch {
   }
 
   #goOn(state: number, faulty: number): void {
-    const row = this.#states.row(state).slice();
-    for (const branch of this.#branches(row, faulty)) {
+    for (const branch of this.#branches(state, faulty)) {
       for (const picks of this.#picks(branch))
         this.#put(this.#next(branch, picks), faulty + branch.failing.cost, state);
     }
@@ -153,7 +162,7 @@ export class MergedSearch {
 
   #put(row: Int32Array, faulty: number, parent: number): void {
     this.#transitions++;
-    this.behaviour.recorder.noteStep();
+    this.tables.recorder.noteStep();
     const { size } = this.#states;
     const state = this.#states.intern(row);
     if (state < size) return;
@@ -162,16 +171,25 @@ export class MergedSearch {
     this.#layers[faulty]![row[ROUND]!]!.push(state);
   }
 
-  *#branches(row: Int32Array, faulty: number): Generator<Branch> {
-    const { behaviour, judge } = this;
-    const round = row[ROUND]! + 1;
-    const cohorts = cohortsOf(row.subarray(MEMBERS), round, behaviour);
-    const reception = new Reception(behaviour, round, cohorts);
+  *#branches(state: number, faulty: number): Generator<Branch> {
+    const { tables, judge } = this;
+    const round = this.#states.cell(state, ROUND) + 1;
+    const members = this.#members;
+    for (let p = 0; p < members.length; p++) members[p] = this.#states.cell(state, MEMBERS + p);
+    const cohorts = cohortsOf(members, round, tables);
+    const reception = new Reception(tables, round, cohorts, this.#inbox);
     for (const failing of this.#choices.for(cohorts, this.#mostFaulty - faulty)) {
-      let tally = row[TALLY]!;
-      for (const [g, { position, sent }] of cohorts.entries())
+      let tally = this.#states.cell(state, TALLY);
+      for (let g = 0; g < cohorts.length; g++) {
+        const { position, outbox } = cohorts[g]!;
         for (let i = 0; i < failing.crashing[g]!; i++)
-          tally = judge.add(tally, position, behaviour.decisionOf(sent.standing), false);
+          tally = judge.add(
+            tally,
+            position,
+            tables.decisionOf(tables.standingAfter(outbox)),
+            false,
+          );
+      }
       const receivers =
         this.#mostLost > 0
           ? reception.receiversLosing(this.#mostLost)
@@ -186,8 +204,9 @@ export class MergedSearch {
 
   /** The state to which a branch leads where its receivers pick these ways; not a copy. */
   #next({ reception, receivers, tally }: Branch, picks: readonly number[]): Int32Array {
-    const { isAnonymous } = this.behaviour;
-    const row = this.#row.fill(0);
+    const { isAnonymous } = this.tables;
+    const row = this.#row;
+    for (let i = MEMBERS; i < row.length; i++) row[i] = 0;
     row[ROUND] = reception.round;
     row[TALLY] = this.#mostLost > 0 && picks.some((it) => it > 0) ? this.judge.lose(tally) : tally;
     let slot = 0;
@@ -196,18 +215,18 @@ export class MergedSearch {
         const place = isAnonymous ? slot : reception.cohorts[cohort]!.position;
         row[MEMBERS + place] = memberOf(standings[picks[slot++]!]!, isFaulty);
       }
-    if (isAnonymous) row.subarray(MEMBERS).sort();
+    if (isAnonymous) this.#members.sort();
     return row;
   }
 
   #isBroken(state: number, faulty: number): boolean {
-    const { behaviour, judge } = this;
+    const { tables, judge } = this;
     const row = this.#states.row(state);
     let tally = row[TALLY]!;
-    for (let p = 0; p < behaviour.model.n; p++) {
+    for (let p = 0; p < tables.model.n; p++) {
       const member = row[MEMBERS + p]!;
       if (member === 0) continue;
-      const decision = behaviour.decisionOf(standingOf(member));
+      const decision = tables.decisionOf(standingOf(member));
       tally = judge.add(tally, p, decision, !isFaulty(member));
       const round = unpackDecision(decision)?.round ?? 0;
       if (!isFaulty(member))
@@ -220,25 +239,18 @@ export class MergedSearch {
   #executionTo(state: number): Execution {
     const path: number[] = [];
     for (let at = state; at >= 0; at = this.#parents.at(at)) path.unshift(at);
-    const [start, ...rest] = path.map((it) => this.#states.row(it).slice());
     const { inputs, places } = this.#starts[path[0]!]!;
-    const retelling = new ExecutionBuilder(
-      this.behaviour.model,
-      inputs,
-      places,
-      !!this.judge.visit,
-    );
-    let [row, faulty] = [start!, 0];
-    for (const next of rest) {
-      const step = this.#stepBetween(row, next, faulty);
+    const retelling = new ExecutionBuilder(this.tables.model, inputs, places, !!this.judge.visit);
+    for (let i = 1, faulty = 0; i < path.length; i++) {
+      const step = this.#stepBetween(path[i - 1]!, this.#states.row(path[i]!), faulty);
       retelling.goOn(step);
-      [row, faulty] = [next, faulty + step.failing.cost];
+      faulty += step.failing.cost;
     }
     return retelling.execution;
   }
 
-  #stepBetween(row: Int32Array, next: Int32Array, faulty: number): RetoldRound {
-    for (const branch of this.#branches(row, faulty)) {
+  #stepBetween(state: number, next: Int32Array, faulty: number): RetoldRound {
+    for (const branch of this.#branches(state, faulty)) {
       for (const picks of this.#picks(branch))
         if (this.#next(branch, picks).every((it, i) => it === next[i])) return { ...branch, picks };
     }

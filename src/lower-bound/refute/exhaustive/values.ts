@@ -36,6 +36,8 @@ export class Values {
 
   /** Parts and characters of the value that is being numbered. */
   #size = 0;
+  /** How many parts of objects were read so far: a measure of the time spent here. */
+  partsRead = 0;
 
   /** @param mostParts a value with more parts and characters is refused */
   constructor(readonly mostParts = Number.POSITIVE_INFINITY) {
@@ -109,6 +111,7 @@ export class Values {
     const lock = lockOf(object);
     const content = kind.read(object, lock);
     this.#count(content.length);
+    this.partsRead += content.length;
     const start = this.#end;
     const end = start + 1 + content.length;
     while (end > this.#parts.length) this.#parts = doubled(this.#parts);
@@ -131,12 +134,13 @@ export class Values {
   /** @param met the copies of the objects that were met before in the same value */
   #copy(number: number, met: object[]): object {
     if (number < 0) return met[-1 - number]!;
-    const parts = this.#objects.list((number - 1) / 2);
-    const kind = this.#kinds[parts[0]! >> 2]!;
+    const objects = this.#objects;
+    const head = objects.cell(number >> 1, 0);
+    const kind = this.#kinds[head >> 2]!;
     const content = {
-      length: parts.length - 1,
+      length: objects.lengthOf(number >> 1) - 1,
       copy: (i: number) => {
-        const part = parts[i + 1]!;
+        const part = objects.cell(number >> 1, i + 1);
         return part >= 0 && part % 2 === 0 ? this.#items[part / 2] : this.#copy(part, met);
       },
     };
@@ -144,7 +148,7 @@ export class Values {
     const object = kind.make(content);
     met[place] = object;
     kind.fill(object, content);
-    return locked(object, (parts[0]! & 3) as Lock);
+    return locked(object, (head & 3) as Lock);
   }
 }
 

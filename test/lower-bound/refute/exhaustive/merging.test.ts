@@ -19,6 +19,7 @@ import { faultsOf } from '../../../oracle/faults.js';
 import { type Decisions, isBroken, run } from '../../../oracle/run.js';
 import { isCorrect } from '../../../oracle/views.js';
 import { PROCESS_FAILURES, type ProcessFailures } from '../../../process-failures.js';
+import { searchBy } from './by-tables.js';
 import { aDraw, inStyle } from './styles.js';
 
 /** n, f, rounds and values for which there are few executions, and those with some hundreds. */
@@ -105,8 +106,8 @@ function expectSameVerdict(
   model: Model,
   problem: Problem,
   outcomes = outcomesOf(algorithm, model),
+  merged = exhaust(algorithm, model, problem, 1e6, Recorder.sized(model)),
 ): void {
-  const merged = exhaust(algorithm, model, problem, 1e6, Recorder.sized(model));
   const { fewest, lastDecisions } = judgeEach(outcomes, model, problem);
   if (merged.kind === 'through')
     expect([fewest, merged.lastDecisions]).toEqual([Number.POSITIVE_INFINITY, lastDecisions]);
@@ -121,6 +122,16 @@ function expectSameVerdict(
 law([fc.record({ draw: aDraw, model: aModel, problem: aProblem })], { numRuns: 1000 })(
   'merged executions get the verdict that each of them gets for itself',
   ({ draw, model, problem }) => expectSameVerdict(inStyle(draw, model.rounds), model, problem),
+  300_000,
+);
+
+law([aDraw, aModel, aProblem], { numRuns: 300 })(
+  'so they do where only equal histories are merged',
+  (draw, model, problem) => {
+    const algorithm = inStyle(draw, model.rounds);
+    const merged = searchBy('histories', algorithm, model, problem);
+    expectSameVerdict(algorithm, model, problem, undefined, merged);
+  },
   300_000,
 );
 

@@ -3,11 +3,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Algorithm, Received } from '../../../../src/lower-bound/refute/algorithm.js';
 import { canonicalExecutions } from '../../../../src/lower-bound/refute/canonical.js';
+import { Opaque } from '../../../../src/lower-bound/refute/exhaustive/kind.js';
 import { CONSENSUS } from '../../../../src/lower-bound/refute/property.js';
 import { refute } from '../../../../src/lower-bound/refute/refute.js';
 import { law } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
 import { exhaustive } from '../request.js';
+import { searchBy } from './by-tables.js';
 
 /** Two things that look alike, and how a module tells the second one apart. */
 interface Mark {
@@ -320,6 +322,15 @@ law(
   },
   600_000,
 );
+
+test.each(Object.keys(MARKS))('a search by histories does not overlook %s', (name) => {
+  const algorithm = noticing(MARKS[name]!, { process: 0, round: 1, heard: 1 << 2, seen: 1 });
+  try {
+    expect(searchBy('histories', algorithm, { n: 3, f: 1, rounds: 2 }).kind).toBe('broken');
+  } catch (error) {
+    if (!(error instanceof Opaque)) throw error;
+  }
+});
 
 test('a text of its inbox tells an algorithm the senders', () => {
   const reading: Algorithm<{ readonly least: number; readonly isRare: boolean }, number> = {

@@ -1,0 +1,233 @@
+import { IntList } from '../../../collections/int-list.js';
+import { Rows } from '../../../collections/rows.js';
+import type { Value } from '../../../kernel/model/execution.js';
+import type { Work } from '../../../work.js';
+import type { Received } from '../algorithm.js';
+import { NotData } from '../message.js';
+import { MessageNumbers } from './message-numbers.js';
+import { RepeatSample } from './repeat-sample.js';
+import { MOST_REPEATED, type Outbox, StepTables } from './step-tables.js';
+import type { PackedDecision } from './tally.js';
+
+/**
+ * A history is the history before, and the inbox. Before round 1 it is `START`, the process and its
+ * input. A decision after the last round is kept in the same table, behind `END`.
+ */
+const [START, END] = [-1, -2];
+const UNSENT = -1;
+
+/** This many messages are kept as objects. */
+const MOST_ENTRIES = 1 << 12;
+
+/**
+ * Tables for an algorithm that keeps all that it hears. Its states are large and seldom equal, so
+ * they are not compared, copied or stored. A standing is a process's history: its input, and its
+ * inbox in each round. Where the state is needed, the process is run again from `init`, with all
+ * calls of a real run. So nothing is merged but equal views. @lemma L1
+ */
+export class Histories extends StepTables {
+  /** Tells whether comparing states would pay after all. */
+  readonly sample = new RepeatSample();
+  readonly #messages = new MessageNumbers();
+  readonly #key = new Int32Array(Math.max(this.model.n, 2) + 1);
+  readonly #histories = new Rows(this.#key.length);
+  readonly #decisions = new IntList();
+  readonly #outboxes = new IntList();
+  /** The standing after the last round, by decision. */
+  readonly #ends: number[] = [];
+  readonly #sent = new Int32Array(this.model.n);
+  readonly #entries = new Map<number, Received<unknown>>();
+  /** For each process the state that has sent last. The first receipt after that takes it. */
+  readonly #spare: ({ readonly history: number; readonly state: unknown } | undefined)[] = [];
+
+  constructor({ algorithm, model, recorder, values }: StepTables) {
+    super(algorithm, model, false, recorder, values);
+  }
+
+  get size(): number {
+    return this.#histories.size;
+  }
+
+  begin(process: number, input: Value): number {
+    this.#key.fill(0).set([START, process, input]);
+    return this.#enter(process, 0, 0);
+  }
+
+  send(history: number, sender: number, round: number): Outbox {
+    if (this.#outboxes.at(history) === UNSENT) {
+      const state = this.#replay(history, sender, round - 1);
+      this.#outboxes.set(history, this.addOutbox(history, this.#sendFrom(state, sender, round)));
+      this.#spare[sender] = { history, state };
+    }
+    return this.#outboxes.at(history);
+  }
+
+  receive(history: number, round: number, inbox: Int32Array, process: number): number {
+    this.#key[0] = history;
+    this.#key[2] = 0;
+    for (let from = 0; from < inbox.length; from++) this.#key[1 + from] = inbox[from]!;
+    return this.#enter(process, round, this.decisionOf(history));
+  }
+
+  decisionOf(history: number): PackedDecision {
+    return this.#decisions.at(history);
+  }
+
+  stateOf(history: number): unknown {
+    return this.#replay(history, ...this.#placeOf(history), true);
+  }
+
+  isStanding(history: number, state: unknown, round: number, decided: PackedDecision): boolean {
+    if (this.decide(state, round, decided) !== this.decisionOf(history)) return false;
+    if (round === this.model.rounds) return true;
+    return this.values.numberOf(state) === this.values.numberOf(this.stateOf(history));
+  }
+
+  numberOfMessage(message: unknown): number {
+    return this.#messages.numberOf(message);
+  }
+
+  copyOfMessage(number: number): unknown {
+    return this.#messages.copyOf(number);
+  }
+
+  *isRepeatable(): Work<boolean> {
+    const step = Math.ceil(this.size / MOST_REPEATED);
+    for (let history = this.size - 1, done = 0; history >= 0; history -= step) {
+      if (++done % 64 === 0) yield 0;
+      if (this.#histories.cell(history, 0) === END) continue;
+      this.recorder.noteStep();
+      const [process, round] = this.#placeOf(history);
+      const state = this.#arrive(history, process, round, false);
+      if (this.decide(state, round, this.#decidedBefore(history)) !== this.decisionOf(history))
+        return false;
+      const outbox = this.#outboxes.at(history);
+      if (outbox !== UNSENT && !this.hasMessages(outbox, this.#sendFrom(state, process, round + 1)))
+        return false;
+    }
+    return true;
+  }
+
+  /** The standing for the history in `#key`. Its state is made only if it must decide now. */
+  #enter(process: number, round: number, decided: PackedDecision): number {
+    const history = this.#histories.intern(this.#key);
+    const isOver = round === this.model.rounds;
+    if (history === this.#decisions.size) {
+      this.recorder.noteStep();
+      const isNeeded = isOver || this.isAsked(round, decided);
+      const state = isNeeded ? this.#arrive(history, process, round, false) : undefined;
+      this.#add(this.decide(state, round, decided));
+      if (!isOver && this.sample.wants(round))
+        this.sample.add(round, process, this.#numberOfState(history));
+    }
+    return isOver ? this.#endWith(this.decisionOf(history)) : history;
+  }
+
+  #numberOfState(history: number): number {
+    return this.values.numberOfAnswer(this.stateOf(history), this.stateOf(history));
+  }
+
+  #endWith(decision: PackedDecision): number {
+    if (this.#ends[decision] === undefined) {
+      this.#key.fill(0).set([END, decision]);
+      this.#ends[decision] = this.#histories.intern(this.#key);
+      this.#add(decision);
+    }
+    return this.#ends[decision];
+  }
+
+  #add(decision: PackedDecision): void {
+    this.#decisions.push(decision);
+    this.#outboxes.push(UNSENT);
+  }
+
+  #placeOf(history: number): [process: number, round: number] {
+    let [first, round] = [history, 0];
+    for (; this.#histories.cell(first, 0) !== START; round++)
+      first = this.#histories.cell(first, 0);
+    return [this.#histories.cell(first, 1), round];
+  }
+
+  #decidedBefore(history: number): PackedDecision {
+    const before = this.#histories.cell(history, 0);
+    return before === START ? 0 : this.decisionOf(before);
+  }
+
+  /** The state at the end of the round. `isApart`: it shares no message with another state. */
+  #replay(history: number, process: number, round: number, isApart = false): unknown {
+    const state = this.#arrive(history, process, round, isApart);
+    if (this.decide(state, round, this.#decidedBefore(history)) !== this.decisionOf(history))
+      throw new Error('it decides differently on the same view');
+    return state;
+  }
+
+  /** The same before it is asked for its decision, which may change it. */
+  #arrive(history: number, process: number, round: number, isApart: boolean): unknown {
+    const { n, f } = this.model;
+    const histories = this.#histories;
+    if (round === 0) {
+      this.recorder.enter('init', process, 0);
+      return this.algorithm.init(process, n, f, histories.cell(history, 2));
+    }
+    const state = this.#afterSending(histories.cell(history, 0), process, round, isApart);
+    const inbox: Received<unknown>[] = [];
+    for (let from = 0; from < n; from++) {
+      const message = histories.cell(history, 1 + from);
+      if (message !== 0)
+        inbox.push(isApart ? this.#newEntry(message, from) : this.#entry(message, from, round));
+    }
+    this.recorder.enter('receive', process, round);
+    return this.deliver(state, round, inbox);
+  }
+
+  #afterSending(history: number, process: number, round: number, isApart: boolean): unknown {
+    const spare = this.#spare[process];
+    if (spare?.history === history && !isApart) {
+      this.#spare[process] = undefined;
+      return spare.state;
+    }
+    const state = this.#replay(history, process, round - 1, isApart);
+    this.recorder.enter('send', process, round);
+    for (let to = 0; to < this.model.n; to++)
+      if (to !== process) this.algorithm.send(state, round, to);
+    return state;
+  }
+
+  /** The message to each process, in a list that the next call overwrites. See `Mailbox.send`. */
+  #sendFrom(state: unknown, process: number, round: number): Int32Array {
+    this.recorder.enter('send', process, round);
+    let last: unknown;
+    let number = 0;
+    for (let to = 0; to < this.model.n; to++) {
+      const message = to === process ? last : this.algorithm.send(state, round, to);
+      if (message !== last) {
+        this.#assertUnchanged(last, number);
+        last = message;
+        number = this.#messages.numberOf(message);
+      }
+      this.#sent[to] = to === process ? 0 : number;
+    }
+    this.#assertUnchanged(last, number);
+    return this.#sent;
+  }
+
+  #assertUnchanged(message: unknown, number: number): void {
+    if (this.#messages.numberOf(message) !== number)
+      throw new NotData('an object that changes after it was sent');
+  }
+
+  /** Sender and round are part of the key, so no process receives one object twice. */
+  #entry(message: number, from: number, round: number): Received<unknown> {
+    const key = (message * this.model.rounds + round) * this.model.n + from;
+    const known = this.#entries.get(key);
+    if (known) return known;
+    if (this.#entries.size === MOST_ENTRIES) this.#entries.clear();
+    const entry = this.#newEntry(message, from);
+    this.#entries.set(key, entry);
+    return entry;
+  }
+
+  #newEntry(message: number, from: number): Received<unknown> {
+    return Object.freeze({ from, message: this.#messages.copyOf(message) });
+  }
+}

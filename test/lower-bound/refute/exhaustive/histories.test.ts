@@ -1,0 +1,114 @@
+import { expect, test } from 'vitest';
+import type { Algorithm } from '../../../../src/lower-bound/refute/algorithm.js';
+import { eig } from '../../../../src/lower-bound/refute/algorithms/eig.js';
+import { exhaust } from '../../../../src/lower-bound/refute/exhaustive/exhaust.js';
+import { CONSENSUS } from '../../../../src/lower-bound/refute/property.js';
+import { Recorder } from '../../../../src/lower-bound/refute/recorder.js';
+import { law } from '../../../law.js';
+import { isBroken, run } from '../../../oracle/run.js';
+import { searchBy } from './by-tables.js';
+import { aDraw, inStyle } from './styles.js';
+
+const MODEL = { n: 4, f: 2, rounds: 3 };
+const SMALL = { n: 3, f: 1, rounds: 2 };
+
+/** The search as users get it. Only histories call `init` thousands of times. */
+function searched(algorithm: Algorithm) {
+  let starts = 0;
+  const init: Algorithm['init'] = (...given) => {
+    starts++;
+    return algorithm.init(...given);
+  };
+  const end = exhaust({ ...algorithm, init }, MODEL, CONSENSUS, 1e6, Recorder.sized(MODEL));
+  return { end, isReplayed: starts > 2000 };
+}
+
+test('an algorithm that keeps all that it hears is searched by histories', () => {
+  expect(searched(eig)).toMatchObject({
+    end: { kind: 'through', extent: { states: 9291 } },
+    isReplayed: true,
+  });
+});
+
+test('a mistake in one view is found, although no inputs in order lead to it', () => {
+  const view = '=1,/0=0,/2=0,/0/2=0,/0/3=1';
+  const slipping: typeof eig = {
+    ...eig,
+    decide: (state) => (state.all.join() === view ? 1 : eig.decide(state)),
+  };
+  const { end, isReplayed } = searched(slipping);
+  if (end.kind !== 'broken') throw new Error(end.kind);
+  expect([end.execution.inputs, isReplayed]).toEqual([[0, 1, 0, 1], true]);
+  expect(isBroken(end.execution, run(slipping, end.execution, MODEL), CONSENSUS)).toBe(true);
+});
+
+test('states that merge only in later rounds are compared after all', () => {
+  const vectors: Algorithm<readonly number[], readonly number[]> = {
+    name: 'floods a long vector',
+    rounds: () => 3,
+    init: (p, _n, _f, input) =>
+      new Array(300)
+        .fill(2)
+        .with(p, input)
+        .with(-1, 2 + p),
+    send: (known) => known.slice(0, 4),
+    receive: (known, _round, inbox) =>
+      known.map((it, p) => (p < 4 ? Math.min(it, ...inbox.map((m) => m.message[p]!)) : it)),
+    decide: (known) => Math.min(...known),
+  };
+  const short: typeof vectors = {
+    ...vectors,
+    init: (...it) => vectors.init(...it).toSpliced(4, 295),
+  };
+  expect(searched(vectors).end).toEqual(searchBy('states', short, MODEL));
+});
+
+law([aDraw], { numRuns: 40 })('with lost messages, both tables give the same verdict', (draw) => {
+  const model = { ...SMALL, failures: 'message-loss' } as const;
+  const algorithm = inStyle(draw, 2);
+  const { kind } = searchBy('states', algorithm, model);
+  expect(searchBy('histories', algorithm, model).kind).toBe(kind);
+});
+
+test('equal messages of different senders or rounds are different objects', () => {
+  const counting: Algorithm<readonly object[], object> = {
+    name: 'counts objects',
+    rounds: () => 2,
+    init: () => [],
+    send: () => ({}),
+    receive: (all, _round, inbox) => [...all, ...inbox.map((it) => it.message)],
+    decide: (all) => (new Set(all).size === all.length ? 0 : undefined),
+  };
+  const problem = { ...CONSENSUS, properties: ['termination'] } as const;
+  expect(searchBy('histories', counting, SMALL, problem).kind).toBe('through');
+});
+
+test('an algorithm that answers differently later, or changes its module, is not proven', () => {
+  let calls = 0;
+  const aging: typeof eig = {
+    ...eig,
+    send: ({ fresh }, round) => (round === 2 ? [...fresh, `${calls++}`] : fresh),
+  };
+  expect(searchBy('histories', aging, SMALL)).toMatchObject({
+    reason: expect.stringContaining('asked again'),
+  });
+  const shared = { starts: 0 };
+  const sharing: typeof eig = {
+    ...eig,
+    init(...given) {
+      shared.starts++;
+      return { ...eig.init(...given), shared };
+    },
+  };
+  expect(searchBy('histories', sharing, SMALL)).toMatchObject({
+    reason: expect.stringContaining('module'),
+  });
+});
+
+test('a message that changes after it was sent is refused', () => {
+  const changing: typeof eig = {
+    ...eig,
+    send: ({ fresh }, _, to) => Object.assign(fresh, [`${to}`]),
+  };
+  expect(() => searchBy('histories', changing, SMALL)).toThrow('changes after it was sent');
+});
