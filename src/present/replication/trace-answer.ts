@@ -1,5 +1,5 @@
 import type { TraceVerdict } from '../../replication/trace/check.js';
-import type { TraceSummary } from '../../replication/trace/checker.js';
+import type { TraceSummary } from '../../replication/trace/summary.js';
 import { grouped } from '../../words/grouped.js';
 import type { Answer, Finding } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
@@ -29,9 +29,10 @@ function textOf(file: string, verdict: TraceVerdict, style: Style): string {
   const diagnostic = renderDiagnostic(verdict.diagnostic, file, style);
   if (verdict.kind === 'incomplete')
     return `${diagnostic}\n${style.warning('incomplete')}: nothing was checked.\n`;
-  return verdict.kind === 'invalid'
-    ? `${diagnostic}\n${style.bad('not a trace')}: nothing was judged.\n`
-    : `${diagnostic}\n${style.bad('rejected')}: ${before(verdict.summary)}.\n`;
+  if (verdict.kind === 'invalid')
+    return `${diagnostic}\n${style.bad('not a trace')}: nothing was judged.\n`;
+  const { summary, remarks = [] } = verdict;
+  return [diagnostic, `${style.bad('rejected')}: ${before(summary)}.`, ...remarks, ''].join('\n');
 }
 
 function before(summary: TraceSummary | undefined): string {
@@ -58,5 +59,11 @@ function dataOf(file: string, verdict: TraceVerdict): object {
           diagnostics: [],
         }
       : { diagnostics: [verdict.diagnostic] };
-  return { verdict: verdict.kind, file, ...summary, ...rest };
+  return {
+    verdict: verdict.kind,
+    file,
+    ...summary,
+    ...rest,
+    ...('remarks' in verdict && { remarks: verdict.remarks }),
+  };
 }

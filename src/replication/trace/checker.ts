@@ -1,31 +1,25 @@
-import { quote } from '../../words/quote.js';
-import type { ReconfigureEvent, RecoverEvent, TraceEvent, TraceHeader } from './event.js';
+import { actsWhileDown, checkCrash } from './crash.js';
+import type {
+  ReconfigureEvent,
+  RecoverEvent,
+  ReportedProposal,
+  TraceEvent,
+  TraceHeader,
+} from './event.js';
 import { votersFault } from './header-fault.js';
 import { checkExecute, checkInstall, checkSnapshot, checkTruncate } from './paxos/execution.js';
 import { checkChosen } from './paxos/learning.js';
-import { checkPrepare, checkPromise } from './paxos/phase-one.js';
+import { checkPrepare, checkPromise, mayKnow } from './paxos/phase-one.js';
 import { checkAccept, checkPropose } from './paxos/phase-two.js';
 import { votersOf } from './paxos/quorum.js';
 import type { ServerRecord } from './paxos/server.js';
 import { beforeFirst, TraceState } from './paxos/state.js';
-import { fault, type TraceFault } from './rule.js';
+import { fault, type TraceFault, unknownServer } from './rule.js';
+import type { TraceSummary } from './summary.js';
 
-/** The size of an accepted trace, or of the part before the first fault. */
-export interface TraceSummary {
-  readonly firstSlot: number;
-  readonly servers: number;
-  readonly events: number;
-  readonly ballots: number;
-  /** How many slots have a chosen value. */
-  readonly chosen: number;
-  /**
-   * Through which slot each server has executed, in the order of the header; the number before the
-   * first slot where it has executed nothing.
-   */
-  readonly executed: readonly { readonly server: string; readonly slot: number }[];
-}
+export type { TraceSummary };
 
-/** Checks the events of a trace one by one against the rules. It must not be used after a fault. */
+/** Checks the events of Multi-Paxos one by one. It must not be used after a fault that is final. */
 export class TraceChecker {
   readonly #state: TraceState;
   #events = 0;
@@ -33,6 +27,8 @@ export class TraceChecker {
 
   /** `headerFault` must accept the header. */
   constructor(header: TraceHeader) {
+    if (header.protocol === 'raft')
+      throw new TypeError('TraceChecker is for Multi-Paxos; checkTrace checks a trace of Raft');
     this.#state = new TraceState(header);
   }
 
@@ -61,6 +57,14 @@ export class TraceChecker {
     return this.#events;
   }
 
+  /** True if a server has accepted a proposal, or can have learnt that it is chosen. */
+  mayReport(name: string, { slot, ballot }: ReportedProposal): boolean {
+    const state = this.#state;
+    const server = state.server(name);
+    const proposal = state.known(slot)?.proposals.find((it) => it.ballot.name === String(ballot));
+    return server !== undefined && proposal !== undefined && mayKnow(state, server, proposal, slot);
+  }
+
   #ofAll(event: SystemEvent, line: number): TraceFault | undefined {
     return event.event === 'truncate'
       ? checkTruncate(this.#state, event, line)
@@ -69,20 +73,10 @@ export class TraceChecker {
 
   #ofServer(event: Exclude<TraceEvent, SystemEvent>, line: number): TraceFault | undefined {
     const server = this.#state.server(event.server);
-    if (server === undefined)
-      return fault(
-        'trace.unknown-server',
-        ['server'],
-        `there is no server ${quote(event.server)} in the header`,
-      );
+    if (server === undefined) return unknownServer(event.server, ['server']);
     if (event.event === 'crash') return checkCrash(server, line);
     if (event.event === 'recover') return checkRecover(this.#state, server, event, line);
-    if (server.isDown) {
-      const message =
-        `${server.name} has an event "${event.event}", but it is down since line ` +
-        `${server.crashedIn}`;
-      return fault('trace.crashed-acts', ['server'], message);
-    }
+    if (server.isDown) return actsWhileDown(server, event.event);
     return this.#ofLiveServer(event, server, line);
   }
 
@@ -104,6 +98,8 @@ export class TraceChecker {
         return checkInstall(this.#state, server, event, line);
       case 'snapshot':
         return checkSnapshot(server, event);
+      default:
+        return fault('trace.protocol', ['event'], 'this is not an event of Multi-Paxos');
     }
   }
 }
@@ -112,18 +108,6 @@ export class TraceChecker {
 type SystemEvent = Extract<TraceEvent, { event: 'truncate' | 'reconfigure' }>;
 
 type LiveEvent = Exclude<TraceEvent, SystemEvent | { event: 'crash' | 'recover' }>;
-
-function checkCrash(server: ServerRecord, line: number): TraceFault | undefined {
-  if (server.isDown)
-    return fault(
-      'trace.crashed-twice',
-      ['server'],
-      `${server.name} crashes, but it is down since line ${server.crashedIn}`,
-    );
-  server.isDown = true;
-  server.crashedIn = line;
-  return undefined;
-}
 
 function checkRecover(
   state: TraceState,

@@ -1,12 +1,7 @@
-/** A request of a client. Client and sequence number identify it. */
-export interface ClientRequest {
-  readonly client: string;
-  readonly sequence: number;
-  readonly command: string;
-}
+import type { RaftEvent, RaftVoters, TermName } from './raft/event.js';
+import type { TraceValue } from './value.js';
 
-/** The value of a slot: a command, a request of a client, or a no-op (null). */
-export type TraceValue = string | null | ClientRequest;
+export type { ClientRequest, TraceValue } from './value.js';
 
 /** A ballot as a trace writes it: `7`, or `5.p1` for round 5 of server p1. */
 export type BallotName = string | number;
@@ -153,17 +148,32 @@ export interface TraceVoting {
  * in a field, or a text with places in it, as in `{round}.{node}`.
  */
 export interface TraceMapping {
+  /** For a log in text: regular expressions whose groups are the fields. The first match counts. */
+  readonly parser?: string | readonly string[];
   /** Where the name of an event stands. */
   readonly event?: string;
   /** What the log calls the events. Lines with other names are passed over. */
-  readonly events?: Readonly<Record<string, TraceEvent['event']>>;
-  /** The place of each field; a field that is not listed has its own name. */
+  readonly events?: Readonly<Record<string, TraceEvent['event'] | RaftEvent['event']>>;
+  /** The place of `field`, or of `event.field`. A field that is not listed has its own name. */
   readonly fields?: Readonly<Record<string, string>>;
 }
 
 /** What must be known of a system before its first event. */
 export interface TraceHeader extends TraceVoting {
   readonly servers: readonly string[];
+  /** Multi-Paxos where left out. */
+  readonly protocol?: 'multi-paxos' | 'raft';
+  /**
+   * Left out, causes stand before their effects. `servers`: only the lines of one server stand in
+   * order. `received`, for Multi-Paxos: messages are logged where they arrive.
+   */
+  readonly order?: 'servers' | 'received';
+  /** Raft: who votes at first; all servers where left out. */
+  readonly voters?: RaftVoters;
+  /** Raft: the last entry that all servers have, committed, before the first line. */
+  readonly start?: { readonly index: number; readonly term: TermName };
+  /** Raft: the events that this log never has. */
+  readonly without?: readonly RaftEvent['event'][];
   /**
    * Whose state survives a crash: that of acceptors (the default), or also that of proposers, which
    * then go on in their old ballots.

@@ -1,7 +1,7 @@
-import type { ClientRequest, TraceEvent } from './event.js';
+import type { ClientRequest } from './value.js';
 
 /** A field of an event: its JSON Schema, and the same as a function, which is much faster. */
-interface Field {
+export interface Field {
   readonly schema: object;
   readonly isValid: (value: unknown) => boolean;
 }
@@ -11,15 +11,10 @@ export const name: Field = {
   isValid: (value) => typeof value === 'string' && value !== '',
 };
 
-const whole = (minimum: number, description: string): Field => ({
+export const whole = (minimum: number, description: string): Field => ({
   schema: { type: 'integer', minimum, maximum: Number.MAX_SAFE_INTEGER, description },
   isValid: (value) => Number.isSafeInteger(value) && (value as number) >= minimum,
 });
-
-const slot = whole(0, 'Slots count from 1, or from "firstSlot" of the header.');
-
-/** No vote counts more than this. */
-const MAX_WEIGHT = 1000;
 
 const PAIR = /^(?:0|[1-9]\d{0,14})\../s;
 
@@ -50,7 +45,7 @@ const REQUEST = {
   command,
 } as const;
 
-const value: Field = {
+export const value: Field = {
   schema: {
     description: 'A command, a request of a client, or null for a no-op.',
     if: { type: 'object' },
@@ -66,167 +61,41 @@ export const list = (item: Field, description: string): Field => ({
   isValid: (items) => Array.isArray(items) && items.every(item.isValid),
 });
 
-const flag: Field = { schema: { type: 'boolean' }, isValid: (it) => typeof it === 'boolean' };
-
-const REPORT = { slot, ballot, value } as const;
-const report: Field = { schema: object(REPORT, []), isValid: (it) => isObject(it, REPORT, []) };
-
-const range = {
-  slots: list(slot, 'These slots; where both fields are left out, all.'),
-  from: whole(0, 'All slots from this one on.'),
-};
-
-const weight = whole(0, 'How much the vote of a server counts.');
-
-/** How much the votes of some servers count. */
-export const weights: Field = {
-  schema: {
-    type: 'object',
-    additionalProperties: { type: 'integer', minimum: 0, maximum: MAX_WEIGHT },
-    description: 'How much the vote of a server counts; 1 where left out.',
-  },
-  isValid: (it) =>
-    typeof it === 'object' &&
-    it !== null &&
-    !Array.isArray(it) &&
-    Object.values(it).every((own) => weight.isValid(own) && (own as number) <= MAX_WEIGHT),
-};
-
-const size = whole(0, 'How many servers make a quorum, or how much weight.');
-const SIZES = { promises: size, accepts: size } as const;
-
-export const quorum: Field = {
-  schema: {
-    description: 'One size for both phases, or one for each. A majority where left out.',
-    if: { type: 'object' },
-    // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
-    then: object(SIZES, []),
-    else: size.schema,
-  },
-  isValid: (it) => size.isValid(it) || isObject(it, SIZES, []),
-};
-
 type Fields = Readonly<Record<string, Field>>;
 
 interface Shape {
   readonly fields: Fields;
   readonly optional: readonly string[];
+  /** Two optional fields that mean nothing without each other. */
+  readonly pair?: readonly [string, string];
   readonly description: string;
 }
 
-const by = { server: name };
-const proposal = { ...by, ballot, slot, value };
-
-/** What events of each kind have. */
-const SHAPES: Readonly<Record<TraceEvent['event'], Shape>> = {
-  prepare: {
-    description: 'A proposer begins phase 1 of a ballot.',
-    fields: { ...by, ballot, ...range },
-    optional: ['slots', 'from'],
-  },
-  promise: {
-    description:
-      'An acceptor promises to accept nothing below the ballot any more in these slots, ' +
-      'and reports what it has accepted there.',
-    fields: {
-      ...by,
-      ballot,
-      ...range,
-      accepted: list(
-        report,
-        'Per slot, the proposal with the highest ballot; none where left out.',
-      ),
-    },
-    optional: ['slots', 'from', 'accepted'],
-  },
-  propose: {
-    description: 'A proposer begins phase 2 in a slot.',
-    fields: {
-      ...proposal,
-      promises: list(
-        name,
-        'The quorum of promises that the value rests on; where left out, any will do.',
-      ),
-    },
-    optional: ['promises'],
-  },
-  accept: { description: 'An acceptor accepts a value.', fields: proposal, optional: [] },
-  chosen: {
-    description: 'A server learns what was chosen.',
-    fields: proposal,
-    optional: ['ballot'],
-  },
-  execute: {
-    description:
-      'A replica executes the command of a slot; skipped: it passes a request that it ' +
-      'has applied before.',
-    fields: { ...by, slot, value, skipped: flag },
-    optional: ['skipped'],
-  },
-  crash: { description: 'A server crashes.', fields: by, optional: [] },
-  recover: {
-    description: 'A server comes back. Promises and what it accepted stand in stable storage.',
-    fields: {
-      ...by,
-      executed: whole(
-        -1,
-        'Through which slot its state machine survived; as it was where left out.',
-      ),
-    },
-    optional: ['executed'],
-  },
-  install: {
-    description: 'A server takes over the state after a slot from another.',
-    fields: { ...by, slot },
-    optional: [],
-  },
-  snapshot: {
-    description:
-      'A server keeps the state after a slot, and forgets what it has accepted through it.',
-    fields: { ...by, slot },
-    optional: [],
-  },
-  reconfigure: {
-    description: 'Other servers vote from a slot on, as the chosen command of a lower slot says.',
-    fields: {
-      slot,
-      command: slot,
-      acceptors: list(name, 'The servers that vote.'),
-      weights,
-      quorum,
-    },
-    optional: ['weights', 'quorum'],
-  },
-  truncate: {
-    description: 'Nothing about the slots through this one follows.',
-    fields: { slot },
-    optional: [],
-  },
-};
+/** What the events of a protocol have, by their names. */
+export type EventShapes = Readonly<Record<string, Shape>>;
 
 const NOTE: Field = {
   schema: { description: 'Text for the reader; never looked at.', type: 'string' },
   isValid: command.isValid,
 };
 
-/** The same with the fields that all events have. */
-export const EVENT_FIELDS: Readonly<Record<string, Shape>> = Object.fromEntries(
-  Object.entries(SHAPES).map(([kind, { fields, optional, description }]) => {
-    const event: Field = { schema: { const: kind }, isValid: (it) => it === kind };
-    return [
-      kind,
-      { fields: { event, ...fields, note: NOTE }, optional: [...optional, 'note'], description },
-    ];
-  }),
-);
-
-const BY_KIND = new Map(Object.entries(EVENT_FIELDS));
+/** Adds the fields that all events have. */
+export function eventShapes<Kind extends string>(own: Readonly<Record<Kind, Shape>>): EventShapes {
+  return Object.fromEntries(
+    Object.entries<Shape>(own).map(([kind, shape]) => {
+      const event: Field = { schema: { const: kind }, isValid: (it) => it === kind };
+      const fields = { event, ...shape.fields, note: NOTE };
+      return [kind, { ...shape, fields, optional: [...shape.optional, 'note'] }];
+    }),
+  );
+}
 
 /** Has it the fields of an event, and no others? */
-export function isTraceEvent(it: unknown): it is TraceEvent {
-  if (typeof it !== 'object' || it === null) return false;
-  const shape = BY_KIND.get((it as { event?: unknown }).event as string);
-  return shape !== undefined && isObject(it, shape.fields, shape.optional);
+export function isEventOf(shapes: EventShapes, it: object): boolean {
+  const { event } = it as { readonly event?: unknown };
+  if (typeof event !== 'string' || !Object.hasOwn(shapes, event)) return false;
+  const { fields, optional, pair } = shapes[event]!;
+  return isObject(it, fields, optional) && (!pair || pair[0] in it === pair[1] in it);
 }
 
 /** Is it a request of a client, with nothing but its three fields? */
@@ -234,7 +103,7 @@ export function isRequest(it: unknown): it is ClientRequest {
   return isObject(it, REQUEST, []);
 }
 
-function isObject(it: unknown, fields: Fields, optional: readonly string[]): boolean {
+export function isObject(it: unknown, fields: Fields, optional: readonly string[]): boolean {
   if (typeof it !== 'object' || it === null || Array.isArray(it)) return false;
   let count = 0;
   for (const key in it) {

@@ -1,17 +1,28 @@
 import { quote } from '../../words/quote.js';
 import type { TraceHeader, TraceVoting } from './event.js';
 import { doMeet, type Voters, votersOf, weightOf } from './paxos/quorum.js';
+import { EVENT_FIELDS, PAXOS_HEADER } from './paxos/shapes.js';
 import { firstBallotFault, placesOf } from './paxos/state.js';
-import { fault, type TraceFault } from './rule.js';
+import { RAFT_FIELDS, RAFT_HEADER } from './raft/shapes.js';
+import { ownerOf } from './raft/state.js';
+import { fault, type TraceFault, unknownServer } from './rule.js';
 
 /** The most servers of a trace: more than any system has for one log. */
-const MAX_SERVERS = 1000;
+export const MAX_SERVERS = 1000;
+
+/** The most servers whose lines may wait: each event makes all of them try again. */
+const MAX_WAITING = 100;
 
 /** What is wrong with a header, or why its quorums are unsafe. */
 export function headerFault(header: TraceHeader): TraceFault | undefined {
   const { servers } = header;
   return (
     tooManyOrTwice(servers) ??
+    ofOtherProtocol(header) ??
+    orderFault(header) ??
+    parserFault(header) ??
+    unknown(servers, header.voters?.flat(), ['voters']) ??
+    unknown(servers, [ownerOf(header.start?.term) ?? []].flat(), ['start', 'term']) ??
     votersFault(servers, header) ??
     unknown(servers, header.roles?.proposers, ['roles', 'proposers']) ??
     firstBallotFault(header)
@@ -29,6 +40,39 @@ export function votersFault(
     unknown(servers, Object.keys(voting.weights ?? {}), ['weights']) ??
     quorumFault(votersOf(servers, voting), voting)
   );
+}
+
+function ofOtherProtocol(header: TraceHeader): TraceFault | undefined {
+  const isRaft = header.protocol === 'raft';
+  const belongs = isRaft
+    ? 'belongs to Multi-Paxos, but the header says "protocol":"raft"'
+    : 'belongs to Raft, but the header does not say "protocol":"raft"';
+  const field = Object.keys(isRaft ? PAXOS_HEADER : RAFT_HEADER).find((it) => it in header);
+  if (field) return fault('trace.protocol', [field], `the field "${field}" ${belongs}`);
+  for (const [name, kind] of Object.entries(header.mapping?.events ?? {}))
+    if (!Object.hasOwn(isRaft ? RAFT_FIELDS : EVENT_FIELDS, kind))
+      return fault('trace.protocol', ['mapping', 'events', name], `the event "${kind}" ${belongs}`);
+  return undefined;
+}
+
+function orderFault({ order, protocol, servers }: TraceHeader): TraceFault | undefined {
+  if (order === 'received' && protocol === 'raft') {
+    const message = 'in a log of Raft each server tells its own events; its order can be "servers"';
+    return fault('trace.order', ['order'], message);
+  }
+  if (order !== 'servers' || servers.length <= MAX_WAITING) return undefined;
+  return fault('trace.order', ['order'], `this order is for at most ${MAX_WAITING} servers`);
+}
+
+function parserFault({ mapping }: TraceHeader): TraceFault | undefined {
+  for (const [i, source] of [mapping?.parser ?? []].flat().entries()) {
+    try {
+      new RegExp(source);
+    } catch (error) {
+      return fault('trace.mapping', ['mapping', 'parser', i], (error as SyntaxError).message);
+    }
+  }
+  return undefined;
 }
 
 function tooManyOrTwice(servers: readonly string[]): TraceFault | undefined {
@@ -52,8 +96,7 @@ function unknown(
   const places = placesOf(servers);
   const i = names.findIndex((name) => !places.has(name));
   if (i < 0) return undefined;
-  const message = `there is no server ${quote(names[i])} in the header`;
-  return fault('trace.unknown-server', [...path, path[0] === 'weights' ? names[i]! : i], message);
+  return unknownServer(names[i]!, [...path, path[0] === 'weights' ? names[i]! : i]);
 }
 
 function quorumFault(voters: Voters, { roles }: TraceVoting): TraceFault | undefined {

@@ -1,70 +1,129 @@
 import type { Path } from '../../kernel/model/model.js';
 import { sortedJson } from '../../words/json.js';
 import type { TraceMapping } from './event.js';
-import { EVENT_FIELDS, isRequest, isTraceEvent } from './fields.js';
+import { type EventShapes, isEventOf, isRequest } from './fields.js';
+import { commandIn, fieldIn, listIn, reportsIn, scalarIn } from './text-values.js';
 
 type Entries = Readonly<Record<string, unknown>>;
+type Getter = (line: unknown) => unknown;
 
-/**
- * A line of the user's own log as an event of a trace; undefined if it is not about the protocol.
- * Whether an event that the mapping names has all its fields is checked afterwards.
- */
-export function mapped(line: unknown, mapping: TraceMapping): Entries | undefined {
-  const own = nameIn(line, mapping);
-  if (own === undefined) return undefined;
-  const { events } = mapping;
-  if (events === undefined) return eventOf(own, line, mapping);
-  if (Object.hasOwn(events, own)) return eventOf(events[own]!, line, mapping);
-  // A mapping may leave out the events that the log calls as we do. Other lines can have such a
-  // name by chance.
-  if (Object.values<string>(events).includes(own)) return undefined;
-  const event = eventOf(own, line, mapping);
-  return isTraceEvent(event) ? event : undefined;
+/** Reads the lines of a log that was not written for this as the events of a protocol. */
+export class Mapper {
+  readonly #name: Getter;
+  readonly #kinds: ReadonlyMap<string, (line: unknown) => Entries>;
+  readonly #report: (report: unknown) => Entries;
+
+  constructor(
+    readonly mapping: TraceMapping,
+    readonly shapes: EventShapes,
+  ) {
+    this.#name = getterOf(mapping.event ?? 'event');
+    this.#report = this.#readerOf('accepted', ['slot', 'ballot', 'value']);
+    this.#kinds = new Map(
+      Object.entries(shapes).map(([kind, { fields }]) => [
+        kind,
+        this.#readerOf(
+          kind,
+          Object.keys(fields).filter((it) => it !== 'note'),
+        ),
+      ]),
+    );
+  }
+
+  /** What the log calls the event in a line; undefined if the line has no such field. */
+  nameIn(line: unknown): string | undefined {
+    const name = this.#name(line);
+    return typeof name === 'string' || typeof name === 'number' ? String(name) : undefined;
+  }
+
+  /**
+   * The event in a line with this name; undefined if it is not about the protocol. Whether an event
+   * that the mapping names has all its fields is checked afterwards.
+   */
+  eventIn(line: unknown, name: string): Entries | undefined {
+    const { events } = this.mapping;
+    if (events === undefined) return this.#kinds.get(name)?.(line);
+    if (Object.hasOwn(events, name)) return this.#kinds.get(events[name]!)?.(line);
+    // A mapping may leave out the events that the log calls as we do. Other lines can have such a
+    // name by chance.
+    if (Object.values<string>(events).includes(name)) return undefined;
+    const event = this.#kinds.get(name)?.(line);
+    return event && isEventOf(this.shapes, event) ? event : undefined;
+  }
+
+  /** Where a field of an event stands in the line that it was made from. */
+  originalPath(kind: string, path: Path): Path {
+    return path.flatMap((key, i): Path => {
+      if (typeof key === 'number') return [key];
+      const own = this.#placeOf(i === 0 ? kind : 'accepted', key);
+      return (PLACE.exec(own)?.[1] ?? own).split('.');
+    });
+  }
+
+  #placeOf(kind: string, field: string): string {
+    const fields = new Map(Object.entries(this.mapping.fields ?? {}));
+    return fields.get(`${kind}.${field}`) ?? fields.get(field) ?? field;
+  }
+
+  #readerOf(kind: string, fields: readonly string[]): (line: unknown) => Entries {
+    const getters = fields.map((field) => ({ field, get: getterOf(this.#placeOf(kind, field)) }));
+    return (line) => {
+      const event: Record<string, unknown> = {};
+      for (const { field, get } of getters) {
+        const found = field === 'event' ? kind : this.#converted(field, get(line));
+        if (found !== undefined) event[field] = found;
+      }
+      return event;
+    };
+  }
+
+  /** Names are texts, commands may be anything, and reports have fields of their own. */
+  #converted(field: string, found: unknown): unknown {
+    switch (field) {
+      case 'value':
+        return commandOf(this.mapping.parser ? commandIn(found) : found);
+      case 'server':
+      case 'candidate':
+        return serverName(found);
+      case 'promises':
+      case 'acceptors':
+      case 'voters':
+        return each(listIn(found), (it) => each(serverName(it), serverName));
+      case 'slots':
+        return each(listIn(found), scalarIn);
+      case 'accepted':
+        return each(reportsIn(found), (it) => this.#reportOf(it));
+      default:
+        return scalarIn(found);
+    }
+  }
+
+  #reportOf(report: unknown): Entries {
+    if (!Array.isArray(report)) return this.#report(report);
+    const [slot, ballot, value] = report;
+    return {
+      slot: scalarIn(slot),
+      ballot: scalarIn(ballot),
+      value: this.#converted('value', value),
+    };
+  }
 }
 
-/** What the log calls the event in a line; undefined if the line has no such field. */
-export function nameIn(line: unknown, { event = 'event' }: TraceMapping): string | undefined {
-  const name = valueAt(line, event);
-  return typeof name === 'string' || typeof name === 'number' ? String(name) : undefined;
+const PLACE = /\{([^{}]*)\}/;
+
+/** Finds what stands at `a.b` of a line, or the text `{a}.{b}` with these places filled in. */
+function getterOf(place: string): Getter {
+  const keys = place.split('.');
+  if (!PLACE.test(place)) return (line) => keys.reduce(fieldIn, line);
+  const parts = place.split(PLACE).map((part, i): Getter => (i % 2 ? getterOf(part) : () => part));
+  return (line) => {
+    const texts = parts.map((get) => textOf(get(line)));
+    return texts.includes(undefined) ? undefined : texts.join('');
+  };
 }
 
-/** Where a field of an event stands in the line that it was made from. */
-export function originalPath(path: Path, { fields = {} }: TraceMapping): Path {
-  return path.flatMap((key): Path => {
-    if (typeof key === 'number') return [key];
-    const own = fields[key] ?? key;
-    return (PLACE.exec(own)?.[1] ?? own).split('.');
-  });
-}
-
-const PLACE = /\{([^}]*)\}/;
-const PLACES = new RegExp(PLACE, 'g');
-
-function eventOf(event: string, line: unknown, mapping: TraceMapping): Entries | undefined {
-  if (!Object.hasOwn(EVENT_FIELDS, event)) return undefined;
-  const names = Object.keys(EVENT_FIELDS[event]!.fields);
-  const fields = names.filter((it) => it !== 'event' && it !== 'note');
-  return { event, ...fieldsOf(line, fields, mapping) };
-}
-
-function fieldsOf(line: unknown, names: readonly string[], mapping: TraceMapping): Entries {
-  return Object.fromEntries(
-    names.flatMap((name) => {
-      const found = converted(valueAt(line, mapping.fields?.[name] ?? name), name, mapping);
-      return found === undefined ? [] : [[name, found]];
-    }),
-  );
-}
-
-/** Names are texts, commands may be anything, and reports have fields of their own. */
-function converted(found: unknown, name: string, mapping: TraceMapping): unknown {
-  if (name === 'value') return commandOf(found);
-  if (name === 'server') return serverName(found);
-  if (!Array.isArray(found)) return found;
-  if (name === 'promises' || name === 'acceptors') return found.map(serverName);
-  return name === 'accepted'
-    ? found.map((it) => fieldsOf(it, ['slot', 'ballot', 'value'], mapping))
-    : found;
+function each(found: unknown, convert: (item: unknown) => unknown): unknown {
+  return Array.isArray(found) ? found.map(convert) : found;
 }
 
 function serverName(found: unknown): unknown {
@@ -94,19 +153,4 @@ const DEEPEST = 1000;
 function isNested(value: unknown, levels: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
   return levels === 0 || Object.values(value).some((it) => isNested(it, levels - 1));
-}
-
-/** What stands at `a.b` of a line, or the text `{a}.{b}` with these places filled in. */
-function valueAt(line: unknown, place: string): unknown {
-  if (!PLACE.test(place)) return place.split('.').reduce(fieldOf, line);
-  const keys = [...place.matchAll(PLACES)].map(([, key = '']) => key);
-  const parts = new Map(keys.map((key) => [key, textOf(valueAt(line, key))]));
-  if ([...parts.values()].includes(undefined)) return undefined;
-  return place.replace(PLACES, (_, key: string) => parts.get(key)!);
-}
-
-function fieldOf(value: unknown, key: string): unknown {
-  return typeof value === 'object' && value !== null && Object.hasOwn(value, key)
-    ? (value as Entries)[key]
-    : undefined;
 }

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
+import { groupedCount } from '../../words/count.js';
 import { list } from '../../words/list.js';
 import { quote } from '../../words/quote.js';
 import type { TraceMapping } from './event.js';
@@ -11,7 +12,12 @@ const MOST_SHOWN = 9;
 
 /** The lines of a log that tell no event of the protocol. */
 export class PassedLines {
+  /** How many have a name that the mapping does not know, or none. */
   count = 0;
+  /** The lines of plain text, which no expression matches. */
+  readonly text = { count: 0, first: 0 };
+  /** The line in which the last object begins, if it is cut off. */
+  cutOff: number | undefined;
   /** The first different names that the log has for them. */
   readonly names = new Set<string>();
   #first: { readonly line: number; readonly fields: readonly string[] } | undefined;
@@ -22,8 +28,32 @@ export class PassedLines {
     if (name !== undefined && this.names.size < MOST_NAMES) this.names.add(name);
   }
 
+  addText(line: number): void {
+    this.text.count++;
+    this.text.first ||= line;
+  }
+
+  /** A sentence for each kind of line that could not be read. */
+  get remarks(): readonly string[] {
+    const { count, first } = this.text;
+    const more = count > 1 ? ` and ${groupedCount(count - 1, 'more line')}` : '';
+    return [
+      ...(count > 0 ? [`Passed over as plain text: line ${first}${more}.`] : []),
+      ...(this.cutOff ? [`Passed over: line ${this.cutOff}, which is cut off.`] : []),
+    ];
+  }
+
   /** Why a log has been read to its end without an event, as far as can be told. */
-  whyUnchecked({ event = 'event', events = {} }: TraceMapping = {}): Diagnostic {
+  whyUnchecked({ event = 'event', events = {}, parser }: TraceMapping = {}): Diagnostic {
+    if (this.count === 0 && this.text.count > 0)
+      return {
+        code: 'trace.unchecked',
+        at: { line: this.text.first, column: 1 },
+        message: parser ? 'the parser matches no line' : 'the log is plain text, and has no parser',
+        hint:
+          'a parser is a regular expression whose groups are the fields, as in ' +
+          '"mapping":{"parser":"(?<server>[a-z0-9]+) (?<event>[a-z]+)"} in the header',
+      };
     const { line, fields } = this.#first ?? { line: 1, fields: [] };
     return {
       code: 'trace.unchecked',

@@ -7,22 +7,30 @@ import {
   refused,
 } from '../../input/diagnostic.js';
 import { formatValidator } from '../../input/document.js';
-import { LineCutter, LONGEST } from '../../input/lines.js';
-import { locateJson } from '../../input/located.js';
-import { parseQuickly } from '../../input/quick-json.js';
+import { LineCutter } from '../../input/lines.js';
+import { type Located, locateJson } from '../../input/located.js';
 import type { Reader } from '../../input/reader.js';
-import { isBlank } from '../../input/space.js';
-import { bytesOf } from '../../input/utf8.js';
 import { validator } from '../../input/validate.js';
-import { TraceChecker } from './checker.js';
-import type { TraceEvent, TraceHeader, TraceMapping } from './event.js';
-import { isTraceEvent } from './fields.js';
+import { plural } from '../../words/count.js';
+import { list } from '../../words/list.js';
+import { etcdEventIn } from './etcd/event.js';
+import { etcdJudge } from './etcd/judge.js';
+import type { TraceHeader } from './event.js';
+import { type EventReader, etcdReader, eventReader } from './event-reader.js';
 import { headerFault } from './header-fault.js';
-import { mapped, nameIn, originalPath } from './mapping.js';
+import type { TraceJudge } from './judge.js';
+import type { Halt, Logged } from './order.js';
 import { PassedLines } from './passed-lines.js';
+import { paxosJudge } from './paxos/judge.js';
+import { TRACE_RULES } from './paxos/reasons.js';
+import { RaftChecker } from './raft/checker.js';
+import { RaftHistory } from './raft/history.js';
+import { raftJudge } from './raft/judge.js';
+import { type LogRecord, placeIn } from './record.js';
+import { RecordCutter } from './record-cutter.js';
 import { TraceRecorder } from './recorder.js';
-import { isRule, TRACE_RULES, type TraceFault } from './rule.js';
-import { eventSchema, headerSchema } from './schema.js';
+import { isRule } from './rule.js';
+import { headerSchema } from './schema.js';
 
 /**
  * How the reading of a trace ended: all events keep the rules, one breaks a rule, or this is not a
@@ -33,148 +41,165 @@ export type ReadTrace =
   | { readonly kind: 'broken'; readonly diagnostic: Diagnostic }
   | Invalid;
 
-const FIRST_LINE =
-  'a trace begins with a line such as ' +
-  '{"format":"sameview/replication-trace","version":1,"servers":["p0","p1","p2"]}';
-const ONE_PER_LINE = `a trace has one object on each line, as jq -c '.[]' writes them`;
-const wrongFormat = validator(
-  { type: 'object', properties: { format: headerSchema.properties.format }, required: ['format'] },
-  FIRST_LINE,
-);
-const wrongHeader = formatValidator('replication-trace', headerSchema);
-const wrongEvent = validator(eventSchema, '"sameview schema replication-trace" prints the schema');
+export type HeaderResult = { readonly kind: 'header'; readonly header: TraceHeader } | Invalid;
+
+/** What is known of a log before it is read. */
+export interface TraceSettings {
+  /** Left out, the log begins with its header. */
+  readonly header?: TraceHeader | undefined;
+  /** Takes the place of the parser in the mapping of the header. */
+  readonly parser?: readonly string[] | undefined;
+}
 
 /** Reads a header that stands in a file of its own. */
 export function parseHeader(bytes: Uint8Array): HeaderResult {
   const json = locateJson(bytes, START);
   if (json.kind === 'invalid') return json;
-  const wrong = wrongFormat(json) ?? wrongHeader(json);
-  if (wrong) return refused(wrong);
-  const header = json.value as TraceHeader;
-  const broken = headerFault(header);
-  return broken
-    ? invalid(broken.code, json.at(broken.path), broken.message)
-    : { kind: 'header', header };
+  const wrong = headerDiagnostic(json);
+  return wrong ? refused(wrong) : { kind: 'header', header: json.value as TraceHeader };
 }
 
-export type HeaderResult = { readonly kind: 'header'; readonly header: TraceHeader } | Invalid;
-
-/** Reads a trace line by line, and checks each event when it comes. */
+/** Reads a trace of either protocol: lines become records, records events, and these are judged. */
 export class TraceReader implements Reader<ReadTrace> {
   readonly limit = Number.POSITIVE_INFINITY;
-  checker: TraceChecker | undefined;
-  mapping: TraceMapping | undefined;
-  /** The lines that are not events, as the mapping of the header says. */
   readonly passedOver = new PassedLines();
-  /** Notes each event that keeps the rules, if the caller wants to see them. */
+  header: TraceHeader | undefined;
+  judge: TraceJudge | undefined;
+  /** What has happened, if the caller wants to see it: in Multi-Paxos, or in Raft. */
   recorder: TraceRecorder | undefined;
+  history: RaftHistory | undefined;
+  /** The event at which the check has ended. */
+  halt: Halt | undefined;
+  #events: EventReader | undefined;
+  /** Files that were joined may each begin with the header. */
+  #headerText: string | undefined;
+  #hasEvents = false;
+  /** What is wrong with the first record, unless it turns out to precede a trace of etcd. */
+  #stray: Invalid | undefined;
+  readonly #records = new RecordCutter((record) => this.#take(record), this.passedOver);
   readonly #lines = new LineCutter<ReadTrace>((bytes, start, end, line) =>
-    this.#line(bytes.subarray(start, end), line),
+    this.#records.line(bytes.subarray(start, end), line),
   );
 
-  /** With a header, all lines are events. */
   constructor(
-    header?: TraceHeader,
-    readonly isRecorded = false,
+    readonly settings: TraceSettings,
+    readonly isRecorded: boolean,
   ) {
-    if (header !== undefined) this.#begin(header);
+    if (settings.header) this.#begin(settings.header);
   }
 
   write(chunk: Uint8Array): ReadTrace | undefined {
-    return this.#lines.write(chunk);
+    const result = this.#lines.write(chunk);
+    return result && (this.#stray ?? result);
   }
 
   end(): ReadTrace {
-    if (this.checker) return { kind: 'complete' };
-    return invalid('format.syntax', START, 'the input is empty', FIRST_LINE);
+    const cutOff = this.#records.end();
+    if (this.#stray) return this.#stray;
+    if (cutOff && !this.#hasEvents) return cutOff;
+    if (this.judge) return this.#ended(this.judge.order.end()) ?? { kind: 'complete' };
+    const { first } = this.passedOver.text;
+    const message = first ? 'this is text without a header' : 'the input is empty';
+    return invalid('format.syntax', { line: first || 1, column: 1 }, message, FIRST_LINE);
   }
 
-  #line(bytes: Uint8Array, line: number): ReadTrace | undefined {
-    if (isBlank(bytes)) return undefined;
-    if (line === 1 && isStartOfList(bytes))
-      return invalid('format.syntax', START, 'this is a list in JSON', ONE_PER_LINE);
-    if (this.checker === undefined) return this.#header(bytes, line);
-    const event = this.mapping ? this.#mapped(bytes, line, this.mapping) : eventOf(bytes, line);
-    if (event === undefined || 'kind' in event) return event;
-    const broken = this.checker.push(event, line);
-    if (broken === undefined) {
-      this.recorder?.push(event);
-      return undefined;
-    }
-    const path = this.mapping ? originalPath(broken.path, this.mapping) : broken.path;
-    return stopped({ ...broken, path }, bytes, line);
+  #take(record: LogRecord): ReadTrace | undefined {
+    if (record.text === this.#headerText) return undefined;
+    const { header } = this;
+    const mayBeEtcd =
+      !this.#hasEvents && (!header || (header.protocol === 'raft' && !header.mapping));
+    if (mayBeEtcd && etcdEventIn(record.value)) this.#beginEtcd();
+    else if (mayBeEtcd && (this.#stray || isOfLogger(record.value))) return this.#postpone(record);
+    return this.#read(record);
   }
 
-  /** The event that a line of another log tells; undefined if it tells none. */
-  #mapped(
-    bytes: Uint8Array,
-    line: number,
-    mapping: TraceMapping,
-  ): TraceEvent | Invalid | undefined {
-    const json = parseQuickly(bytes, LONGEST);
-    if (json === undefined) return locateJson(bytes, { line, column: 1 }) as Invalid;
-    const event = mapped(json, mapping);
-    if (event === undefined) this.passedOver.add(json, nameIn(json, mapping), line);
-    return event === undefined || isTraceEvent(event) ? event : incomplete(event, bytes, line);
+  #read(record: LogRecord): ReadTrace | undefined {
+    if (this.#events === undefined) return this.#readHeader(record);
+    const logged = this.#events.read(record);
+    if (logged === undefined || 'kind' in logged) return logged;
+    this.#hasEvents = true;
+    return this.#ended(this.judge!.order.add(logged as Logged<never>));
   }
 
-  #begin(header: TraceHeader): void {
-    this.checker = new TraceChecker(header);
-    this.mapping = header.mapping;
-    if (this.isRecorded) this.recorder = new TraceRecorder(header);
+  #postpone(record: LogRecord): Invalid | undefined {
+    this.#stray ??= this.#read(record) as Invalid;
+    this.passedOver.addText(record.line);
+    return this.passedOver.text.count > MOST_BEFORE_ETCD ? this.#stray : undefined;
   }
 
-  #header(bytes: Uint8Array, line: number): ReadTrace | undefined {
-    const json = locateJson(bytes, { line, column: 1 });
-    if (json.kind === 'invalid') return json;
-    const wrong = wrongFormat(json) ?? wrongHeader(json);
+  #readHeader(record: LogRecord): ReadTrace | undefined {
+    const { value, text } = record;
+    const wrong = headerDiagnostic({ kind: 'value', value, at: (path) => placeIn(record, path) });
+    if (wrong?.code === 'trace.quorums-disjoint')
+      return { kind: 'broken', diagnostic: { ...wrong, hint: TRACE_RULES[wrong.code] } };
     if (wrong) return refused(wrong);
-    const header = json.value as TraceHeader;
-    const broken = headerFault(header);
-    if (broken) return stopped(broken, bytes, line);
-    this.#begin(header);
+    this.#headerText = text;
+    this.#begin(value as TraceHeader);
     return undefined;
+  }
+
+  #begin(given: TraceHeader): void {
+    const { parser } = this.settings;
+    const header = parser ? { ...given, mapping: { ...given.mapping, parser } } : given;
+    this.header = header;
+    this.#records.use(header.mapping);
+    this.#events = eventReader(header, this.passedOver);
+    if (header.protocol === 'raft') {
+      if (this.isRecorded) this.history = new RaftHistory();
+      this.judge = raftJudge(header, new RaftChecker(header, this.history));
+    } else {
+      if (this.isRecorded) this.recorder = new TraceRecorder(header);
+      this.judge = paxosJudge(header, this.recorder);
+    }
+  }
+
+  /** A trace of etcd needs no header: it tells its servers as they come. */
+  #beginEtcd(): void {
+    this.#stray = undefined;
+    this.#records.use();
+    this.#events = etcdReader(this.passedOver);
+    if (this.isRecorded) this.history = new RaftHistory();
+    this.judge = etcdJudge(this.header ?? { protocol: 'raft', servers: [] }, this.history);
+  }
+
+  #ended(halt: Halt | undefined): ReadTrace | undefined {
+    if (halt === undefined) return undefined;
+    this.halt = halt;
+    this.history?.stopAt(halt.record.line);
+    const { event, record, fault, others = [] } = halt;
+    const { code, message } = fault;
+    const at = placeIn(record, this.#events!.pathOf(event, fault.path));
+    if (!isRule(code)) return invalid(code, at, message);
+    const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;
+    const also = others.length > 0 ? `; the cause may be at ${lines}, where others wait` : '';
+    return {
+      kind: 'broken',
+      diagnostic: diagnosticOf(code, at, message, this.judge!.hint(fault) + also),
+    };
   }
 }
 
 const START: Position = { line: 1, column: 1 };
 
-function isStartOfList(bytes: Uint8Array): boolean {
-  return bytes[0] === 0x5b && isBlank(bytes.subarray(1));
+/** How many other lines a logger may write before the first event of etcd. */
+const MOST_BEFORE_ETCD = 1000;
+
+function isOfLogger(line: object): boolean {
+  return 'level' in line && !('format' in line);
 }
 
-/** The event in a line. One that is wrong is parsed again, to say where. */
-function eventOf(bytes: Uint8Array, line: number): TraceEvent | Invalid {
-  const value = parseQuickly(bytes, LONGEST);
-  if (isTraceEvent(value)) return value;
-  const json = locateJson(bytes, { line, column: 1 });
-  if (json.kind === 'invalid') return json;
-  const wrong = wrongEvent(json);
-  return wrong ? refused(wrong) : (json.value as TraceEvent);
-}
+const FIRST_LINE =
+  'a trace begins with a line such as ' +
+  '{"format":"sameview/replication-trace","version":1,"servers":["p0","p1","p2"]}';
+const wrongFormat = validator(
+  { type: 'object', properties: { format: headerSchema.properties.format }, required: ['format'] },
+  FIRST_LINE,
+);
+const wrongHeader = formatValidator('replication-trace', headerSchema);
 
-/** What a line lacks to be the event that the mapping takes it for. */
-function incomplete(event: object, bytes: Uint8Array, line: number): Invalid {
-  const start = { line, column: 1 };
-  const original = locateJson(bytes, start);
-  if (original.kind === 'invalid') return original;
-  const json = locateJson(bytesOf(JSON.stringify(event)), start);
-  const wrong = json.kind === 'value' ? wrongEvent(json) : undefined;
-  const { event: kind } = event as { readonly event?: string };
-  return refused({
-    code: 'trace.mapping',
-    at: start,
-    message: `this line is an event "${kind}", but ${wrong?.message ?? 'it is wrong'}`,
-    hint: 'the mapping in the header says where each field stands',
-  });
-}
-
-/** Finds the place of a fault. */
-function stopped({ code, path, message }: TraceFault, bytes: Uint8Array, line: number): ReadTrace {
-  const start = { line, column: 1 };
-  const json = locateJson(bytes, start);
-  const at = json.kind === 'value' ? json.at(path) : start;
-  return isRule(code)
-    ? { kind: 'broken', diagnostic: diagnosticOf(code, at, message, TRACE_RULES[code]) }
-    : invalid(code, at, message);
+function headerDiagnostic(json: Located): Diagnostic | undefined {
+  const wrong = wrongFormat(json) ?? wrongHeader(json);
+  if (wrong) return wrong;
+  const broken = headerFault(json.value as TraceHeader);
+  return broken && diagnosticOf(broken.code, json.at(broken.path), broken.message);
 }

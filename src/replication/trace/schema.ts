@@ -1,21 +1,29 @@
-import { ballot, EVENT_FIELDS, list, name, object, quorum, weights } from './fields.js';
+import { type EventShapes, list, name, object } from './fields.js';
+import { EVENT_FIELDS, PAXOS_HEADER } from './paxos/shapes.js';
+import { RAFT_FIELDS, RAFT_HEADER } from './raft/shapes.js';
 
 const DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 
 /**
- * One rule per kind rather than a choice between kinds, so that a fault is of the kind that was
- * meant.
+ * The schema of the events of a protocol. It has one rule per kind rather than a choice between
+ * kinds, so that a fault is of the kind that was meant.
  */
-const event = {
-  type: 'object',
-  properties: { event: { enum: Object.keys(EVENT_FIELDS) } },
-  required: ['event'],
-  allOf: Object.entries(EVENT_FIELDS).map(([kind, { fields, optional, description }]) => ({
-    if: { properties: { event: { const: kind } } },
-    // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
-    then: { description, ...object(fields, optional) },
-  })),
-} as const;
+export function eventSchema(shapes: EventShapes) {
+  return {
+    type: 'object',
+    properties: { event: { enum: Object.keys(shapes) } },
+    required: ['event'],
+    allOf: Object.entries(shapes).map(([kind, { fields, optional, pair, description }]) => ({
+      if: { properties: { event: { const: kind } } },
+      // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
+      then: {
+        description,
+        ...object(fields, optional),
+        ...(pair && { dependentRequired: { [pair[0]]: [pair[1]], [pair[1]]: [pair[0]] } }),
+      },
+    })),
+  } as const;
+}
 
 const header = {
   type: 'object',
@@ -28,44 +36,27 @@ const header = {
       minItems: 1,
       description: 'Their names, in the order that breaks ties between ballots.',
     },
-    roles: {
-      description: 'Who does what. All servers have a role that is left out.',
-      ...object(
-        {
-          proposers: list(name, 'The servers that may begin ballots.'),
-          acceptors: list(name, 'The servers that vote.'),
-        },
-        ['proposers', 'acceptors'],
-      ),
-    },
-    weights: weights.schema,
-    quorum: quorum.schema,
-    stable: {
-      enum: ['acceptors', 'all'],
+    protocol: { enum: ['multi-paxos', 'raft'], description: 'Multi-Paxos where left out.' },
+    order: {
+      enum: ['servers', 'received'],
       description:
-        'Whose state survives a crash. With "all", proposers go on in their old ballots; left ' +
-        'out, they must begin higher ones.',
+        'Left out, causes stand before their effects. "servers": only the lines of one server ' +
+        'stand in order. "received", for Multi-Paxos: messages are logged where they arrive.',
     },
-    firstBallot: {
-      ...ballot.schema,
-      description:
-        'The ballot of a first leader that was agreed beforehand: it needs no promises, and no ' +
-        'ballot is lower.',
-    },
-    firstSlot: {
-      type: 'integer',
-      minimum: 0,
-      maximum: Number.MAX_SAFE_INTEGER,
-      description: '1 where left out.',
-    },
+    ...PAXOS_HEADER,
+    ...RAFT_HEADER,
     mapping: {
       type: 'object',
       description: 'How the log tells its events, if it was not written for this.',
       properties: {
+        parser: {
+          anyOf: [name.schema, list(name, 'The first that matches a line counts.').schema],
+          description: 'For a log in text: a regular expression whose groups are the fields.',
+        },
         event: { type: 'string', description: 'The place of the name of an event.' },
         events: {
           type: 'object',
-          additionalProperties: { enum: Object.keys(EVENT_FIELDS) },
+          additionalProperties: { enum: Object.keys({ ...EVENT_FIELDS, ...RAFT_FIELDS }) },
           description: 'What the log calls the events; lines with other names are passed over.',
         },
         fields: {
@@ -73,7 +64,7 @@ const header = {
           additionalProperties: { type: 'string' },
           description:
             'Where the fields stand: "a", "a.b" for a field in a field, or "{a}.{b}" for both as ' +
-            'a text.',
+            'a text. A key such as "append.term" holds for one kind of event.',
         },
       },
       additionalProperties: false,
@@ -86,10 +77,7 @@ const header = {
 /** The schema of the first line. */
 export const headerSchema = { $schema: DIALECT, ...header } as const;
 
-/** The schema of each line after it. */
-export const eventSchema = { $schema: DIALECT, ...event } as const;
-
-/** Both, for others. */
+/** The schema of any line, for others. */
 export const replicationTraceSchema = {
   $schema: DIALECT,
   title: 'sameview/replication-trace 1',
@@ -100,6 +88,6 @@ export const replicationTraceSchema = {
   if: { properties: { format: true }, required: ['format'] },
   // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
   then: { $ref: '#/$defs/header' },
-  else: { $ref: '#/$defs/event' },
-  $defs: { header, event },
+  else: { anyOf: [{ $ref: '#/$defs/event' }, { $ref: '#/$defs/raftEvent' }] },
+  $defs: { header, event: eventSchema(EVENT_FIELDS), raftEvent: eventSchema(RAFT_FIELDS) },
 } as const;

@@ -1,5 +1,14 @@
 import { quote } from '../../words/quote.js';
-import type { TraceValue } from './event.js';
+
+/** A request of a client. Client and sequence number identify it. */
+export interface ClientRequest {
+  readonly client: string;
+  readonly sequence: number;
+  readonly command: string;
+}
+
+/** The value of a slot: a command, a request of a client, or a no-op (null). */
+export type TraceValue = string | null | ClientRequest;
 
 export function sameTraceValue(a: TraceValue, b: TraceValue): boolean {
   if (a === b) return true;

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkTrace, readTraceHeader } from '../../../src/replication/trace/check.js';
 import type { TraceEvent, TraceHeader } from '../../../src/replication/trace/event.js';
-import { EVENT_FIELDS } from '../../../src/replication/trace/fields.js';
+import { EVENT_FIELDS } from '../../../src/replication/trace/paxos/shapes.js';
 import { law } from '../../law.js';
 import { type Recorded, recorded, traceText } from './recorded.js';
 

@@ -2,7 +2,8 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkTrace, type TraceVerdict } from '../../../src/replication/trace/check.js';
-import { isTraceEvent } from '../../../src/replication/trace/fields.js';
+import { isEventOf } from '../../../src/replication/trace/fields.js';
+import { EVENT_FIELDS } from '../../../src/replication/trace/paxos/shapes.js';
 import { eventSchema, replicationTraceSchema } from '../../../src/replication/trace/schema.js';
 import { law } from '../../law.js';
 import { mutated } from './mutated.js';
@@ -137,7 +138,7 @@ const someFields = fc.dictionary(
     ),
   ),
 );
-const isValid = new Ajv2020({ strict: true }).compile(eventSchema);
+const isValid = new Ajv2020({ strict: true }).compile(eventSchema(EVENT_FIELDS));
 
 law([mutated, fc.nat(), someFields, fc.constantFrom('merged', 'alone', 'less')], {
   numRuns: 800,
@@ -151,7 +152,7 @@ law([mutated, fc.nat(), someFields, fc.constantFrom('merged', 'alone', 'less')],
       : how === 'less'
         ? less
         : { event: event.event, ...fields };
-  expect(isTraceEvent(subject)).toBe(isValid(subject));
+  expect(isEventOf(EVENT_FIELDS, subject)).toBe(isValid(subject));
 });
 
 const takes = new Ajv2020({ strict: true }).compile(replicationTraceSchema);

@@ -19,6 +19,7 @@ interface Reject {
   readonly text: string;
 }
 
+const VOTE = '{"event":"vote","server":"p0","term":1,"candidate":"p1"}';
 const HEADER = '{"format":"sameview/replication-trace","version":1,"servers":["p0","p1","p2"]}';
 
 const lines = (...all: readonly (string | TraceEvent)[]): string =>
@@ -491,7 +492,12 @@ const INVALID: Traces = {
   ],
   'format.syntax': [
     at('1:1', 'nothing was logged', []),
-    at('3:27', 'the log was cut off', [HEADER, crash('p0'), '{"event":"crash","server":']),
+    at('3:27', 'a line before the last is cut off', [
+      HEADER,
+      crash('p0'),
+      '{"event":"crash","server":',
+      crash('p1'),
+    ]),
   ],
   'format.version': [
     at('1 #/version', 'the log is of a later version', [HEADER.replace('1,', '2,')]),
@@ -521,6 +527,38 @@ const INVALID: Traces = {
     at('2:1', 'the log calls a field otherwise than the mapping says', [
       headerWith('"mapping":{"fields":{"server":"node"}}'),
       '{"event":"crash","host":"p0"}',
+    ]),
+  ],
+  'trace.protocol': [
+    at('2:1', 'a log of Raft does not say so', [HEADER, VOTE]),
+    at('3:1', 'a mapping would pass over votes', [headerWith('"mapping":{}'), crash('p1'), VOTE]),
+    at('2:1', 'a mapping takes votes for promises', [
+      headerWith('"mapping":{"events":{"vote":"promise"},"fields":{"ballot":"term"}}'),
+      VOTE,
+    ]),
+    at('2:1', 'a log of Multi-Paxos is called one of Raft', [
+      headerWith('"protocol":"raft","mapping":{}'),
+      promise('p0', '1.p0'),
+    ]),
+    at('1 #/quorum', 'Raft is given a quorum', [headerWith('"protocol":"raft","quorum":2')]),
+    at('1 #/voters', 'Multi-Paxos is given voters', [headerWith('"voters":["p0"]')]),
+    at('1 #/mapping/events/won', 'a mapping leads to an event of Raft', [
+      headerWith('"mapping":{"events":{"won":"lead"}}'),
+    ]),
+  ],
+  'trace.order': [
+    at('1 #/order', 'a log of Raft is one of messages', [
+      headerWith('"protocol":"raft","order":"received"'),
+    ]),
+    at('2 #/event', 'a merged log has an event of no server', [
+      headerWith('"order":"servers"'),
+      '{"event":"truncate","slot":1}',
+    ]),
+  ],
+  'trace.start': [
+    at('1 #/event/name', 'a trace of etcd begins in the middle', [
+      '{"event":{"name":"Commit","nid":"1","role":"StateLeader","state":{"term":2,"commit":7},' +
+        '"log":7,"conf":[["1"],[]]}}',
     ]),
   ],
   'trace.wrong-role': [

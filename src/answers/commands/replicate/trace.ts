@@ -1,23 +1,29 @@
-import { refused } from '../../../input/diagnostic.js';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { type Diagnostic, refused } from '../../../input/diagnostic.js';
 import type { Answer } from '../../../present/answer.js';
 import { renamePicture } from '../../../present/pictures/naming.js';
 import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
 import { runPicture } from '../../../present/replication/picture.js';
+import { changingSteps } from '../../../present/replication/slot-grid.js';
 import { traceAnswer } from '../../../present/replication/trace-answer.js';
-import { checkTrace, readTraceHeader, recordTrace } from '../../../replication/trace/check.js';
-import type { TraceHeader } from '../../../replication/trace/event.js';
+import { traceSlots } from '../../../present/replication/trace-slots.js';
+import { judgeTrace, type RecordedTrace, recordTrace } from '../../../replication/trace/check.js';
 import type { Context } from '../../context.js';
 import { assertDrawable } from '../../drawable.js';
-import { type InputFile, openFile, otherCommand } from '../../input.js';
+import { openFile, otherCommand } from '../../input.js';
 import { withPicture } from '../../options/picture.js';
-import type { Declare } from '../../question.js';
+import { headerIn, headerOption } from '../../options/trace.js';
+import type { Declare, Form } from '../../question.js';
 import { Refusal } from '../../refusal.js';
 import { reporterOption } from '../../reporters/report.js';
+import { slotsAnswer } from './slots.js';
 
 const HELP = `
 With --format or --output it draws what happened, up to an event that breaks a rule.
+A trace of etcd-io/raft (build tag with_tla) needs no header.
 
-Example:
+Examples:
+  sameview replicate trace lab.log --header header.json -o logs.svg
   sameview replicate schedules --count 1 --seed 7 --format trace | sameview replicate trace -
 
 Exit codes: 0 the trace keeps all rules, 1 it breaks one, 2 bad input or usage,
@@ -29,54 +35,87 @@ const FORMATS = ['text', ...FIGURE_FORMATS] as const;
 export const declareTrace: Declare = (replicate, context, answering) => {
   const ofTrace = replicate
     .command('trace')
-    .summary('check a log of your own Multi-Paxos against the rules')
+    .summary('check a log of your own Multi-Paxos or Raft against the rules')
     .description(
-      'Checks a log that your own implementation of Multi-Paxos has written against the rules of ' +
-        'the protocol, event by event, and stops at the first event that breaks one.',
+      'Checks a log that your own implementation of Multi-Paxos or Raft has written against the ' +
+        'rules of the protocol, event by event, and stops at the first event that breaks one.',
     )
     .argument(
       '<file>',
       'the log: "sameview schema replication-trace" describes it; - is standard input',
     )
+    .addOption(headerOption())
     .option(
-      '--header <file>',
-      'the header, if the log has none; it can map the fields of your own log',
+      '--parser <regex>',
+      'for a log in text: how an event is written, with a named group for each field; give it ' +
+        'once for each form of line',
+      oneMoreParser,
     )
+    .option('--slots', 'draw the table of slots by servers, not the messages (Raft: always)')
     .addOption(reporterOption());
   withPicture(ofTrace, FORMATS)
     .addHelpText('after', HELP)
-    .action(
-      answering(async (path, { reporter, header: headerPath, ...picture }) => {
-        const file = await openFile(context, path);
-        const other = otherCommand(file, 'replicate trace');
-        const header = headerPath === undefined ? undefined : await headerIn(context, headerPath);
-        if (!other && (picture.format !== undefined || picture.output !== '-'))
-          return { ...(await drawing(file, header)), form: picture };
-        const verdict = other ? refused(other) : await checkTrace(file.input, header);
-        return { ...traceAnswer(file.name, verdict), form: { reporter } };
-      }),
-    );
+    .action(answering((path, options) => answerTo(context, path, options)));
 };
 
-/** What happened, up to an event that breaks a rule. Throws Refusal. */
-async function drawing(
-  { name, input }: InputFile,
-  header: TraceHeader | undefined,
-): Promise<Answer> {
-  const trace = await recordTrace(input, header);
-  if (trace.kind === 'invalid') throw new Refusal(trace.diagnostic, name);
-  const { run, names } = trace.run;
-  assertDrawable(run, 1, 'draw the first part of the log: it is a log, too');
-  return {
-    outcome: trace.verdict.kind === 'accepted' ? 'holds' : 'fails',
-    picture: () => renamePicture(runPicture(run, name), { processes: names }),
-  };
+interface TraceOptions extends Form {
+  readonly header?: string | undefined;
+  readonly parser?: readonly string[] | undefined;
+  readonly slots?: boolean | undefined;
 }
 
-/** Throws Refusal. */
-async function headerIn(context: Context, path: string): Promise<TraceHeader> {
-  const { name, input } = await openFile(context, path);
-  const result = await readTraceHeader(input);
-  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, name);
-  return result.header;
+async function answerTo(
+  context: Context,
+  path: string,
+  { reporter, header, parser, ...picture }: TraceOptions,
+) {
+  const file = await openFile(context, path);
+  const settings = { header: await headerIn(context, header), parser };
+  // A log of the user's own may look like anything.
+  const isOwn = (header ?? parser) !== undefined && !file.input.format?.isDeclared;
+  const other = isOwn ? undefined : otherCommand(file, 'replicate trace');
+  if (!other && (picture.slots || picture.format !== undefined || picture.output !== '-')) {
+    const trace = await recordTrace(file.input, settings);
+    if (trace.kind === 'invalid') throw new Refusal(withOptions(trace.diagnostic), file.name);
+    return { ...drawing(trace, file.name, picture), form: picture };
+  }
+  const verdict = other ? refused(other) : await judgeTrace(file.input, settings);
+  const told = verdict.kind === 'invalid' ? refused(withOptions(verdict.diagnostic)) : verdict;
+  return { ...traceAnswer(file.name, told), form: { reporter } };
+}
+
+function oneMoreParser(source: string, before: readonly string[] = []): readonly string[] {
+  try {
+    new RegExp(source);
+  } catch (error) {
+    throw new InvalidArgumentError(`${(error as SyntaxError).message}.`);
+  }
+  if (/\(\?<[^=!]/.test(source)) return [...before, source];
+  throw new InvalidArgumentError('It needs named groups, such as (?<server>…) and (?<event>…).');
+}
+
+/** A log without a header need not be edited. */
+function withOptions(diagnostic: Diagnostic): Diagnostic {
+  if (!diagnostic.hint?.startsWith('a trace begins')) return diagnostic;
+  const hint = `${diagnostic.hint}; --header takes it from another file, and --parser reads text`;
+  return { ...diagnostic, hint };
+}
+
+/** How many of the last changes become slides. */
+const MOST_SLIDES = 30;
+
+/** What happened, up to an event that breaks a rule. Throws Refusal. */
+function drawing(trace: RecordedTrace, title: string, options: TraceOptions): Answer {
+  const outcome = trace.verdict.kind === 'accepted' ? 'holds' : 'fails';
+  if (options.slots || trace.raft) {
+    const history = traceSlots(trace);
+    const shown =
+      options.format === 'beamer'
+        ? changingSteps(history).slice(-MOST_SLIDES)
+        : [history.steps.length - 1];
+    return { outcome, ...slotsAnswer(history, shown, options) };
+  }
+  const { run, names } = trace.run;
+  assertDrawable(run, 1, 'draw the first part of the log: it is a log, too');
+  return { outcome, picture: () => renamePicture(runPicture(run, title), { processes: names }) };
 }

@@ -5,7 +5,7 @@ import type {
   SnapshotEvent,
   TruncateEvent,
 } from '../event.js';
-import { fault, type TraceFault } from '../rule.js';
+import { early, fault, type TraceFault } from '../rule.js';
 import { sameTraceValue, showValue } from '../value.js';
 import { acceptances } from './learning.js';
 import type { ServerRecord } from './server.js';
@@ -84,7 +84,7 @@ function isNotChosen(
 ): TraceFault | undefined {
   const words = (): string => `${server.name} executes ${showValue(value)} in slot ${number}`;
   if (slot.chosen === undefined)
-    return fault(
+    return early(
       'trace.execute-unchosen',
       ['slot'],
       `${words()}, but nothing is chosen there yet: ${acceptances(state, number, slot, value)}`,
@@ -169,5 +169,5 @@ function unexecuted(state: TraceState, words: string): TraceFault {
     state.executed < state.firstSlot
       ? 'no server has executed anything yet'
       : `no server has executed more than slot ${state.executed}`;
-  return fault('trace.snapshot-unexecuted', ['slot'], `${words}, but ${who}`);
+  return early('trace.snapshot-unexecuted', ['slot'], `${words}, but ${who}`);
 }

@@ -1,5 +1,5 @@
 import type { ChosenEvent, TraceValue } from '../event.js';
-import { fault, type TraceFault } from '../rule.js';
+import { early, fault, type TraceFault } from '../rule.js';
 import { sameTraceValue, showValue } from '../value.js';
 import type { BallotRecord } from './ballot.js';
 import { quorumWords } from './quorum.js';
@@ -30,7 +30,7 @@ export function checkChosen(
     return fault('trace.chosen-differs', ['value'], message);
   }
   const where = ballot === undefined ? '' : ` in ballot ${ballot.name}`;
-  return fault(
+  return early(
     'trace.chosen-without-quorum',
     ['value'],
     `${words}${where}, but ${acceptances(state, event.slot, slot, event.value, ballot)}`,

@@ -1,5 +1,5 @@
 import type { PrepareEvent, PromiseEvent, ReportedProposal, SlotRange } from '../event.js';
-import { fault, type TraceFault } from '../rule.js';
+import { early, fault, type TraceFault } from '../rule.js';
 import { sameTraceValue, showValue } from '../value.js';
 import type { BallotRecord } from './ballot.js';
 import { beyond, Coverage, openFrom } from './range.js';
@@ -64,6 +64,7 @@ function begins(
       `in line ${begun.begunIn}`;
     return fault('trace.ballot-not-higher', ['ballot'], message);
   }
+  if (!state.isOrdered) return undefined;
   for (const [other, { line }] of ballot.promises) {
     if (other === server.place) continue;
     const message =
@@ -130,6 +131,16 @@ function lowers(
   );
 }
 
+/** Whether a server has accepted a proposal, or can have learnt that it is chosen. */
+export function mayKnow(
+  state: TraceState,
+  server: ServerRecord,
+  proposal: ProposalRecord,
+  slot: number,
+): boolean {
+  return proposal.isAcceptedBy(server.place) || proposal.accepts >= state.voters(slot).accepts;
+}
+
 /** Compares what a promise reports with what its server has accepted. */
 class Reports {
   readonly #highest = new Map<number, BallotRecord>();
@@ -146,12 +157,12 @@ class Reports {
     if (slot < this.state.firstSlot) return beforeFirst(this.state, slot, ['accepted', i, 'slot']);
     if (slot <= this.state.truncated) return undefined;
     const accepted = this.state.known(slot)?.find(ballot);
-    if (accepted === undefined || !this.#isKnown(accepted, slot)) {
+    if (accepted === undefined || !mayKnow(this.state, this.server, accepted, slot)) {
       const message =
         `${this.server.name} reports that it accepted ${showValue(value)} in ballot ` +
         `${ballot.name} in slot ${slot}, but it did not accept anything in that ballot ` +
         'there';
-      return fault('trace.promise-reports-unaccepted', ['accepted', i, 'ballot'], message);
+      return early('trace.promise-reports-unaccepted', ['accepted', i, 'ballot'], message);
     }
     if (!sameTraceValue(accepted.value, value)) {
       const line = accepted.acceptedIn[this.server.place] || accepted.line;
@@ -164,12 +175,6 @@ class Reports {
     const known = this.#highest.get(slot);
     if (known?.isBelow(ballot) !== false) this.#highest.set(slot, ballot);
     return undefined;
-  }
-
-  /** Whether the server has accepted a proposal, or can have learnt that it is chosen. */
-  #isKnown(proposal: ProposalRecord, slot: number): boolean {
-    const { state, server } = this;
-    return proposal.isAcceptedBy(server.place) || proposal.accepts >= state.voters(slot).accepts;
   }
 
   /**

@@ -1,7 +1,7 @@
 import type { Path } from '../../../kernel/model/model.js';
 import { plural } from '../../../words/count.js';
 import type { AcceptEvent, ProposeEvent, TraceValue } from '../event.js';
-import { fault, type TraceFault } from '../rule.js';
+import { early, fault, type TraceFault, unknownServer } from '../rule.js';
 import { sameTraceValue, showValue } from '../value.js';
 import type { BallotRecord } from './ballot.js';
 import { claimBallot, wrongRole } from './phase-one.js';
@@ -66,7 +66,7 @@ function goesOnAfterCrash(
 ): TraceFault | undefined {
   if (server.crashedIn === 0 || state.areProposersStable) return undefined;
   const lines = [ballot.usedIn, ...[...ballot.promises.values()].map(({ line }) => line)];
-  const since = Math.min(...lines);
+  const since = state.isOrdered ? Math.min(...lines) : ballot.usedIn;
   if (!server.hasCrashedSince(since)) return undefined;
   const message =
     `${words()}, but this ballot is from before its crash in line ${server.crashedIn}, and the ` +
@@ -78,12 +78,7 @@ function placesOf(state: TraceState, names: readonly string[]): readonly number[
   const places = new Set<number>();
   for (const [i, name] of names.entries()) {
     const server = state.server(name);
-    if (server === undefined)
-      return fault(
-        'trace.unknown-server',
-        ['promises', i],
-        `there is no server ${JSON.stringify(name)} in the header`,
-      );
+    if (server === undefined) return unknownServer(name, ['promises', i]);
     places.add(server.place);
   }
   return [...places];
@@ -201,6 +196,7 @@ function isTooLate(
   words: () => string,
 ): TraceFault | undefined {
   if (known.proposedIn > 0) return undefined;
+  if (!state.isOrdered) return goesOnAfterCrash(state, server, known.ballot, words);
   const other = known.acceptedIn.findIndex((line, place) => line > 0 && place !== server.place);
   if (other < 0) return undefined;
   const message =
@@ -268,7 +264,7 @@ function whyUnsafe(
     `${words()}, but the highest ballot reported to it is ${highest.ballot.name}: ` +
     `${state.nameOf(who)} accepted ${showValue(highest.value)} in line ` +
     `${highest.acceptedIn[who]}`;
-  return fault('trace.propose-not-highest', ['value'], message);
+  return early('trace.propose-not-highest', ['value'], message);
 }
 
 function placesThatPromised(ballot: BallotRecord, slot: number): readonly number[] {
@@ -278,5 +274,5 @@ function placesThatPromised(ballot: BallotRecord, slot: number): readonly number
 }
 
 function lacksQuorum(message: string, path: Path): TraceFault {
-  return fault('trace.propose-without-quorum', path, message);
+  return early('trace.propose-without-quorum', path, message);
 }

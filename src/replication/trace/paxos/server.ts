@@ -1,3 +1,4 @@
+import { bisect } from '../bisect.js';
 import type { SlotRange } from '../event.js';
 import type { BallotRecord } from './ballot.js';
 import { openFrom } from './range.js';
@@ -143,11 +144,5 @@ class SlotList {
 
 /** How many of the sorted numbers are below `limit`. */
 function countBelow(ascending: readonly number[], limit: number): number {
-  let [low, high] = [0, ascending.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (ascending[middle]! < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return bisect(0, ascending.length, (i) => ascending[i]! >= limit);
 }

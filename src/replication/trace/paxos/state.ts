@@ -21,6 +21,8 @@ export class TraceState {
   readonly firstSlot: number;
   /** Whether a proposer still knows after a crash what it has proposed. */
   readonly areProposersStable: boolean;
+  /** Whether the lines of different servers stand in the order in which they happened. */
+  readonly isOrdered: boolean;
   /** The highest slot in which a value is proposed. */
   proposed = 0;
   /** The last slot that any server has executed. */
@@ -42,6 +44,7 @@ export class TraceState {
     });
     this.#places = placesOf(servers);
     this.#voters = [{ from: Number.NEGATIVE_INFINITY, voters: votersOf(servers, header) }];
+    this.isOrdered = header.order === undefined;
     this.areProposersStable = header.stable === 'all';
     this.ballots = new BallotTable(this.#places);
     if (firstBallot !== undefined) this.ballots.beginWith(firstBallot);

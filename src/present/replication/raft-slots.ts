@@ -1,0 +1,157 @@
+import type { RecordedTrace } from '../../replication/trace/check.js';
+import type { RaftEvent } from '../../replication/trace/raft/event.js';
+import type {
+  RaftHistory,
+  RaftMoment,
+  RaftStanding,
+} from '../../replication/trace/raft/history.js';
+import type { RaftState } from '../../replication/trace/raft/state.js';
+import { showVoters, voterSets } from '../../replication/trace/raft/voters.js';
+import { showValue, type TraceValue } from '../../replication/trace/value.js';
+import type { SlotHistory, SlotStep } from './slot-grid.js';
+import type { Learned, SlotState } from './slot-state.js';
+
+const WORDS = {
+  slot: 'index',
+  ballot: 'term',
+  accepted: 'stored',
+  chosen: 'committed',
+  executed: 'executed',
+};
+
+/** How many indexes are shown, and how many of them after the one that breaks a rule. */
+const [SHOWN, AFTER] = [24, 3];
+
+/** The logs of the servers after each of the last events, and the event that breaks a rule. */
+export function raftSlots(
+  history: RaftHistory,
+  verdict: RecordedTrace['verdict'],
+  title: string,
+): SlotHistory {
+  const { moments, before, wrong } = history;
+  const state = history.state!;
+  const focus = wrong && 'index' in wrong.event ? wrong.event.index : undefined;
+  const ends = [...before.values(), ...moments.map(({ after }) => after)].map(({ log, executed }) =>
+    Math.max(log.index, executed),
+  );
+  const last = Math.min(Math.max(focus ?? 0, ...ends), (focus ?? Number.POSITIVE_INFINITY) + AFTER);
+  const grid = new RaftGrid(state, Math.max(state.root.index + 1, last - SHOWN + 1), last);
+  const start = [...before].flatMap(([name, standing]) => grid.update(name, standing));
+  const words = before.size > 0 ? `Before line ${moments[0]!.line}` : 'Before';
+  const steps: SlotStep[] = [{ words, learned: start, ...grid.standings() }];
+  for (const { event, line, after } of moments) {
+    const learned = grid.update(event.server, after);
+    steps.push({
+      words: `Line ${line}: ${event.server} ${eventWords(event)}`,
+      learned,
+      ...grid.standings(),
+    });
+  }
+  if (verdict.kind === 'rejected') {
+    const { at, message } = verdict.diagnostic;
+    steps.push({ words: `Line ${at?.line}: ${message}`, ...(wrong && marks(state, wrong)) });
+  }
+  return { title, names: [...state.servers.keys()], words: WORDS, steps };
+}
+
+/** What the cells of some indexes show, so that a step needs only those that change. */
+class RaftGrid {
+  readonly #cells = new Map<string, string>();
+  readonly #standings: string[];
+  #hasChanged = true;
+
+  constructor(
+    readonly state: RaftState,
+    readonly first: number,
+    readonly last: number,
+  ) {
+    this.#standings = Array.from(state.servers, () => '');
+  }
+
+  update(name: string, standing: RaftStanding): readonly Learned[] {
+    const server = this.state.servers.get(name)!.place;
+    const words = standingWords(standing);
+    this.#hasChanged ||= words !== this.#standings[server];
+    this.#standings[server] = words;
+    const learned: Learned[] = [];
+    for (let slot = this.first; slot <= this.last; slot++) {
+      const state = cellOf(this.state, standing, slot);
+      const [key, shown] = [
+        `${server} ${slot}`,
+        state.kind === 'unknown' ? '' : JSON.stringify(state),
+      ];
+      if (shown !== (this.#cells.get(key) ?? '')) learned.push({ server, slot, state });
+      this.#cells.set(key, shown);
+    }
+    return learned;
+  }
+
+  /** The standings, if they have changed since the last call. */
+  standings(): Pick<SlotStep, 'standings'> {
+    const changed = this.#hasChanged ? { standings: [...this.#standings] } : {};
+    this.#hasChanged = false;
+    return changed;
+  }
+}
+
+function cellOf(
+  state: RaftState,
+  { log, committed, executed }: RaftStanding,
+  index: number,
+): SlotState {
+  if (!state.hasEntries && index <= executed)
+    return { kind: 'executed', value: cellText(state.valueAt(log, index)) };
+  const entry = log.at(index);
+  if (entry === undefined) return { kind: 'unknown' };
+  const kind = index > committed ? 'accepted' : index > executed ? 'chosen' : 'executed';
+  return { kind, value: cellText(entry), ballot: String(entry.term.name) };
+}
+
+function cellText({ value, voters }: { value?: TraceValue | undefined; voters?: unknown }): string {
+  if (voters) return 'voters';
+  if (value === null) return 'no-op';
+  return typeof value === 'object' ? value.command : (value ?? '?');
+}
+
+function standingWords({ isDown, isLeader, term }: RaftStanding): string {
+  if (isDown) return 'down';
+  return term.name === 0 ? '' : `${isLeader ? 'leads ' : ''}term ${term.name}`;
+}
+
+/** The cell or the server at fault. An entry that it may not store is shown if its cell is free. */
+function marks(state: RaftState, { event, after }: RaftMoment): Partial<SlotStep> {
+  const server = state.servers.get(event.server)!.place;
+  const slot = 'index' in event && event.index > state.root.index ? event.index : undefined;
+  const broken = [{ server, slot }];
+  if (event.event !== 'append' || event.index <= after.log.index) return { broken };
+  const cell = { kind: 'accepted', value: cellText(event), ballot: String(event.term) } as const;
+  return { broken, learned: [{ server, slot: event.index, state: cell }] };
+}
+
+function eventWords(event: RaftEvent): string {
+  const value = 'value' in event ? `, ${showValue(event.value)}` : '';
+  switch (event.event) {
+    case 'vote':
+      return `votes for ${event.candidate} in term ${event.term}`;
+    case 'lead':
+      return `leads term ${event.term}`;
+    case 'append':
+      return `stores entry ${event.index} of term ${event.term}${value}`;
+    case 'remove':
+      return `removes its entries from ${event.index} on`;
+    case 'commit':
+      return `commits through entry ${event.index}`;
+    case 'execute':
+      return `executes entry ${event.index}${value}`;
+    case 'crash':
+      return 'crashes';
+    case 'recover':
+      return 'starts';
+    case 'snapshot':
+      return `takes a snapshot through entry ${event.index}`;
+    case 'install':
+      return `installs a snapshot through entry ${event.index}`;
+    case 'reconfigure':
+      return `counts with the voters ${showVoters(voterSets(event.voters))}`;
+  }
+}

@@ -1,0 +1,165 @@
+import type { TraceHeader } from '../event.js';
+import { MAX_SERVERS } from '../header-fault.js';
+import { RaftChecker } from '../raft/checker.js';
+import type { RaftEvent } from '../raft/event.js';
+import type { RaftHistory } from '../raft/history.js';
+import type { RaftServer } from '../raft/server.js';
+import type { RaftState } from '../raft/state.js';
+import { early, fault, type TraceFault } from '../rule.js';
+import type { TraceSummary } from '../summary.js';
+import type { EtcdEvent } from './event.js';
+
+export interface EtcdLine {
+  readonly server: string;
+  readonly told: EtcdEvent;
+}
+
+/**
+ * Works out the events of Raft from a trace of etcd, and checks them. A line that has an early
+ * fault may be pushed again: what it means follows from the state of the checker.
+ */
+export class EtcdChecker {
+  #checker: RaftChecker;
+  #hasBegun = false;
+  /** The servers that have taken part in an election or heard of a leader. */
+  readonly #active = new Set<string>();
+  /** For each server, the index before the entries of the last request that it has received. */
+  readonly #previous = new Map<string, number>();
+
+  constructor(
+    readonly header: TraceHeader,
+    readonly history?: RaftHistory,
+  ) {
+    this.#checker = new RaftChecker(header);
+  }
+
+  get summary(): TraceSummary {
+    return this.#checker.summary;
+  }
+
+  push({ server: name, told }: EtcdLine, line: number): TraceFault | undefined {
+    if (!this.#active.has(name)) {
+      if (isSetup(told)) return undefined;
+      const unknown = this.#activate(told);
+      if (unknown) return unknown;
+    }
+    return this.#check(told, line);
+  }
+
+  #check(told: EtcdEvent, line: number): TraceFault | undefined {
+    const name = told.nid;
+    const { state } = this.#checker;
+    for (const other of [...told.conf.flat(), told.msg?.to ?? name]) state.join(other);
+    const server = state.join(name);
+    if (state.servers.size > MAX_SERVERS)
+      return fault('trace.servers', [], `there are at most ${MAX_SERVERS} servers`);
+    if (told.name === 'InitState') {
+      return (
+        forgets(state, server, told) ?? this.#checker.push({ event: 'recover', server: name }, line)
+      );
+    }
+    if (told.name === 'ReceiveAppendEntriesRequest') this.#previous.set(name, told.msg?.index ?? 0);
+    for (const event of eventsOf(state, server, told, this.#previous.get(name) ?? 0)) {
+      const broken = this.#checker.push(event, line);
+      if (broken) return broken;
+    }
+    return undefined;
+  }
+
+  /** The log of the first candidate is how the servers were set up. Its terms are not told. */
+  #activate({ name, nid, log }: EtcdEvent): TraceFault | undefined {
+    if (!this.#hasBegun) {
+      if (name !== 'BecomeCandidate')
+        return early('trace.start', [], `${nid} acts before any election; ${FROM_THE_START}`);
+      this.#checker = new RaftChecker(
+        { ...this.header, start: { index: log, term: 0 } },
+        this.history,
+      );
+      this.#hasBegun = true;
+    }
+    const { index } = this.#checker.state.root;
+    if (log > index && !name.startsWith('Send')) {
+      const message = `${nid} starts with ${log} entries, the first candidate with ${index}; `;
+      return fault('trace.start', [], message + FROM_THE_START);
+    }
+    this.#active.add(nid);
+    return undefined;
+  }
+}
+
+const FROM_THE_START = 'the trace must have all servers, from the start of the cluster on';
+
+function isSetup({ name }: EtcdEvent): boolean {
+  return ['InitState', 'BecomeFollower', 'ApplyConfChange', 'Ready'].includes(name);
+}
+
+/** The log that a server loads must have all that it has stored. */
+function forgets(
+  { root }: RaftState,
+  server: RaftServer,
+  { log }: EtcdEvent,
+): TraceFault | undefined {
+  if (Math.max(log, root.index) >= server.log.index) return undefined;
+  const message =
+    `${server.name} starts again with ${log} entries, but stored entry ${server.log.index} ` +
+    server.when(server.logIn);
+  return fault('trace.log-forgotten', [], message);
+}
+
+function* eventsOf(
+  state: RaftState,
+  own: RaftServer,
+  told: EtcdEvent,
+  previous: number,
+): Generator<RaftEvent> {
+  const { name, nid: server, msg, log } = told;
+  const { term, commit } = told.state;
+  if (told.role === 'StateLeader') yield* ofLeader(own, told);
+  if (msg && !msg.reject) {
+    if (name === 'SendRequestVoteResponse')
+      yield { event: 'vote', server, term: msg.term, candidate: msg.to };
+    else if (name === 'SendAppendEntriesResponse' && msg.type === 'MsgAppResp' && msg.to !== server)
+      yield* acknowledged(state, own, msg, previous);
+  }
+  // These two are traced in the middle of a change of the log.
+  if (name === 'Replicate' || name === 'ApplyConfChange') return;
+  if (Math.max(log, state.root.index) < own.log.index)
+    yield { event: 'remove', server, index: log + 1, currentTerm: term };
+  if (commit > own.committed) yield { event: 'commit', server, index: commit };
+}
+
+/** A change of the voters is not always traced, nor is its entry; later lines show both. */
+function* ofLeader(
+  own: RaftServer,
+  { name, nid: server, conf, log, state: { term } }: EtcdEvent,
+): Generator<RaftEvent> {
+  const voters = conf.filter((names) => names.length > 0);
+  if (voters.length > 0 && voters.join(';') !== own.voters?.join(';'))
+    yield { event: 'reconfigure', server, voters };
+  if (own.term.name !== term || !own.leads()) yield { event: 'lead', server, term };
+  const next = own.log.index + 1;
+  if (name === 'Replicate') yield { event: 'append', server, index: next, term };
+  else
+    for (let index = Math.max(next, log - MOST_UNTRACED); index <= log; index++)
+      yield { event: 'append', server, index, term };
+}
+
+/** A longer jump of a leader's last index is a gap in its log. */
+const MOST_UNTRACED = 8;
+
+/** A follower tells how far it matches the leader, so it has stored what it lacked of that log. */
+function* acknowledged(
+  state: RaftState,
+  own: RaftServer,
+  { term: currentTerm, index: last }: NonNullable<EtcdEvent['msg']>,
+  previous: number,
+): Generator<RaftEvent> {
+  const led = state.term(currentTerm).leader?.log;
+  const known = Math.max(previous, own.committed, led ? own.log.commonIndex(led) : 0);
+  for (let index = known + 1; index <= last; index++) {
+    const term = led?.at(index)?.term.name ?? currentTerm;
+    yield { event: 'append', server: own.name, index, term, currentTerm };
+    // A leader that acknowledges to others would create entries without end.
+    if (own.leads()) return;
+  }
+}

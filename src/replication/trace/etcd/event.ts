@@ -1,0 +1,54 @@
+import { name, whole } from '../fields.js';
+
+/** What is read of a `TracingEvent` of etcd-io/raft (state_trace.go, build tag `with_tla`). */
+export interface EtcdEvent {
+  readonly name: string;
+  readonly nid: string;
+  readonly role: string;
+  readonly state: { readonly term: number; readonly commit: number };
+  /** The index of the last entry. */
+  readonly log: number;
+  /** The voters, and during joint consensus the old ones. */
+  readonly conf: readonly (readonly string[])[];
+  readonly msg?: {
+    readonly type: string;
+    readonly term: number;
+    readonly to: string;
+    readonly index: number;
+    readonly reject?: boolean;
+  };
+}
+
+/** The event in a line, by itself or in the field `event` of a logger. Its shape is not checked. */
+export function etcdEventIn(line: object): object | undefined {
+  const event = 'event' in line ? line.event : line;
+  return typeof event === 'object' && event !== null && 'nid' in event && 'name' in event
+    ? event
+    : undefined;
+}
+
+const count = whole(0, '');
+
+const list = (items: object) => ({ type: 'array', items });
+const having = (properties: object, optional = {}) => ({
+  type: 'object',
+  properties: { ...properties, ...optional },
+  required: Object.keys(properties),
+});
+
+export const etcdSchema = having(
+  {
+    name: name.schema,
+    nid: name.schema,
+    role: name.schema,
+    state: having({ term: count.schema, commit: count.schema }),
+    log: count.schema,
+    conf: { ...list(list(name.schema)), maxItems: 2 },
+  },
+  {
+    msg: having(
+      { type: name.schema, term: count.schema, to: name.schema, index: count.schema },
+      { reject: { type: 'boolean' } },
+    ),
+  },
+);

@@ -1,0 +1,35 @@
+const [QUOTE, BACKSLASH, OPEN, CLOSE] = [0x22, 0x5c, 0x7b, 0x7d];
+
+/** Numbers, `true`, `false`, `null` and punctuation have only these characters. */
+const OUTSIDE_OF_STRINGS = new Set(
+  Array.from('0123456789+-.Eaeflnrstu[]:, \t', (it) => it.charCodeAt(0)),
+);
+
+/** Finds where an object of JSON ends, line by line. It does not check the object. */
+export class ObjectScanner {
+  #depth = 0;
+
+  /**
+   * The offset after the object. Otherwise `open`: it goes on in the next line; `cut`: the line
+   * ends inside a string; `damaged`: this is not JSON.
+   */
+  scan(text: string, from: number): number | 'open' | 'cut' | 'damaged' {
+    for (let i = from; i < text.length; i++) {
+      const code = text.charCodeAt(i);
+      if (code === QUOTE) i = closingQuote(text, i);
+      else if (code === OPEN) this.#depth++;
+      else if (code === CLOSE) this.#depth--;
+      else if (!OUTSIDE_OF_STRINGS.has(code)) return 'damaged';
+      if (i >= text.length) return 'cut';
+      if (this.#depth === 0) return i + 1;
+    }
+    return 'open';
+  }
+}
+
+function closingQuote(text: string, opening: number): number {
+  let i = opening + 1;
+  while (i < text.length && text.charCodeAt(i) !== QUOTE)
+    i += text.charCodeAt(i) === BACKSLASH ? 2 : 1;
+  return i;
+}

@@ -1,0 +1,130 @@
+import { grouped } from '../../words/grouped.js';
+import type { LogRecord } from './record.js';
+import { fault, type TraceFault, unknownServer } from './rule.js';
+
+/** An event, and where the log tells it. */
+export interface Logged<Event> {
+  readonly event: Event;
+  readonly record: LogRecord;
+}
+
+/** The event at which a check ends. `others` are the lines of other servers that wait, too. */
+export interface Halt extends Logged<object> {
+  readonly fault: TraceFault;
+  readonly others?: readonly number[];
+}
+
+/** Takes the events in the order of the log, and has them checked in an order of causes. */
+export interface EventOrder<Event> {
+  add(logged: Logged<Event>): Halt | undefined;
+  end(): Halt | undefined;
+}
+
+export type CheckEvent<Event> = (event: Event, line: number) => TraceFault | undefined;
+
+export function halting<Event extends object>(
+  check: CheckEvent<Event>,
+  logged: Logged<Event>,
+): Halt | undefined {
+  const fault = check(logged.event, logged.record.line);
+  return fault && { event: logged.event, record: logged.record, fault };
+}
+
+/** Each line rests only on lines before it. */
+export function asWritten<Event extends object>(check: CheckEvent<Event>): EventOrder<Event> {
+  return { add: (logged) => halting(check, logged), end: () => undefined };
+}
+
+/** The most characters of a log that are kept until their turn comes. */
+const MOST_KEPT = 200_000_000;
+
+/** Counts what waits, so that a log too long to be reordered is refused before memory ends. */
+export class Backlog {
+  #size = 0;
+
+  add(logged: Logged<object>): Halt | undefined {
+    this.#size += sizeOf(logged);
+    if (this.#size <= MOST_KEPT) return undefined;
+    const message =
+      `more than ${grouped(MOST_KEPT / 1e6)} MB of the log wait for their turn; sort the lines ` +
+      'by time, or check the first part';
+    return { ...logged, fault: fault('trace.order', [], message) };
+  }
+
+  remove(logged: Logged<object>): void {
+    this.#size -= sizeOf(logged);
+  }
+}
+
+/** A short line costs as much memory as one of 100 characters. */
+function sizeOf({ record }: Logged<object>): number {
+  return Math.max(100, record.text.length);
+}
+
+interface Link<Event> {
+  readonly logged: Logged<Event>;
+  next: Link<Event> | undefined;
+}
+
+interface Queue<Event> {
+  first?: Link<Event> | undefined;
+  last?: Link<Event>;
+  halt?: Halt | undefined;
+}
+
+/**
+ * Only the lines of one server stand in order. A line with an early fault waits, and the later ones
+ * of its server with it. What still waits at the end is rejected, the lowest line first.
+ */
+export class ByServer<Event extends { readonly server: string }> implements EventOrder<Event> {
+  readonly #queues: ReadonlyMap<string, Queue<Event>>;
+  readonly #backlog = new Backlog();
+
+  constructor(
+    servers: readonly string[],
+    readonly check: CheckEvent<Event>,
+  ) {
+    this.#queues = new Map(servers.map((name) => [name, {}]));
+  }
+
+  add(logged: Logged<Event>): Halt | undefined {
+    const { server } = logged.event;
+    const queue = this.#queues.get(server);
+    if (queue === undefined) return { ...logged, fault: unknownServer(server, ['server']) };
+    const link = { logged, next: undefined };
+    if (queue.first) queue.last!.next = link;
+    else queue.first = link;
+    queue.last = link;
+    const halt = this.#backlog.add(logged);
+    return halt ?? (queue.first === link ? this.#advance() : undefined);
+  }
+
+  end(): Halt | undefined {
+    const [first, ...others] = [...this.#queues.values()]
+      .flatMap(({ halt }) => halt ?? [])
+      .sort((a, b) => a.record.line - b.record.line);
+    return first && { ...first, others: others.map(({ record }) => record.line) };
+  }
+
+  /** Tries the first line of each server in turn, until none gets on. */
+  #advance(): Halt | undefined {
+    for (let hasMoved = true; hasMoved; ) {
+      hasMoved = false;
+      for (const queue of this.#queues.values()) {
+        if (this.#getsOn(queue)) hasMoved = true;
+        else if (queue.halt && !queue.halt.fault.isEarly) return queue.halt;
+      }
+    }
+    return undefined;
+  }
+
+  #getsOn(queue: Queue<Event>): boolean {
+    if (queue.first === undefined) return false;
+    const { logged, next } = queue.first;
+    queue.halt = halting(this.check, logged);
+    if (queue.halt) return false;
+    queue.first = next;
+    this.#backlog.remove(logged);
+    return true;
+  }
+}

@@ -1,0 +1,109 @@
+import { actsWhileDown, checkCrash } from '../crash.js';
+import type { TraceHeader } from '../event.js';
+import { type TraceFault, unknownServer } from '../rule.js';
+import type { TraceSummary } from '../summary.js';
+import { checkCommit } from './commitment.js';
+import { checkLead, checkVote } from './election.js';
+import type { RaftTerm } from './entry.js';
+import type { RaftEvent, RaftVoters, TermName } from './event.js';
+import { checkExecute, checkInstall, checkRecover, checkSnapshot } from './execution.js';
+import type { RaftHistory } from './history.js';
+import { checkReconfigure } from './membership.js';
+import type { RaftServer } from './server.js';
+import { ownerOf, RaftState } from './state.js';
+import { checkAppend, checkRemove } from './storage.js';
+
+/**
+ * Checks the events of a trace of Raft one by one. An event with an early fault changes nothing,
+ * and may be pushed again; after any other fault the checker must not be used.
+ */
+export class RaftChecker {
+  readonly state: RaftState;
+  readonly #terms = new Set<RaftTerm>();
+  #events = 0;
+
+  /** `headerFault` must accept the header. */
+  constructor(
+    header: TraceHeader,
+    readonly history?: RaftHistory,
+  ) {
+    this.state = new RaftState(header);
+  }
+
+  push(event: RaftEvent, line: number): TraceFault | undefined {
+    const server = this.state.servers.get(event.server);
+    if (server === undefined) return unknownServer(event.server, ['server']);
+    const broken = unknownName(this.state, event) ?? check(this.state, server, event, line);
+    this.history?.add(this.state, event, line, broken !== undefined);
+    if (broken) return broken;
+    this.#events++;
+    if (server.termIn === line) this.#terms.add(server.term);
+    return undefined;
+  }
+
+  get summary(): TraceSummary {
+    const { servers, root, committed, hasEntries } = this.state;
+    const executed = [...servers.values()].map((it) => ({ server: it.name, slot: it.executed }));
+    const last = Math.max(committed.index, ...(hasEntries ? [] : executed.map(({ slot }) => slot)));
+    return {
+      protocol: 'raft',
+      firstSlot: root.index + 1,
+      servers: servers.size,
+      events: this.#events,
+      ballots: this.#terms.size,
+      chosen: last - root.index,
+      executed,
+    };
+  }
+}
+
+function check(
+  state: RaftState,
+  server: RaftServer,
+  event: RaftEvent,
+  line: number,
+): TraceFault | undefined {
+  if (event.event === 'crash') return checkCrash(server, line);
+  if (event.event === 'recover') return checkRecover(state, server, event, line);
+  if (server.isDown) return actsWhileDown(server, event.event);
+  switch (event.event) {
+    case 'vote':
+      return checkVote(state, server, event, line);
+    case 'lead':
+      return checkLead(state, server, event, line);
+    case 'append':
+      return checkAppend(state, server, event, line);
+    case 'remove':
+      return checkRemove(state, server, event, line);
+    case 'commit':
+      return checkCommit(state, server, event.index, 'commits');
+    case 'execute':
+      return checkExecute(state, server, event, line);
+    case 'snapshot':
+      return checkSnapshot(state, server, event);
+    case 'install':
+      return checkInstall(state, server, event, line);
+    case 'reconfigure':
+      return checkReconfigure(state, server, event, line);
+  }
+}
+
+/** The fields of events in which a server can be named. */
+interface Naming extends Partial<Record<'term' | 'lastTerm' | 'currentTerm', TermName>> {
+  readonly server: string;
+  readonly candidate?: string;
+  readonly voters?: RaftVoters;
+}
+
+function unknownName({ servers }: RaftState, event: Naming): TraceFault | undefined {
+  const at = (field: string, name: string | undefined): TraceFault | undefined =>
+    name === undefined || servers.has(name) ? undefined : unknownServer(name, [field]);
+  const voter = event.voters?.flat().find((name) => !servers.has(name));
+  return (
+    at('candidate', event.candidate) ??
+    at('term', ownerOf(event.term)) ??
+    at('lastTerm', ownerOf(event.lastTerm)) ??
+    at('currentTerm', ownerOf(event.currentTerm)) ??
+    at('voters', voter)
+  );
+}

@@ -1,0 +1,85 @@
+import { plural } from '../../../words/count.js';
+import { list } from '../../../words/list.js';
+import { early, fault, type TraceFault } from '../rule.js';
+import { type RaftEntry, showEntry } from './entry.js';
+import { inLine, type RaftServer } from './server.js';
+import type { RaftState } from './state.js';
+import { quorumIndex, setWithoutMajority, showVoters } from './voters.js';
+
+/**
+ * Commits what a quorum has stored in the term of this server, with all entries before it. A copy
+ * that a later leader sends is never counted, so figure 8 of the Raft paper needs no special case.
+ */
+export function countCopies(
+  state: RaftState,
+  server: RaftServer,
+  line: number,
+): TraceFault | undefined {
+  const leader = server.term.leader!;
+  const log = server.log.at(quorumIndex(leader.voters, leader.stored)) ?? server.log;
+  const broken = differs(state, server, log, 'completes a majority for');
+  if (broken || log.index <= state.committed.index) return broken;
+  state.commit(log, server.term, line);
+  leader.hasCommitted = true;
+  return undefined;
+}
+
+/** A server takes its entries through an index as committed; `does` says how that shows. */
+export function checkCommit(
+  state: RaftState,
+  server: RaftServer,
+  index: number,
+  does: string,
+): TraceFault | undefined {
+  if (!state.hasEntries || index <= server.committed) return undefined;
+  const log = server.log.at(index);
+  if (log === undefined) {
+    const next = server.log.index + 1;
+    const message = `${server.name} ${does} entry ${index}, but lacks entry ${next}`;
+    return fault('trace.commit-past-log', ['index'], message);
+  }
+  if (!state.committed.has(log))
+    return differs(state, server, log, does) ?? uncommitted(state, server, log, does);
+  server.committed = index;
+  return undefined;
+}
+
+function differs(
+  { committed }: RaftState,
+  server: RaftServer,
+  log: RaftEntry,
+  does: string,
+): TraceFault | undefined {
+  const index = log.commonIndex(committed) + 1;
+  const own = log.at(index);
+  const other = own && committed.at(index);
+  if (own === undefined || other === undefined) return undefined;
+  const later = own === log ? '' : `entry ${log.index}, which follows `;
+  const message =
+    `${server.name} ${does} ${later}its ${showEntry(own)}, but that of term ${other.term.name} ` +
+    `was committed ${inLine(other.committedIn)}`;
+  return fault('trace.commit-differs', ['index'], message);
+}
+
+function uncommitted(
+  state: RaftState,
+  server: RaftServer,
+  entry: RaftEntry,
+  does: string,
+): TraceFault {
+  const holders = [...state.servers.values()]
+    .filter(({ log }) => log.has(entry))
+    .map(({ name }) => name);
+  const voters = state.votersOf(server);
+  const words = `${server.name} ${does} ${showEntry(entry)}`;
+  const have = `${list(holders)} ${plural(holders.length, 'has', 'have')}`;
+  if (setWithoutMajority(voters, (name) => holders.includes(name))) {
+    const message = `${words}, which only ${have}; the voters are ${showVoters(voters)}`;
+    return early('trace.commit-without-quorum', ['index'], message);
+  }
+  return early(
+    entry.term.isBelow(server.term) ? 'trace.commit-old-term' : 'trace.commit-without-quorum',
+    ['index'],
+    `${words}: ${have} it, but no majority of its leader's voters stored it in that term`,
+  );
+}

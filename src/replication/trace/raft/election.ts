@@ -1,0 +1,153 @@
+import { list } from '../../../words/list.js';
+import { early, fault, type TraceFault } from '../rule.js';
+import { isOlder, type RaftTerm, showEntry } from './entry.js';
+import type { RaftEventOf } from './event.js';
+import { inLine, type RaftServer } from './server.js';
+import { ownerOf, type RaftState } from './state.js';
+import { setWithoutMajority } from './voters.js';
+
+/** A server grants its vote. */
+export function checkVote(
+  state: RaftState,
+  server: RaftServer,
+  event: RaftEventOf<'vote'>,
+  line: number,
+): TraceFault | undefined {
+  const { candidate } = event;
+  const term = state.term(event.term);
+  const broken =
+    termDecreases(server, term, 'votes', 'term') ??
+    votesTwice(server, term, candidate, `votes for ${candidate} in`, 'candidate');
+  // When it repeats a vote, its own log may have become the newer one.
+  if (broken || server.votes.has(term)) return broken;
+  const outdated = state.hasEntries ? compareLogs(state, server, term, event) : undefined;
+  if (outdated) return outdated;
+  server.enter(term, line);
+  server.votes.set(term, { candidate, line });
+  return undefined;
+}
+
+/** A server becomes leader. It votes for itself, whether or not the trace says so. */
+export function checkLead(
+  state: RaftState,
+  server: RaftServer,
+  event: RaftEventOf<'lead'>,
+  line: number,
+): TraceFault | undefined {
+  const term = state.term(event.term);
+  if (server.leads(term)) return undefined;
+  const { name, log } = server;
+  const broken =
+    termDecreases(server, term, 'leads', 'term') ??
+    votesTwice(server, term, name, 'leads', 'term') ??
+    lacksVotes(state, server, term) ??
+    hasRival(server, term) ??
+    lacksEntry(state, server, term);
+  if (broken) return broken;
+  server.enter(term, line);
+  if (!server.votes.has(term)) server.votes.set(term, { candidate: name, line });
+  const voters = state.votersOf(server);
+  term.leader = {
+    server: name,
+    line,
+    log,
+    voters,
+    entries: new Map(),
+    stored: new Map(),
+    hasCommitted: false,
+  };
+  return undefined;
+}
+
+export function termDecreases(
+  server: RaftServer,
+  term: RaftTerm,
+  does: string,
+  field: string,
+): TraceFault | undefined {
+  if (!term.isBelow(server.term)) return undefined;
+  const message =
+    `${server.name} ${does} in term ${term.name}, but was in term ${server.term.name} ` +
+    server.when(server.termIn);
+  return fault('trace.term-decreased', [field], message);
+}
+
+function votesTwice(
+  server: RaftServer,
+  term: RaftTerm,
+  candidate: string,
+  does: string,
+  field: string,
+): TraceFault | undefined {
+  const before = server.votes.get(term);
+  if (before === undefined || before.candidate === candidate) return undefined;
+  const message =
+    `${server.name} ${does} term ${term.name}, but voted for ${before.candidate} ` +
+    server.when(before.line);
+  return fault('trace.voted-twice', [field], message);
+}
+
+function compareLogs(
+  state: RaftState,
+  server: RaftServer,
+  term: RaftTerm,
+  { candidate, lastIndex, lastTerm }: RaftEventOf<'vote'>,
+): TraceFault | undefined {
+  const { name, log } = server;
+  const claimed =
+    lastIndex === undefined || lastTerm === undefined
+      ? undefined
+      : { index: lastIndex, term: state.term(lastTerm) };
+  if (candidate === name) {
+    if (!claimed || (claimed.index === log.index && claimed.term === log.term)) return undefined;
+    const message =
+      `${name} asks for votes with ${showEntry(claimed)}, but had ${showEntry(log)} ` +
+      server.when(server.logIn);
+    return fault('trace.log-forgotten', ['lastIndex'], message);
+  }
+  const had = state.servers.get(candidate)!.newestBefore(term) ?? { index: 0, term: state.term(0) };
+  if (isOlder(claimed ?? had, log)) {
+    const message =
+      `${name} votes for ${candidate}, which had only ${showEntry(claimed ?? had)} before term ` +
+      `${term.name}, but ${name} has ${showEntry(log)} ${server.when(server.logIn)}`;
+    return (claimed ? fault : early)('trace.vote-outdated', ['candidate'], message);
+  }
+  if (!claimed || !isOlder(had, claimed)) return undefined;
+  const message =
+    `${name} votes for ${candidate}, which claims ${showEntry(claimed)}, but never had more ` +
+    `than ${showEntry(had)}`;
+  return early('trace.vote-outdated', ['lastIndex'], message);
+}
+
+function lacksVotes(state: RaftState, server: RaftServer, term: RaftTerm): TraceFault | undefined {
+  const { name } = server;
+  const agrees = (voter: string): boolean =>
+    voter === name || state.servers.get(voter)!.votes.get(term)?.candidate === name;
+  const voters = state.hasVotes && setWithoutMajority(state.votersOf(server), agrees);
+  if (!voters) return undefined;
+  const votes = voters.filter(agrees);
+  const message =
+    `${name} leads term ${term.name} with ${votes.length} of ${voters.length} votes` +
+    (votes.length > 0 ? `, from ${list(votes)}` : '');
+  return early('trace.lead-without-quorum', ['term'], message);
+}
+
+function hasRival({ name }: RaftServer, term: RaftTerm): TraceFault | undefined {
+  const rival = term.leader?.server ?? ownerOf(term.name) ?? name;
+  if (rival === name) return undefined;
+  const why = term.leader ? `does since line ${term.leader.line}` : 'owns this term';
+  return fault(
+    'trace.two-leaders',
+    ['term'],
+    `${name} leads term ${term.name}, but ${rival} ${why}`,
+  );
+}
+
+function lacksEntry(state: RaftState, server: RaftServer, term: RaftTerm): TraceFault | undefined {
+  const missing = state.committedBy(term, server.log.commonIndex(state.committed) + 1);
+  if (missing === undefined) return undefined;
+  const message =
+    `${server.name} leads term ${term.name} without ${showEntry(missing)}, committed ` +
+    inLine(missing.committedIn);
+  return fault('trace.lead-incomplete', ['term'], message);
+}

@@ -1,0 +1,103 @@
+import { bisect } from '../bisect.js';
+import type { TraceValue } from '../value.js';
+import type { TermName } from './event.js';
+import type { VoterSets } from './voters.js';
+
+/** A term. Terms are ordered by number, then by the place of their owner in the header. */
+export class RaftTerm {
+  leader: Leadership | undefined;
+
+  /** `place` counts from 1; it is 0 for a term that is only a number. */
+  constructor(
+    readonly name: TermName,
+    readonly number: number,
+    readonly place: number,
+  ) {}
+
+  isBelow(other: RaftTerm): boolean {
+    return this.number === other.number ? this.place < other.place : this.number < other.number;
+  }
+}
+
+/** What the leader of a term has done in it. */
+export interface Leadership {
+  readonly server: string;
+  readonly line: number;
+  /** The entries that it has created, by index. */
+  readonly entries: Map<number, RaftEntry>;
+  /** How far each server has stored them while it was in this term: `matchIndex` at its best. */
+  readonly stored: Map<string, number>;
+  voters: VoterSets;
+  log: RaftEntry;
+  hasCommitted: boolean;
+}
+
+/** The command at an index, once a line has told it. */
+export interface ToldValue {
+  value: TraceValue | undefined;
+  valueIn: number;
+}
+
+/**
+ * An entry, and the log that ends with it. Logs with a common entry are the same up to it, so all
+ * logs form one tree, and none is ever copied. The root stands for all entries before the trace.
+ */
+export class RaftEntry implements ToldValue {
+  value: TraceValue | undefined;
+  valueIn = 0;
+  committedIn = 0;
+  /** The last entry of this log that has voters. */
+  readonly configuration: RaftEntry | undefined;
+  /** The last entry of this log that has another term. */
+  readonly ofEarlierTerm: RaftEntry | undefined;
+  /** An earlier entry, at a distance of 2^k − 1, so that `at` takes logarithmic time. */
+  readonly #jump: RaftEntry;
+
+  constructor(
+    readonly index: number,
+    readonly term: RaftTerm,
+    readonly before?: RaftEntry,
+    readonly voters?: VoterSets,
+  ) {
+    this.configuration = voters ? this : before?.configuration;
+    this.ofEarlierTerm = before?.term === term ? before.ofEarlierTerm : before;
+    this.#jump = before === undefined ? this : before.#jumpOfNext();
+  }
+
+  /** The entry of this log at an index; undefined beyond its end. */
+  at(index: number): RaftEntry | undefined {
+    if (index > this.index) return undefined;
+    let entry: RaftEntry = this;
+    while (entry.index > index && entry.before !== undefined)
+      entry = entry.#jump.index >= index ? entry.#jump : entry.before;
+    return entry;
+  }
+
+  has(entry: RaftEntry): boolean {
+    return this.at(entry.index) === entry;
+  }
+
+  /** The last index through which two logs are the same. */
+  commonIndex(other: RaftEntry): number {
+    const shorter = Math.min(this.index, other.index);
+    if (this.at(shorter) === other.at(shorter)) return shorter;
+    return bisect(0, shorter, (i) => this.at(i) !== other.at(i)) - 1;
+  }
+
+  #jumpOfNext(): RaftEntry {
+    const near = this.#jump;
+    return this.index - near.index === near.index - near.#jump.index ? near.#jump : this;
+  }
+}
+
+type LogEnd = Pick<RaftEntry, 'index' | 'term'>;
+
+/** Compares the ends of two logs as a voter does: first by term, then by length. */
+export function isOlder(a: LogEnd, b: LogEnd): boolean {
+  return a.term === b.term ? a.index < b.index : a.term.isBelow(b.term);
+}
+
+export function showEntry({ index, term }: LogEnd): string {
+  if (term.name === 0) return index === 0 ? 'an empty log' : `entry ${index}`;
+  return `entry ${index} of term ${term.name}`;
+}

@@ -1,0 +1,119 @@
+import { bisect } from '../bisect.js';
+import type { TraceHeader } from '../event.js';
+import type { TraceValue } from '../value.js';
+import { RaftEntry, RaftTerm, type ToldValue } from './entry.js';
+import type { TermName } from './event.js';
+import { RaftServer } from './server.js';
+import { type VoterSets, voterSets } from './voters.js';
+
+/** All that the checker remembers of a trace of Raft. It grows with entries and terms. */
+export class RaftState {
+  readonly servers = new Map<string, RaftServer>();
+  readonly hasVotes: boolean;
+  readonly hasEntries: boolean;
+  readonly root: RaftEntry;
+  /** The log of all committed entries, whether or not a server knows that they are. */
+  committed: RaftEntry;
+  readonly #terms = new Map<TermName, RaftTerm>();
+  readonly #voters: VoterSets;
+  /** Which term has committed each stretch of entries. */
+  readonly #commits: { readonly by: RaftTerm; through: number }[] = [];
+  /** The commands at indexes whose entries the trace does not tell. */
+  readonly #values = new Map<number, ToldValue>();
+  /** The indexes at which some log has a command, in increasing order. */
+  readonly #commands: number[] = [];
+
+  constructor(readonly header: TraceHeader) {
+    const { servers, voters = servers, start, without = [] } = header;
+    this.hasVotes = !without.includes('vote');
+    this.hasEntries = !without.includes('append');
+    this.#voters = voterSets(voters);
+    this.root = new RaftEntry(start?.index ?? 0, this.term(start?.index ? start.term : 0));
+    this.committed = this.root;
+    for (const name of servers) this.join(name);
+  }
+
+  /** The server of this name. A new one has the log with which all have started. */
+  join(name: string): RaftServer {
+    const { servers, header, root } = this;
+    if (!servers.has(name))
+      servers.set(
+        name,
+        new RaftServer(name, servers.size, this.term(header.start?.term ?? 0), root),
+      );
+    return servers.get(name)!;
+  }
+
+  term(name: TermName): RaftTerm {
+    const known = this.#terms.get(name);
+    if (known !== undefined) return known;
+    const place = this.header.servers.indexOf(ownerOf(name) ?? '') + 1;
+    const term = new RaftTerm(name, Number.parseInt(String(name), 10), place);
+    this.#terms.set(name, term);
+    return term;
+  }
+
+  /** The entry with this index and term, if it has been created. */
+  entry(index: number, term: RaftTerm): RaftEntry | undefined {
+    const { root } = this;
+    return index <= root.index && term === root.term ? root : term.leader?.entries.get(index);
+  }
+
+  votersOf(server: RaftServer): VoterSets {
+    return server.voters ?? server.log.configuration?.voters ?? this.#voters;
+  }
+
+  /** Commits a log that goes beyond the committed one. */
+  commit(log: RaftEntry, by: RaftTerm, line: number): void {
+    for (let entry = log; entry !== this.committed; entry = entry.before!) entry.committedIn = line;
+    this.committed = log;
+    const last = this.#commits.at(-1);
+    if (last?.by === by) last.through = log.index;
+    else this.#commits.push({ by, through: log.index });
+  }
+
+  /** The first entry from an index on that this term or a lower one has committed. */
+  committedBy(term: RaftTerm, from: number): RaftEntry | undefined {
+    const commits = this.#commits;
+    let i = bisect(0, commits.length, (it) => commits[it]!.through >= from);
+    while (i < commits.length && term.isBelow(commits[i]!.by)) i++;
+    return this.committed.at(Math.max(from, (commits[i - 1]?.through ?? 0) + 1));
+  }
+
+  /** What is known of the command at an index of a log. */
+  valueAt(log: RaftEntry, index: number): ToldValue {
+    if (this.hasEntries && index > this.root.index) return log.at(index)!;
+    if (!this.#values.has(index)) this.#values.set(index, { value: undefined, valueIn: 0 });
+    return this.#values.get(index)!;
+  }
+
+  tell(log: RaftEntry, index: number, value: TraceValue | undefined, line: number): void {
+    const told = this.valueAt(log, index);
+    if (value === undefined || told.value !== undefined) return;
+    told.value = value;
+    told.valueIn = line;
+    if (value === null || !this.hasEntries) return;
+    const i = this.#commandsThrough(index);
+    if (this.#commands[i - 1] !== index) this.#commands.splice(i, 0, index);
+  }
+
+  /** The first index up to `through` at which a server has a command that it has not executed. */
+  unexecuted({ log, executed }: RaftServer, through: number): number | undefined {
+    if (through <= executed) return undefined;
+    for (let i = this.#commandsThrough(executed); ; i++) {
+      const index = this.#commands[i];
+      if (index === undefined || index > Math.min(through, log.index)) return undefined;
+      const { value = null } = this.valueAt(log, index);
+      if (value !== null && log.at(index)!.voters === undefined) return index;
+    }
+  }
+
+  #commandsThrough(index: number): number {
+    return bisect(0, this.#commands.length, (i) => this.#commands[i]! > index);
+  }
+}
+
+/** The server in a term like `5.n1`. */
+export function ownerOf(term: TermName | undefined): string | undefined {
+  return typeof term === 'string' ? term.slice(term.indexOf('.') + 1) : undefined;
+}

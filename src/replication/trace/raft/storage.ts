@@ -1,0 +1,176 @@
+import { early, fault, type TraceFault } from '../rule.js';
+import { sameTraceValue, showValue } from '../value.js';
+import { countCopies } from './commitment.js';
+import { termDecreases } from './election.js';
+import { RaftEntry, type RaftTerm, showEntry } from './entry.js';
+import type { RaftEventOf } from './event.js';
+import { unsafeChange } from './membership.js';
+import { inLine, type RaftServer } from './server.js';
+import type { RaftState } from './state.js';
+import { voterSets } from './voters.js';
+
+type Append = RaftEventOf<'append'>;
+
+/** A server stores an entry. Another one at this index goes, with all after it. */
+export function checkAppend(
+  state: RaftState,
+  server: RaftServer,
+  event: Append,
+  line: number,
+): TraceFault | undefined {
+  const { index, currentTerm } = event;
+  const own = state.term(event.term);
+  const latest = server.term.isBelow(own) ? own : server.term;
+  const term = currentTerm === undefined ? latest : state.term(currentTerm);
+  const entry =
+    termDecreases(server, term, 'stores an entry', 'currentTerm') ??
+    isOutOfReach(server, index, own, term) ??
+    state.entry(index, own) ??
+    create(state, server, event, own, term);
+  if ('code' in entry) return entry;
+  const differs = hasOtherValue(state, entry, event);
+  if (differs) return differs;
+  if (!server.log.has(entry)) {
+    const isTermKnown = currentTerm !== undefined || own === term;
+    const broken =
+      mismatches(server, entry) ?? mayNotRemove(state, server, index, term, isTermKnown);
+    if (broken) return broken;
+    server.store(entry, line);
+  }
+  state.tell(entry, index, event.value, line);
+  server.enter(term, line);
+  return own === term ? acknowledge(state, server, entry, line) : undefined;
+}
+
+/** A server removes its entries from an index on. */
+export function checkRemove(
+  state: RaftState,
+  server: RaftServer,
+  { index, currentTerm }: RaftEventOf<'remove'>,
+  line: number,
+): TraceFault | undefined {
+  const term = currentTerm === undefined ? server.term : state.term(currentTerm);
+  const broken =
+    termDecreases(server, term, 'removes entries', 'currentTerm') ??
+    mayNotRemove(state, server, index, term, currentTerm !== undefined);
+  if (broken) return broken;
+  if (index <= server.log.index) server.store(server.log.at(index - 1)!, line);
+  server.enter(term, line);
+  return undefined;
+}
+
+function isOutOfReach(
+  { name, log }: RaftServer,
+  index: number,
+  own: RaftTerm,
+  term: RaftTerm,
+): TraceFault | undefined {
+  if (term.isBelow(own)) {
+    const message = `${name} stores an entry of term ${own.name}, but is only in term ${term.name}`;
+    return fault('trace.term-decreased', ['currentTerm'], message);
+  }
+  if (index <= log.index + 1) return undefined;
+  const message = `${name} stores entry ${index}, but lacks entry ${log.index + 1}`;
+  return fault('trace.append-past-gap', ['index'], message);
+}
+
+/** Only a leader creates entries, and only of the term that it is in. */
+function create(
+  state: RaftState,
+  server: RaftServer,
+  event: Append,
+  own: RaftTerm,
+  term: RaftTerm,
+): RaftEntry | TraceFault {
+  const { index } = event;
+  if (own === term && server.leads(term)) {
+    const voters = event.voters && voterSets(event.voters);
+    const unsafe = voters && unsafeChange(state, server, voters);
+    return unsafe ?? new RaftEntry(index, own, server.log.at(index - 1), voters);
+  }
+  const { leader } = own;
+  const why = server.leads(own)
+    ? `it has gone on to term ${term.name} without creating such an entry`
+    : leader
+      ? `${leader.server} leads that term since line ${leader.line} and has no such entry`
+      : 'no server leads that term';
+  const message = `${server.name} stores entry ${index} of term ${own.name}, but ${why}`;
+  return early('trace.append-unknown', ['term'], message);
+}
+
+function hasOtherValue(
+  state: RaftState,
+  entry: RaftEntry,
+  { index, term, value }: Append,
+): TraceFault | undefined {
+  if (value === undefined) return undefined;
+  const known = entry === state.root ? state.valueAt(entry, index) : entry;
+  if (known.value === undefined || sameTraceValue(known.value, value)) return undefined;
+  const message =
+    `entry ${index} of term ${term} is ${showValue(value)} here, but ${showValue(known.value)} ` +
+    `in line ${known.valueIn}`;
+  return fault('trace.two-values-in-entry', ['value'], message);
+}
+
+function mismatches(
+  server: RaftServer,
+  { index, term, before }: RaftEntry,
+): TraceFault | undefined {
+  const own = server.log.at(index - 1)!;
+  if (own === before) return undefined;
+  const message =
+    `${server.name} stores entry ${index} after ${showEntry(own)}, but ${term.leader!.server} ` +
+    `created it after one of term ${before!.term.name}`;
+  return fault('trace.append-mismatch', ['index'], message);
+}
+
+/** Unless `isTermKnown`, the server may be in a later term, whose leader is not known. */
+function mayNotRemove(
+  state: RaftState,
+  server: RaftServer,
+  index: number,
+  term: RaftTerm,
+  isTermKnown: boolean,
+): TraceFault | undefined {
+  const first = server.log.at(index);
+  if (first === undefined) return undefined;
+  const kept = index <= server.committed ? first : state.committedBy(term, index);
+  if (kept && server.log.has(kept)) {
+    const when = inLine(kept.committedIn);
+    const message = `${server.name} removes ${showEntry(kept)}, committed ${when}`;
+    return fault('trace.committed-removed', ['index'], message);
+  }
+  if (!isTermKnown) return undefined;
+  const needless = (kind: typeof fault, why: string): TraceFault =>
+    kind(
+      'trace.removed-without-conflict',
+      ['index'],
+      `${server.name} removes ${showEntry(first)}, but ${why}`,
+    );
+  const { leader, name } = term;
+  if (leader === undefined) return needless(early, `no server leads term ${name}`);
+  const leads = `leads term ${name} since line ${leader.line}`;
+  if (server.leads(term)) return needless(fault, `it ${leads}`);
+  return leader.log.has(first)
+    ? needless(fault, `${leader.server}, which ${leads}, has it`)
+    : undefined;
+}
+
+/** The server has stored an entry of the term that it is in. Only such copies count. */
+function acknowledge(
+  state: RaftState,
+  server: RaftServer,
+  entry: RaftEntry,
+  line: number,
+): TraceFault | undefined {
+  const { leader } = server.term;
+  if (leader === undefined) return undefined;
+  leader.stored.set(server.name, Math.max(entry.index, leader.stored.get(server.name) ?? 0));
+  if (server.leads()) {
+    leader.entries.set(entry.index, entry);
+    leader.log = server.log;
+    // An old change that is logged once more does not bring its voters back.
+    if (entry === server.log.configuration) leader.voters = entry.voters!;
+  }
+  return countCopies(state, server, line);
+}

@@ -1,0 +1,181 @@
+import { decode } from '../../input/decode.js';
+import { type Invalid, invalid, type Position, refused } from '../../input/diagnostic.js';
+import { LONGEST, tooLong } from '../../input/lines.js';
+import { locateJson } from '../../input/located.js';
+import { parseQuickly } from '../../input/quick-json.js';
+import { bytesOf, readableText } from '../../input/utf8.js';
+import { type CleanLine, cleanLine } from '../../run/format/clean-line.js';
+import type { TraceMapping } from './event.js';
+import { ObjectScanner } from './json-scanner.js';
+import type { PassedLines } from './passed-lines.js';
+import type { LogRecord } from './record.js';
+
+/** An object whose end has not come. Once it `isCut`, only plain text may follow. */
+interface OpenObject {
+  readonly at: Position;
+  readonly scanner: ObjectScanner;
+  /** How far its first line is indented. */
+  readonly indent: number;
+  text: string;
+  isCut: boolean;
+}
+
+/**
+ * Finds the records in the lines of a log: objects of JSON, one per line, spread over lines or in
+ * an array; or the lines that a parser matches. It passes over other text and a cut-off end. It
+ * refuses a damaged event elsewhere, since the events after it could not be judged without it.
+ */
+export class RecordCutter<Result> {
+  #parsers: readonly RegExp[] = [];
+  /** A line with one of these keys is meant as a record. */
+  #keys = ['"format"', '"event"'];
+  #open: OpenObject | undefined;
+  /** Why the text of this line, or of the open object, is not what its bytes say. */
+  #undecoded: Invalid | undefined;
+
+  constructor(
+    readonly take: (record: LogRecord) => Result | undefined,
+    readonly passed: PassedLines,
+  ) {}
+
+  /** Reads the following lines as a mapping says. */
+  use({ parser = [], event = 'event' }: TraceMapping = {}): void {
+    this.#parsers = [parser].flat().map((source) => new RegExp(source));
+    const key = /[^{}.]+/.exec(event)?.[0];
+    this.#keys = [`"${key}"`, `'${key}':`, `{${key}:`, `{ ${key}:`];
+  }
+
+  line(bytes: Uint8Array, line: number): Result | Invalid | undefined {
+    const text = readableText(bytes);
+    if (this.#open === undefined) this.#undecoded = undefined;
+    if (this.#open === undefined && this.#parsers.length === 0 && isUsual(text)) {
+      const value = parseQuickly(bytes, LONGEST) as object | undefined;
+      if (value) return this.take({ value, line, column: 1, text, parser: undefined });
+    }
+    const decoded = text.includes('\ufffd') && decode(bytes, { line, column: 1 });
+    if (decoded && decoded.kind === 'invalid') this.#undecoded ??= decoded;
+    if (this.#parsers.length > 0) return this.#parse(text, line);
+    const clean = cleanLine(text);
+    return this.#open ? this.#goOn(this.#open, clean, line) : this.#objects(clean, line, 0);
+  }
+
+  /** Passes over an object that is still open, and says what is wrong with it. */
+  end(): Invalid | undefined {
+    this.passed.cutOff = this.#open?.at.line;
+    return this.#open && notJson(this.#open);
+  }
+
+  #parse(raw: string, line: number): Result | Invalid | undefined {
+    const clean = cleanLine(raw);
+    // What looks like a prefix may be the program's own, but colours never belong to a field.
+    const asWritten = { text: raw, offset: 0 };
+    const ways =
+      clean.text === raw
+        ? [clean]
+        : raw.endsWith(clean.text)
+          ? [asWritten, clean]
+          : [clean, asWritten];
+    for (const { text, offset } of ways)
+      for (const parser of this.#parsers) {
+        const match = parser.exec(text.trimEnd());
+        if (match === null) continue;
+        const value = clean.source ? { container: clean.source, ...match.groups } : match.groups;
+        return (
+          this.#undecoded ??
+          this.take({ value: value ?? {}, line, column: offset + 1, text: match.input, parser })
+        );
+      }
+    if (clean.text.trim() !== '') this.passed.addText(line);
+    return undefined;
+  }
+
+  /** Takes the objects that begin in a line, from an offset on. */
+  #objects({ text, offset }: CleanLine, line: number, from: number): Result | Invalid | undefined {
+    const indent = text.search(/\S/);
+    for (let next = afterSeparators(text, from); next < text.length; ) {
+      const start = this.#startOfObject(text, next);
+      if (start === undefined) return void this.passed.addText(line);
+      const at = { line, column: offset + start + 1 };
+      const scanner = new ObjectScanner();
+      const end = text[start] === '{' ? scanner.scan(text, start) : 'damaged';
+      if (typeof end !== 'number')
+        return this.#leaveOpen({ at, scanner, indent, text: text.slice(start), isCut: false }, end);
+      const result = this.#complete(text.slice(start, end), at);
+      if (result) return result;
+      next = afterSeparators(text, end);
+    }
+    return undefined;
+  }
+
+  /** Undefined if the rest is plain text. A logger may write a date or a level before a record. */
+  #startOfObject(text: string, from: number): number | undefined {
+    const rest = text.slice(from);
+    if (/^\{\s*(?:"|$)/.test(rest)) return from;
+    if (/^(?:#|\/\/)/.test(rest) || !this.#keys.some((key) => rest.includes(key))) return undefined;
+    const brace = rest.search(/\{\s*"/);
+    const isAfterKey = this.#keys.some((key) => rest.lastIndexOf(key, brace) >= 0);
+    return brace < 0 || isAfterKey ? from : from + brace;
+  }
+
+  #leaveOpen(open: OpenObject, how: 'open' | 'cut' | 'damaged'): Invalid | undefined {
+    if (open.text.length > LONGEST) return refused(tooLong(open.at));
+    // A line that ends with a brace lacks a quote, not its end.
+    if (how === 'damaged' || (how === 'cut' && open.text.endsWith('}'))) return notJson(open);
+    open.isCut = how === 'cut';
+    this.#open = open;
+    return undefined;
+  }
+
+  #goOn(open: OpenObject, clean: CleanLine, line: number): Result | Invalid | undefined {
+    const { text, offset } = clean;
+    const indent = text.search(/\S/);
+    const isNext =
+      text.startsWith('{"event"', indent) ||
+      (indent <= open.indent && text.startsWith('{"', indent));
+    const end = open.isCut || isNext ? 'damaged' : open.scanner.scan(text, 0);
+    const part = `\n${' '.repeat(offset)}${typeof end === 'number' ? text.slice(0, end) : text}`;
+    if (end === 'damaged' && !/^\s*["}]/.test(text)) return this.#afterCut(open, text, line);
+    open.text += part;
+    if (typeof end !== 'number') return this.#leaveOpen(open, end);
+    this.#open = undefined;
+    return this.#complete(open.text, open.at) ?? this.#objects(clean, line, end);
+  }
+
+  #afterCut(open: OpenObject, text: string, line: number): Invalid | undefined {
+    open.isCut = true;
+    const start = afterSeparators(text, 0);
+    if (this.#startOfObject(text, start) !== undefined) {
+      const hint = 'only the end of a log may be cut off; complete this event, or delete it';
+      return refused({ ...notJson(open).diagnostic, hint });
+    }
+    if (start < text.length) this.passed.addText(line);
+    return undefined;
+  }
+
+  #complete(text: string, at: Position): Result | Invalid | undefined {
+    if (this.#undecoded) return this.#undecoded;
+    const value = parseQuickly(bytesOf(text), LONGEST) as object | undefined;
+    if (value === undefined) return notJson({ text, at });
+    return this.take({ value, line: at.line, column: at.column, text, parser: undefined });
+  }
+}
+
+/** One object in a line, but not in the envelope of Docker's log files. */
+function isUsual(text: string): boolean {
+  return text[0] === '{' && text.at(-1) === '}' && !text.startsWith('{"log":"');
+}
+
+const SEPARATORS = /[\s,[\]]*/y;
+
+function afterSeparators(text: string, from: number): number {
+  SEPARATORS.lastIndex = from;
+  SEPARATORS.test(text);
+  return SEPARATORS.lastIndex;
+}
+
+function notJson({ text, at }: Pick<OpenObject, 'text' | 'at'>): Invalid {
+  const json = locateJson(bytesOf(text.trimEnd()), at);
+  return json.kind === 'invalid'
+    ? json
+    : invalid('format.syntax', at, 'expected an object of JSON');
+}

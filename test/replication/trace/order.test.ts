@@ -1,0 +1,98 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Random } from '../../../src/random.js';
+import { checkTrace } from '../../../src/replication/trace/check.js';
+import type { TraceEvent } from '../../../src/replication/trace/event.js';
+import { Backlog } from '../../../src/replication/trace/order.js';
+import { law } from '../../law.js';
+import { chosenValues } from '../../oracle/replication-trace.js';
+import { merged, ndjson, outcome } from './log.js';
+import { mutated } from './mutated.js';
+import { recorded } from './recorded.js';
+
+const MESSAGES = ['prepare', 'promise', 'propose', 'accept', 'chosen'];
+const ofServers = (events: readonly TraceEvent[]) => events.filter((it) => 'server' in it);
+const canMove = (events: readonly TraceEvent[]): boolean =>
+  events.length > 0 &&
+  events.every(({ event }) => !['truncate', 'reconfigure', 'snapshot'].includes(event));
+
+law([recorded, fc.array(fc.nat(300))], { numRuns: 200 })(
+  'a right run of Multi-Paxos may be merged by wrong clocks',
+  async ({ header, events }, skews) => {
+    fc.pre(canMove(events));
+    const log = merged(ofServers(events), header.servers, skews);
+    expect(await outcome(log, { ...header, order: 'servers' })).toBe('accepted');
+  },
+);
+
+law([recorded, fc.nat()], { numRuns: 200 })(
+  'its messages may arrive in any order',
+  async ({ header, events }, seed) => {
+    fc.pre(canMove(events));
+    const random = new Random(seed);
+    const log = events
+      .map((event, i) => ({
+        event,
+        time: i + (MESSAGES.includes(event.event) ? random.below(50) : 0),
+      }))
+      .sort((a, b) => a.time - b.time)
+      .map(({ event }) => event);
+    expect(await outcome(log, { ...header, order: 'received' })).toBe('accepted');
+  },
+);
+
+law([mutated, fc.constantFrom('servers', 'received')], { numRuns: 200 })(
+  'no order lets a slot have two chosen values',
+  async (trace, order) => {
+    if ((await outcome(trace.events, { ...trace.header, order })) !== 'accepted') return;
+    for (const slot of new Set(trace.events.flatMap((it) => ('slot' in it ? it.slot : []))))
+      expect(chosenValues(trace, slot).length).toBeLessThan(2);
+  },
+);
+
+const RECEIVED = { servers: ['a'], order: 'received' } as const;
+const promise = (ballot: number, ...accepted: object[]) => ({
+  event: 'promise',
+  server: 'a',
+  ballot,
+  accepted,
+});
+const accept = (ballot: number, value: string) => ({
+  event: 'accept',
+  server: 'a',
+  ballot,
+  slot: 1,
+  value,
+});
+const X = { slot: 1, ballot: 1, value: 'x' };
+
+test('an overtaken promise needs the field, and the verdict says what is not checked', async () => {
+  const log = ndjson([promise(2), promise(1)]);
+  expect(await checkTrace(log, { servers: ['a'] })).toMatchObject({
+    diagnostic: { hint: expect.stringContaining('"order":"received"') },
+  });
+  expect(await checkTrace(log, RECEIVED)).toMatchObject({
+    kind: 'accepted',
+    remarks: [expect.stringContaining('promise-not-higher')],
+  });
+});
+
+test.each([
+  ['a broken promise', [promise(1), promise(2), accept(1, 'x')], '2 trace.promise-hides-accepted'],
+  ['a lost acceptance', [promise(1), promise(2, X), accept(2, 'x')], 'accepted'],
+  [
+    'a report that is ignored',
+    [promise(1), promise(2, X), accept(2, 'y')],
+    '3 trace.propose-not-highest',
+  ],
+  ['a promise that is repeated', [promise(1, X), accept(1, 'x'), promise(1)], 'accepted'],
+])('%s shows in a log of messages', async (_, log, expected) => {
+  expect(await outcome(log, RECEIVED)).toBe(expected);
+});
+
+test('at most 200 MB of a log wait', () => {
+  const record = { value: {}, line: 1, column: 1, text: ' '.repeat(1e6), parser: undefined };
+  const backlog = new Backlog();
+  const halts = Array.from({ length: 201 }, () => backlog.add({ event: {}, record }));
+  expect(halts.findIndex((it) => it?.fault.code === 'trace.order')).toBe(200);
+});

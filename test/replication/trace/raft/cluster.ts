@@ -1,0 +1,209 @@
+import { Random } from '../../../../src/random.js';
+import type { TraceHeader } from '../../../../src/replication/trace/event.js';
+import type { RaftEvent } from '../../../../src/replication/trace/raft/event.js';
+
+/** Mistakes of an implementation, each with the rule that it breaks most directly. */
+export const BUGS = {
+  'votes for all': 'voted-twice',
+  'forgets its term': 'term-decreased',
+  'votes for any log': 'vote-outdated',
+  'forgets an entry': 'log-forgotten',
+  'needs one vote less': 'lead-without-quorum',
+  'skips the entry before': 'append-mismatch',
+  'cuts its log on each request': 'removed-without-conflict',
+  'counts old entries': 'commit-old-term',
+  'commits all it has': 'commit-differs',
+  'installs old snapshots': 'snapshot-older',
+  'changes voters at any time': 'reconfigured-early',
+} as const;
+
+export type Bug = keyof typeof BUGS;
+
+export const HEADER = {
+  protocol: 'raft',
+  servers: ['a', 'b', 'c', 'd'],
+  voters: ['a', 'b', 'c'],
+} as const satisfies TraceHeader;
+
+interface Entry {
+  readonly term: number;
+  readonly value?: string;
+  readonly voters?: readonly (readonly string[])[];
+}
+
+/** Runs Raft with lost, late and repeated messages, restarts, snapshots and changes of voters. */
+export function simulate(seed: number, bug?: Bug): readonly RaftEvent[] {
+  const random = new Random(seed);
+  const pick = <T>(items: readonly T[]): T => random.pick(items)!;
+  const world: World = { bug, events: [], network: [], peers: [] };
+  const { peers, network } = world;
+  peers.push(...HEADER.servers.map((name) => new Peer(name, world)));
+  const actions: [number, (peer: Peer, step: number) => unknown][] = [
+    [40, () => network.splice(random.below(network.length + 1), 1)[0]?.()],
+    [3, () => network[0]?.()],
+    [1, () => network.pop()],
+    [40, (peer) => peer.replicate(pick(peers), random.below(3), random.below(3))],
+    [8, (peer, step) => peer.create({ value: `x${step}` })],
+    [2, (peer) => peer.campaign()],
+    [2, (peer) => peer.change(pick(HEADER.servers), random.below(2) === 0)],
+    [3, (peer) => peer.sendSnapshot(pick(peers))],
+    [1, (peer) => peer.restart()],
+  ];
+  const weighted = actions.flatMap(([weight, act]) => Array.from({ length: weight }, () => act));
+  peers[0]!.campaign();
+  for (let step = 0; step < 700; step++) pick(weighted)(pick(peers), step);
+  return world.events;
+}
+
+interface World {
+  readonly bug: Bug | undefined;
+  readonly events: RaftEvent[];
+  readonly network: (() => void)[];
+  readonly peers: Peer[];
+}
+
+class Peer {
+  term = 0;
+  votedFor: Peer | undefined;
+  log: Entry[] = [];
+  executed = 0;
+  votes: Set<string> | undefined;
+  /** Only a leader has it. */
+  matched: Map<string, number> | undefined;
+
+  constructor(
+    readonly name: string,
+    readonly world: World,
+  ) {}
+
+  campaign(): void {
+    this.enter(this.term + 1);
+    this.votes = new Set();
+    const last = { lastIndex: this.log.length, lastTerm: this.log.at(-1)?.term ?? 0 };
+    this.vote(this, last);
+    for (const peer of this.world.peers) this.send(peer, () => peer.vote(this, last));
+  }
+
+  vote(candidate: Peer, last: { lastIndex: number; lastTerm: number }): void {
+    const lead = last.lastTerm - (this.log.at(-1)?.term ?? 0) || last.lastIndex - this.log.length;
+    if (lead < 0 && !this.has('votes for any log')) return;
+    if ((this.votedFor ?? candidate) !== candidate && !this.has('votes for all')) return;
+    this.votedFor = candidate;
+    this.tell('vote', { term: this.term, candidate: candidate.name, ...last });
+    this.send(candidate, () => candidate.count(this.name));
+  }
+
+  count(voter: string): void {
+    const votes = this.votes?.add(voter);
+    if (this.has('needs one vote less')) votes?.add('b');
+    if (!votes || !this.isQuorum((name) => votes.has(name))) return;
+    [this.votes, this.matched] = [undefined, new Map()];
+    this.tell('lead', { term: this.term });
+  }
+
+  create(content: Omit<Entry, 'term'>): void {
+    if (!this.matched) return;
+    this.store(this.log.length + 1, { term: this.term, ...content });
+    this.acknowledged(this.name, this.log.length);
+  }
+
+  change(name: string, isJoint: boolean): void {
+    const isPending = this.log.slice(this.executed).some((it) => it.voters);
+    const isSafe = !isPending && this.log[this.executed - 1]?.term === this.term;
+    if (!isSafe && !this.has('changes voters at any time')) return;
+    const [old = [], next] = this.voters;
+    const others = HEADER.servers.filter((it) => it !== name);
+    const single = old.length === 4 ? others : HEADER.servers;
+    this.create({ voters: next ? [next] : isJoint ? [old, others] : [single] });
+  }
+
+  replicate(peer: Peer, ahead: number, count: number): void {
+    if (!this.matched || peer === this) return;
+    const from = Math.min((this.matched.get(peer.name) ?? 0) + (ahead >> 1), this.log.length);
+    const [log, commit] = [this.log.slice(0, from + 2 * count), this.executed];
+    this.send(peer, () => peer.append(this, log, from, commit));
+  }
+
+  append(leader: Peer, log: readonly Entry[], from: number, commit: number): void {
+    this.votes = undefined;
+    const fits = this.log[from - 1]?.term === log[from - 1]?.term;
+    if (from > this.log.length || (!fits && !this.has('skips the entry before'))) return;
+    if (this.has('cuts its log on each request') && this.log.splice(log.length).length > 0)
+      this.tell('remove', { index: log.length + 1, currentTerm: this.term });
+    for (let i = from; i < log.length; i++)
+      if (this.log[i]?.term !== log[i]!.term) this.store(i + 1, log[i]!);
+    this.commit(Math.min(commit, (this.has('commits all it has') ? this.log : log).length));
+    this.send(leader, () => leader.acknowledged(this.name, log.length));
+  }
+
+  acknowledged(by: string, index: number): void {
+    const matched = this.matched?.set(by, Math.max(index, this.matched.get(by) ?? 0));
+    if (!matched || (this.log[index - 1]?.term !== this.term && !this.has('counts old entries')))
+      return;
+    if (this.isQuorum((name) => (matched.get(name) ?? 0) >= index)) this.commit(index);
+  }
+
+  sendSnapshot(peer: Peer): void {
+    const log = this.log.slice(0, this.executed);
+    if (!this.matched || log.length === 0) return;
+    this.tell('snapshot', { index: log.length });
+    this.send(peer, () => peer.install(log));
+  }
+
+  install(log: readonly Entry[]): void {
+    const [index, { term }] = [log.length, log.at(-1)!];
+    if (index <= this.executed && !this.has('installs old snapshots')) return;
+    if (this.log[index - 1]?.term !== term) this.log = [...log];
+    [this.executed, this.votes] = [index, undefined];
+    this.tell('install', { index, term });
+  }
+
+  restart(): void {
+    [this.votes, this.matched, this.executed] = [undefined, undefined, this.executed >> 1];
+    if (this.has('forgets its term')) this.enter(0);
+    if (this.has('forgets an entry')) this.log.pop();
+    this.tell('crash', {});
+    this.tell('recover', { executed: this.executed });
+  }
+
+  store(index: number, entry: Entry): void {
+    this.log = [...this.log.slice(0, index - 1), entry];
+    this.tell('append', { index, ...entry, currentTerm: this.term });
+  }
+
+  commit(index: number): void {
+    if (index > this.executed) this.tell('commit', { index });
+    while (this.executed < index) {
+      const value = this.log[this.executed++]?.value;
+      if (value) this.tell('execute', { index: this.executed, value });
+    }
+  }
+
+  send(to: Peer, arrive: () => void): void {
+    const { term } = this;
+    this.world.network.push(() => {
+      if (term > to.term) to.enter(term);
+      if (term === to.term) arrive();
+    });
+  }
+
+  enter(term: number): void {
+    [this.term, this.votedFor, this.votes, this.matched] = [term, undefined, undefined, undefined];
+  }
+
+  get voters(): readonly (readonly string[])[] {
+    return this.log.findLast((it) => it.voters)?.voters ?? [HEADER.voters];
+  }
+
+  isQuorum(agrees: (name: string) => boolean): boolean {
+    return this.voters.every((names) => 2 * names.filter(agrees).length > names.length);
+  }
+
+  has(bug: Bug): boolean {
+    return this.world.bug === bug;
+  }
+
+  tell(event: RaftEvent['event'], fields: object): void {
+    this.world.events.push({ event, server: this.name, ...fields } as RaftEvent);
+  }
+}

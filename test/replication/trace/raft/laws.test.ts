@@ -1,0 +1,115 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { raftSlots } from '../../../../src/present/replication/raft-slots.js';
+import { recordTrace } from '../../../../src/replication/trace/check.js';
+import { RaftChecker } from '../../../../src/replication/trace/raft/checker.js';
+import type { RaftEvent } from '../../../../src/replication/trace/raft/event.js';
+import { law } from '../../../law.js';
+import { firstBrokenRule } from '../../../oracle/raft.js';
+import { merged, ndjson, outcome } from '../log.js';
+import { BUGS, type Bug, HEADER, simulate } from './cluster.js';
+
+const seed = fc.noBias(fc.nat());
+const bug = fc.constantFrom(...(Object.keys(BUGS) as Bug[]));
+const skews = fc.array(fc.nat(300), { minLength: 4, maxLength: 4 });
+
+function firstFault(events: readonly RaftEvent[]) {
+  const checker = new RaftChecker(HEADER);
+  for (const [index, event] of events.entries()) {
+    const fault = checker.push(event, index + 1);
+    if (fault) return { index, code: fault.code };
+  }
+  return undefined;
+}
+
+const optional = fc.subarray(['commit', 'snapshot', 'crash', 'value', 'last', 'executed']);
+
+law([seed, optional], { numRuns: 200 })(
+  'a right run is accepted, whatever its log leaves out',
+  async (seed, untold) => {
+    const events = simulate(seed)
+      .filter(({ event }) => !untold.includes(event))
+      .map((it) =>
+        Object.fromEntries(
+          Object.entries(it).filter(([key]) => !untold.some((word) => key.startsWith(word))),
+        ),
+      );
+    expect(await outcome(events, HEADER)).toBe('accepted');
+  },
+);
+
+law([seed, skews], { numRuns: 200 })(
+  'it is accepted when it is merged by wrong clocks',
+  async (seed, skews) => {
+    const events = merged(simulate(seed), HEADER.servers, skews);
+    expect(await outcome(events, { ...HEADER, order: 'servers' })).toBe('accepted');
+  },
+);
+
+test.each(Object.entries(BUGS))('a server that %s breaks %s', (bug, rule) => {
+  const seeds = Array.from({ length: 500 }, (_, i) => i);
+  expect(seeds.some((it) => firstFault(simulate(it, bug as Bug))?.code === `trace.${rule}`)).toBe(
+    true,
+  );
+});
+
+law([seed, bug], { numRuns: 600 })('a run with a bug ends where the oracle says', (seed, bug) => {
+  const events = simulate(seed, bug);
+  expect(firstFault(events)).toEqual(firstBrokenRule(HEADER.voters, events));
+});
+
+law([seed, seed, seed], { numRuns: 1000 })(
+  'so does a run in which one event is changed',
+  (seed, at, how) => {
+    const events = simulate(seed);
+    const event = events[at % events.length]!;
+    const changes = [
+      [],
+      [event, events[(how >> 8) % events.length]!],
+      ...HEADER.servers.map((server) => [{ ...event, server }]),
+      ...Object.entries(event).flatMap(([key, it]) =>
+        typeof it === 'number'
+          ? [it + 1, Math.max(1, it - 1)].map((n) => [{ ...event, [key]: n }])
+          : [],
+      ),
+    ];
+    const changed = events.toSpliced(at % events.length, 1, ...changes[how % changes.length]!);
+    expect(firstFault(changed)).toEqual(firstBrokenRule(HEADER.voters, changed));
+  },
+);
+
+law([seed, bug, skews], { numRuns: 400 })(
+  'no order hides two commands at one index',
+  async (seed, bug, skews) => {
+    const events = simulate(seed, bug);
+    const executed = events.filter((it) => it.event === 'execute');
+    if (!executed.some((a) => executed.some((b) => a.index === b.index && a.value !== b.value)))
+      return;
+    const log = merged(events, HEADER.servers, skews);
+    expect(await outcome(log, { ...HEADER, order: 'servers' })).not.toBe('accepted');
+  },
+);
+
+law([seed], { numRuns: 40 })(
+  'the grid shows each entry as it is stored and executed',
+  async (seed) => {
+    const events = simulate(seed).slice(0, 40);
+    const trace = await recordTrace(ndjson(events), { header: HEADER });
+    if (trace.kind === 'invalid') throw new Error(trace.diagnostic.message);
+    const { steps, names } = raftSlots(trace.raft!, trace.verdict, '');
+    fc.pre(events.every((it) => !('index' in it) || it.index <= 24));
+    const cells = new Map<string, object>();
+    for (const [i, event] of events.entries()) {
+      for (const { server, slot, state } of steps[i + 1]!.learned!)
+        cells.set(names[server]! + slot, state);
+      const at = (index: number) => cells.get(event.server + index) ?? { kind: 'unknown' };
+      if (event.event === 'execute')
+        expect(at(event.index)).toMatchObject({ kind: 'executed', value: event.value });
+      if (event.event === 'append')
+        expect([at(event.index), at(event.index + 1)]).toMatchObject([
+          { kind: 'accepted', ballot: `${event.term}` },
+          { kind: 'unknown' },
+        ]);
+    }
+  },
+);

@@ -1,0 +1,67 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { checkTrace } from '../../../src/replication/trace/check.js';
+import { Mapper } from '../../../src/replication/trace/mapping.js';
+import { EVENT_FIELDS } from '../../../src/replication/trace/paxos/shapes.js';
+import { law } from '../../law.js';
+import { outcome } from './log.js';
+
+const parser = '^(?<server>\\w+) (?<event>\\w+) (?<rest>.*)';
+const fields = {
+  ballot: '{rest.n}.{server}',
+  slot: 'rest.i',
+  value: 'rest.v',
+  'promise.ballot': 'rest.n',
+  accepted: 'rest.had',
+  slots: 'rest.for',
+};
+const mapping = { parser, fields };
+const read = (event: string, rest: string) =>
+  new Mapper(mapping, EVENT_FIELDS).eventIn({ server: 'a', rest }, event);
+
+test.each([
+  ['n=2 i=7 v=x=5', 'x=5'],
+  ['n=2,i=7,v=1,2', '1,2'],
+  ['n: 2, v: "put i=1", i: 7', 'put i=1'],
+  ['&{n:2 v:{i:1 x:[2 3]} i:7}', '{i:1 x:[2 3]}'],
+  ['{"n":2,"i":7,"v":5}', '5'],
+  ['n=2 i=7 v=<nil>', null],
+  ['n=2 i=7 v=9223372036854775807', '9223372036854775807'],
+])('the mapping takes %s apart', (rest, value) => {
+  expect(read('accept', rest)).toMatchObject({ ballot: '2.a', slot: 7, value });
+});
+
+test.each(["[(7, 1, 'x')]", '[{7 1 x}]', '[[7,1,"x"]]'])('a promise may report %s', (had) => {
+  expect(read('promise', `n=2 for=[7 8] had=${had}`)).toMatchObject({
+    ballot: 2,
+    slots: [7, 8],
+    accepted: [{ slot: 7, ballot: 1, value: 'x' }],
+  });
+});
+
+test('a fault is shown at its group, behind colours and the prefix of a container', async () => {
+  const log = 'n-1 | a promise n=2\nhello\n\u001b[1mn-1 | a promise n=1\u001b[0m';
+  expect(await checkTrace(log, { servers: ['a'], mapping })).toMatchObject({
+    diagnostic: { code: 'trace.promise-not-higher', at: { line: 3, column: 21 } },
+  });
+});
+
+test('a parser that matches nothing, or is no expression, accepts nothing', async () => {
+  const header = { format: 'sameview/replication-trace', version: 1, servers: ['a'] };
+  expect(await outcome('hello', { ...header, mapping })).toBe('1 trace.unchecked');
+  expect(await outcome([{ ...header, mapping: { parser: '(' } }])).toBe('1 trace.mapping');
+});
+
+const rest = fc.string({
+  unit: fc.constantFrom(...'()[]{}",1 \\x', ' i=', ' v=', ' had=', ' for=', 'null'),
+  maxLength: 20,
+});
+
+law([fc.constantFrom('promise', 'accept'), rest], { numRuns: 1000 })(
+  'any text gets a verdict',
+  async (event, rest) => {
+    expect(await outcome(`a ${event} n=0 ${rest}`, { servers: ['a'], mapping })).toMatch(
+      /^(accepted|1 trace\.)/,
+    );
+  },
+);
