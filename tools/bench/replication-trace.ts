@@ -19,6 +19,7 @@ interface Log {
   readonly servers: number;
   readonly requests: boolean;
   readonly truncated: boolean;
+  readonly raft?: 'json' | 'text';
 }
 
 const LOGS: readonly Log[] = [
@@ -26,6 +27,9 @@ const LOGS: readonly Log[] = [
   { title: '3 servers, requests of clients', servers: 3, requests: true, truncated: false },
   { title: '3 servers, truncated', servers: 3, requests: false, truncated: true },
   { title: '7 servers, commands', servers: 7, requests: false, truncated: false },
+  { title: 'Raft, 3 servers', servers: 3, requests: false, truncated: false, raft: 'json' },
+  { title: 'Raft, 7 servers', servers: 7, requests: false, truncated: false, raft: 'json' },
+  { title: 'Raft, 3 servers, text', servers: 3, requests: false, truncated: false, raft: 'text' },
 ];
 
 /**
@@ -53,12 +57,37 @@ function* linesOf({ servers: count, requests, truncated }: Log): Generator<objec
   }
 }
 
+const PARSER = [
+  '^(?<event>append) (?<server>\\S+) (?<index>\\d+) (?<term>\\d+) (?<value>.*)',
+  '^(?<event>execute) (?<server>\\S+) (?<index>\\d+) (?<value>.*)',
+  '^(?<event>vote|lead) (?<server>\\S+) (?<term>\\d+) ?(?<candidate>.*)',
+];
+
+/** The same in Raft. */
+function* raftLinesOf({ servers: count, raft }: Log): Generator<object> {
+  const servers = Array.from({ length: count }, (_, i) => `p${i}`);
+  const mapping = raft === 'text' ? { parser: PARSER } : undefined;
+  yield { format: 'sameview/replication-trace', version: 1, protocol: 'raft', servers, mapping };
+  for (let index = 1; ; index++) {
+    const term = Math.ceil(index / SLOTS_PER_LEADER);
+    if (index % SLOTS_PER_LEADER === 1) {
+      servers.push(servers.shift()!);
+      for (const server of servers) yield { event: 'vote', server, term, candidate: servers[0] };
+      yield { event: 'lead', server: servers[0], term };
+    }
+    const value = `put x${index % 100} ${index}`;
+    for (const server of servers) yield { event: 'append', server, index, term, value };
+    for (const server of servers) yield { event: 'execute', server, index, value };
+  }
+}
+
 /** Writes the header and so many events; gives the size in bytes. */
 function write(path: string, log: Log): number {
   const file = openSync(path, 'w');
   let [lines, bytes, text] = [0, 0, ''];
-  for (const line of linesOf(log)) {
-    text += `${JSON.stringify(line)}\n`;
+  for (const line of (log.raft ? raftLinesOf : linesOf)(log)) {
+    const isText = log.raft === 'text' && lines > 0;
+    text += `${isText ? Object.values(line).join(' ') : JSON.stringify(line)}\n`;
     if (++lines > EVENTS || text.length > 1 << 20) {
       bytes += writeSync(file, text);
       text = '';
