@@ -23,11 +23,13 @@ interface Sent {
  * It tells processes apart, or the order in which their messages arrive, or finding that out would
  * take too long.
  */
-class NotAnonymous extends Error {}
+export class NotAnonymous extends Error {}
 
 interface TableOptions {
   /** Inboxes come in the order of a real run, so an anonymous algorithm may depend on it. */
   readonly keepsOrder?: boolean;
+  /** Only receipts are anonymous: each process begins and sends for itself. See `Lockstep`. */
+  readonly keepsNumbers?: boolean;
   /** States are kept after the last round, too. */
   readonly keepsLast?: boolean;
   /** See `Values`. */
@@ -121,12 +123,16 @@ export class Behaviour extends StepTables {
     );
   }
 
+  get #isOneForAll(): boolean {
+    return this.isAnonymous && !this.options.keepsNumbers;
+  }
+
   #isOver(round: number): boolean {
     return round === this.model.rounds && !this.options.keepsLast;
   }
 
   begin(process: number, input: Value): number {
-    const p = this.isAnonymous ? 0 : process;
+    const p = this.#isOneForAll ? 0 : process;
     const known = this.#begun.find((it) => it.p === p && it.input === input);
     if (known) return known.standing;
     const standing = this.#begin(p, input);
@@ -135,7 +141,7 @@ export class Behaviour extends StepTables {
   }
 
   send(standing: number, sender: number, round: number): Outbox {
-    const process = this.isAnonymous ? 0 : sender;
+    const process = this.#isOneForAll ? 0 : sender;
     const key = this.#sendKey;
     key[0] = standing;
     key[1] = process;
@@ -156,6 +162,7 @@ export class Behaviour extends StepTables {
     const call = this.#receipts.intern(key);
     if (call === this.#received.size) {
       this.recorder.enter('receive', process, round);
+      this.recorder.noteStep();
       const { size } = this.#standings;
       this.#received.push(this.#receive(standing, round, inbox));
       if (!this.#isOver(round)) {
@@ -188,7 +195,7 @@ export class Behaviour extends StepTables {
   }
 
   #begin(p: number, input: Value): number {
-    if (!this.isAnonymous) return this.#beginAs(p, input);
+    if (!this.#isOneForAll) return this.#beginAs(p, input);
     const standing = this.#beginAs(0, input);
     for (let q = 1; q < this.model.n; q++)
       if (this.#beginAs(q, input) !== standing) throw new NotAnonymous();
@@ -202,9 +209,9 @@ export class Behaviour extends StepTables {
   }
 
   #send(standing: number, process: number, round: number): Sent {
-    const { isAnonymous, model } = this;
+    const { model } = this;
     const sent = this.#sendAs(process, standing, round);
-    if (!isAnonymous) return sent;
+    if (!this.#isOneForAll) return sent;
     const message = sent.messages[1] ?? 0;
     for (let p = 0; p < model.n; p++) {
       const { messages, standing: after } = p === 0 ? sent : this.#sendAs(p, standing, round);

@@ -9,6 +9,7 @@ import type { Recorder } from '../recorder.js';
 import { Behaviour } from './behaviour.js';
 import { Histories } from './histories.js';
 import { Opaque } from './kind.js';
+import { Lockstep } from './lockstep.js';
 import { MergedSearch } from './search.js';
 import { hasCustomProperty, judgeOf } from './tally.js';
 import { unfitness } from './unfitness.js';
@@ -57,13 +58,13 @@ export function* exhausting(
   recorder: Recorder,
 ): Work<Exhausted> {
   try {
-    if (hasCustomProperty(problem)) return yield* searchAll(false);
+    if (hasCustomProperty(problem)) return yield* searchApart();
     try {
-      return yield* searchAll(true);
+      return yield* searchAlike();
     } catch (error) {
       // Whatever went wrong, it may be due to what an anonymous algorithm is not told.
       if (error instanceof NoAnswer) throw error;
-      return yield* searchAll(false);
+      return yield* searchApart();
     }
   } catch (error) {
     if (error instanceof NoAnswer) throw error;
@@ -71,13 +72,18 @@ export function* exhausting(
     return { kind: 'unfit', reason };
   }
 
-  function* searchAll(isAnonymous: boolean): Work<Exhausted> {
+  function searchAlike(): Work<Exhausted> {
+    const each = new Behaviour(algorithm, model, true, recorder, { keepsNumbers: true });
+    return conclusionOf(new MergedSearch(new Lockstep(each), judgeOf(problem), limit));
+  }
+
+  function* searchApart(): Work<Exhausted> {
     const judge = judgeOf(problem);
-    const behaviour = new Behaviour(algorithm, model, isAnonymous, recorder, {
+    const behaviour = new Behaviour(algorithm, model, false, recorder, {
       keepsLast: judge.visit !== undefined,
     });
     const work = conclusionOf(new MergedSearch(behaviour, judge, limit));
-    const mayReplay = !isAnonymous && judge.visit === undefined;
+    const mayReplay = judge.visit === undefined;
     return (
       (yield* until(work, () => mayReplay && isInVain(behaviour))) ??
       (yield* searchHistories(new Histories(behaviour), problem, limit)) ??

@@ -124,11 +124,11 @@ export class MergedSearch {
 
   #visited(state: number): readonly (VisitedProcess | undefined)[] {
     const { tables } = this;
-    return Array.from(this.#states.row(state).subarray(MEMBERS), (member) =>
+    return Array.from(this.#states.row(state).subarray(MEMBERS), (member, p) =>
       member === 0
         ? undefined
         : {
-            state: () => tables.stateOf(standingOf(member)),
+            state: () => tables.stateOf(standingOf(member), p),
             decision: tables.decisionOf(standingOf(member)),
             isFaulty: isFaulty(member),
           },

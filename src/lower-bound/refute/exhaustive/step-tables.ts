@@ -47,10 +47,16 @@ export abstract class StepTables {
   abstract decisionOf(standing: number): PackedDecision;
 
   /** A state of this standing that belongs to the caller. */
-  abstract stateOf(standing: number): unknown;
+  abstract stateOf(standing: number, process: number): unknown;
 
-  /** Is this the standing of a process that comes to `state` in `round`, having `decided` before? */
-  abstract isStanding(standing: number, state: unknown, round: number, decided: number): boolean;
+  /** Does a process stand so that comes to `state` in `round`, having `decided` before? */
+  abstract isStanding(
+    standing: number,
+    state: unknown,
+    round: number,
+    decided: PackedDecision,
+    process: number,
+  ): boolean;
 
   abstract numberOfMessage(message: unknown): number;
 

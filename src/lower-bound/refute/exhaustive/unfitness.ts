@@ -67,8 +67,8 @@ function besideTables(tables: StepTables): Algorithm<Compared, number> {
         decided: tables.decisionOf(standing),
       };
     },
-    decide({ state, round, decided, standing }) {
-      if (!tables.isStanding(standing, state, round, decided)) throw new Error(OUT_OF_TABLE);
+    decide({ p, state, round, decided, standing }) {
+      if (!tables.isStanding(standing, state, round, decided, p)) throw new Error(OUT_OF_TABLE);
       return undefined;
     },
   };
