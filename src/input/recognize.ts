@@ -26,12 +26,18 @@ export function recognize(
 ): Recognized | undefined | 'unclear' {
   const text = readableText(head.subarray(0, ENOUGH));
   const found = isJson ? (inJson(text) ?? undeclaredJson(text)) : inText(text, isStrict);
+  const isDeclared = found !== 'unclear' && found?.isDeclared;
+  if (!isDeclared && TRACE.test(text))
+    return { name: 'replication-trace', at: START, isDeclared: false };
   if (found !== 'unclear' || (!isWhole && head.length < ENOUGH)) return found;
   if (isJson) return undeclaredJson(text);
   // The first line may be longer than this, as that of a run can be.
   const begun = inText(`${text}\n`, isStrict);
   return begun === 'unclear' ? undefined : begun;
 }
+
+/** The header of a trace in an array or among other text, or an event of etcd's Raft. */
+const TRACE = /"format\\?": ?\\?"sameview\/replication-trace\\?"|"nid": ?"\d+",\s*"state":/;
 
 /** A string, whose end may be missing, or a sign. */
 const TOKEN = /"(?:[^"\\]|\\.)*(?:"|$)|[{}[\]:,]/gs;

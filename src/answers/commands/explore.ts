@@ -12,7 +12,9 @@ import {
 } from '../options/model.js';
 import { offering } from '../options/offered.js';
 import { outputOption } from '../options/output.js';
+import { headerOption } from '../options/trace.js';
 import type { Declare, Form } from '../question.js';
+import { usageError } from '../refusal.js';
 import { fileSubject } from './explore/file-subject.js';
 import { generatedSubject } from './explore/generated-subject.js';
 
@@ -53,12 +55,15 @@ export const declare: Declare = (command, context, answering) => {
         ALGORITHMS,
       ),
     )
+    .addOption(headerOption())
     .option('--crash <processes>', 'crash these at the end of a run, as in p1,p2, and no others');
   withLimits(withLogOptions(ofSubject))
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
       answering(async (file, options) => {
+        if (file === undefined && options.header !== undefined)
+          throw usageError('--header needs a file with a log');
         const given = Object.keys(options).filter(
           (it) => command.getOptionValueSource(it) === 'cli',
         );

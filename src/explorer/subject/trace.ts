@@ -1,16 +1,16 @@
-import { loggedSlots } from '../../present/replication/logged-slots.js';
 import { traceConclusion } from '../../present/replication/trace-conclusion.js';
+import { traceSlots } from '../../present/replication/trace-slots.js';
 import type { RecordedTrace } from '../../replication/trace/check.js';
 import { sentence } from '../../words/sentence.js';
 import { logFault, refused, type SubjectResult } from './result.js';
 import type { AnnotatedRun } from './subject.js';
 
-/** A log of Multi-Paxos as the subject of a page: a step for each event, up to a broken rule. */
+/** A log of replication as the subject of a page: a step for each event, up to a broken rule. */
 export function traceSubject(trace: RecordedTrace, file: string): SubjectResult {
   const fault = logFault(trace.steps.length);
   if (fault !== undefined) return refused(fault);
   const { run, names } = trace.run;
-  const { title, words, steps } = loggedSlots(trace, 'A log of Multi-Paxos');
+  const { title, words, steps } = traceSlots(trace);
   const lengths = [names.map(() => 0), ...trace.steps.map(({ kept }) => kept)];
   return {
     kind: 'subject',
@@ -28,7 +28,7 @@ export function traceSubject(trace: RecordedTrace, file: string): SubjectResult 
       })),
       slots: { names, words },
       names,
-      remarks: [GUESSED],
+      remarks: [...(trace.raft ? [] : [GUESSED]), ...(trace.verdict.remarks ?? [])],
     },
   };
 }

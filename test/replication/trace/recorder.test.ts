@@ -79,7 +79,11 @@ test('a page has a step for each event, up to the one that breaks a rule', async
   expect(traceSubject(await recorded(lines.join('\n')), 'a.ndjson')).toMatchObject({
     subject: {
       verdict: { tone: 'bad', words: expect.stringMatching(/^Line 3: /) },
-      steps: [{ words: 'Before' }, { words: 'a begins ballot 1' }],
+      steps: [
+        { words: 'Before' },
+        { words: 'a begins ballot 1' },
+        { broken: [{ server: 0, slot: 1 }] },
+      ],
     },
   });
 });

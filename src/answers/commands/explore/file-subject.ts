@@ -13,10 +13,11 @@ import { readProof } from '../../../lower-bound/proof/format/read.js';
 import { recordTrace } from '../../../replication/trace/check.js';
 import { groupedCount } from '../../../words/count.js';
 import type { Context } from '../../context.js';
-import { type InputFile, openFor } from '../../input.js';
+import { type InputFile, openFile, openFor } from '../../input.js';
 import { logOptions } from '../../options/log.js';
 import type { OrLying } from '../../options/model.js';
 import { withoutLying } from '../../options/model.js';
+import { headerIn } from '../../options/trace.js';
 import { Refusal, usageError } from '../../refusal.js';
 import { windowsSubject } from '../lying.js';
 import { checkProof } from '../proof/check-proof.js';
@@ -32,7 +33,9 @@ export async function fileSubject(
   path: string,
   given: OrLying<SubjectOptions>,
 ): Promise<PageSubject> {
-  const file = await openFor(context, path, logOptions(given) ? 'explore --log' : 'explore');
+  const file = await (given.header === undefined
+    ? openFor(context, path, logOptions(given) ? 'explore --log' : 'explore')
+    : openFile(context, path));
   const options = withoutLying(given);
   if (file.input.format?.name === 'windows' || options === undefined)
     return windowsSubject(given, file);
@@ -65,7 +68,10 @@ async function subjectOf(
   options: SubjectOptions,
 ): Promise<SubjectResult> {
   const name = basename(file.name);
-  const format = file.input.format?.name;
+  const header = await headerIn(context, options.header);
+  if (header && logOptions(options))
+    throw usageError('--header is not for a log with vector clocks');
+  const format = header ? 'replication-trace' : file.input.format?.name;
   if (logOptions(options) || format === 'run' || format === 'spans') {
     const run = await readNamedRun(context, file, options);
     return recoverySubject(
@@ -75,7 +81,7 @@ async function subjectOf(
   }
   if (options.crash !== undefined) throw usageError('--crash is for a file with a run');
   if (format === 'replication-trace') {
-    const trace = await recordTrace(file.input);
+    const trace = await recordTrace(file.input, { header });
     return trace.kind === 'invalid' ? trace : traceSubject(trace, name);
   }
   if (format === 'proof')

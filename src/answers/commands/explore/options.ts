@@ -7,5 +7,6 @@ import type { ModelOptions } from '../../options/model.js';
 export interface SubjectOptions extends Partial<ModelOptions>, LimitOptions, LogFileOptions {
   readonly strategy?: Strategy | undefined;
   readonly algorithm?: string | undefined;
+  readonly header?: string | undefined;
   readonly crash?: string | undefined;
 }
