@@ -95,5 +95,6 @@ export type {
   TruncateEvent,
 } from './trace/event.js';
 export { headerFault } from './trace/header-fault.js';
+export type { RaftEvent, RaftVoters, TermName } from './trace/raft/event.js';
 export { TRACE_RULES as REPLICATION_RULES, type TraceFault } from './trace/rule.js';
 export { replicationTraceSchema } from './trace/schema.js';

@@ -12,7 +12,9 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CODES, type Code } from '../../src/input/codes.js';
 import { EARLIER_CODES } from '../../src/input/earlier-codes.js';
-import { INPUT_FAULTS, isRule, TRACE_RULES } from '../../src/replication/trace/rule.js';
+import { TRACE_RULES } from '../../src/replication/trace/paxos/reasons.js';
+import { RAFT_RULES } from '../../src/replication/trace/raft/reasons.js';
+import { INPUT_FAULTS, isRule } from '../../src/replication/trace/rule.js';
 import { printed } from './shell.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -97,6 +99,10 @@ const TABLES: readonly (readonly (readonly string[])[])[] = [
   [
     ['rule', 'broken where', 'because'],
     ...Object.entries(TRACE_RULES).map(([rule, why]) => [tick(rule), CODES[rule as Code], why]),
+  ],
+  [
+    ['rule of Raft', 'broken where', 'because'],
+    ...Object.entries(RAFT_RULES).map(([rule, why]) => [tick(rule), CODES[rule as Code], why]),
   ],
   [
     ['first release', 'today'],
