@@ -1,4 +1,5 @@
 import type { Value } from '../../kernel/model/execution.js';
+import type { AlgorithmCheck } from './check.js';
 
 /**
  * A message as it arrives. Both are frozen: what has been sent is the receiver's to read, not to
@@ -71,6 +72,11 @@ export interface Algorithm<State = unknown, Message = unknown> {
   decide(state: State): Value | undefined;
   /** Properties of one's own that it can be held to, by name. */
   readonly properties?: Readonly<Record<string, Predicate>>;
+  // The second type lets `{ ...algorithm, init }` have another type of state.
+  /** Invariants (`always`) and things to reach (`sometimes`), beside whatever else is asked. */
+  readonly checks?: readonly (AlgorithmCheck<State> | Pick<AlgorithmCheck, 'kind' | 'name'>)[];
+  /** Whether it is meant for this size; a text says what it needs, as in "n > 3f". Default: yes. */
+  supportsSize?(n: number, f: number): boolean | string;
 }
 
 /** What an algorithm must be able to do. */

@@ -1,4 +1,4 @@
-import type { Value } from '../../kernel/model/execution.js';
+import type { Execution, Value } from '../../kernel/model/execution.js';
 
 /**
  * An execution after one of its rounds. Lists by process begin with p0. It does not say which
@@ -45,10 +45,16 @@ export function always(
   return { kind: 'always', name, holds };
 }
 
-/** Something that must be true at the end of at least one execution; otherwise nothing is proven. */
+/** Something that must be true at the end of some execution; otherwise nothing is proven. */
 export function sometimes<State>(
   name: string,
   holds: (execution: RoundSnapshot<State>) => boolean,
 ): AlgorithmCheck<State> {
   return { kind: 'sometimes', name, holds };
 }
+
+/** What came of a `sometimes`: an execution reaches it, none does, or none of those tried. */
+export type Reachability = { readonly name: string } & (
+  | { readonly status: 'reached'; readonly execution: Execution; readonly coin?: number }
+  | { readonly status: 'never' | 'not-seen' }
+);

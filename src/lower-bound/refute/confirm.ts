@@ -21,8 +21,8 @@ export async function performConfirmed(
   if (answer.kind !== 'refuted' || task.isBundled) return answer;
   const begun = { executions: answer.runs, states: 0, unit: 'executions', isFound: true } as const;
   const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
-  for (const { model, outcome } of counterexamplesOf(answer)) {
-    const setting = { ...model, coin: answer.coin };
+  for (const { model, outcome, coin } of counterexamplesOf(answer)) {
+    const setting = { ...model, coin };
     const job = { kind: 'replay', execution: outcome.execution, setting } as const;
     const difference = differenceOf(outcome, await perform({ ...task, job }, quiet));
     if (difference) return difference;
@@ -33,13 +33,20 @@ export async function performConfirmed(
 interface Claim {
   readonly model: Model;
   readonly outcome: Outcome;
+  readonly coin: number | undefined;
 }
 
 /** As found, and made smaller where that is another one; those with fewer processes, too. */
-function counterexamplesOf({ model, counterexample, shrunk, smallest }: Refuted): readonly Claim[] {
+function counterexamplesOf({
+  model,
+  counterexample,
+  shrunk,
+  smallest,
+  coin,
+}: Refuted): readonly Claim[] {
   const isSame = isDeepStrictEqual(counterexample.execution, shrunk.counterexample.execution);
   const outcomes = isSame ? [counterexample] : [counterexample, shrunk.counterexample];
-  const own = outcomes.map((outcome) => ({ model, outcome }));
+  const own = outcomes.map((outcome) => ({ model, outcome, coin }));
   return typeof smallest === 'string' ? own : [...own, ...counterexamplesOf(smallest)];
 }
 

@@ -2,12 +2,19 @@ import { type InspectOptions, inspect } from 'node:util';
 import { safeSnippet } from './safe-snippet.js';
 
 /** What a function of the algorithm threw; the message describes it. */
-export class ThrownByAlgorithm extends Error {}
+export class ThrownByAlgorithm extends Error {
+  constructor(
+    message: string,
+    readonly frames: readonly string[] = [],
+  ) {
+    super(message);
+  }
+}
 
 /** How much is shown of a value with many parts: levels, and elements of a list. */
 const [BRIEF, FULL] = [
   { depth: 1, maxArrayLength: 5 },
-  { depth: 5, maxArrayLength: 50 },
+  { depth: 8, maxArrayLength: 200, maxStringLength: 1000 },
 ];
 
 /** A value that a user's code produced, in one short line; its line breaks become spaces. */
@@ -20,15 +27,26 @@ export function describe(value: unknown): string {
 
 /** The same for data that is to be looked at, such as a state. */
 export function describeFully(value: unknown): string {
-  return safeSnippet(() => inspected(value, FULL));
+  return safeSnippet(() => inspected(value, FULL), 4000);
+}
+
+/** The same on several lines, for a page on which it can be opened. */
+export function describeAtLength(value: unknown): string {
+  const detail = { depth: 20, maxArrayLength: 2000, maxStringLength: 10_000 };
+  try {
+    const text = inspected(value, { ...detail, compact: 3, breakLength: 60 });
+    return text.length > 100_000 ? `${text.slice(0, 100_000)}…` : text;
+  } catch {
+    return describe(value);
+  }
 }
 
 function inspected(value: unknown, detail: InspectOptions): string {
   return inspect(value, {
-    ...detail,
     compact: true,
     breakLength: Number.POSITIVE_INFINITY,
     maxStringLength: 80,
     customInspect: false,
+    ...detail,
   });
 }

@@ -23,6 +23,8 @@ function words(fault: AlgorithmFault): Words {
       return { message: fault.reason, ...(fault.hint === undefined ? {} : { hint: fault.hint }) };
     case 'algorithm.shape':
       return { message: fault.reason, hint: fault.hint };
+    case 'algorithm.size':
+      return { message: fault.reason };
     case 'algorithm.rounds':
       return {
         message: `rounds(n, f) gives ${fault.found}`,

@@ -22,8 +22,11 @@ export function explainViolation({ execution, decisions, violation }: Counterexa
       return `p${violation.process} decides ${violation.value}, ${NOT_ALLOWED[violation.validity]}`;
     case 'termination':
       return `p${violation.process} is correct and has decided nothing when the last round is over`;
-    case 'own':
-      return safeSnippet(() => violation.reason ?? 'it does not hold');
+    case 'own': {
+      const { round, reason = 'it does not hold' } = violation;
+      const when = round === 0 ? 'at the beginning, ' : `after round ${round}, `;
+      return (round === undefined ? '' : when) + safeSnippet(() => reason);
+    }
     default: {
       const deciding = violation.processes.map(
         (p) => `p${p} decides ${decisions[p]?.value}${failingWords(p, execution)}`,

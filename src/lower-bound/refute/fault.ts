@@ -1,4 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
 
 /**
  * One call of a function of the algorithm: for which process, in which round (0: `init`, or
@@ -19,6 +20,7 @@ export type AlgorithmFault = { readonly coin?: number } & (
   | { readonly code: 'algorithm.shape'; readonly reason: string; readonly hint: string }
   | { readonly code: 'algorithm.rounds'; readonly found: string }
   | { readonly code: 'algorithm.built-in-changed'; readonly name: string }
+  | { readonly code: 'algorithm.size'; readonly reason: string }
   | PropertyFault
   | { readonly code: 'algorithm.not-comparable'; readonly reason: string }
   | MisbehaviourFault
@@ -38,6 +40,9 @@ export type MisbehaviourFault =
       readonly execution: Execution;
       readonly call: Call;
       readonly error: string;
+      /** The algorithm's own calls, the innermost first, as in `receive (/src/mine.ts:12)`. */
+      readonly stack?: readonly string[];
+      readonly model?: Model;
     }
   | { readonly code: 'algorithm.async'; readonly execution: Execution; readonly call: Call }
   | { readonly code: 'algorithm.inbox-changed'; readonly execution: Execution; readonly call: Call }

@@ -1,9 +1,11 @@
 import { types } from 'node:util';
 import type { Algorithm } from './algorithm.js';
+import type { AlgorithmCheck } from './check.js';
 import { NO_COIN, takesCoin } from './coin.js';
 import { describe, ThrownByAlgorithm } from './describe.js';
 import type { AlgorithmFault } from './fault.js';
 import { safeSnippet } from './safe-snippet.js';
+import { framesAbove } from './stack.js';
 
 const known = new WeakSet<Algorithm>();
 
@@ -13,12 +15,14 @@ const known = new WeakSet<Algorithm>();
  */
 export function guarded(algorithm: Algorithm): Algorithm {
   if (known.has(algorithm)) return algorithm;
-  const { early, properties } = algorithm;
+  const { early, properties, checks, supportsSize } = algorithm;
   const usesCoin = takesCoin(algorithm);
   const init = guard(algorithm, algorithm.init);
   const its: Algorithm = {
     ...(early === undefined ? {} : { early }),
     ...(properties === undefined ? {} : { properties }),
+    ...(checks === undefined ? {} : { checks }),
+    ...(typeof supportsSize === 'function' && { supportsSize: guard(algorithm, supportsSize) }),
     name: safeSnippet(() => algorithm.name),
     rounds: guard(algorithm, algorithm.rounds),
     usesCoin: usesCoin === true,
@@ -27,6 +31,13 @@ export function guarded(algorithm: Algorithm): Algorithm {
     receive: guard(algorithm, algorithm.receive),
     decide: guard(algorithm, algorithm.decide),
   };
+  known.add(its);
+  return its;
+}
+
+/** The guarded algorithm, with more checks than it brings along. */
+export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck[]): Algorithm {
+  const its = { ...guarded(algorithm), checks: [algorithm.checks ?? [], checks].flat() };
   known.add(its);
   return its;
 }
@@ -47,7 +58,7 @@ function guard<Arguments extends unknown[], Result>(
     try {
       answer = Reflect.apply(run, algorithm, its);
     } catch (error) {
-      throw new ThrownByAlgorithm(describe(error));
+      throw new ThrownByAlgorithm(describe(error), framesAbove(error, new Error()));
     }
     if (typeof answer !== 'object' || !types.isPromise(answer)) return answer;
     // The promise is not awaited, so its rejection would end the process.

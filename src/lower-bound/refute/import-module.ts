@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs';
 import Module from 'node:module';
-import { isAbsolute, join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { types } from 'node:util';
+import { sourceLines } from './stack.js';
 
 /** What a module exports, by name. */
 export type Exports = Readonly<Record<string, unknown>>;
@@ -54,19 +56,64 @@ async function importByJiti(
   translations: Translations,
 ): Promise<Exports> {
   const { createJiti } = await import('jiti');
-  const options = { fsCache: false, moduleCache: false, interopDefault: false };
-  const from = join(directory, 'sameview');
-  const translator = createJiti(from, options);
-  const jiti = createJiti(from, {
-    ...options,
+  const translator = await jitiFor(id, directory);
+  const jiti = createJiti(join(directory, 'sameview'), {
+    ...translator.options,
     transform(its) {
       const key = JSON.stringify([its.filename, its.async, its.source]);
       const code = translations.get(key) ?? translator.transform(its);
       translations.set(key, code);
+      sourceLines.set(its.filename ?? '', (line, column) => sourceLine(code, line, column));
       return { code };
     },
   });
   return jiti.import(id);
+}
+
+/** Translation moves imports to the top, and with them the lines below. */
+function sourceLine(code: string, line: number, column: number): number {
+  const [, map] = SOURCE_MAP.exec(code) ?? [];
+  if (map === undefined) return line;
+  const entry = new Module.SourceMap(JSON.parse(Buffer.from(map, 'base64').toString())).findEntry(
+    line - 1,
+    column - 1,
+  );
+  return 'originalLine' in entry ? entry.originalLine + 1 : line;
+}
+
+const SOURCE_MAP = /\/\/# sourceMappingURL=data:[^,]*,(\S+)\s*$/;
+
+/** With the `paths` of the nearest tsconfig.json, unless that cannot be read. */
+async function jitiFor(id: string, directory: string) {
+  const { createJiti } = await import('jiti');
+  const from = join(directory, 'sameview');
+  const options = { fsCache: false, moduleCache: false, interopDefault: false, sourceMaps: true };
+  try {
+    return createJiti(from, { ...options, tsconfigPaths: isAbsolute(id) && dirname(id) });
+  } catch {
+    return createJiti(from, options);
+  }
+}
+
+/** Finds and translates modules as `importModule` does for `id`, but runs none. Both can throw. */
+export async function moduleReader(id: string, directory: string) {
+  const jiti = await jitiFor(id, directory);
+  return {
+    find: (name: string, from: string) =>
+      fileURLToPath(jiti.esmResolve(name, { parentURL: pathToFileURL(from).href })),
+    toCommonJs(filename: string): string {
+      const source = readFileSync(filename, 'utf8');
+      if (filename.endsWith('.json')) return `module.exports = ${source}`;
+      const code = jiti.transform({
+        source,
+        filename,
+        interopDefault: true,
+        ts: /\.[cm]?tsx?$/.test(filename),
+      });
+      const isStrict = [undefined, packageOf(id)].includes(packageOf(filename));
+      return (isStrict ? "'use strict';" : '') + code.replace(SOURCE_MAP, '');
+    },
+  };
 }
 
 interface Compiler {

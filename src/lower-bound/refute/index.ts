@@ -4,10 +4,17 @@
  * @module sameview/refute
  */
 
-export { CODES, type Code } from '../../input/codes.js';
+export type { MessageSlot } from '../failures/delivery.js';
 export type { Algorithm, Predicate, Received, Summary } from './algorithm.js';
 export { bundled } from './bundled.js';
 export { canonicalExecutions, countCanonical } from './canonical.js';
+export {
+  type AlgorithmCheck,
+  always,
+  type Reachability,
+  type RoundSnapshot,
+  sometimes,
+} from './check.js';
 export { diagnose } from './diagnose.js';
 export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';
 export type {
@@ -22,12 +29,14 @@ export type { NoModel, Setting, Unjudged } from './judged-model.js';
 export type { Limits } from './limits.js';
 export { type Loaded, loadAlgorithm } from './load.js';
 export type { Decision, Outcome } from './outcome.js';
+export type { DecisionRounds, ProvenOverview } from './overview.js';
 export type { Demands } from './problem.js';
 export type {
   Counterexample,
   Demand,
   OwnProperty,
   Problem,
+  RoundInvariant,
   Validity,
   Violation,
 } from './property.js';

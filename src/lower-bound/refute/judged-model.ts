@@ -11,6 +11,7 @@ import type { Algorithm } from './algorithm.js';
 import { describe } from './describe.js';
 import type { AlgorithmFault } from './fault.js';
 import { PROMISE } from './guarded.js';
+import { safeSnippet } from './safe-snippet.js';
 
 /** n, f or the rounds are out of range. */
 export interface NoModel {
@@ -49,6 +50,8 @@ export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel
   const model = normalizeModel(modelWith(setting, setting.rounds ?? 0));
   const fault = modelFault(model);
   if (fault) return { kind: 'no-model', fault };
+  const unsupported = sizeFault(algorithm, model);
+  if (unsupported) return { kind: 'faulty', fault: unsupported };
   const own = setting.rounds ?? ownRounds(algorithm, model.n, model.f);
   return typeof own === 'number' ? { ...model, rounds: own } : { kind: 'faulty', fault: own };
 }
@@ -57,6 +60,18 @@ export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel
 export function modelWith(setting: Setting, rounds: number): Model {
   const { n, f, failures = 'crash', agreement = 1, values = agreement + 1 } = setting;
   return { n, f, rounds, failures, values };
+}
+
+function sizeFault(algorithm: Algorithm, { n, f }: Model): AlgorithmFault | undefined {
+  const code = 'algorithm.size';
+  try {
+    const answer = algorithm.supportsSize ? algorithm.supportsSize(n, f) : true;
+    if (answer === true) return undefined;
+    const needs = typeof answer === 'string' ? `: it needs ${safeSnippet(() => answer)}` : '';
+    return { code, reason: `${algorithm.name} is not meant for n=${n}, f=${f}${needs}` };
+  } catch (error) {
+    return { code, reason: `supportsSize(${n}, ${f}) throws ${describe(error)}` };
+  }
 }
 
 function ownRounds(algorithm: Algorithm, n: number, f: number): number | AlgorithmFault {

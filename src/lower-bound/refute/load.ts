@@ -1,14 +1,13 @@
-import { basename } from 'node:path';
 import { types } from 'node:util';
 import { closest } from '../../words/closest.js';
-import { list } from '../../words/list.js';
 import { quote } from '../../words/quote.js';
-import { type Algorithm, FUNCTIONS, shapeFault } from './algorithm.js';
+import type { Algorithm } from './algorithm.js';
 import { bundled } from './bundled.js';
+import { chooseAlgorithm } from './choose-algorithm.js';
 import { describe } from './describe.js';
 import type { AlgorithmFault } from './fault.js';
 import { guarded } from './guarded.js';
-import { type Exports, importModule, isFile, type Translations } from './import-module.js';
+import { importModule, isFile, type Translations } from './import-module.js';
 import { readReference, sourceOf } from './reference.js';
 import { safeSnippet } from './safe-snippet.js';
 
@@ -30,6 +29,20 @@ export async function loadAlgorithm(
   directory: string,
   translations: Translations = new Map(),
 ): Promise<Loaded> {
+  return load(reference, directory, translations, guarded);
+}
+
+/** The same for a debugger, which needs the module's own functions. */
+export function loadForDebugger(reference: string, directory: string): Promise<Loaded> {
+  return load(reference, directory, new Map(), (it) => it);
+}
+
+async function load(
+  reference: string,
+  directory: string,
+  translations: Translations,
+  wrap: (algorithm: Algorithm) => Algorithm,
+): Promise<Loaded> {
   const known = bundled.get(reference);
   if (known) return { kind: 'loaded', algorithm: known };
   try {
@@ -37,7 +50,7 @@ export async function loadAlgorithm(
     const choice = chooseAlgorithm(await importModule(path, directory, translations), name, path);
     if ('reason' in choice)
       return { kind: 'faulty', fault: { code: 'algorithm.shape', ...choice } };
-    return { kind: 'loaded', algorithm: guarded(choice.algorithm) };
+    return { kind: 'loaded', algorithm: wrap(choice.algorithm) };
   } catch (error) {
     return { kind: 'faulty', fault: unloadable(error, sourceOf(reference, directory)) };
   }
@@ -47,6 +60,8 @@ export async function loadAlgorithm(
 function unloadable(error: unknown, path: string): AlgorithmFault {
   const code = 'algorithm.unloadable';
   const reason = reasonOf(error);
+  if (isFile(path) && /^Cannot find (module|package) '[^./]/.test(reason))
+    return { code, reason, hint: MISSING_IMPORT };
   if (isFile(path) || !/^Cannot find (module|package) /.test(reason) || !reason.includes(path))
     return { code, reason };
   const names = [...bundled.keys()];
@@ -60,6 +75,10 @@ function unloadable(error: unknown, path: string): AlgorithmFault {
   };
 }
 
+const MISSING_IMPORT =
+  'install the package; or, if it is an alias, add it to "paths" in the tsconfig.json beside or ' +
+  'above the file (aliases of a bundler or test runner are not read)';
+
 /** Without where it was required from, which is us. */
 function reasonOf(error: unknown): string {
   if (!types.isNativeError(error)) return describe(error);
@@ -72,49 +91,4 @@ function reasonOf(error: unknown): string {
       .replace(/\s+/g, ' ')
       .trim(),
   );
-}
-
-/** An algorithm that a module exports, or why it is not clear which, and what to write. */
-export type Choice =
-  | { readonly algorithm: Algorithm }
-  | { readonly reason: string; readonly hint: string };
-
-const WHAT_TO_WRITE =
-  `write export default { name: 'mine', ${FUNCTIONS.join(', ')} }, ` +
-  'or export these functions one by one';
-
-/**
- * The export called `name`. Without a name: the default export, the export `algorithm`, the five
- * functions exported one by one, or the only export that is an algorithm.
- * @param path what the module is called; an algorithm without a name is called after it
- */
-export function chooseAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
-  // What a CommonJS module exports is all in its default export.
-  const all: Exports = { ...(Object(module['default']) as Exports), ...module };
-  const algorithms = Object.keys(all).filter((it) => isAlgorithm(all[it]));
-  if (name !== undefined) return exportCalled(name, all, algorithms);
-  const main = module['default'] ?? module['algorithm'] ?? all;
-  const named =
-    typeof main === 'object' ? { name: basename(path).replace(/\.\w+$/, ''), ...main } : main;
-  const found = [main, named, algorithms.length === 1 && all[algorithms[0]!]].find(isAlgorithm);
-  if (found !== undefined) return { algorithm: found };
-  const reason =
-    algorithms.length === 0
-      ? `the module exports no algorithm: ${shapeFault(named)}`
-      : `the module exports several algorithms: ${list(algorithms)}`;
-  const hint =
-    algorithms.length === 0 ? WHAT_TO_WRITE : `choose one, as in ${path}#${algorithms[0]}`;
-  return { reason, hint };
-}
-
-function exportCalled(name: string, all: Exports, algorithms: readonly string[]): Choice {
-  const it = all[name];
-  if (isAlgorithm(it)) return { algorithm: it };
-  const hint = algorithms.length === 0 ? WHAT_TO_WRITE : `it exports ${list(algorithms)}`;
-  if (it === undefined) return { reason: `the module exports no ${quote(name)}`, hint };
-  return { reason: `${quote(name)} is not an algorithm: ${shapeFault(it)}`, hint };
-}
-
-function isAlgorithm(candidate: unknown): candidate is Algorithm {
-  return shapeFault(candidate) === undefined;
 }

@@ -1,8 +1,9 @@
-import type { Algorithm, Predicate, Summary } from './algorithm.js';
-import { describe } from './describe.js';
-import type { PropertyFault } from './fault.js';
+import type { Work } from '../../work.js';
+import type { Algorithm } from './algorithm.js';
 import { faultOfGuarded } from './guarded.js';
+import { checksOf, propertyOfCheck } from './invariant.js';
 import type { Unjudged } from './judged-model.js';
+import { answerOf, NoAnswer } from './no-answer.js';
 import {
   CONSENSUS,
   DEMANDS,
@@ -11,6 +12,7 @@ import {
   type Problem,
   type Validity,
 } from './property.js';
+import type { Simulator } from './simulator.js';
 
 /** What the caller demands of an algorithm. What is left out is as in consensus. */
 export interface Demands {
@@ -33,17 +35,12 @@ export function named({ properties, agreement, validity }: Problem): NamedProble
   return { properties: names, agreement, validity };
 }
 
-/** A property of the algorithm's own is not there, or does not answer. */
-export class NoAnswer extends Error {
-  constructor(readonly fault: PropertyFault) {
-    super(fault.code);
-  }
-}
+export { NoAnswer };
 
 /** What a judge says of an algorithm; or why it cannot be judged, also where the judge throws. */
-export function answered<T extends { readonly kind: string }>(judge: () => T): T | Unjudged {
+export function* answered<T extends { readonly kind: string }>(judge: Work<T>): Work<T | Unjudged> {
   try {
-    const answer = judge();
+    const answer = yield* judge;
     return isUnjudged(answer) ? { ...answer, fault: faultOfGuarded(answer.fault) } : answer;
   } catch (error) {
     if (error instanceof NoAnswer) return { kind: 'faulty', fault: error.fault };
@@ -55,48 +52,44 @@ function isUnjudged(answer: { readonly kind: string }): answer is Unjudged {
   return answer.kind === 'faulty';
 }
 
-/** @throws NoAnswer where the algorithm has no property of such a name */
+/**
+ * What is demanded, and the invariants of the simulator's algorithm.
+ * @throws NoAnswer where the algorithm has no property of such a name
+ */
 export function problemFor(
-  algorithm: Algorithm,
+  simulator: Simulator,
   {
     properties = ['agreement', 'validity', 'termination'],
     agreement = CONSENSUS.agreement,
     validity = CONSENSUS.validity,
   }: Demands,
 ): Problem {
-  return {
-    agreement,
-    validity,
-    properties: properties.map(
-      (name) => DEMANDS.find((it) => it === name) ?? ownProperty(algorithm, name),
-    ),
-  };
+  const { algorithm } = simulator;
+  const invariants = checksOf(algorithm).filter(({ kind }) => kind === 'always');
+  const asked = properties
+    .filter((name) => invariants.every((it) => it.name !== name))
+    .map((name) => DEMANDS.find((it) => it === name) ?? ownProperty(algorithm, name));
+  const brought = invariants.map((it) => propertyOfCheck(it, simulator));
+  return { agreement, validity, properties: [...asked, ...brought] };
 }
 
 function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty {
+  if (typeof name !== 'string')
+    throw new TypeError('properties are names; always and sometimes belong in "checks"');
   const holds = Object.hasOwn(properties, name) ? properties[name] : undefined;
   if (holds === undefined)
     throw new NoAnswer({ code: 'algorithm.property', name, known: Object.keys(properties) });
-  return { name, holds: (summary) => answerOf(holds, summary, name) };
-}
-
-function answerOf(
-  holds: Predicate,
-  { inputs, decisions, isCorrect, ...rest }: Summary,
-  name: string,
-): boolean | string {
-  let answer: unknown;
-  try {
+  return {
+    name,
     // It gets lists of its own: it may sort them, say.
-    answer = holds({
-      ...rest,
-      inputs: [...inputs],
-      decisions: [...decisions],
-      isCorrect: [...isCorrect],
-    });
-  } catch (error) {
-    throw new NoAnswer({ code: 'algorithm.property', name, found: `throws ${describe(error)}` });
-  }
-  if (typeof answer === 'boolean' || typeof answer === 'string') return answer;
-  throw new NoAnswer({ code: 'algorithm.property', name, found: `gives ${describe(answer)}` });
+    holds: ({ inputs, decisions, isCorrect, ...rest }) =>
+      answerOf(name, () =>
+        holds({
+          ...rest,
+          inputs: [...inputs],
+          decisions: [...decisions],
+          isCorrect: [...isCorrect],
+        }),
+      ),
+  };
 }

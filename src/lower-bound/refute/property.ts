@@ -187,3 +187,9 @@ export function summaryOf({ execution, decisions }: Outcome): Summary {
 export function correct(outcome: Outcome): readonly number[] {
   return summaryOf(outcome).isCorrect.flatMap((isCorrect, p) => (isCorrect ? [p] : []));
 }
+
+/** The processes whose decisions make a violation. */
+export function involved(violation: Violation): readonly number[] {
+  if (violation.property === 'own') return [];
+  return 'process' in violation ? [violation.process] : violation.processes;
+}

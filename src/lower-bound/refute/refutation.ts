@@ -1,6 +1,9 @@
 import type { Model } from '../../kernel/model/model.js';
+import type { MessageSlot } from '../failures/delivery.js';
+import type { Reachability } from './check.js';
 import type { MergedExtent } from './exhaustive/exhaust.js';
 import type { NoModel, Unjudged } from './judged-model.js';
+import type { ProvenOverview } from './overview.js';
 import type { NamedProblem } from './problem.js';
 import type { Counterexample } from './property.js';
 import type { NotByProof } from './refute-along-proof.js';
@@ -47,6 +50,8 @@ interface Judged {
    * where the algorithm fails.
    */
   readonly notByProof?: string | undefined;
+  /** What came of each `sometimes`, unless the algorithm is refuted. */
+  readonly sometimes?: readonly Reachability[];
 }
 
 /**
@@ -59,8 +64,13 @@ export interface Refuted extends Judged {
   readonly runs: number;
   readonly counterexample: Counterexample;
   readonly shrunk: Shrunk;
-  /** `none`: with fewer processes the chain does not refute it. */
+  /** `none`: the method refutes it for no smaller n or f. */
   readonly smallest: Refuted | 'none' | 'not-asked';
+  /** Sizes below the smallest that were neither refuted nor proven. */
+  readonly unsettled?: readonly { readonly n: number; readonly f: number }[];
+  /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
+  readonly sent?: readonly MessageSlot[];
+  readonly causes?: readonly string[];
   /** The common coin with which it fails, if it uses one. */
   readonly coin?: number;
   readonly trials?: ChainTrials;
@@ -80,15 +90,19 @@ export interface Proven extends Judged {
    * round the last correct process has decided at the latest.
    */
   readonly lastDecisions: readonly number[] | undefined;
+  /** If the request asks for it. */
+  readonly overview?: ProvenOverview;
 }
 
-/** The search ended at its limit, and nothing broke a property until then. */
+/** Nothing broke a property, but the search ended at its limit, or a `sometimes` is not reached. */
 export interface NotFound extends Judged {
   readonly kind: 'not-found';
   /** If it uses the common coin: those that were tried. `looked` is about one of them. */
   readonly coins?: readonly number[];
   /** With each of these coins, all executions were searched. */
   readonly isCompleteForCoins?: boolean;
+  /** The properties hold in all executions; only a `sometimes` is missing. */
+  readonly isComplete?: boolean;
   readonly looked:
     | SearchExtent
     | { readonly kind: 'random'; readonly tried: number; readonly seed: number };

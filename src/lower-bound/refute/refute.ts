@@ -1,29 +1,34 @@
-import type { Model } from '../../kernel/model/model.js';
-import { runToEnd } from '../../work.js';
+import { runToEnd, type Work } from '../../work.js';
 import { textbook } from '../chain/textbook.js';
-import { failuresOf } from '../failures/failure-kinds.js';
 import type { Algorithm } from './algorithm.js';
-import { countCanonical, hasCanonical } from './canonical.js';
+import { causesOf } from './cause.js';
+import type { Reachability } from './check.js';
 import { COINS, checkedCoin, withCoin } from './coin.js';
+import { simplestFault, throwingExecution } from './exception.js';
 import { judgeAll } from './exhaustive/judge-all.js';
 import { guarded } from './guarded.js';
 import { faultWithCoin, modelOf, type Setting, type Unjudged } from './judged-model.js';
+import { executionsIn, overviewOf } from './overview.js';
 import { answered, type Demands, named, problemFor } from './problem.js';
 import { CONSENSUS, type Counterexample, type Problem } from './property.js';
 import { randomExecutions } from './random.js';
+import { reachAll, unreached, withCoinReached } from './reach.js';
 import type { Recorder } from './recorder.js';
 import type {
   Judgement,
   NotFound,
+  Proven,
   Refutation,
   Refuted,
   TooSlow,
   WhereFound,
 } from './refutation.js';
 import { beyondProof, type NotByProof, refuteAlongProof } from './refute-along-proof.js';
-import { search } from './search.js';
+import { searching } from './search.js';
+import { isNoted, runNotingSent } from './sent.js';
 import { shrink } from './shrink.js';
 import { Simulator } from './simulator.js';
+import { smallestSize } from './smallest.js';
 import { samplesAlong } from './tipping.js';
 import { trialsAlongChain } from './trials.js';
 import { uncountedAnswer } from './uncounted-answer.js';
@@ -62,8 +67,12 @@ export interface Request extends Setting, Demands {
   readonly method?: Method;
   /** How many executions may be run to make the counterexample smaller; default 1000. */
   readonly shrinkLimit?: number;
-  /** Whether to look for the fewest processes among which the chain refutes it, too; default no. */
+  /** Whether to look for the smallest n and f for which the method refutes it, too; default no. */
   readonly smallest?: boolean;
+  /** Whether to add the causes of a counterexample; default no. */
+  readonly explain?: boolean;
+  /** Whether to add an ordinary run and counts of early decisions to a proof; default no. */
+  readonly overview?: boolean;
 }
 
 /**
@@ -71,18 +80,37 @@ export interface Request extends Setting, Demands {
  * among `n` processes of which at most `f` fail.
  */
 export function refute(algorithm: Algorithm, request: Request, recorder?: Recorder): Refutation {
+  return runToEnd(refuting(algorithm, request, recorder));
+}
+
+/** The same in steps. */
+export function* refuting(
+  algorithm: Algorithm,
+  request: Request,
+  recorder?: Recorder,
+): Work<Refutation> {
   const its = guarded(algorithm);
   const model = modelOf(its, request);
   if ('kind' in model) return model;
-  return answered(() => {
-    const problem = problemFor(its, request);
-    const inquiry = { simulator: new Simulator(its, model, recorder), problem, request };
-    const trials = trialsFor(inquiry);
-    if (trials && 'kind' in trials)
-      return trials.kind === 'faulty' ? trials : { ...trials, ...subjectOf(inquiry) };
-    const found = its.usesCoin ? refuteWithCoins(inquiry) : refuteWithCoin(inquiry, undefined);
-    return trials && found.kind === 'refuted' ? { ...found, trials } : found;
-  });
+  const found = yield* answered(refuteWithTrials(new Simulator(its, model, recorder), request));
+  if (found.kind !== 'refuted' || !request.smallest) return found;
+  const method = request.method?.kind === 'proof' && { method: { kind: 'proof' } as const };
+  const smaller = { ...request, ...method, smallest: false, overview: false };
+  return {
+    ...found,
+    ...(yield* smallestSize(model, (n, f) => refuting(its, { ...smaller, n, f }, recorder))),
+  };
+}
+
+function* refuteWithTrials(simulator: Simulator, request: Request): Work<Refutation> {
+  const inquiry = { simulator, problem: problemFor(simulator, request), request };
+  const trials = trialsFor(inquiry);
+  if (trials && 'kind' in trials)
+    return trials.kind === 'faulty' ? trials : { ...trials, ...subjectOf(inquiry) };
+  const found = yield* simulator.algorithm.usesCoin
+    ? refuteWithCoins(inquiry)
+    : refuteWithCoin(inquiry, undefined);
+  return trials && found.kind === 'refuted' ? { ...found, trials } : found;
 }
 
 /** Undefined if the request asks for no trials, or there is no chain. */
@@ -94,42 +122,74 @@ function trialsFor({ simulator, problem, request: { method } }: Inquiry) {
 }
 
 /** Searches with one coin after the other. What holds for these coins is not proven. */
-function refuteWithCoins(inquiry: Inquiry): Refutation {
+function* refuteWithCoins(inquiry: Inquiry): Work<Refutation> {
   const coins = inquiry.request.coin === undefined ? COINS : [checkedCoin(inquiry.request.coin)];
-  let last: NotFound | undefined;
-  let limited: NotFound | undefined;
+  const all: NotFound[] = [];
+  let sometimes: readonly Reachability[] | undefined;
   for (const coin of coins) {
-    const found = refuteWithCoin(inquiry, coin);
+    const found = yield* refuteWithCoin(inquiry, coin);
     if (found.kind === 'refuted') return { ...found, coin };
     if (found.kind === 'faulty') return faultWithCoin(found, coin);
-    if (found.kind === 'not-found') limited = found;
-    else if (found.kind === 'proven') {
-      const { coverage, lastDecisions: _, ...judged } = found;
-      last = { ...judged, kind: 'not-found', looked: coverage };
-    } else return found;
+    if (found.kind === 'too-slow') return found;
+    all.push(found.kind === 'proven' ? unproven(found) : found);
+    sometimes = found.sometimes && withCoinReached(sometimes, found.sometimes, coin);
   }
-  return { ...(limited ?? last!), coins, isCompleteForCoins: limited === undefined };
+  const { isComplete = false, ...last } = all.findLast((it) => !it.isComplete) ?? all.at(-1)!;
+  return { ...last, ...(sometimes && { sometimes }), coins, isCompleteForCoins: isComplete };
 }
 
-function refuteWithCoin({ simulator, problem, request }: Inquiry, coin: number | undefined) {
+function unproven({ coverage, lastDecisions: _, ...judged }: Proven): NotFound {
+  return { ...judged, kind: 'not-found', looked: coverage, isComplete: true };
+}
+
+type Searched = Judgement | TooSlow | Unjudged;
+
+function* refuteWithCoin(
+  { simulator, request }: Inquiry,
+  coin: number | undefined,
+): Work<Searched> {
+  const { model, recorder } = simulator;
   const algorithm = withCoin(simulator.algorithm, () => coin);
-  return Simulator.withTables(algorithm, simulator.model, simulator.recorder, (it) =>
-    refuteIn(it, problem, { ...request, coin }),
+  const found = yield* answered(
+    Simulator.withTables(algorithm, model, recorder, (it) =>
+      refuteIn({ simulator: it, problem: problemFor(it, request), request }),
+    ),
   );
+  if (found.kind !== 'faulty') return found;
+  const plain = new Simulator(algorithm, model, recorder);
+  return { ...found, fault: simplestFault(plain, found.fault, request.shrinkLimit ?? 1000) };
 }
 
-function refuteIn(simulator: Simulator, problem: Problem, request: Request): Refutation {
-  const { method } = request;
-  const inquiry: Inquiry = { simulator, problem, request };
+function* refuteIn(inquiry: Inquiry): Work<Searched> {
+  const { simulator, request } = inquiry;
+  const found = yield* refuteByMethod(inquiry);
+  if (found.kind !== 'proven' && found.kind !== 'not-found') return found;
+  const sometimes = yield* reachAll(simulator, effortOf(request.method));
+  const judged = sometimes.length === 0 ? found : { ...found, sometimes };
+  if (judged.kind !== 'proven') return judged;
+  if (unreached(judged).length > 0) return unproven(judged);
+  const isShown = request.overview && !simulator.algorithm.usesCoin;
+  return isShown ? { ...judged, overview: yield* overviewOf(simulator) } : judged;
+}
+
+/** A `sometimes` is looked for as far as a counterexample is. */
+function effortOf(method: Method | undefined) {
+  if (method?.kind === 'random') return { random: method.limit ?? DRAWN, seed: method.seed ?? 1 };
+  const states = method?.kind === 'exhaustive' ? method.limit : MOST_STATES;
+  return { random: 500, seed: 1, states: states ?? Number.POSITIVE_INFINITY };
+}
+
+function* refuteByMethod(inquiry: Inquiry): Work<Searched> {
+  const { method } = inquiry.request;
   switch (method?.kind) {
     case undefined:
-      return refuteFittingly(inquiry);
+      return yield* refuteFittingly(inquiry);
     case 'proof':
       return refuteByProof(inquiry, method.samples);
     case 'exhaustive':
-      return refuteExhaustively(inquiry, method.limit ?? Number.POSITIVE_INFINITY);
+      return yield* refuteExhaustively(inquiry, method.limit ?? Number.POSITIVE_INFINITY);
     case 'random':
-      return refuteAtRandom(inquiry, method.limit ?? 10_000, method.seed ?? 1);
+      return yield* refuteAtRandom(inquiry, method.limit ?? DRAWN, method.seed ?? 1);
   }
 }
 
@@ -143,12 +203,15 @@ interface Inquiry {
 /** The most states that are searched if the caller did not ask for all executions. */
 const MOST_STATES = 100_000;
 
+/** How many random executions are tried by default. */
+const DRAWN = 10_000;
+
 /** By the proof, or where that does not help, in all executions. */
-function refuteFittingly(inquiry: Inquiry): Refutation {
+function* refuteFittingly(inquiry: Inquiry): Work<Searched> {
   const byProof =
     inquiry.request.properties === undefined ? refuteByProof(inquiry) : OTHER_PROPERTIES;
   if (byProof.kind !== 'too-slow') return byProof;
-  const searched = refuteExhaustively(inquiry, MOST_STATES);
+  const searched = yield* refuteExhaustively(inquiry, MOST_STATES);
   return searched.kind === 'faulty' ? searched : { ...searched, notByProof: byProof.because };
 }
 
@@ -172,12 +235,14 @@ function refuteByProof(asked: Inquiry, samples?: number): Refuted | TooSlow | Un
   return { ...refuted, found: { method: 'proof', tipping, samples: along } };
 }
 
-function refuteExhaustively(inquiry: Inquiry, limit: number): Judgement | Unjudged {
-  const all = runToEnd(judgeAll(inquiry.simulator, inquiry.problem, limit));
-  if (all.kind === 'faulty') return all;
+function* refuteExhaustively(inquiry: Inquiry, limit: number): Work<Judgement | Unjudged> {
+  const all = yield* judgeAll(inquiry.simulator, inquiry.problem, limit);
+  if (all.kind === 'faulty')
+    return all.fault.code === 'algorithm.not-comparable'
+      ? ((yield* refuteUnmerged(inquiry, limit)) ?? all)
+      : all;
   const { coverage } = all;
-  const { model } = inquiry.simulator;
-  const executions = isCountable(model) ? countCanonical(model) : undefined;
+  const executions = executionsIn(inquiry.simulator.model);
   if (all.kind === 'found')
     return refutedIn(inquiry, { method: 'exhaustive', coverage, executions }, all.counterexample);
   return all.kind === 'limit'
@@ -191,9 +256,22 @@ function refuteExhaustively(inquiry: Inquiry, limit: number): Judgement | Unjudg
       };
 }
 
-function refuteAtRandom(inquiry: Inquiry, limit: number, seed: number): Refutation {
+/** Where not all executions can be searched, an exception or a counterexample still says more. */
+function* refuteUnmerged(inquiry: Inquiry, limit: number): Work<Judgement | Unjudged | undefined> {
+  const throwing = yield* throwingExecution(inquiry.simulator, limit);
+  const trial = throwing && inquiry.simulator.observe(throwing);
+  if (trial?.kind === 'faulty') return trial;
+  const drawn = yield* refuteAtRandom(inquiry, Math.min(limit, 1000), 1);
+  return drawn.kind === 'not-found' ? undefined : drawn;
+}
+
+function* refuteAtRandom(
+  inquiry: Inquiry,
+  limit: number,
+  seed: number,
+): Work<Judgement | Unjudged> {
   const executions = randomExecutions(inquiry.simulator.model, seed);
-  const result = search(inquiry.simulator, executions, inquiry.problem, limit);
+  const result = yield* searching(inquiry.simulator, executions, inquiry.problem, limit);
   if (result.kind === 'faulty') return result;
   const { tried } = result;
   if (result.kind === 'found')
@@ -232,7 +310,8 @@ function refutedIn(
     runs,
     counterexample,
     shrunk,
-    smallest: request.smallest ? fewestProcesses(simulator, request) : 'not-asked',
+    smallest: 'not-asked',
+    ...(request.explain && isNoted(simulator) && explained(inquiry, shrunk.counterexample)),
   };
 }
 
@@ -245,26 +324,7 @@ function faultIn(
   return run.kind === 'faulty' ? run : undefined;
 }
 
-/** Counting takes time polynomial in all three, which for hundreds of processes is too long. */
-function isCountable(model: Model): boolean {
-  return hasCanonical(model) && model.n <= 30 && model.rounds <= 40;
-}
-
-/**
- * The fewest processes, and then the fewest crashes from one on, for which the proof refutes the
- * algorithm.
- */
-function fewestProcesses(
-  { algorithm, model, recorder }: Simulator,
-  request: Request,
-): Refuted | 'none' {
-  for (let n = 2; n < model.n; n++) {
-    const enough = failuresOf(model).blamesProcesses ? n - 2 : n - 1;
-    for (let f = Math.min(1, model.f); f <= Math.min(model.f, enough); f++) {
-      const smaller: Request = { ...request, n, f, method: { kind: 'proof' }, smallest: false };
-      const refutation = refute(algorithm, smaller, recorder);
-      if (refutation.kind === 'refuted') return refutation;
-    }
-  }
-  return 'none';
+function explained({ simulator, problem }: Inquiry, found: Counterexample) {
+  const { sent = [] } = runNotingSent(simulator, found.execution);
+  return { sent, causes: causesOf(simulator, problem, found, sent) };
 }

@@ -1,7 +1,10 @@
 import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { runToEnd, type Work } from '../../work.js';
+import type { MessageSlot } from '../failures/delivery.js';
 import type { Algorithm } from './algorithm.js';
+import { causesOf } from './cause.js';
 import { COINS, checkedCoin, withCoin } from './coin.js';
 import { guarded } from './guarded.js';
 import {
@@ -15,6 +18,7 @@ import type { Outcome } from './outcome.js';
 import { answered, type Demands, type NamedProblem, named, problemFor } from './problem.js';
 import { counterexample, type Violation } from './property.js';
 import type { Recorder } from './recorder.js';
+import { runNotingSent } from './sent.js';
 import { Simulator } from './simulator.js';
 import { type TracedRound, trace } from './trace.js';
 import { runTrials, type Trials } from './trials.js';
@@ -36,10 +40,16 @@ export interface Replayed {
   readonly coin?: number;
   /** With trials, the outcome is that of the first one that fails, or else of the last one. */
   readonly trials?: Trials;
+  /** The messages that were sent, also lost ones; left out in very large executions. */
+  readonly sent?: readonly MessageSlot[];
+  /** With `explain`: why the first violation happens, in sentences. */
+  readonly causes?: readonly string[];
 }
 
 /** What to run an algorithm in, and whether to note every step. */
 export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
+  /** Whether to find the causes of a violation. That runs similar executions, too. */
+  readonly explain?: boolean | undefined;
   readonly isTraced?: boolean | undefined;
   /** Counts the failures with so many coins, drawn from `seed` (default 1). */
   readonly trials?: number | undefined;
@@ -60,43 +70,64 @@ export function replay(
   setting: ReplaySetting,
   recorder?: Recorder,
 ): Replay {
+  return runToEnd(replaying(algorithm, execution, setting, recorder));
+}
+
+/** The same in steps. */
+export function* replaying(
+  algorithm: Algorithm,
+  execution: Execution,
+  setting: ReplaySetting,
+  recorder?: Recorder,
+): Work<Replay> {
   const its = guarded(algorithm);
   const model = modelOf(its, { ...setting, n: execution.inputs.length });
   if ('kind' in model) return model;
   const fault = new PackedExecution(model).load(execution);
   if (fault) return { kind: 'no-execution', model, fault };
-  return answered(() => {
-    const problem = problemFor(its, setting);
-    const { trials: count, seed = 1 } = setting;
-    const counted =
-      count === undefined
-        ? undefined
-        : runTrials(new Simulator(its, model, recorder), execution, problem, { count, seed });
-    if (counted?.kind === 'faulty') return counted;
-    const coin = its.usesCoin ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0]) : undefined;
-    const simulator = new Simulator(
-      withCoin(its, () => coin),
-      model,
-      recorder,
-    );
-    const trial = simulator.run(execution);
-    if (trial.kind === 'faulty') return faultWithCoin(trial, coin);
-    const outcome: Outcome = { execution, decisions: trial.decisions };
-    const violations = problem.properties.flatMap(
-      (it) => counterexample(outcome, { ...problem, properties: [it] })?.violation ?? [],
-    );
-    const { name } = its;
-    return {
-      kind: 'replayed',
-      algorithm: name,
-      model,
-      problem: named(problem),
-      outcome,
-      violations,
-      ...(coin !== undefined && { coin }),
-      ...(counted && { trials: counted.trials }),
-      uncounted: uncountedAnswer(simulator, problem, [execution]),
-      trace: setting.isTraced ? trace(simulator, execution) : undefined,
-    };
-  });
+  return yield* answered(replayIn(new Simulator(its, model, recorder), execution, setting));
+}
+
+function* replayIn(given: Simulator, execution: Execution, setting: ReplaySetting): Work<Replay> {
+  const { algorithm: its, model, recorder } = given;
+  const { trials: count, seed = 1 } = setting;
+  const counted =
+    count === undefined
+      ? undefined
+      : runTrials(given, execution, (it) => problemFor(it, setting), { count, seed });
+  if (counted?.kind === 'faulty') return counted;
+  const coin = its.usesCoin ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0]) : undefined;
+  const simulator = new Simulator(
+    withCoin(its, () => coin),
+    model,
+    recorder,
+  );
+  const problem = problemFor(simulator, setting);
+  const { trial, sent } = runNotingSent(simulator, execution);
+  yield 1;
+  if (trial.kind === 'faulty') return faultWithCoin(trial, coin);
+  const outcome: Outcome = { execution, decisions: trial.decisions };
+  const violations = problem.properties.flatMap(
+    (it) => counterexample(outcome, { ...problem, properties: [it] })?.violation ?? [],
+  );
+  const [violation] = violations;
+  const causes =
+    setting.explain &&
+    violation &&
+    sent &&
+    causesOf(simulator, problem, { ...outcome, violation }, sent);
+  return {
+    kind: 'replayed',
+    algorithm: its.name,
+    model,
+    problem: named(problem),
+    outcome,
+    violations,
+    ...(sent && { sent }),
+    ...(causes && { causes }),
+    ...(coin !== undefined && { coin }),
+    ...(counted && { trials: counted.trials }),
+    uncounted: uncountedAnswer(simulator, problem, [execution]),
+    trace: setting.isTraced ? trace(simulator, execution) : undefined,
+  };
 }

@@ -4,10 +4,10 @@ import { visible } from '../../words/visible.js';
 const LONGEST = 500;
 
 /** A user's text in one short line; making it may run the user's code, and fail. */
-export function safeSnippet(text: () => string): string {
+export function safeSnippet(text: () => string, longest = LONGEST): string {
   try {
     const whole = text();
-    return visible(whole.length > LONGEST ? `${whole.slice(0, LONGEST)}…` : whole);
+    return visible(whole.length > longest ? `${whole.slice(0, longest)}…` : whole);
   } catch {
     return 'something that cannot be shown';
   }

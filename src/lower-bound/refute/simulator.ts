@@ -2,8 +2,9 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
+import type { Work } from '../../work.js';
 import type { Algorithm } from './algorithm.js';
-import { describe } from './describe.js';
+import { describe, ThrownByAlgorithm } from './describe.js';
 import type { MisbehaviourFault } from './fault.js';
 import { Mailbox } from './mailbox.js';
 import { mutableCopy, NotData, sameData } from './message.js';
@@ -21,6 +22,13 @@ export type Trial =
  * afterwards.
  */
 type Inboxes = 'frozen' | 'compared';
+
+/** Gets the real states; undefined for a process that has crashed. */
+export type RoundObserver = (
+  round: number,
+  states: readonly unknown[],
+  decisions: Outcome['decisions'],
+) => void;
 
 /**
  * Runs one algorithm in executions of one model. Every execution is run twice: an algorithm that
@@ -51,19 +59,20 @@ export class Simulator {
    * that is sound. The repetition is always a real run. If it contradicts the tables, the work is
    * done again without them.
    */
-  static withTables<T>(
+  static *withTables<T>(
     algorithm: Algorithm,
     model: Model,
     recorder: Recorder | undefined,
-    work: (simulator: Simulator) => T,
-  ): T {
+    work: (simulator: Simulator) => Work<T>,
+  ): Work<T> {
     const simulator = new Simulator(algorithm, model, recorder);
     if (model.n >= FEWEST_PROCESSES)
       simulator.#tables = new TableRunner(algorithm, model, simulator.recorder);
     try {
-      return work(simulator);
+      return yield* work(simulator);
     } catch (error) {
-      if (error instanceof TablesDiffer) return work(new Simulator(algorithm, model, recorder));
+      if (error instanceof TablesDiffer)
+        return yield* work(new Simulator(algorithm, model, recorder));
       throw error;
     }
   }
@@ -108,6 +117,12 @@ export class Simulator {
     return trial;
   }
 
+  /** Runs an execution exactly once, without tables, and shows `observer` the end of each round. */
+  observe(execution: Execution, observer?: RoundObserver): Trial {
+    this.#begin(execution);
+    return this.#attempt(execution, 'frozen', observer);
+  }
+
   #begin(execution: Execution): void {
     const fault = this.#pattern.load(execution);
     if (fault) throw new RangeError(`not an execution of the model: ${fault.code}`);
@@ -130,9 +145,9 @@ export class Simulator {
     return closer.kind === 'faulty' ? closer : faulty;
   }
 
-  #attempt(execution: Execution, inboxes: Inboxes): Trial {
+  #attempt(execution: Execution, inboxes: Inboxes, observer?: RoundObserver): Trial {
     try {
-      return { kind: 'ran', execution, decisions: this.#simulate(execution, inboxes) };
+      return { kind: 'ran', execution, decisions: this.#simulate(execution, inboxes, observer) };
     } catch (error) {
       return { kind: 'faulty', fault: this.#faultOf(error, execution) };
     }
@@ -145,10 +160,16 @@ export class Simulator {
       return { code: 'algorithm.message', execution, call, reason: error.message };
     if (error instanceof NoDecision)
       return { code: 'algorithm.decision', execution, call, found: error.message };
-    return { code: 'algorithm.threw', execution, call, error: describe(error) };
+    const stack = error instanceof ThrownByAlgorithm ? error.frames : [];
+    const { model } = this;
+    return { code: 'algorithm.threw', execution, call, error: describe(error), stack, model };
   }
 
-  #simulate(execution: Execution, inboxes: Inboxes): readonly (Decision | undefined)[] {
+  #simulate(
+    execution: Execution,
+    inboxes: Inboxes,
+    observer?: RoundObserver,
+  ): readonly (Decision | undefined)[] {
     const { model } = this;
     const decisions: (Decision | undefined)[] = new Array(model.n).fill(undefined);
     this.#init(execution);
@@ -156,6 +177,11 @@ export class Simulator {
       const computing = this.#computing(round);
       if (round > 0) this.#receive(round, computing, this.#deliver(round, computing), inboxes);
       if (this.#early || round === model.rounds) this.#ask(round, computing, decisions);
+      observer?.(
+        round,
+        this.#states.map((it, p) => (this.#pattern.computes(p, round) ? it : undefined)),
+        decisions,
+      );
     }
     return decisions;
   }

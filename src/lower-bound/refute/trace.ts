@@ -29,20 +29,24 @@ export interface TracedRound {
 }
 
 /** Notes all that an algorithm does in one execution. */
-export function trace(simulator: Simulator, execution: Execution): readonly TracedRound[] {
+export function trace(
+  simulator: Simulator,
+  execution: Execution,
+  describe = describeFully,
+): readonly TracedRound[] {
   const { n, rounds } = simulator.model;
   const notes = Array.from({ length: rounds + 1 }, () => Array.from({ length: n }, emptyNotes));
   runWatched(simulator, execution, {
     sent: (p, round, to, message) => {
-      notes[round]![p]!.sends[to] = message === undefined ? undefined : describeFully(message);
+      notes[round]![p]!.sends[to] = message === undefined ? undefined : describe(message);
     },
     stepped(p, round, inbox, state) {
       const its = notes[round]![p]!;
-      for (const { from, message } of inbox) its.receives[from] = describeFully(message);
-      its.state = describeFully(state);
+      for (const { from, message } of inbox) its.receives[from] = describe(message);
+      its.state = describe(state);
     },
     answered: (p, round, answer) => {
-      notes[round]![p]!.decides = answer === undefined ? 'nothing' : describeFully(answer);
+      notes[round]![p]!.decides = answer === undefined ? 'nothing' : describe(answer);
     },
   });
   return notes.map((its, round) => ({ round, steps: its.flatMap(stepOf) }));

@@ -39,7 +39,7 @@ const WARM_UP = 16;
 export function runTrials(
   { algorithm, model, recorder }: Simulator,
   execution: Execution,
-  problem: Problem,
+  problemIn: (simulator: Simulator) => Problem,
   { count, seed }: Coins,
 ): { readonly kind: 'counted'; readonly trials: Trials; readonly coin: number } | Unjudged {
   if (!Number.isInteger(count) || count < 1) throw new RangeError(`cannot run ${count} trials`);
@@ -52,6 +52,7 @@ export function runTrials(
     model,
     recorder,
   );
+  const problem = problemIn(simulator);
   for (let i = 0; i < count; i++) {
     coin = random.fraction();
     const outcome = simulator.run(execution);
@@ -85,7 +86,7 @@ export function trialsAlongChain(
   }
   const along: number[] = [];
   for (let index = 0n; index <= links; index++) {
-    const counted = runTrials(simulator, at(chain, index).execution, problem, coins);
+    const counted = runTrials(simulator, at(chain, index).execution, () => problem, coins);
     if (counted.kind === 'faulty') return counted;
     along.push(counted.trials.failures);
   }

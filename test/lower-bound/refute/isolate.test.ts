@@ -205,6 +205,7 @@ test('a replay gives the decisions, and every property that they break', async (
     },
     problem: { properties, agreement: 1, validity: 'proposed' },
     violations: [{ property: 'uniform', processes: [1, 2] }],
+    sent: expect.arrayContaining([{ from: 0, to: 2, round: 1 }]),
   });
 });
 

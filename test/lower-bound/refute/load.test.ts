@@ -6,8 +6,9 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { shapeFault } from '../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
+import { chooseAlgorithm } from '../../../src/lower-bound/refute/choose-algorithm.js';
 import { inStrictMode } from '../../../src/lower-bound/refute/import-module.js';
-import { chooseAlgorithm, loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
+import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
 
 const MODULES = fileURLToPath(new URL('modules', import.meta.url));
 

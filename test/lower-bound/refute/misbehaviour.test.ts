@@ -57,6 +57,8 @@ describe('an exception is told with the call that threw it', () => {
       execution,
       call: where,
       error: 'TypeError: boom',
+      stack: [],
+      model: { n: 3, f: 1, rounds: 2 },
     });
   });
 

@@ -19,10 +19,8 @@ const PRECISION = 2 ** 53;
 export const randomThreshold: Algorithm<State, bigint> = {
   name: 'random threshold',
   rounds: () => 2,
-  init(_p, n, _f, input, coin: number) {
-    if (n !== 2) throw new RangeError('this algorithm is for n=2 processes');
-    return { distance: input === 0 ? 1n : 2n, links: 2n, coin };
-  },
+  supportsSize: (n) => n === 2 || 'n=2 processes',
+  init: (_p, _n, _f, input, coin: number) => ({ distance: input === 0 ? 1n : 2n, links: 2n, coin }),
   send: ({ distance }) => distance,
   receive: ({ distance, links, coin }, _round, [heard]) => ({
     distance: nextDistance(distance, heard?.message),

@@ -1,0 +1,55 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { OmissionKind } from '../../kernel/model/model.js';
+import { withFailures } from './omissions.js';
+
+/** The place of a message in an execution. */
+export interface MessageSlot {
+  readonly from: number;
+  readonly to: number;
+  readonly round: number;
+}
+
+/** The round in which a process crashes; infinite if it does not. */
+export function crashRound({ crashes }: Execution, p: number): number {
+  return crashes.find(({ process }) => process === p)?.round ?? Number.POSITIVE_INFINITY;
+}
+
+/** What loses a message; undefined if nothing does. */
+export function lossAt(
+  { crashes, omissions = [] }: Execution,
+  slot: MessageSlot,
+): 'crash' | OmissionKind | undefined {
+  const { from, to, round } = slot;
+  const crash = crashes.find((it) => it.process === from && it.round <= round);
+  if (crash && (crash.round < round || !crash.reaches.includes(to))) return 'crash';
+  return omissions.find((it) => {
+    const [process, peer] = endsOf(it.kind, slot);
+    return it.round === round && it.process === process && it.peers.includes(peer);
+  })?.kind;
+}
+
+/** The execution in which the message arrives; the same processes are faulty. */
+export function delivering(
+  { inputs, crashes, omissions = [] }: Execution,
+  slot: MessageSlot,
+): Execution {
+  const { from, to, round } = slot;
+  return withFailures(
+    inputs,
+    crashes.map((it) =>
+      it.process === from && it.round === round
+        ? { ...it, reaches: [...new Set([...it.reaches, to])] }
+        : it,
+    ),
+    omissions.map((it) => {
+      const [process, peer] = endsOf(it.kind, slot);
+      const isIts = it.process === process && it.round === round;
+      return isIts ? { ...it, peers: it.peers.filter((p) => p !== peer) } : it;
+    }),
+  );
+}
+
+/** The process that an omission of this kind belongs to, and its peer. */
+export function endsOf(kind: OmissionKind, { from, to }: MessageSlot): readonly [number, number] {
+  return kind === 'receive' ? [to, from] : [from, to];
+}

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { upToRound } from '../../../src/lower-bound/failures/omissions.js';
+import { continuations } from '../../../src/lower-bound/refute/every-execution.js';
+import { failureAfter } from '../../../src/lower-bound/refute/failure-after.js';
+import { CONSENSUS } from '../../../src/lower-bound/refute/property.js';
+import { randomExecutions } from '../../../src/lower-bound/refute/random.js';
+import { search } from '../../../src/lower-bound/refute/search.js';
+import { Simulator } from '../../../src/lower-bound/refute/simulator.js';
+import { runToEnd } from '../../../src/work.js';
+import { tried } from '../../law.js';
+import { withPrivateFields, withSets } from './literature/flooding.js';
+
+test.each(tried(FAILURES))('with %s, a failure from here is found if one exists', (failures) => {
+  const isOmission = failures.endsWith('omission');
+  const model = { n: isOmission ? 3 : 4, f: isOmission ? 1 : 3, rounds: 2, failures };
+  const drawn = randomExecutions(model, 1);
+  for (let i = 0; i < 24; i++) {
+    const simulator = new Simulator(i % 3 === 0 ? withPrivateFields : withSets, model);
+    const given = drawn.next().value;
+    const past = upToRound(given, 1);
+    const found = runToEnd(failureAfter(simulator, CONSENSUS, given, 1));
+    const isNone = typeof found === 'string';
+    const all = isNone ? continuations(model, past, 1) : [found];
+    expect(search(simulator, all, CONSENSUS, 1e6).kind).toBe(isNone ? 'through' : 'found');
+    if (!isNone) expect(upToRound(found, 1)).toEqual(past);
+  }
+});
