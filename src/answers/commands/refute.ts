@@ -2,9 +2,11 @@ import { Option } from '@commander-js/extra-typings';
 import { svg } from '../../draw/svg.js';
 import { sourceOf } from '../../lower-bound/refute/reference.js';
 import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
+import { againLine, repetitionOf, runCommand } from '../../present/refute/again.js';
 import { judgementAnswer } from '../../present/refute/answer.js';
 import { trialsPlot } from '../../present/refute/trials.js';
 import type { Context } from '../context.js';
+import { needsShell } from '../host.js';
 import {
   algorithmArgument,
   coinOption,
@@ -25,17 +27,17 @@ import {
 import { wholeNumber } from '../options/number.js';
 import { seedOption } from '../options/random.js';
 import type { Declare, Reply } from '../question.js';
-import { usageError } from '../refusal.js';
+import { Refusal, usageError } from '../refusal.js';
 import { jsonReporterOption, reporterOption } from '../reporters/report.js';
-import { judge } from './algorithm/judgement.js';
-import { againCommand, againLine, runCommand } from './refute/again.js';
-import { type MethodOptions, methodOf } from './refute/method.js';
+import { judge, refusedAlgorithm } from './algorithm/judgement.js';
+import { type MethodOptions, methodOf, withoutChain } from './refute/method.js';
 
 const HELP = `
 The algorithm runs in a process with limits of time and memory. Apart from that it can do
 everything that you can do.
 
-Exit codes: 1 refuted, 0 no execution refutes it, 3 only some were tried.
+Exit codes: 1 refuted or a "sometimes" is never reached,
+0 no execution refutes it, 3 only some were tried.
 
 Examples:
   sameview refute floodset -n 4 -f 2 -r 2
@@ -88,7 +90,9 @@ export const declare: Declare = (command, context, answering) => {
       wholeNumber,
       1000,
     )
-    .option('--smallest', 'also find the fewest processes with which the chain refutes it');
+    .option('--smallest', 'also find the smallest n, and then f, for which it fails')
+    .option('--why', 'also show how the counterexample was found, and the link of the chain')
+    .option('--watch', 'run again whenever the file, or one that it imports, changes');
   withLimits(withProblem(ofAlgorithm))
     .addOption(reporterOption())
     .addOption(jsonReporterOption())
@@ -99,6 +103,8 @@ export const declare: Declare = (command, context, answering) => {
 interface RefuteOptions extends ModelOptions, MethodOptions, LimitOptions {
   readonly coin?: number | undefined;
   readonly shrink: number;
+  readonly why?: true | undefined;
+  readonly watch?: true | undefined;
   readonly smallest?: true | undefined;
   readonly acceptUnproven?: true | undefined;
 }
@@ -107,8 +113,32 @@ async function refute(context: Context, reference: string, options: RefuteOption
   const { processes: n, faulty: f, rounds, failures, shrink, smallest = false } = options;
   const model = { n, f, rounds, failures, coin: options.coin, ...demandsOf(options) };
   const method = methodOf(options);
-  const request = { ...model, shrinkLimit: shrink, smallest, ...(method && { method }) };
+  if (options.watch) {
+    if (!context.developerTools) throw needsShell('--watch');
+    return context.developerTools.watch(reference);
+  }
+  const request = {
+    ...model,
+    shrinkLimit: shrink,
+    smallest,
+    explain: true,
+    overview: true,
+    ...(method && { method }),
+  };
   const judgement = await judge(context, reference, request, options);
+  const source = sourceOf(reference, context.files.directory);
+  if (judgement.kind === 'faulty') throw refusedAlgorithm(context, reference, judgement, options);
+  if (judgement.kind === 'too-slow')
+    throw new Refusal(withoutChain(reference, judgement, options), source);
+  return reply(context, reference, judgement, options);
+}
+
+async function reply(
+  context: Context,
+  reference: string,
+  judgement: Judgement,
+  options: RefuteOptions,
+): Promise<Reply> {
   const usesCoin = 'coin' in judgement || 'coins' in judgement;
   if ((options.coin ?? options.trials) !== undefined && !usesCoin) {
     // The user expects a coin, so a proof without one would be about another algorithm.
@@ -116,17 +146,19 @@ async function refute(context: Context, reference: string, options: RefuteOption
       throw usageError('the algorithm got no coin', TAKES_NO_COIN.trim());
     await context.note(TAKES_NO_COIN);
   }
-  const again = (refuted: Refuted) => againCommand(reference, refuted, options);
+  const again = (refuted: Refuted) => runCommand(reference, repetitionOf(refuted), options);
   const remarks = {
     source: sourceOf(reference, context.files.directory),
-    notes: notesOn(judgement),
+    notes: notesOn(judgement, options),
+    why: options.why ?? false,
     again,
     remark: (refuted: Refuted) => againLine(again(refuted), refuted),
     acceptUnproven: options.acceptUnproven ?? false,
   };
   if (judgement.kind !== 'refuted' || !judgement.trials) return judgementAnswer(judgement, remarks);
   const { algorithm, trials } = judgement;
-  const command = runCommand(reference, trials.worst.execution, judgement, options);
+  const worst = { ...repetitionOf(judgement), execution: trials.worst.execution, coin: undefined };
+  const command = runCommand(reference, worst, options);
   const notes = [`Count again: ${command} --trials ${trials.count} --seed ${trials.seed}`];
   const answer = judgementAnswer(judgement, { ...remarks, notes });
   if (options.plot === undefined) return answer;
@@ -135,10 +167,11 @@ async function refute(context: Context, reference: string, options: RefuteOption
 }
 
 /** Explains why a search was run that the user did not ask for. */
-function notesOn(judgement: Judgement): readonly string[] {
+function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[] {
   const { notByProof } = judgement;
-  if (notByProof === undefined) return [];
-  const isLimited = judgement.kind === 'not-found' && !judgement.isCompleteForCoins;
+  if (notByProof === undefined || (judgement.kind === 'refuted' && !why)) return [];
+  const isLimited =
+    judgement.kind === 'not-found' && !judgement.isCompleteForCoins && !judgement.isComplete;
   const more = isLimited ? ['With --exhaustive the search has no limit.'] : [];
   return [`This was a search of all executions: ${notByProof}.`, ...more];
 }

@@ -1,6 +1,6 @@
+import { Option } from '@commander-js/extra-typings';
 import type { Picture } from '../../draw/picture.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { diagnose } from '../../lower-bound/refute/diagnose.js';
 import { replayIsolated } from '../../lower-bound/refute/isolate.js';
 import { sourceOf } from '../../lower-bound/refute/reference.js';
 import type { Replayed } from '../../lower-bound/refute/replay.js';
@@ -8,7 +8,9 @@ import { outcomePicture } from '../../present/pictures/outcome-picture.js';
 import { PICTURE_FORMATS } from '../../present/pictures/render.js';
 import { replayAnswer } from '../../present/refute/answer.js';
 import { coinWords } from '../../present/refute/judgement.js';
+import { sentRun } from '../../present/refute/sent-run.js';
 import type { Context } from '../context.js';
+import { needsShell } from '../host.js';
 import {
   algorithmArgument,
   coinOption,
@@ -28,12 +30,14 @@ import {
   refusedModel,
   roundsOption,
 } from '../options/model.js';
+import { numberBetween } from '../options/number.js';
 import { formatOption } from '../options/output.js';
 import { anySeed, seedOption } from '../options/random.js';
 import type { Declare } from '../question.js';
-import { Refusal, usageError } from '../refusal.js';
+import { usageError } from '../refusal.js';
 import { jsonReporterOption, reporterOption } from '../reporters/report.js';
 import { performIsolated } from './algorithm/isolated.js';
+import { refusedAlgorithm } from './algorithm/judgement.js';
 
 const HELP = `
 The algorithm can do everything that you can do.
@@ -60,6 +64,21 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(failuresOption());
   withLimits(withProblem(ofAlgorithm))
     .option('--trace', 'show the messages and the state of each process, round by round')
+    .option('--why', 'say why a property breaks; this also runs similar executions')
+    .addOption(
+      new Option('--inspect', 'wait for a debugger, and stop at the first call of init').conflicts(
+        'trials',
+      ),
+    )
+    .addOption(
+      new Option(
+        '--inspect-port <port>',
+        'its port on 127.0.0.1; 0 is any free one (default: 9229)',
+      )
+        .argParser(numberBetween(0, 65_535))
+        .conflicts('trials')
+        .implies({ inspect: true }),
+    )
     .addOption(coinOption('0.5'))
     .addOption(trialsOption('in this execution'))
     .addOption(seedOption())
@@ -92,6 +111,9 @@ interface RunOptions
   extends Omit<ModelOptions, 'processes' | 'values'>,
     LimitOptions,
     ProblemOptions {
+  readonly why?: true | undefined;
+  readonly inspect?: true | undefined;
+  readonly inspectPort?: number | undefined;
   readonly trace?: true | undefined;
   readonly coin?: number | undefined;
   readonly trials?: number | undefined;
@@ -109,7 +131,25 @@ async function replay(
     throw usageError('--seed is for --trials');
   const coins = { coin, trials, seed: options.seed ?? anySeed() };
   const { execution, refusal } = parseArgument(text, 'the execution');
-  const setting = { execution, f, rounds, failures, isTraced, ...coins, ...demandsOf(options) };
+  const setting = {
+    execution,
+    f,
+    rounds,
+    failures,
+    isTraced,
+    explain: options.why,
+    ...coins,
+    ...demandsOf(options),
+  };
+  if (options.inspect) {
+    if (!context.developerTools) throw needsShell('--inspect');
+    await context.developerTools.inspect(
+      reference,
+      execution,
+      setting,
+      options.inspectPort ?? 9229,
+    );
+  }
   const result = await performIsolated(context, reference, options, (limits) =>
     replayIsolated(reference, context.files.directory, setting, limits),
   );
@@ -124,7 +164,7 @@ async function replay(
     case 'no-execution':
       throw refusal(result.fault, result.model);
     case 'faulty':
-      throw new Refusal(diagnose(result.fault), sourceOf(reference, context.files.directory));
+      throw refusedAlgorithm(context, reference, result, options);
     default:
       if ((coin ?? trials) !== undefined && result.coin === undefined)
         await context.note(TAKES_NO_COIN);
@@ -135,5 +175,9 @@ async function replay(
 function drawing(replayed: Replayed): Picture {
   const { algorithm, model, outcome, trace } = replayed;
   const name = `${algorithm} in ${formatExecution(outcome.execution)}${coinWords(replayed)}`;
-  return outcomePicture(outcome, model, { name, trace });
+  return outcomePicture(outcome, model, {
+    name,
+    trace,
+    run: sentRun(outcome.execution, model.rounds, replayed.sent),
+  });
 }

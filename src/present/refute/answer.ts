@@ -5,6 +5,7 @@ import {
   explainUncounted,
   explainViolation,
 } from '../../lower-bound/refute/explanation.js';
+import { unreached } from '../../lower-bound/refute/reach.js';
 import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
 import type { Replayed } from '../../lower-bound/refute/replay.js';
 import type { UncountedAnswer } from '../../lower-bound/refute/uncounted-answer.js';
@@ -12,7 +13,9 @@ import type { Answer, Finding } from '../answer.js';
 import { judgementData, replayData } from './json.js';
 import {
   coinWords,
+  isVacuous,
   lookedWords,
+  missingWords,
   propertyNames,
   renderJudgement,
   scopeOf,
@@ -31,17 +34,21 @@ export interface JudgementRemarks {
   readonly again: (refuted: Refuted) => string;
   /** Where nothing was found, that is enough, though it proves nothing. */
   readonly acceptUnproven: boolean;
+  /** Whether the text says how a counterexample was found. */
+  readonly why: boolean;
 }
 
 export function judgementAnswer(
   judgement: Judgement,
-  { source, notes, remark, again, acceptUnproven }: JudgementRemarks,
+  { source, notes, remark, again, acceptUnproven, why }: JudgementRemarks,
 ): Answer {
   const all = [...notes, ...uncountedNote(judgement)];
-  const isEnough = judgement.kind === 'not-found' && acceptUnproven;
+  const isEnough =
+    judgement.kind === 'not-found' && acceptUnproven && unreached(judgement).length === 0;
+  const outcome = isVacuous(judgement) ? 'fails' : OUTCOMES[judgement.kind];
   return {
-    outcome: isEnough ? 'holds' : OUTCOMES[judgement.kind],
-    text: ({ style }) => renderJudgement(judgement, style, remark) + notesText(all),
+    outcome: isEnough ? 'holds' : outcome,
+    text: ({ style }) => renderJudgement(judgement, style, { remark, why }) + notesText(all),
     data: judgementData(judgement, all, again),
     findings: [judgementFinding(judgement, source, isEnough)],
   };
@@ -67,7 +74,9 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
       verdict: 'proven',
       conclusion: `${satisfies} in every execution. ${scopeOf(model).join(' ')}`,
     };
-  const conclusion = `${satisfies} ${lookedWords(judgement)}. Nothing is proven.`;
+  const conclusion = `${satisfies} ${lookedWords(judgement)}. ${missingWords(judgement)}`;
+  if (isVacuous(judgement))
+    return { source, diagnostic: { ...unproven(conclusion), code: 'algorithm.not-reached' } };
   return isEnough
     ? { source, verdict: 'not refuted', conclusion }
     : { source, diagnostic: unproven(conclusion) };

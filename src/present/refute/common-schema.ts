@@ -61,6 +61,8 @@ export const outcome = {
   },
 };
 
+export const causes = { ...texts, description: 'Why the property breaks, in sentences.' };
+
 const explanation = { explanation: text };
 const processes = { type: 'array', items: number } as const;
 
@@ -78,7 +80,10 @@ export const violation = {
       ...explanation,
     }),
     object({ property: { const: 'termination' }, process: number, ...explanation }),
-    object({ property: { const: 'own' }, name: text, ...explanation }, { reason: text }),
+    object(
+      { property: { const: 'own' }, name: text, ...explanation },
+      { reason: text, round: number },
+    ),
   ],
 };
 

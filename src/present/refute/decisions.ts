@@ -2,21 +2,29 @@ import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution } from '../../lower-bound/chain/brief-execution.js';
 import { omittingWords } from '../../lower-bound/chain/faulty.js';
+import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { isFault } from '../../lower-bound/failures/omissions.js';
 import type { Outcome } from '../../lower-bound/refute/outcome.js';
 import { describeDecision } from '../../lower-bound/refute/outcome.js';
-import { correct, type Violation } from '../../lower-bound/refute/property.js';
+import { correct, involved, type Violation } from '../../lower-bound/refute/property.js';
 import { count } from '../../words/count.js';
 import { outcomePicture } from '../pictures/outcome-picture.js';
 import { renderPicture } from '../pictures/render.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
+import { sentRun } from './sent-run.js';
 
 /** With more processes than this, a table shows only those that break a property. */
 const MOST_ROWS = 20;
 
-/** A picture in characters of a larger model is wider than a terminal. */
-const MOST_DRAWN = { n: 8, rounds: 4 };
+/** Rounds wrap, but one round must fit a line; and the picture should end after a few screens. */
+const MOST_DRAWN = { n: 20, slots: 4000 };
+
+/** The model of an outcome, and the messages that were sent if they are known. */
+interface Shown {
+  readonly model: Model;
+  readonly sent?: readonly MessageSlot[] | undefined;
+}
 
 /**
  * What an algorithm decides in an execution, a line per process. Processes that break a property
@@ -24,7 +32,7 @@ const MOST_DRAWN = { n: 8, rounds: 4 };
  */
 export function renderDecisions(
   outcome: Outcome,
-  model: Model,
+  within: Shown,
   violation: Violation | undefined,
   style: Style,
 ): string {
@@ -38,7 +46,7 @@ export function renderDecisions(
   });
   const rest = inputs.length - shown.length;
   return (
-    `  ${briefExecution(outcome.execution)}\n\n${picture(outcome, model)}${columns(rows, style)}` +
+    `  ${briefExecution(outcome.execution)}\n\n${picture(outcome, within)}${columns(rows, style)}` +
     `${rest === 0 ? '' : `  and ${count(rest, 'more process', 'more processes')}\n`}`
   );
 }
@@ -50,9 +58,12 @@ function decisionWords(outcome: Outcome, process: number): string {
 }
 
 /** The picture in characters, if the model is small enough for a terminal. */
-function picture(outcome: Outcome, model: Model): string {
-  if (model.n > MOST_DRAWN.n || model.rounds > MOST_DRAWN.rounds) return '';
-  const text = renderPicture(outcomePicture(outcome, model), {
+function picture(outcome: Outcome, { model, sent }: Shown): string {
+  const { n, rounds } = model;
+  if (n > MOST_DRAWN.n || n * n * rounds > MOST_DRAWN.slots)
+    return '  The picture is too large for a terminal; "sameview run … -o FILE.svg" draws it.\n\n';
+  const run = sentRun(outcome.execution, rounds, sent);
+  const text = renderPicture(outcomePicture(outcome, model, { run }), {
     format: 'text',
     width: { kind: 'plain', value: 78 },
   });
@@ -80,9 +91,4 @@ function missingWords({ omissions = [] }: Execution, to: number): string {
 function crashWords({ round, reaches }: Crash): string {
   if (reaches.length === 0) return `crashes in round ${round}, reaches nobody`;
   return `crashes in round ${round}, reaches ${reaches.map((p) => `p${p}`).join(' ')}`;
-}
-
-function involved(violation: Violation): readonly number[] {
-  if (violation.property === 'own') return [];
-  return 'process' in violation ? [violation.process] : violation.processes;
 }

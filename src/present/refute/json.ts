@@ -1,6 +1,7 @@
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { explainRefutation, explainViolation } from '../../lower-bound/refute/explanation.js';
 import type { Outcome } from '../../lower-bound/refute/outcome.js';
+import type { ProvenOverview } from '../../lower-bound/refute/overview.js';
 import type { Counterexample, Violation } from '../../lower-bound/refute/property.js';
 import type {
   Judgement,
@@ -30,7 +31,10 @@ export function judgementData(
   const judged = { ...REFUTATION, verdict, algorithm, model, problem, notes };
   if (judgement.kind === 'refuted') return { ...judged, ...refutedData(judgement, again) };
   const { executions } = judgement;
-  const searched = { ...judged, executions, ...earlierSearch(judgement) };
+  const sometimes = judgement.sometimes?.map((it) =>
+    it.status === 'reached' ? { ...it, execution: formatExecution(it.execution) } : it,
+  );
+  const searched = { ...judged, executions, sometimes, ...earlierSearch(judgement) };
   if (judgement.kind === 'not-found')
     return { ...searched, coverage: coverageData(judgement.looked), coins: judgement.coins };
   const lastDecisions = judgement.lastDecisions?.map((round, faulty) => ({
@@ -43,6 +47,18 @@ export function judgementData(
     coverage: coverageData(judgement.coverage),
     lastDecisions,
     scope: scopeOf(model),
+    ...(judgement.overview && overviewData(judgement.overview)),
+  };
+}
+
+function overviewData({ example, decisionRounds: rounds }: ProvenOverview): object {
+  return {
+    example: outcomeData(example),
+    decisionRounds: rounds && {
+      ...rounds,
+      executions: String(rounds.executions),
+      byRound: rounds.byRound.map(String),
+    },
   };
 }
 
@@ -58,6 +74,7 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     notes,
     ...outcomeData(outcome),
     violations: violations.map((violation) => violationData({ ...outcome, violation })),
+    causes: replayed.causes,
     trace,
     coin: replayed.coin,
     trials: replayed.trials && trialsData(replayed.trials),
@@ -87,6 +104,8 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       runs: String(shrunk.runs),
       minimal: shrunk.minimal,
     },
+    causes: refuted.causes,
+    unsettled: refuted.unsettled,
     again: again(refuted),
     coin,
     trials: trials && {
@@ -149,6 +168,6 @@ function outcomeData({ execution, decisions }: Outcome): object {
 }
 
 /** The name with which the property is asked for. */
-export function propertyOf(violation: Violation): string {
+function propertyOf(violation: Violation): string {
   return violation.property === 'own' ? violation.name : violation.property;
 }

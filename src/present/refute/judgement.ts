@@ -1,35 +1,36 @@
 import type { Model } from '../../kernel/model/model.js';
-import { briefExecution } from '../../lower-bound/chain/brief-execution.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import {
   brokenProperty,
-  explainRefutation,
   explainViolation,
   propertyName,
 } from '../../lower-bound/refute/explanation.js';
-import type { Outcome } from '../../lower-bound/refute/outcome.js';
-import { type Counterexample, correct } from '../../lower-bound/refute/property.js';
+import { unreached } from '../../lower-bound/refute/reach.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../lower-bound/refute/refutation.js';
-import type { Tipping } from '../../lower-bound/refute/tipping.js';
 import { count, groupedCount } from '../../words/count.js';
-import { abbreviated, grouped } from '../../words/grouped.js';
+import { abbreviated } from '../../words/grouped.js';
 import { list } from '../../words/list.js';
 import { crashes } from '../chain/conclusion.js';
 import type { Style } from '../style.js';
-import { columns } from '../table.js';
+import { renderOverview, renderSometimes } from './coverage.js';
 import { renderLastDecisions } from './deciding.js';
 import { renderDecisions } from './decisions.js';
 import { chainTrialsWords } from './trials.js';
+import { whyParagraphs } from './why.js';
 
-/** Adds a line below a refutation, such as how to run the counterexample again. */
-type Remark = (refuted: Refuted) => string;
+/** What stands below a counterexample. */
+interface Extras {
+  /** A line such as how to run it again. */
+  readonly remark?: (refuted: Refuted) => string;
+  /** How it was found. */
+  readonly why?: boolean;
+}
 
 /** The judgement on an algorithm, for a person. */
-export function renderJudgement(judgement: Judgement, style: Style, remark?: Remark): string {
+export function renderJudgement(judgement: Judgement, style: Style, extras: Extras = {}): string {
   switch (judgement.kind) {
     case 'refuted':
-      return renderRefuted(judgement, style, remark);
+      return renderRefuted(judgement, style, extras);
     case 'proven':
       return renderProven(judgement, style);
     case 'not-found':
@@ -37,77 +38,47 @@ export function renderJudgement(judgement: Judgement, style: Style, remark?: Rem
   }
 }
 
-function renderRefuted(refuted: Refuted, style: Style, remark?: Remark): string {
-  const { counterexample, shrunk, algorithm, model, found } = refuted;
+function renderRefuted(refuted: Refuted, style: Style, extras: Extras): string {
+  const { algorithm, model, causes = [] } = refuted;
+  const { counterexample } = refuted.shrunk;
   const property = brokenProperty(counterexample.violation);
-  const tipping = found.method === 'proof' ? found.tipping : undefined;
+  const broken = `${style.bad(property)}: ${explainViolation(counterexample)}.`;
   const paragraphs = [
     `${style.bad('refuted')}: ${algorithm}, ${setting(model)}, breaks ${property}` +
       `${coinWords(refuted)}.`,
-    explainRefutation(refuted).join('\n'),
-    ...(tipping === undefined ? [] : [renderLink(tipping, counterexample).trimEnd()]),
-    renderCounterexample(counterexample, model, style),
-    shrinkingWords(refuted),
-    ...(isShrunk(refuted) ? [renderCounterexample(shrunk.counterexample, model, style)] : []),
-    ...(remark === undefined ? [] : [remark(refuted)]),
+    renderDecisions(counterexample, refuted, counterexample.violation, style).trimEnd(),
+    [broken, ...causes].map((line) => `  ${line}`).join('\n'),
+    ...(extras.remark === undefined ? [] : [extras.remark(refuted)]),
+    ...(extras.why ? whyParagraphs(refuted) : []),
     ...(refuted.trials === undefined ? [] : [chainTrialsWords(refuted.trials).join('\n')]),
   ];
-  return `${paragraphs.join('\n\n')}\n${renderSmallest(refuted, style, remark)}`;
+  return `${paragraphs.join('\n\n')}\n${renderSmallest(refuted, style, extras)}`;
 }
 
-function renderSmallest({ smallest }: Refuted, style: Style, remark?: Remark): string {
+function renderSmallest(
+  { smallest, unsettled = [] }: Refuted,
+  style: Style,
+  extras: Extras,
+): string {
   if (smallest === 'not-asked') return '';
-  if (smallest === 'none') return '\nWith fewer processes the chain does not refute it.\n';
-  return `\nWith the fewest processes:\n\n${renderRefuted(smallest, style, remark)}`;
-}
-
-function renderCounterexample(counterexample: Counterexample, model: Model, style: Style): string {
-  const table = renderDecisions(counterexample, model, counterexample.violation, style);
-  const property = brokenProperty(counterexample.violation);
-  return `${table}\n  ${style.bad(property)}: ${explainViolation(counterexample)}.`;
-}
-
-/** Both executions of the link where the decision changes, with what correct processes decide. */
-function renderLink({ before, after }: Tipping, { execution }: Counterexample): string {
-  const row = (side: string, outcome: Outcome): readonly string[] => {
-    const decisions = correct(outcome)
-      .slice(0, 8)
-      .map((p) => `p${p}:${outcome.decisions[p]?.value ?? '-'}`);
-    const mark = outcome.execution === execution ? '← wrong' : '';
-    return [side, briefExecution(outcome.execution), decisions.join(' '), mark];
-  };
-  return columns([row('before', before), row('after', after)]);
-}
-
-function isShrunk({ shrunk, counterexample }: Refuted): boolean {
-  return (
-    formatExecution(shrunk.counterexample.execution) !== formatExecution(counterexample.execution)
-  );
-}
-
-function shrinkingWords(refuted: Refuted): string {
-  const { minimal, runs } = refuted.shrunk;
-  const tried = `(${count(runs, 'execution')} tried)`;
-  if (!minimal)
-    return isShrunk(refuted)
-      ? `A simpler counterexample, found within the limit ${tried}:`
-      : `No simpler counterexample was found within the limit ${tried}.`;
-  const { blamesProcesses, omits } = failuresOf(refuted.model);
-  const failure = omits.length > 0 ? 'failure' : 'crash';
-  const others = blamesProcesses ? `no ${failure}, no round and ` : '';
-  const claim = `${others}no lost message can be left out`;
-  return isShrunk(refuted)
-    ? `A simpler counterexample, in which ${claim} ${tried}:`
-    : `In this counterexample ${claim} ${tried}.`;
+  const sizes = unsettled.slice(0, 5).map(({ n, f }) => `n=${n} f=${f}`);
+  const more = unsettled.length > sizes.length ? [`${unsettled.length - sizes.length} more`] : [];
+  const open =
+    sizes.length === 0 ? '' : ` Neither refuted nor proven: ${list([...sizes, ...more])}.`;
+  if (smallest === 'none') return `\nIt was refuted for no smaller n or f.${open}\n`;
+  const { n, f } = smallest.model;
+  const head = `The smallest size at which it was refuted is n=${n}, f=${f}.${open}`;
+  return `\n${head}\n\n${renderRefuted(smallest, style, extras)}`;
 }
 
 function renderProven(proven: Proven, style: Style): string {
-  const { algorithm, model, problem, lastDecisions } = proven;
+  const { algorithm, model, problem, lastDecisions, overview } = proven;
   return (
     `${style.good('proven')}: in every execution, ${setting(model)}, ${algorithm} satisfies ` +
     `${propertyNames(problem)}.\n${coverageWords(proven)}\n` +
-    `${scopeOf(model).join('\n')}\n` +
-    (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`)
+    `${scopeOf(model).join('\n')}\n${renderSometimes(proven)}` +
+    (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`) +
+    (overview === undefined ? '' : renderOverview(overview, model, style))
   );
 }
 
@@ -129,7 +100,7 @@ export function scopeOf(model: Model): readonly string[] {
 }
 
 function coverageWords({ coverage, executions }: Proven): string {
-  const all = executions === undefined ? 'All executions' : grouped(executions);
+  const all = executions === undefined ? 'All executions' : abbreviated(executions);
   return coverage.kind === 'merged'
     ? `${all}${executions === undefined ? '' : ' executions'} were merged into ` +
         `${groupedCount(coverage.states, 'state')}.`
@@ -139,10 +110,24 @@ function coverageWords({ coverage, executions }: Proven): string {
 
 function renderNotFound(notFound: NotFound, style: Style): string {
   const { algorithm, model, problem } = notFound;
+  const verdict = isVacuous(notFound) ? style.bad('not reached') : style.warning('not refuted');
   return (
-    `${style.warning('not refuted')}: ${algorithm}, ${setting(model)}, satisfies ` +
-    `${propertyNames(problem)} ${lookedWords(notFound)}.\nNothing is proven.\n`
+    `${verdict}: ${algorithm}, ${setting(model)}, satisfies ` +
+    `${propertyNames(problem)} ${lookedWords(notFound)}.\n${missingWords(notFound)}\n` +
+    renderSometimes(notFound)
   );
+}
+
+/** True if a `sometimes` is reached in no execution. */
+export function isVacuous({ sometimes = [] }: Judgement): boolean {
+  return sometimes.some(({ status }) => status === 'never');
+}
+
+export function missingWords(notFound: NotFound): string {
+  const names = unreached(notFound).map(({ name }) => propertyName(name));
+  return names.length === 0
+    ? 'Nothing is proven.'
+    : `But none of them reaches ${list(names, 'or')}.`;
 }
 
 /** Nothing for an algorithm that uses no coin. */
@@ -151,8 +136,8 @@ export function coinWords({ coin }: { readonly coin?: number }): string {
 }
 
 export function lookedWords(notFound: NotFound): string {
-  const { coins, isCompleteForCoins } = notFound;
-  const where = isCompleteForCoins ? 'in every execution' : extentWords(notFound);
+  const { coins, isComplete, isCompleteForCoins } = notFound;
+  const where = isComplete || isCompleteForCoins ? 'in every execution' : extentWords(notFound);
   if (coins === undefined) return where;
   const tried = `${coins.length === 1 ? 'coin' : 'the coins'} ${list(coins.map(String))}`;
   return `${where}, with ${tried}; other coins were not tried`;

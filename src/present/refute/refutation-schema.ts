@@ -1,5 +1,6 @@
 import { modelSchema } from '../../lower-bound/chain/format/schema.js';
 import {
+  causes,
   coin,
   counted,
   DIALECT,
@@ -79,6 +80,25 @@ const lastDecisions = {
   items: object({ faulty: number, round: number, goal: number }),
 };
 
+const sometimes = {
+  type: 'array',
+  description: 'What some execution must reach. Unless all is reached, nothing is proven.',
+  items: object(
+    { name: text, status: { enum: ['reached', 'never', 'not-seen'] } },
+    { execution: text, coin },
+  ),
+};
+
+const decisionRounds = object(
+  {
+    isSample: { type: 'boolean' },
+    executions: counted,
+    byRound: { type: 'array', items: counted },
+  },
+  {},
+  { description: 'In how many executions the last correct process decides after round 0, 1, …' },
+);
+
 /** The JSON Schema (2020-12) of what `sameview refute --json` writes. */
 export const refutationSchema = {
   $schema: DIALECT,
@@ -91,6 +111,12 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
       {
         tipping,
+        causes,
+        unsettled: {
+          type: 'array',
+          items: object({ n: number, f: number }),
+          description: 'Sizes below the smallest that were neither refuted nor proven.',
+        },
         coin,
         trials: object(
           {
@@ -103,8 +129,8 @@ export const refutationSchema = {
         ),
         smallest: object(
           { model: modelSchema, ...refuted },
-          { algorithm: text, tipping, coin },
-          { description: 'The same for the fewest processes.' },
+          { algorithm: text, tipping, coin, causes },
+          { description: 'The same for the smallest n and f.' },
         ),
       },
     ),
@@ -113,6 +139,9 @@ export const refutationSchema = {
       {
         executions,
         lastDecisions,
+        sometimes,
+        decisionRounds,
+        example: object(outcome, {}, { description: 'A run without failures.' }),
         scope: {
           ...texts,
           description: 'What could happen in the executions, and what could not.',
@@ -122,7 +151,7 @@ export const refutationSchema = {
     ),
     object(
       { ...header(REFUTATION), verdict: { const: 'not-found' }, ...judged, coverage },
-      { executions, coins: { type: 'array', items: coin }, ...EARLIER.search },
+      { executions, sometimes, coins: { type: 'array', items: coin }, ...EARLIER.search },
     ),
     invalid(REFUTATION),
   ],

@@ -24,9 +24,9 @@ export function renderReplay(replayed: Replayed, style: Style): string {
   const shown = broken.length === 0 ? 'The last trial is shown.' : 'The first failure is shown.';
   const paragraphs = [
     `${head}${coin === undefined ? '' : `, coin ${coin}`}\n`,
-    renderDecisions(outcome, model, violations[0], style),
+    renderDecisions(outcome, replayed, violations[0], style),
     ...(trace === undefined ? [] : [renderTrace(trace)]),
-    `${broken.length === 0 ? holds : broken.join('\n')}\n`,
+    `${broken.length === 0 ? holds : [...broken, ...(replayed.causes ?? [])].join('\n')}\n`,
     ...(trials === undefined ? [] : [`${trialsWords(trials)}. ${shown}\n`]),
   ];
   return paragraphs.join('\n');

@@ -1,4 +1,5 @@
 import {
+  causes,
   coin,
   DIALECT,
   header,
@@ -51,7 +52,7 @@ export const runResultSchema = {
         ...outcome,
         violations: { type: 'array', items: violation },
       },
-      { trace, coin, trials: object(trials) },
+      { causes, trace, coin, trials: object(trials) },
     ),
     invalid(RUN_RESULT),
   ],

@@ -28,7 +28,7 @@ describe('refute', () => {
     'tells the proof, shows both sides of the link and the execution that is wrong, and ' +
       'how to run it again',
     async () => {
-      const { exit, stdout } = await sameview('refute floodset -n 4 -f 2 -r 2');
+      const { exit, stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --why');
       expect(exit).toBe(1);
       expect(stdout).toContain(
         'refuted: FloodSet, in 2 rounds among n=4 processes if up to f=2 of them may crash, ' +
@@ -43,7 +43,7 @@ describe('refute', () => {
       expect(stdout).toMatch(
         /^ {2}agreement: p1 decides 0 and p2 decides 1, and both are correct\.$/m,
       );
-      expect(stdout).toMatch(/no crash, no round and no lost message can be left out/);
+      expect(stdout).toMatch(/no crash and no lost message can be left out/);
       expect(stdout).toMatch(/^Again: sameview run floodset '1110 p0@2:p1 p3@1:p0' -f 2 -r 2$/m);
     },
   );
@@ -118,14 +118,29 @@ describe('refute', () => {
   test('uniform agreement is looked at where it is asked for', async () => {
     const line = 'refute early-floodset -n 4 -f 2 --exhaustive --property';
     expect((await sameview(`${line} agreement`)).exit).toBe(0);
-    const { exit, stdout } = await sameview(`${line} all`);
+    const { exit, stdout } = await sameview(`${line} all --why`);
     expect(exit).toBe(1);
     expect(stdout).toMatch(
-      /breaks uniform agreement\.\n\nIt was found after [\d,]+ states of all executions\./,
+      /breaks uniform agreement\.\n[\s\S]*\nIt was found after [\d,]+ states of all executions\./,
     );
     expect(stdout).toMatch(
       /uniform agreement: p1 decides 0 \(and crashes in round 2\) and p2 decides 1/,
     );
+  });
+
+  test('the answer ends with the line that repeats it; --why claims nothing of rounds', async () => {
+    const line = 'refute own-value -n 3 -f 1 -r 1';
+    expect((await sameview(line)).stdout).toMatch(/\nAgain: .*\n$/);
+    expect((await sameview(`${line} --why`)).stdout).toMatch(/needs no failure\.\n$/);
+  });
+
+  test('a picture has only the messages that were sent, also when it wraps', async () => {
+    const { stdout } = await sameview('run rotating-coordinator 01111 -f 4 -r 14');
+    expect(stdout).toContain('round 14');
+    const { trace } = JSON.parse(
+      (await sameview('run rotating-coordinator 01111 -f 4 -r 14 --trace --json')).stdout,
+    );
+    expect(stdout.match(/●/g)).toHaveLength(JSON.stringify(trace).match(/"sends":\[\{/g)!.length);
   });
 
   test('with many processes only those who are concerned are shown', async () => {
@@ -137,10 +152,10 @@ describe('refute', () => {
   test('the fewest processes are found on request, and it says if there are no fewer', async () => {
     const file = algorithm('votes', "rounds: (n, f) => f, name: 'votes'");
     expect((await sameview(['refute', file, '-n', '5', '-f', '3', '--smallest'])).stdout).toMatch(
-      /the fewest processes:\n\n.*n=3 processes/,
+      /is n=2, f=1\.\n\n.*n=2 processes/,
     );
     expect((await sameview('refute floodset -n 4 -f 2 -r 2 --smallest')).stdout).toMatch(
-      /With fewer processes the chain does not refute it/,
+      /It was refuted for no smaller n or f\.\n/,
     );
   });
 

@@ -1,12 +1,12 @@
-import { diagnosticOf } from '../../../input/diagnostic.js';
-import { provableRounds } from '../../../lower-bound/chain/provable.js';
-import { diagnose } from '../../../lower-bound/refute/diagnose.js';
 import { refuteIsolated } from '../../../lower-bound/refute/isolate.js';
+import type { Unjudged } from '../../../lower-bound/refute/judged-model.js';
 import type { Limits, SearchProgress } from '../../../lower-bound/refute/limits.js';
 import { sourceOf } from '../../../lower-bound/refute/reference.js';
-import type { Judgement } from '../../../lower-bound/refute/refutation.js';
+import type { Judgement, TooSlow } from '../../../lower-bound/refute/refutation.js';
 import type { Request } from '../../../lower-bound/refute/refute.js';
-import { count, groupedCount } from '../../../words/count.js';
+import { runCommand } from '../../../present/refute/again.js';
+import { faultDiagnostic } from '../../../present/refute/fault.js';
+import { groupedCount } from '../../../words/count.js';
 import type { Context } from '../../context.js';
 import { Interrupted } from '../../context.js';
 import type { LimitOptions } from '../../options/algorithm.js';
@@ -14,13 +14,13 @@ import { refusedModel } from '../../options/model.js';
 import { Refusal } from '../../refusal.js';
 import { performIsolated } from './isolated.js';
 
-/** Tries to refute an algorithm. @throws Refusal if there is no judgement on it */
+/** Tries to refute an algorithm. @throws Refusal if the request has no model */
 export async function judge(
   context: Context,
   reference: string,
   request: Request,
   limits: LimitOptions,
-): Promise<Judgement> {
+): Promise<Judgement | TooSlow | Unjudged> {
   let begun: SearchProgress | undefined;
   const run = ({ progress, ...its }: Limits) =>
     refuteIsolated(reference, context.files.directory, request, {
@@ -42,18 +42,20 @@ export async function judge(
     const { n, f, rounds = 0, failures = 'crash' } = request;
     throw refusedModel(refutation.fault, { n, f, rounds, failures });
   }
-  const source = sourceOf(reference, context.files.directory);
-  if (refutation.kind === 'too-slow') {
-    const most = Math.max(0, provableRounds(refutation.model));
-    const hint =
-      most < refutation.model.rounds
-        ? `-r ${most} stops it after ${count(most, 'round')}`
-        : undefined;
-    const diagnostic = diagnosticOf('bound.not-provable', undefined, refutation.because, hint);
-    throw new Refusal(diagnostic, source);
-  }
-  if (refutation.kind === 'faulty') throw new Refusal(diagnose(refutation.fault), source);
   return refutation;
+}
+
+/** Refuses an algorithm that does not keep the rules of the model. */
+export function refusedAlgorithm(
+  { files }: Context,
+  reference: string,
+  { fault }: Unjudged,
+  limits: LimitOptions,
+): Refusal {
+  const diagnostic = faultDiagnostic(fault, files.directory, (it) =>
+    runCommand(reference, it, limits),
+  );
+  return new Refusal(diagnostic, sourceOf(reference, files.directory));
 }
 
 /** What is known when the search is interrupted. */

@@ -1,4 +1,9 @@
+import { type Diagnostic, diagnosticOf } from '../../../input/diagnostic.js';
+import { provableRounds } from '../../../lower-bound/chain/provable.js';
+import { ordinaryExecution } from '../../../lower-bound/refute/overview.js';
+import type { TooSlow } from '../../../lower-bound/refute/refutation.js';
 import type { Method } from '../../../lower-bound/refute/refute.js';
+import { runCommand } from '../../../present/refute/again.js';
 import type { ProblemOptions } from '../../options/algorithm.js';
 import { anySeed } from '../../options/random.js';
 import { usageError } from '../../refusal.js';
@@ -32,4 +37,27 @@ export function methodOf(options: MethodOptions): Method | undefined {
       'the proof leads to a counterexample in a few executions',
     );
   return undefined;
+}
+
+/** Why `--trials` has no chain to follow, and what to do instead. */
+export function withoutChain(
+  reference: string,
+  { because, model, problem }: TooSlow,
+  { trials }: MethodOptions,
+): Diagnostic {
+  const most = provableRounds(model);
+  const cut = most > 0 && most < model.rounds && problem.agreement === 1;
+  const run = runCommand(reference, {
+    ...problem,
+    properties: [],
+    model,
+    execution: ordinaryExecution(model),
+  });
+  return diagnosticOf(
+    'bound.not-provable',
+    undefined,
+    `--trials counts failures along the chain of the proof, and has none to follow: ${because}`,
+    `leave out --trials to search for a counterexample${cut ? `, take -r ${most}` : ''}, or ` +
+      `count in one execution: ${run} --trials ${trials}`,
+  );
 }

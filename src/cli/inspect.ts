@@ -1,0 +1,67 @@
+import * as inspector from 'node:inspector';
+import { usageError } from '../answers/refusal.js';
+import type { Execution } from '../kernel/model/execution.js';
+import { COINS, withCoin } from '../lower-bound/refute/coin.js';
+import { guarded } from '../lower-bound/refute/guarded.js';
+import { modelOf } from '../lower-bound/refute/judged-model.js';
+import { loadForDebugger } from '../lower-bound/refute/load.js';
+import type { ReplaySetting } from '../lower-bound/refute/replay.js';
+import { Simulator } from '../lower-bound/refute/simulator.js';
+import type { Io } from './io.js';
+
+/** Whoever connects can run any code, so the address cannot be chosen. */
+const LOOPBACK = '127.0.0.1';
+
+/** Runs an execution once in this process, without limits and on the algorithm's own states. */
+export async function inspect(
+  io: Io,
+  reference: string,
+  execution: Execution,
+  setting: ReplaySetting,
+  port: number,
+): Promise<void> {
+  const loaded = await loadForDebugger(reference, process.cwd());
+  if (loaded.kind === 'faulty') return;
+  const algorithm = withCoin(guarded(loaded.algorithm), () => setting.coin ?? COINS[0]);
+  const model = modelOf(algorithm, { ...setting, n: execution.inputs.length });
+  if ('kind' in model) return;
+  const simulator = new Simulator(algorithm, model);
+  if (!simulator.allows(execution)) return;
+  // The debug terminal of an editor has attached already.
+  if (inspector.url() === undefined) await awaitDebugger(io, port);
+  const session = breakOnceAt(loaded.algorithm.init);
+  simulator.observe(execution);
+  session.disconnect();
+}
+
+async function awaitDebugger({ stderr }: Io, port: number): Promise<void> {
+  inspector.open(port, LOOPBACK);
+  const url = inspector.url();
+  if (url === undefined)
+    throw usageError(
+      `the debugger cannot listen on port ${port}`,
+      '--inspect-port 0 takes a free one',
+    );
+  await stderr.write(
+    `Waiting for a debugger: "node inspect ${new URL(url).host}", chrome://inspect, or ` +
+      '"Attach" in your editor.\n',
+  );
+  inspector.waitForDebugger();
+}
+
+/** A `debugger` statement would stop in our code. A session in this thread answers at once. */
+function breakOnceAt(called: unknown): inspector.Session {
+  const session = new inspector.Session();
+  session.connect();
+  session.post('Debugger.enable');
+  Reflect.set(globalThis, 'sameviewInit', called);
+  session.post(
+    'Runtime.evaluate',
+    { expression: 'sameviewInit' },
+    (_, { result: { objectId } }) => {
+      const condition = "'sameviewInit' in globalThis && delete globalThis.sameviewInit";
+      session.post('Debugger.setBreakpointOnFunctionCall', { objectId, condition });
+    },
+  );
+  return session;
+}

@@ -1,0 +1,63 @@
+import { stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import type { CommandHost } from '../answers/host.js';
+import { usageError } from '../answers/refusal.js';
+import { respond } from '../answers/respond.js';
+import { isFile } from '../lower-bound/refute/import-module.js';
+import { moduleGraph } from '../lower-bound/refute/module-graph.js';
+import { sourceOf } from '../lower-bound/refute/reference.js';
+import { visible } from '../words/visible.js';
+import type { Io } from './io.js';
+
+/** Polling also sees files that an editor replaces, and those on mounted disks. */
+const LOOK_EVERY_MS = 200;
+
+/** Answers a command line again and again. A change of the module ends a search that is running. */
+export async function watch(
+  io: Io,
+  argv: readonly string[],
+  hostFor: (io: Io) => Promise<CommandHost>,
+  reference: string,
+): Promise<never> {
+  const source = sourceOf(reference, process.cwd());
+  if (!isFile(source)) throw usageError('--watch needs a file', 'name one such as ./mine.ts');
+  const stop = AbortSignal.any([io.signal, io.closed]);
+  const once = argv.filter((it) => it !== '--watch');
+  const files = new Set([resolve(source)]);
+  for (;;) {
+    for (const file of await importsOf(source)) files.add(file);
+    const version = await versionOf(files);
+    const outdated = new AbortController();
+    const signal = AbortSignal.any([stop, outdated.signal]);
+    const answered = respond(once, await hostFor({ ...io, signal })).then(
+      () => io.stderr.write(`\nWatching ${visible(source)} and its imports; Ctrl-C ends it.\n`),
+      (error: unknown) => outdated.abort(error),
+    );
+    while (!signal.aborted && (await versionOf(files)) === version) await setTimeout(LOOK_EVERY_MS);
+    outdated.abort(CHANGED);
+    await answered;
+    if (signal.reason !== CHANGED) throw signal.reason;
+    await io.stderr.write('\n──── changed, running again ────\n\n');
+  }
+}
+
+const CHANGED = new Error('the module has changed');
+
+/** With an import that is missing, the files that it could mean: one of them may be created. */
+async function importsOf(source: string): Promise<readonly string[]> {
+  const { modules, missing } = await moduleGraph(
+    source,
+    process.cwd(),
+    (file) => !file.includes('node_modules'),
+  );
+  const awaited = missing.flatMap(({ name, from }) =>
+    ['', '.ts', '.js'].map((ending) => resolve(from, '..', name.replace(/\.js$/, '') + ending)),
+  );
+  return [...modules.map(({ file }) => file), ...awaited];
+}
+
+async function versionOf(files: ReadonlySet<string>): Promise<string> {
+  const all = await Promise.all([...files].map((file) => stat(file).catch(() => undefined)));
+  return all.map((it) => `${it?.ino} ${it?.mtimeMs} ${it?.size}`).join();
+}

@@ -1,0 +1,48 @@
+import type { Model } from '../../kernel/model/model.js';
+import { briefExecution } from '../../lower-bound/chain/brief-execution.js';
+import type { Reachability } from '../../lower-bound/refute/check.js';
+import { propertyName } from '../../lower-bound/refute/explanation.js';
+import type { DecisionRounds, ProvenOverview } from '../../lower-bound/refute/overview.js';
+import type { Judgement } from '../../lower-bound/refute/refutation.js';
+import { groupedCount } from '../../words/count.js';
+import { grouped } from '../../words/grouped.js';
+import type { Style } from '../style.js';
+import { columns } from '../table.js';
+import { renderDecisions } from './decisions.js';
+
+/** A paragraph on the `sometimes` of an algorithm; nothing if it has none. */
+export function renderSometimes({ sometimes }: Judgement): string {
+  if (sometimes === undefined) return '';
+  const lines = sometimes.map((it) => `  sometimes ${propertyName(it.name)}: ${reachWords(it)}\n`);
+  return `\n${lines.join('')}`;
+}
+
+function reachWords(it: Reachability): string {
+  if (it.status !== 'reached')
+    return it.status === 'never' ? 'in no execution' : 'in none of the executions that were tried';
+  const coin = it.coin === undefined ? '' : ` with coin ${it.coin}`;
+  return `reached in ${briefExecution(it.execution)}${coin}`;
+}
+
+/** Paragraphs on how early a proven algorithm decides, and on one of its runs. */
+export function renderOverview(
+  { example, sent, decisionRounds }: ProvenOverview,
+  model: Model,
+  style: Style,
+): string {
+  const run = renderDecisions(example, { model, sent }, undefined, style);
+  return `${decisionRounds ? renderRounds(decisionRounds) : ''}\nA run without failures:\n\n${run}`;
+}
+
+function renderRounds({ isSample, executions, byRound }: DecisionRounds): string {
+  const never = executions - byRound.reduce((sum, it) => sum + it, 0);
+  const rows = [...byRound, never].flatMap((count, round) => {
+    const when = round < byRound.length ? `after round ${round}` : 'never';
+    const share = `${Number(((100 * count) / executions).toPrecision(3))} %`;
+    return count === 0 ? [] : [[when, grouped(count), share]];
+  });
+  const counted = isSample
+    ? `a sample of ${groupedCount(executions, 'random execution')}`
+    : `all ${groupedCount(executions, 'execution')}`;
+  return `\nWhen the last correct process decides, in ${counted}:\n${columns(rows)}`;
+}

@@ -1,0 +1,81 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { expect, onTestFinished, test } from 'vitest';
+import { Interrupted } from '../../src/answers/context.js';
+import { run } from '../../src/cli/run.js';
+import { emptyFolder } from '../folder.js';
+import { testIo } from '../io.js';
+import { sameview } from './sameview.js';
+
+const folder = emptyFolder();
+const PATIENT = { timeout: 30_000 };
+
+const MODULE = `export const rounds = () => howMany();
+export function init(p, n, f, input) {
+  return input;
+}
+export const send = (least) => least;
+export const receive = (least, round, inbox) => Math.min(least, ...inbox.map((it) => it.message));
+export const decide = send;
+import { howMany } from './rounds.mjs';`;
+
+function write(rounds: string): void {
+  writeFileSync(`${folder}/rounds.mjs`, `export const howMany = () => ${rounds};`);
+}
+
+test('--watch answers again when an import changes, also after an error', async () => {
+  writeFileSync(`${folder}/mine.mjs`, MODULE);
+  write('-1');
+  const abort = new AbortController();
+  const io = testIo({ signal: abort.signal });
+  const exit = run(['refute', `${folder}/mine.mjs`, '-n', '3', '-f', '1', '--watch'], io);
+  await expect.poll(() => io.written.stderr, PATIENT).toContain('algorithm.rounds');
+  write('2');
+  await expect.poll(() => io.written.stdout, PATIENT).toContain('proven');
+  abort.abort(new Interrupted());
+  expect(await exit).toBe(130);
+});
+
+test('--inspect listens on loopback, and stops once, in init', async () => {
+  writeFileSync(`${folder}/mine.mjs`, MODULE);
+  write('2');
+  let said = '';
+  const node = (line: string) => {
+    const child = spawn(process.execPath, line.split(' '));
+    onTestFinished(() => void child.kill());
+    for (const it of [child.stdout, child.stderr]) it.on('data', (text) => (said += text));
+    return child;
+  };
+  const closed = once(
+    node(`bin/sameview.js run ${folder}/mine.mjs 011 -f 1 --inspect-port 0`),
+    'close',
+  );
+  const command = /inspect 127\.0\.0\.1:\d+/;
+  await expect.poll(() => said, PATIENT).toMatch(command);
+  const client = node(command.exec(said)![0]);
+  await expect.poll(() => said, PATIENT).toMatch(/> 3 +return input/);
+  client.stdin.write('cont\n');
+  await expect.poll(() => said, PATIENT).toContain('holds: agreement');
+  client.kill();
+  expect(await closed).toEqual([0, null]);
+});
+
+test('an exception has its lines, also behind an alias, and a command that repeats it', async () => {
+  writeFileSync(
+    `${folder}/tsconfig.json`,
+    '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',
+  );
+  writeFileSync(
+    `${folder}/pick.ts`,
+    'type A =\n any;\nexport const pick = (all: A) => all[2].message;',
+  );
+  writeFileSync(
+    `${folder}/mine.ts`,
+    `${MODULE.replace('least, ...', 'pick(inbox), $&')}import { pick } from '@/pick';`,
+  );
+  write('3');
+  const { stderr } = await sameview(`refute ${folder}/mine.ts -n 4 -f 2 --random --seed 1`);
+  expect(stderr).toMatch(/at pick \(.*pick.ts:3\)\n +at receive \(.*mine.ts:6\)/);
+  expect(stderr).toMatch(/\nAgain: sameview run \S+ '(0000|1111) p\d@1\S*' -f 2 -r 3\n$/);
+});
