@@ -1,9 +1,11 @@
 import fc from 'fast-check';
+import { executions } from 'sameview/fast-check';
 import { replay } from 'sameview/refute';
-import { executions, expectCorrect } from 'sameview/testing';
+import { always, expectCorrect } from 'sameview/testing';
 import { expect, test } from 'vitest';
 import { algorithm } from './consensus.js';
 
+// As a URL it runs in a process of its own. The import above lets watch mode see it change.
 const MODULE = new URL('./consensus.ts', import.meta.url);
 
 test('it solves consensus in every execution with four processes and two crashes', async () => {
@@ -14,6 +16,17 @@ test('a round less is not enough, and the message shows where it fails', async (
   await expect(expectCorrect(MODULE, { n: 4, f: 2, rounds: 2 })).rejects.toThrow(
     'p2 decides 0 and p3 decides 1, and both are correct',
   );
+});
+
+test('no process ever holds a value that nobody proposes', async ({ signal }) => {
+  await expectCorrect(algorithm, {
+    n: 4,
+    f: 2,
+    checks: [
+      always(({ states, correct, inputs }) => correct.every((p) => inputs.includes(states[p]!))),
+    ],
+    signal,
+  });
 });
 
 test('no process decides a larger value than it proposes', () => {

@@ -4,5 +4,12 @@
  * @module sameview/testing
  */
 
+export {
+  type AlgorithmCheck,
+  always,
+  type RoundSnapshot,
+  sometimes,
+} from '../lower-bound/refute/check.js';
 export { executions } from './executions.js';
-export { type Expectation, expectCorrect, NotCorrect } from './expect-correct.js';
+export { type Expectation, expectCorrect } from './expect-correct.js';
+export { NotCorrect } from './not-correct.js';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { eig } from '../../src/lower-bound/refute/algorithms/eig.js';
 import { floodset } from '../../src/lower-bound/refute/algorithms/floodset.js';
-import { expectCorrect, NotCorrect } from '../../src/testing/expect-correct.js';
+import { always, expectCorrect, NotCorrect, sometimes } from '../../src/testing/index.js';
 
 test('an algorithm that is correct passes, also from its file', async () => {
   await expectCorrect(floodset, { n: 4, f: 2 });
@@ -38,4 +39,45 @@ test('the export that a URL names is judged, and no other one', async () => {
   await expect(expectCorrect(url('none'), { n: 3, f: 1 })).rejects.toThrow(
     'algorithm.shape: the module exports no "none"',
   );
+});
+
+test('the error has the execution, and that alone fails in the same way', async () => {
+  const asked = { n: 3, f: 1, rounds: 1 };
+  const failure = await expectCorrect('floodset', asked).catch((it) => it);
+  const { counterexample: execution, picture } = failure;
+  expect(failure.again).toBe(`npx sameview run floodset '${execution}' -f 1 -r 1`);
+  await expect(expectCorrect(floodset, { ...asked, execution })).rejects.toThrow(picture);
+  await expectCorrect(floodset, { ...asked, execution: '011' });
+});
+
+test('a search that proves nothing passes only if that was asked for', async () => {
+  const asked = { n: 3, f: 1, limit: 5 };
+  await expect(expectCorrect(floodset, asked)).rejects.toThrow('limit of 5 states');
+  await expectCorrect(floodset, { ...asked, acceptUnproven: true });
+  await expectCorrect(floodset, { ...asked, method: 'random' });
+  const checks = [sometimes('never', () => false)];
+  await expect(
+    expectCorrect(floodset, { ...asked, method: 'random', seed: 7, checks }),
+  ).rejects.toThrow(/seed 7.*reaches "never"/s);
+});
+
+test('the checks of a test also hold for an algorithm that is named', async () => {
+  const checks = [always(({ round }) => round < 2)];
+  await expect(expectCorrect('floodset', { n: 3, f: 1, checks })).rejects.toThrow('after round 2');
+});
+
+test.each([eig, 'eig'])('a timer can end an endless search (%#)', async (algorithm) => {
+  const signal = AbortSignal.timeout(50);
+  await expect(
+    expectCorrect(algorithm, { n: 4, f: 2, method: 'random', limit: 1e12, signal }),
+  ).rejects.toThrow('aborted');
+});
+
+test('a loop in an object is stopped', async () => {
+  const decide = () => {
+    for (;;);
+  };
+  await expect(
+    expectCorrect({ ...floodset, decide }, { n: 3, f: 1, timeout: 200 }),
+  ).rejects.toThrow('algorithm.time');
 });

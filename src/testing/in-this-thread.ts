@@ -1,0 +1,81 @@
+import { createContext, Script } from 'node:vm';
+import { MessageChannel } from 'node:worker_threads';
+import type { Execution } from '../kernel/model/execution.js';
+import type { Algorithm } from '../lower-bound/refute/algorithm.js';
+import type { Limits } from '../lower-bound/refute/limits.js';
+import { Recorder } from '../lower-bound/refute/recorder.js';
+import type { Refutation } from '../lower-bound/refute/refutation.js';
+import { refuting } from '../lower-bound/refute/refute.js';
+import { type Replay, replaying } from '../lower-bound/refute/replay.js';
+import { largestModel, stopped, type Task } from '../lower-bound/refute/task.js';
+import type { Work } from '../work.js';
+
+/** Milliseconds of work before timers get their turn. */
+const SLICE = 20;
+
+/** A test may have replaced the other clocks, and the timers. */
+const now = () => process.uptime() * 1000;
+
+/**
+ * Does a job in slices, so that the test runner's timers and the signal are heard. V8 ends a slice
+ * that takes longer than the time limit, also in a loop that never ends.
+ */
+export async function performInThisThread(
+  algorithm: Algorithm,
+  job: Task['job'],
+  limits: Limits,
+  patience = limits.timeout,
+): Promise<Refutation | Replay> {
+  const recorder = new TimedRecorder(Recorder.sized(largestModel(job)).cells);
+  const work: Work<Refutation | Replay> =
+    job.kind === 'refute'
+      ? refuting(algorithm, job.request, recorder)
+      : replaying(algorithm, job.execution, job.setting, recorder);
+  const [script, context] = [new Script('slice()'), createContext({ slice: () => slice(work) })];
+  const timeout = Math.min(Math.ceil(1.25 * patience) + SLICE, 2 ** 31);
+  try {
+    for (;;) {
+      await nextTurn();
+      limits.signal?.throwIfAborted();
+      const result: Refutation | Replay | undefined = script.runInContext(context, { timeout });
+      if (result !== undefined) return result;
+    }
+  } catch (error) {
+    if (Object(error).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    if (now() - recorder.lastActive >= limits.timeout) return stopped('algorithm.time', recorder);
+    // The slice was long because of many executions. What V8 has ended cannot be continued.
+    return performInThisThread(algorithm, job, limits, 4 * timeout);
+  }
+}
+
+function slice<T>(work: Work<T>): T | undefined {
+  for (const end = now() + SLICE; now() < end; ) {
+    const step = work.next();
+    if (step.done) return step.value;
+  }
+  return undefined;
+}
+
+function nextTurn(): Promise<void> {
+  const { port1 } = new MessageChannel();
+  return new Promise((resolve) => port1.once('close', resolve).close());
+}
+
+class TimedRecorder extends Recorder {
+  lastActive = now();
+
+  override begin(execution: Execution): void {
+    super.begin(execution);
+    this.lastActive = now();
+  }
+
+  override noteStep(): void {
+    super.noteStep();
+    if (this.activity % 16 === 0) this.lastActive = now();
+  }
+
+  override beginState(): void {
+    super.beginState();
+    this.lastActive = now();
+  }
+}
