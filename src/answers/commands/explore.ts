@@ -1,6 +1,6 @@
 import { Option } from '@commander-js/extra-typings';
 import { explorerPage } from '../../explorer/html.js';
-import { ALGORITHMS, withLimits } from '../options/algorithm.js';
+import { ALGORITHMS, coinOption, withLimits, withProblem } from '../options/algorithm.js';
 import { strategyOption } from '../options/chain.js';
 import { withLogOptions } from '../options/log.js';
 import {
@@ -8,7 +8,6 @@ import {
   faultyOption,
   processesOption,
   roundsOption,
-  valuesOption,
 } from '../options/model.js';
 import { offering } from '../options/offered.js';
 import { outputOption } from '../options/output.js';
@@ -16,7 +15,7 @@ import { headerOption } from '../options/trace.js';
 import type { Declare, Form } from '../question.js';
 import { usageError } from '../refusal.js';
 import { fileSubject } from './explore/file-subject.js';
-import { generatedSubject } from './explore/generated-subject.js';
+import { generatedPage } from './explore/generated-page.js';
 
 const HELP = `
 The page is one file that needs no network. Exit code: 0 if it is written, whatever it shows.
@@ -30,11 +29,13 @@ Examples:
   sameview generate -n 4 -f 1 | sameview explore - -o chain.html
 `;
 
+const OF_ALGORITHM = ['run', 'coin', 'property', 'agreement', 'validity'];
+
 export const declare: Declare = (command, context, answering) => {
   const ofSubject = command
     .description(
       'Writes a web page to explore the proof of the bound, a chain or a proof in a file, a run ' +
-        'and its recovery, or a story of replication.',
+        'and its recovery, a story of replication, or an algorithm.',
     )
     .argument(
       '[file]',
@@ -44,20 +45,21 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(failuresOrLyingOption())
-    .addOption(valuesOption())
     .addOption(strategyOption())
     .addOption(
       offering(
         new Option(
           '--algorithm <algorithm>',
-          'show what this algorithm decides along the chain, and where it fails',
+          'run this algorithm in the page: step through rounds, lose messages, find failures',
         ),
         ALGORITHMS,
       ),
     )
     .addOption(headerOption())
+    .option('--run <execution>', 'with --algorithm: open the page in this execution')
+    .addOption(coinOption('0.5'))
     .option('--crash <processes>', 'crash these at the end of a run, as in p1,p2, and no others');
-  withLimits(withLogOptions(ofSubject))
+  withLimits(withLogOptions(withProblem(ofSubject)))
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
@@ -68,10 +70,16 @@ export const declare: Declare = (command, context, answering) => {
           (it) => command.getOptionValueSource(it) === 'cli',
         );
         const isLesson = file === undefined && given.every((it) => it === 'output');
-        const subject = await (file === undefined
-          ? generatedSubject(context, isLesson ? { ...options, processes: 4, faulty: 2 } : options)
-          : fileSubject(context, file, options));
-        const page = explorerPage(subject, await context.pageAssets());
+        const stray = given.find((it) => OF_ALGORITHM.includes(it));
+        if (stray && options.algorithm === undefined)
+          throw usageError(`--${stray} is for --algorithm`);
+        const page =
+          file === undefined
+            ? await generatedPage(
+                context,
+                isLesson ? { ...options, processes: 4, faulty: 2 } : options,
+              )
+            : explorerPage(await fileSubject(context, file, options), await context.pageAssets());
         const form: Form =
           isLesson && given.length === 0
             ? { output: 'sameview.html', afterWriting: 'open' }

@@ -1,0 +1,220 @@
+import { type Handle, handleName } from '../../draw/board/board.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { compare } from '../../lower-bound/link/comparison.js';
+import { runCommand } from '../../present/refute/again.js';
+import { count, groupedCount } from '../../words/count.js';
+import { BoardView } from '../browser/board-view.js';
+import { button } from '../browser/button.js';
+import { fill, h, set } from '../browser/dom.js';
+import { withMessageToggled, withNextInput } from './edits.js';
+import { inModel, type RunPlace, readRun } from './place.js';
+import type { ShownRun } from './questions.js';
+import { RoundTable } from './round-table.js';
+import { AlgorithmRunner } from './runner.js';
+import type { AlgorithmSubject } from './subject.js';
+
+const KEYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+
+/** An algorithm in one execution, which the reader steps through and changes. */
+export class AlgorithmPage {
+  readonly element: HTMLElement;
+  readonly #runner: AlgorithmRunner;
+  readonly #searcher: AlgorithmRunner;
+  readonly #table: RoundTable;
+  readonly #board = new BoardView((name) => this.#touch(this.#handles.get(name ?? '')));
+  readonly #title = h('h1');
+  readonly #verdict = h('div', { class: 'outcome', role: 'status' });
+  readonly #notice = h('p', { class: 'notice', role: 'status' });
+  readonly #round = h('h2', { 'aria-live': 'polite' });
+  readonly #command = h('code');
+  readonly #stop = h(
+    'button',
+    { type: 'button', hidden: true, onclick: () => this.tell('Stopped.') },
+    'Stop',
+  );
+  readonly #notation: HTMLInputElement = h('input', {
+    spellcheck: 'false',
+    onchange: () => this.#edit(readRun(this.#notation.value, this.subject.model)),
+  });
+  #handles = new Map<string, Handle>();
+  #shown: ShownRun | undefined;
+
+  /** `onMove` hears where the reader went, and whether that is another execution. */
+  constructor(
+    readonly subject: AlgorithmSubject,
+    worker: string,
+    public place: RunPlace,
+    tools: readonly HTMLElement[],
+    readonly onMove: (place: RunPlace, isEdit: boolean) => void,
+  ) {
+    const { model } = subject;
+    this.#runner = new AlgorithmRunner(subject, worker);
+    this.#searcher = new AlgorithmRunner(subject, worker);
+    this.#table = new RoundTable(model, (execution) => this.#edit(execution));
+    Object.assign(this.#board.element.style, {
+      minWidth: `${10 + model.rounds * Math.max(7, 2 * model.n)}em`,
+      height: `${3 + 4 * model.n}em`,
+    });
+    const condition = failuresOf(model).condition(model.f);
+    const size = `${count(model.rounds, 'round')} among n=${count(model.n, 'process')}; ${condition}`;
+    const header = h(
+      'header',
+      {},
+      h('div', {}, this.#title, h('p', {}, size)),
+      h('nav', {}, tools),
+    );
+    this.element = h('div', { class: 'algorithm' }, header, this.#main());
+    document.addEventListener('keydown', (event) => {
+      const isTaken =
+        event.defaultPrevented || event.altKey || event.metaKey || event.target === this.#notation;
+      if (!isTaken && this.element.isConnected && event.key in KEYS) this.#step(KEYS[event.key]!);
+    });
+  }
+
+  #main(): HTMLElement {
+    const search = (words: string, question: 'fromHere' | 'anywhere') =>
+      h('button', { type: 'button', onclick: () => this.#search(question) }, words);
+    const scrolling = (name: string, content: HTMLElement) =>
+      h('section', { 'aria-label': name, tabindex: 0 }, content);
+    const board = [
+      h('p', { class: 'how' }, 'Click a message to lose or deliver it, or an input to change it.'),
+      scrolling('The execution', this.#board.element),
+      this.#board.legend,
+    ];
+    const controls = h(
+      'div',
+      { class: 'controls' },
+      button('←', 'Previous round (←)', () => this.#step(-1)),
+      this.#round,
+      button('→', 'Next round (→)', () => this.#step(1)),
+      search('Find a failure from here', 'fromHere'),
+      search('Search all executions', 'anywhere'),
+      this.#stop,
+      this.#notice,
+    );
+    return h(
+      'main',
+      {},
+      this.#verdict,
+      this.subject.model.rounds > 0 ? board : undefined,
+      controls,
+      scrolling('This round', this.#table.element),
+      h('label', {}, 'Execution', this.#notation),
+      h('p', { class: 'how' }, 'The address of this page repeats it, and so does ', this.#command),
+    );
+  }
+
+  /** Runs the algorithm in the execution of a place, and shows it. */
+  open(place: RunPlace): void {
+    this.place = place;
+    this.#shown = undefined;
+    this.tell('');
+    this.#notation.value = formatExecution(place.execution);
+    set(this.element, 'aria-busy', 'true');
+    this.#runner.ask('run', place, (reply) => {
+      if ('steps' in reply) return;
+      this.#shown = 'answer' in reply ? reply.answer : this.#failed(reply.error);
+      set(this.element, 'aria-busy', undefined);
+      this.#drawVerdict(this.#shown);
+      this.#drawRound(this.#shown);
+    });
+  }
+
+  /** Says something beside the buttons. That ends a search. */
+  tell(words: string): void {
+    this.#searcher.stop();
+    this.#stop.hidden = true;
+    this.#notice.textContent = words;
+  }
+
+  #failed(error: string): ShownRun {
+    const { execution, coin } = this.place;
+    const [sentences, decisions] = [
+      [`The algorithm cannot run here: ${error}`],
+      execution.inputs.map(() => '?'),
+    ];
+    return {
+      name: this.subject.reference,
+      coin,
+      holds: false,
+      sentences,
+      decisions,
+      trace: [],
+      sent: [],
+    };
+  }
+
+  #drawVerdict({ name, coin, holds, sentences }: ShownRun): void {
+    const { reference, model, demands } = this.subject;
+    document.title = this.#title.textContent = coin === undefined ? name : `${name}, coin ${coin}`;
+    set(this.#verdict, 'data-holds', holds);
+    fill(
+      this.#verdict,
+      sentences.map((it) => h('p', {}, it)),
+    );
+    this.#command.textContent = runCommand(reference, { ...demands, ...this.place, model, coin });
+  }
+
+  #drawRound({ decisions, sent, trace }: ShownRun): void {
+    const { model } = this.subject;
+    const { execution, round } = this.place;
+    const handles: readonly Handle[] = [
+      ...execution.inputs.map((_, process) => ({ kind: 'input', process }) as const),
+      ...sent.map(({ from: process, ...it }) => ({ kind: 'message', process, ...it }) as const),
+    ];
+    this.#handles = new Map(handles.map((it) => [handleName(it), it]));
+    const isSent = (it: Handle) => this.#handles.has(handleName(it));
+    const comparison = compare(model, execution, execution);
+    if (model.rounds > 0)
+      this.#board.show({ comparison, marks: 'none', decisions, handles, isSent, round });
+    this.#round.textContent = round === 0 ? 'The beginning' : `Round ${round} of ${model.rounds}`;
+    this.#table.show(execution, trace[round] ?? { round, steps: [] });
+  }
+
+  #step(by: number): void {
+    const { rounds } = this.subject.model;
+    const round = Math.max(0, Math.min(rounds, this.place.round + by));
+    this.place = { ...this.place, round };
+    this.onMove(this.place, false);
+    if (this.#shown) this.#drawRound(this.#shown);
+    const frame = this.#board.element.parentElement;
+    if (frame) frame.scrollLeft = ((frame.scrollWidth - frame.clientWidth) * round) / rounds;
+  }
+
+  #touch(handle: Handle | undefined): void {
+    const [{ execution }, { model }] = [this.place, this.subject];
+    if (handle?.kind === 'input') this.#edit(withNextInput(execution, handle.process, model));
+    if (handle?.kind === 'message')
+      this.#edit(
+        withMessageToggled(execution, { ...handle, from: handle.process }, model),
+        handle.round,
+      );
+  }
+
+  #edit(wanted: Execution | string, round = this.place.round): void {
+    const execution = typeof wanted === 'string' ? wanted : inModel(wanted, this.subject.model);
+    if (typeof execution === 'string') this.tell(`Not possible: ${execution}.`);
+    else this.#go({ ...this.place, execution, round });
+  }
+
+  #go(place: RunPlace): void {
+    this.open(place);
+    this.onMove(place, true);
+  }
+
+  #search(question: 'fromHere' | 'anywhere'): void {
+    this.tell('Searching …');
+    this.#stop.hidden = false;
+    this.#searcher.ask(question, this.place, (reply) => {
+      if ('steps' in reply)
+        this.#notice.textContent = `Searching: ${groupedCount(reply.steps, 'step')} …`;
+      else if ('error' in reply) this.tell(`The search failed: ${reply.error}`);
+      else {
+        if (reply.answer.place) this.#go(reply.answer.place);
+        this.tell(reply.answer.words);
+      }
+    });
+  }
+}

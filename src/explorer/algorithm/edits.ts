@@ -1,0 +1,79 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model, OmissionKind } from '../../kernel/model/model.js';
+import {
+  crashRound,
+  delivering,
+  endsOf,
+  lossAt,
+  type MessageSlot,
+} from '../../lower-bound/failures/delivery.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
+
+/* What a click does to an execution. The result may have more failures than the model allows. */
+
+export function withNextInput(run: Execution, p: number, { values = 2 }: Model): Execution {
+  return { ...run, inputs: run.inputs.with(p, (run.inputs[p]! + 1) % values) };
+}
+
+/** The process crashes in this round and reaches these; without a round it does not crash. */
+export function withCrash(
+  run: Execution,
+  process: number,
+  round?: number,
+  reaches: readonly number[] = [],
+): Execution {
+  const others = run.crashes.filter((it) => it.process !== process);
+  return {
+    ...run,
+    crashes: round === undefined ? others : [...others, { process, round, reaches }],
+  };
+}
+
+/** Delivers a lost message. Loses any other one, if possible without a new faulty process. */
+export function withMessageToggled(run: Execution, slot: MessageSlot, model: Model): Execution {
+  if (lossAt(run, slot)) return withoutIdleFailures(delivering(run, slot), slot);
+  const { from, to, round } = slot;
+  const { lossOf } = failuresOf(model);
+  const faulty = faultyIn(run);
+  const crash = run.crashes.find((it) => it.process === from && it.round === round);
+  const kind = lossOf(faulty.has(from), faulty.has(to)) ?? lossOf(true, true);
+  if (kind && !crash) return omitting(run, slot, kind);
+  const reached = crash?.reaches ?? [...run.inputs.keys()];
+  return withCrash(
+    run,
+    from,
+    round,
+    reached.filter((p) => p !== from && p !== to),
+  );
+}
+
+function omitting(
+  { inputs, crashes, omissions = [] }: Execution,
+  slot: MessageSlot,
+  kind: OmissionKind,
+): Execution {
+  const [process, peer] = endsOf(kind, slot);
+  const { round } = slot;
+  const own = omissions.find(
+    (it) => it.process === process && it.round === round && it.kind === kind,
+  );
+  const peers = [...(own?.peers ?? []), peer];
+  return {
+    inputs,
+    crashes,
+    omissions: [...omissions.filter((it) => it !== own), { process, round, kind, peers }],
+  };
+}
+
+/** A second click undoes the first: a failure that loses nothing in this round any more is gone. */
+function withoutIdleFailures(run: Execution, { from, round }: MessageSlot): Execution {
+  const losesSome = run.inputs.some(
+    (_, to) => round < crashRound(run, to) && lossAt(run, { from, to, round }),
+  );
+  return withFailures(
+    run.inputs,
+    run.crashes.filter((it) => losesSome || it.process !== from || it.round !== round),
+    (run.omissions ?? []).filter(({ peers }) => peers.length > 0),
+  );
+}

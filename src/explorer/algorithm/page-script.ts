@@ -1,0 +1,71 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { AddressBar } from '../browser/address-bar.js';
+import { h } from '../browser/dom.js';
+import { save } from '../browser/download.js';
+import { themeButton } from '../browser/theme.js';
+import { AlgorithmPage } from './algorithm-page.js';
+import { hashOf, placeAt, readRun } from './place.js';
+import type { AlgorithmSubject } from './subject.js';
+
+/*
+ * The script of an algorithm's page. If the proof refutes the algorithm, the file also has the page
+ * of the chain, whose script is started for every address but those of a run.
+ */
+
+/** Put in by the build. */
+declare const ASSETS: { readonly worker: string; readonly style: string };
+
+const subject: AlgorithmSubject = JSON.parse(document.getElementById('front')!.textContent!);
+const chainScript = document.getElementById('behind')?.textContent;
+const untouched = document.documentElement.cloneNode(true) as HTMLElement;
+const start = {
+  execution: readRun(subject.start, subject.model) as Execution,
+  round: 0,
+  coin: subject.coin,
+};
+const addressBar = new AddressBar();
+const tools = [
+  ...(chainScript ? [h('a', { href: '#tour=tipping-point' }, 'Why it must fail')] : []),
+  h('button', { type: 'button', onclick: saveCopy }, 'Save this run'),
+  themeButton(),
+];
+const page = new AlgorithmPage(subject, ASSETS.worker, start, tools, (place, isEdit) =>
+  addressBar[isEdit ? 'push' : 'write'](hashOf(place)),
+);
+let showsChain = false;
+
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(ASSETS.style);
+document.adoptedStyleSheets = [sheet];
+addressBar.onChange(follow);
+follow();
+
+function follow(): void {
+  const hash = addressBar.read() || (document.body.dataset['start'] ?? hashOf(start));
+  if (chainScript && !hash.startsWith('#run=')) showChain(chainScript);
+  else if (showsChain) location.reload();
+  else {
+    const place = placeAt(hash, subject.model);
+    document.body.append(page.element);
+    page.open(typeof place === 'string' ? start : place);
+    if (typeof place === 'string')
+      page.tell(`The address names no execution of this model: ${place}.`);
+  }
+}
+
+function showChain(script: string): void {
+  if (showsChain) return;
+  showsChain = true;
+  page.tell('');
+  page.element.remove();
+  const back = h('a', { href: hashOf(page.place) }, '← Run the algorithm');
+  document.body.append(
+    h('nav', { class: 'to-algorithm', 'aria-label': 'Algorithm' }, back),
+    h('script', {}, script),
+  );
+}
+
+function saveCopy(): void {
+  untouched.querySelector('body')!.dataset['start'] = hashOf(page.place);
+  save('run.html', new Blob([`<!DOCTYPE html>\n${untouched.outerHTML}`], { type: 'text/html' }));
+}

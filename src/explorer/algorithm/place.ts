@@ -1,0 +1,43 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { isWithin, type Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
+import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
+
+/** Where the reader is: in an execution, after one of its rounds. */
+export interface RunPlace {
+  readonly execution: Execution;
+  readonly round: number;
+  readonly coin: number | undefined;
+}
+
+/** As in `#run=0111+p0@1:p1&round=2`. */
+export function hashOf({ execution, round, coin }: RunPlace): string {
+  const run = formatExecution(execution).replaceAll(' ', '+');
+  return `#run=${run}&round=${round}${coin === undefined ? '' : `&coin=${coin}`}`;
+}
+
+/** The place of an address, or why its execution is not one of the model. */
+export function placeAt(hash: string, model: Model): RunPlace | string {
+  const fields = new URLSearchParams(hash.slice(1));
+  const execution = readRun(fields.get('run') ?? '', model);
+  if (typeof execution === 'string') return execution;
+  const [round, coin] = [Number(fields.get('round')), Number(fields.get('coin') ?? -1)];
+  return {
+    execution,
+    round: isWithin(round, 0, model.rounds) ? round : 0,
+    coin: coin >= 0 && coin < 1 ? coin : undefined,
+  };
+}
+
+export function readRun(text: string, model: Model): Execution | string {
+  const read = parseExecution(text.trim());
+  if (read.kind === 'parsed') return inModel(read.execution, model);
+  return `column ${read.fault.column} cannot be read; write an execution as in "0111 p0@1:p1"`;
+}
+
+/** The execution itself, or why the model does not allow it. */
+export function inModel(execution: Execution, model: Model): Execution | string {
+  const fault = new PackedExecution(model).load(execution);
+  return fault ? explainExecutionFault(fault, model).message : execution;
+}

@@ -1,0 +1,147 @@
+import { crashRound, type MessageSlot } from '../../lower-bound/failures/delivery.js';
+import type { Algorithm } from '../../lower-bound/refute/algorithm.js';
+import { COINS, withCoin } from '../../lower-bound/refute/coin.js';
+import { describeAtLength } from '../../lower-bound/refute/describe.js';
+import { diagnose } from '../../lower-bound/refute/diagnose.js';
+import { brokenProperty, explainViolation } from '../../lower-bound/refute/explanation.js';
+import { failureAfter, MOST_AFTER } from '../../lower-bound/refute/failure-after.js';
+import { problemFor } from '../../lower-bound/refute/problem.js';
+import { refuting } from '../../lower-bound/refute/refute.js';
+import { replay } from '../../lower-bound/refute/replay.js';
+import { Simulator } from '../../lower-bound/refute/simulator.js';
+import { type TracedRound, trace } from '../../lower-bound/refute/trace.js';
+import {
+  coinWords,
+  lookedWords,
+  missingWords,
+  propertyNames,
+} from '../../present/refute/judgement.js';
+import { grouped } from '../../words/grouped.js';
+import type { Work } from '../../work.js';
+import type { RunPlace } from './place.js';
+import type { AlgorithmSubject } from './subject.js';
+
+/** What an algorithm does in an execution, as the page shows it. */
+export interface ShownRun {
+  readonly name: string;
+  readonly coin: number | undefined;
+  readonly holds: boolean;
+  /** The verdict, and then its causes. */
+  readonly sentences: readonly string[];
+  readonly decisions: readonly string[];
+  /** Up to an exception, if there is one. */
+  readonly trace: readonly TracedRound[];
+  /** The messages that are sent to a running process. */
+  readonly sent: readonly MessageSlot[];
+}
+
+/** What a search says, and where it leads. */
+export interface SearchReply {
+  readonly words: string;
+  readonly place?: RunPlace;
+}
+
+/** What the page asks its worker. The algorithm is guarded. */
+export const QUESTIONS = { run, fromHere, anywhere };
+
+function* run(
+  algorithm: Algorithm,
+  { model, demands }: AlgorithmSubject,
+  place: RunPlace,
+): Work<ShownRun> {
+  const { execution } = place;
+  const coin = coinOf(algorithm, place);
+  const rounds = trace(
+    new Simulator(
+      withCoin(algorithm, () => coin),
+      model,
+    ),
+    execution,
+    describeAtLength,
+  );
+  const sent = rounds
+    .flatMap(({ round, steps }) =>
+      steps.flatMap(({ process: from, sends }) =>
+        sends.flatMap(({ peers }) => peers.map((to) => ({ from, to, round }))),
+      ),
+    )
+    .filter(({ to, round }) => round < crashRound(execution, to));
+  const shown = { name: algorithm.name, coin, trace: rounds, sent };
+  yield 1;
+  const result = replay(algorithm, execution, { ...demands, ...model, coin, explain: true });
+  if (result.kind === 'faulty') {
+    const decisions = execution.inputs.map(() => '?');
+    return { ...shown, holds: false, sentences: [diagnose(result.fault).message], decisions };
+  }
+  if (result.kind !== 'replayed') throw new RangeError('not an execution of the model');
+  const { outcome, violations, problem, causes = [] } = result;
+  const broken = violations.map(
+    (violation) =>
+      `Breaks ${brokenProperty(violation)}: ${explainViolation({ ...outcome, violation })}.`,
+  );
+  const holds = broken.length === 0;
+  return {
+    ...shown,
+    holds,
+    sentences: holds
+      ? [`This execution satisfies ${propertyNames(problem)}.`]
+      : [...broken, ...causes],
+    decisions: outcome.decisions.map((it) => String(it?.value ?? '–')),
+  };
+}
+
+function* fromHere(
+  algorithm: Algorithm,
+  { model, demands }: AlgorithmSubject,
+  place: RunPlace,
+): Work<SearchReply> {
+  const { execution, round } = place;
+  const coin = coinOf(algorithm, place);
+  const simulator = new Simulator(
+    withCoin(algorithm, () => coin),
+    model,
+  );
+  const found = yield* failureAfter(simulator, problemFor(simulator, demands), execution, round);
+  const past = round === 0 ? 'has these inputs' : `begins like this up to round ${round}`;
+  if (found === 'none')
+    return {
+      words: `No execution that ${past} fails${coinWords(coin === undefined ? {} : { coin })}.`,
+    };
+  if (found === 'limit')
+    return { words: `No failure in ${grouped(MOST_AFTER)} executions, but there are more.` };
+  return { words: `Found a failure that ${past}.`, place: { ...place, execution: found } };
+}
+
+function* anywhere(
+  algorithm: Algorithm,
+  { model, demands }: AlgorithmSubject,
+  _: RunPlace,
+): Work<SearchReply> {
+  const result = yield* refuting(algorithm, { ...demands, ...model });
+  const words = 'Found a failure.';
+  switch (result.kind) {
+    case 'refuted':
+      return {
+        words,
+        place: { execution: result.shrunk.counterexample.execution, round: 0, coin: result.coin },
+      };
+    case 'proven':
+      return { words: `Proven: every execution satisfies ${propertyNames(result.problem)}.` };
+    case 'not-found':
+      return { words: `The properties hold ${lookedWords(result)}. ${missingWords(result)}` };
+    case 'faulty': {
+      const { fault } = result;
+      if (fault.code !== 'algorithm.threw') return { words: diagnose(fault).message };
+      return {
+        words,
+        place: { execution: fault.execution, round: fault.call.round, coin: fault.coin },
+      };
+    }
+    default:
+      throw new RangeError('not a model');
+  }
+}
+
+function coinOf({ usesCoin }: Algorithm, { coin = COINS[0] }: RunPlace): number | undefined {
+  return usesCoin ? coin : undefined;
+}

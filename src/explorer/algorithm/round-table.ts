@@ -1,0 +1,93 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { crashRound } from '../../lower-bound/failures/delivery.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import type { TracedRound } from '../../lower-bound/refute/trace.js';
+import { messageTexts } from '../../present/refute/trace.js';
+import { fill, h } from '../browser/dom.js';
+import { withCrash, withNextInput } from './edits.js';
+
+const HEADS = ['Process', 'Sends', 'Receives', 'State afterwards', 'Decides', 'Change'];
+
+/** What each process does in one round. A value that the reader opens stays open in the next. */
+export class RoundTable {
+  readonly #body = h('tbody');
+  readonly #opened = new Set<string>();
+  readonly element = h(
+    'table',
+    {},
+    h(
+      'thead',
+      {},
+      h(
+        'tr',
+        {},
+        HEADS.map((it) => h('th', { scope: 'col' }, it)),
+      ),
+    ),
+    this.#body,
+  );
+
+  constructor(
+    readonly model: Model,
+    readonly onEdit: (execution: Execution) => void,
+  ) {}
+
+  show(run: Execution, { round, steps }: TracedRound): void {
+    const focused = document.activeElement?.id;
+    const rows = run.inputs.map((_, p) => {
+      const {
+        sends = [],
+        receives = [],
+        state,
+        decides,
+      } = steps.find(({ process }) => process === p) ?? {};
+      const crash = crashRound(run, p);
+      const cells = [
+        messageTexts(sends, this.model.n),
+        messageTexts(receives, this.model.n),
+        [state ?? (crash <= round ? `crashed in round ${crash}` : '')],
+        [decides ?? ''],
+      ].map((texts, column) =>
+        h(
+          'td',
+          {},
+          texts.map((text, i) => this.#value(text, `${p} ${column} ${i}`)),
+        ),
+      );
+      return h(
+        'tr',
+        {},
+        h('th', { scope: 'row' }, `p${p}`),
+        cells,
+        h('td', {}, this.#change(run, p, round)),
+      );
+    });
+    fill(this.#body, rows);
+    if (focused) document.getElementById(focused)?.focus();
+  }
+
+  #value(text: string, key: string): HTMLElement {
+    if (text.length <= 60 && !text.includes('\n')) return h('code', {}, text);
+    const ontoggle = () => (details.open ? this.#opened.add(key) : this.#opened.delete(key));
+    const brief = h('summary', {}, `${text.replace(/\s+/g, ' ').slice(0, 40)}…`);
+    const details: HTMLDetailsElement = h(
+      'details',
+      { open: this.#opened.has(key), ontoggle },
+      brief,
+      h('code', {}, text),
+    );
+    return details;
+  }
+
+  #change(run: Execution, p: number, round: number): HTMLElement | undefined {
+    const offer = (words: string, next: Execution) =>
+      h('button', { type: 'button', id: `change-${p}`, onclick: () => this.onEdit(next) }, words);
+    const other = withNextInput(run, p, this.model);
+    if (round === 0) return offer(`Let p${p} propose ${other.inputs[p]}`, other);
+    if (failuresOf(this.model).mostFailing(this.model) === 0) return undefined;
+    return crashRound(run, p) <= round
+      ? offer(`Revive p${p}`, withCrash(run, p))
+      : offer(`Crash p${p}`, withCrash(run, p, round));
+  }
+}

@@ -1,0 +1,66 @@
+import type { RunPlace } from './place.js';
+import type { QUESTIONS, SearchReply, ShownRun } from './questions.js';
+import type { AlgorithmSubject } from './subject.js';
+
+type Question = keyof typeof QUESTIONS;
+
+export interface RunnerRequest {
+  readonly question: Question;
+  readonly subject: AlgorithmSubject;
+  readonly place: RunPlace;
+}
+
+export type RunnerReply<Answer = ShownRun | SearchReply> =
+  | { readonly answer: Answer }
+  | { readonly error: string }
+  | { readonly steps: number };
+
+/**
+ * Runs the user's code, away from the document. Each question gets a new worker, which ends the one
+ * before: so a loop cannot freeze the page, and the module remembers nothing.
+ */
+export class AlgorithmRunner {
+  readonly #address: string;
+  #worker: Worker | undefined;
+  #timer: number | undefined;
+
+  constructor(
+    readonly subject: AlgorithmSubject,
+    script: string,
+  ) {
+    const functions = subject.modules.map(
+      ({ code }) => `function(module,exports,require){${code}\n}`,
+    );
+    const parts = [`const MODULES=[${functions.join(',\n')}];\n`, script];
+    this.#address = URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }));
+  }
+
+  /** A run has a time limit; a search goes on until it is stopped. */
+  ask<Q extends Question>(
+    question: Q,
+    place: RunPlace,
+    hear: (reply: RunnerReply<Q extends 'run' ? ShownRun : SearchReply>) => void,
+  ): void {
+    this.stop();
+    const { subject } = this;
+    const end: typeof hear = (reply) => {
+      this.stop();
+      hear(reply);
+    };
+    const worker = new Worker(this.#address);
+    this.#worker = worker;
+    worker.onmessage = ({ data }) => ('steps' in data ? hear : end)(data);
+    worker.onerror = ({ message }) => end({ error: message });
+    worker.postMessage({ question, subject, place } satisfies RunnerRequest);
+    const error = `it does not end within ${subject.timeout} s`;
+    if (question === 'run')
+      this.#timer = window.setTimeout(end, Math.min(1000 * subject.timeout, 2 ** 31 - 1), {
+        error,
+      });
+  }
+
+  stop(): void {
+    this.#worker?.terminate();
+    window.clearTimeout(this.#timer);
+  }
+}

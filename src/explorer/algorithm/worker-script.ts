@@ -1,0 +1,65 @@
+import type { Algorithm } from '../../lower-bound/refute/algorithm.js';
+import { bundled } from '../../lower-bound/refute/bundled.js';
+import { always, sometimes } from '../../lower-bound/refute/check.js';
+import { chooseAlgorithm } from '../../lower-bound/refute/choose-algorithm.js';
+import { describe } from '../../lower-bound/refute/describe.js';
+import { diagnose } from '../../lower-bound/refute/diagnose.js';
+import { guarded } from '../../lower-bound/refute/guarded.js';
+import type { Exports } from '../../lower-bound/refute/import-module.js';
+import { NoAnswer } from '../../lower-bound/refute/no-answer.js';
+import { QUESTIONS } from './questions.js';
+import type { RunnerReply, RunnerRequest } from './runner.js';
+import type { AlgorithmSubject } from './subject.js';
+
+/* The worker in which the page runs the algorithm. It answers one question. */
+
+/** The user's modules as functions; the runner puts them before this script. */
+declare const MODULES: readonly ((
+  module: object,
+  exports: object,
+  require: (name: string) => Exports,
+) => void)[];
+
+const REPORT_EVERY_MS = 200;
+
+const say: (reply: RunnerReply) => void = self.postMessage.bind(self);
+
+self.onmessage = ({ data: { question, subject, place } }: MessageEvent<RunnerRequest>) => {
+  try {
+    const work = QUESTIONS[question](guarded(algorithmOf(subject)), subject, place);
+    for (let [steps, told] = [0, Date.now()]; ; steps++) {
+      const step = work.next();
+      if (step.done) return say({ answer: step.value });
+      if (Date.now() - told < REPORT_EVERY_MS) continue;
+      told = Date.now();
+      say({ steps });
+    }
+  } catch (error) {
+    say({ error: error instanceof NoAnswer ? diagnose(error.fault).message : describe(error) });
+  }
+};
+
+function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algorithm {
+  if (modules[0] === undefined) return bundled.get(reference)!;
+  const loaded: { exports: Exports }[] = [];
+  const load = (index: number): Exports => {
+    if (loaded[index]) return loaded[index].exports;
+    const module = { exports: {} };
+    loaded[index] = module;
+    MODULES[index]!.call(module.exports, module, module.exports, (name) => {
+      const imported = modules[index]!.imports[name];
+      if (imported !== undefined) return load(imported);
+      if (name.startsWith('sameview')) return { always, sometimes, bundled };
+      throw new Error(`the page does not have the module ${name}`);
+    });
+    return module.exports;
+  };
+  const exports = load(0);
+  const choice = chooseAlgorithm(
+    exports['__esModule'] ? exports : { default: exports },
+    exported,
+    modules[0].file,
+  );
+  if ('reason' in choice) throw new Error(choice.reason);
+  return choice.algorithm;
+}

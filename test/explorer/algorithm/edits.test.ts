@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { withMessageToggled } from '../../../src/explorer/algorithm/edits.js';
+import { hashOf, placeAt } from '../../../src/explorer/algorithm/place.js';
+import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
+import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
+
+test.each(FAILURES)(
+  'with %s, a click loses a message, a link repeats it, a click undoes it',
+  (failures) => {
+    const model = { n: 3, f: 1, rounds: 2, failures };
+    const [run, slot] = [
+      { inputs: [0, 1, 1], crashes: [] },
+      { from: 0, to: 2, round: 1 },
+    ];
+    const place = { execution: withMessageToggled(run, slot, model), round: 1, coin: 0.25 };
+    const packed = new PackedExecution(model);
+    expect(packed.load(place.execution)).toBeUndefined();
+    expect([packed.hears(1, 0, 1), packed.hears(2, 0, 1)]).toEqual([true, false]);
+    expect(placeAt(hashOf(place), model)).toEqual(place);
+    expect(withMessageToggled(place.execution, slot, model)).toEqual(run);
+  },
+);
