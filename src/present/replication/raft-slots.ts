@@ -34,7 +34,7 @@ export function raftSlots(
   const ends = [...before.values(), ...moments.map(({ after }) => after)].map(({ log, executed }) =>
     Math.max(log.index, executed),
   );
-  const last = Math.min(Math.max(focus ?? 0, ...ends), (focus ?? Number.POSITIVE_INFINITY) + AFTER);
+  const last = Math.min(Math.max(0, ...ends), (focus ?? Number.POSITIVE_INFINITY) + AFTER);
   const grid = new RaftGrid(state, Math.max(state.root.index + 1, last - SHOWN + 1), last);
   const start = [...before].flatMap(([name, standing]) => grid.update(name, standing));
   const words = before.size > 0 ? `Before line ${moments[0]!.line}` : 'Before';
@@ -70,7 +70,7 @@ class RaftGrid {
 
   update(name: string, standing: RaftStanding): readonly Learned[] {
     const server = this.state.servers.get(name)!.place;
-    const words = standingWords(standing);
+    const words = standingWords(standing, this.#isHidden(standing.log.index));
     this.#hasChanged ||= words !== this.#standings[server];
     this.#standings[server] = words;
     const learned: Learned[] = [];
@@ -84,6 +84,10 @@ class RaftGrid {
       this.#cells.set(key, shown);
     }
     return learned;
+  }
+
+  #isHidden(index: number): boolean {
+    return index > this.state.root.index && (index < this.first || index > this.last);
   }
 
   /** The standings, if they have changed since the last call. */
@@ -113,9 +117,12 @@ function cellText({ value, voters }: { value?: TraceValue | undefined; voters?: 
   return typeof value === 'object' ? value.command : (value ?? '?');
 }
 
-function standingWords({ isDown, isLeader, term }: RaftStanding): string {
-  if (isDown) return 'down';
-  return term.name === 0 ? '' : `${isLeader ? 'leads ' : ''}term ${term.name}`;
+function standingWords(
+  { isDown, isLeader, term, log }: RaftStanding,
+  isEndHidden: boolean,
+): string {
+  const role = isDown ? 'down' : term.name !== 0 && `${isLeader ? 'leads ' : ''}term ${term.name}`;
+  return [role, isEndHidden && `ends at ${log.index}`].filter(Boolean).join(', ');
 }
 
 /** The cell or the server at fault. An entry that it may not store is shown if its cell is free. */

@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { type Diagnostic, refused } from '../../../input/diagnostic.js';
 import type { Answer } from '../../../present/answer.js';
 import { renamePicture } from '../../../present/pictures/naming.js';
@@ -51,7 +51,11 @@ export const declareTrace: Declare = (replicate, context, answering) => {
         'once for each form of line',
       oneMoreParser,
     )
-    .option('--slots', 'draw the table of slots by servers, not the messages (Raft: always)')
+    .addOption(
+      new Option('--slots', 'draw the table of slots by servers, as always for Raft').conflicts(
+        'reporter',
+      ),
+    )
     .addOption(reporterOption());
   withPicture(ofTrace, FORMATS)
     .addHelpText('after', HELP)

@@ -111,3 +111,25 @@ describe('replicate trace', () => {
     });
   });
 });
+
+describe('a log of Raft in text', () => {
+  const header = HEADER.replace('"servers"', '"protocol":"raft","voters":["p0"],"servers"');
+  const entries = Array.from({ length: 2100 }, (_, i) => `p0,append,1,${i + 1}\n`).join('');
+  const stdin = `${header}p0,lead,1\n${entries}p1,append,1,1\np1,append,1,2000\n`;
+  const start = '^(?<server>p.),(?<event>[a-z]+),(?<term>1)';
+  const command = `replicate trace - --parser ${start}$ --parser ${start},(?<index>.*)`;
+
+  test('is drawn around the broken rule, however long it is', async () => {
+    const { exit, stdout } = await sameview(`${command} --slots --width 400`, { stdin });
+    expect(exit).toBe(1);
+    expect(stdout).toMatch(
+      /^Line 2104: .*\n +index +1980 .* 2003\n.*ends at 2100\n.*×.*ends at 1\n/,
+    );
+  });
+
+  test.each(['(', 'p0'])('is not read by the parser %s', async (parser) => {
+    expect(await sameview(`replicate trace - --parser ${parser}`, { stdin })).toMatchObject({
+      exit: 2,
+    });
+  });
+});
