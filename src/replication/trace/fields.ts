@@ -72,7 +72,7 @@ interface Shape {
 }
 
 /** What the events of a protocol have, by their names. */
-export type EventShapes = Readonly<Record<string, Shape>>;
+export type EventShapes = Readonly<Record<string, Shape & Pick<Field, 'isValid'>>>;
 
 const NOTE: Field = {
   schema: { description: 'Text for the reader; never looked at.', type: 'string' },
@@ -85,7 +85,8 @@ export function eventShapes<Kind extends string>(own: Readonly<Record<Kind, Shap
     Object.entries<Shape>(own).map(([kind, shape]) => {
       const event: Field = { schema: { const: kind }, isValid: (it) => it === kind };
       const fields = { event, ...shape.fields, note: NOTE };
-      return [kind, { ...shape, fields, optional: [...shape.optional, 'note'] }];
+      const optional = [...shape.optional, 'note'];
+      return [kind, { ...shape, fields, optional, isValid: objectTest(fields, optional) }];
     }),
   );
 }
@@ -94,25 +95,31 @@ export function eventShapes<Kind extends string>(own: Readonly<Record<Kind, Shap
 export function isEventOf(shapes: EventShapes, it: object): boolean {
   const { event } = it as { readonly event?: unknown };
   if (typeof event !== 'string' || !Object.hasOwn(shapes, event)) return false;
-  const { fields, optional, pair } = shapes[event]!;
-  return isObject(it, fields, optional) && (!pair || pair[0] in it === pair[1] in it);
+  const { isValid, pair } = shapes[event]!;
+  return isValid(it) && (!pair || pair[0] in it === pair[1] in it);
 }
 
 /** Is it a request of a client, with nothing but its three fields? */
-export function isRequest(it: unknown): it is ClientRequest {
-  return isObject(it, REQUEST, []);
-}
+export const isRequest = objectTest(REQUEST, []) as (it: unknown) => it is ClientRequest;
 
-export function isObject(it: unknown, fields: Fields, optional: readonly string[]): boolean {
-  if (typeof it !== 'object' || it === null || Array.isArray(it)) return false;
-  let count = 0;
-  for (const key in it) {
-    if (!Object.hasOwn(fields, key) || !fields[key]!.isValid((it as Record<string, unknown>)[key]))
-      return false;
-    count++;
-  }
-  if (optional.length > 0) for (const key of optional) if (!Object.hasOwn(it, key)) count++;
-  return count === Object.keys(fields).length;
+/** A test for objects with these fields and no others. */
+export function objectTest(fields: Fields, optional: readonly string[]): Field['isValid'] {
+  const checks = new Map(
+    Object.entries(fields).map(([key, { isValid }]) => [
+      key,
+      { isValid, isRequired: !optional.includes(key) },
+    ]),
+  );
+  return (it) => {
+    if (typeof it !== 'object' || it === null || Array.isArray(it)) return false;
+    let count = optional.length;
+    for (const key in it) {
+      const check = checks.get(key);
+      if (!check?.isValid((it as Record<string, unknown>)[key])) return false;
+      if (check.isRequired) count++;
+    }
+    return count === checks.size;
+  };
 }
 
 /** The JSON Schema of an object with these fields and no others. */

@@ -47,7 +47,9 @@ function ofOtherProtocol(header: TraceHeader): TraceFault | undefined {
   const belongs = isRaft
     ? 'belongs to Multi-Paxos, but the header says "protocol":"raft"'
     : 'belongs to Raft, but the header does not say "protocol":"raft"';
-  const field = Object.keys(isRaft ? PAXOS_HEADER : RAFT_HEADER).find((it) => it in header);
+  const field = Object.keys(isRaft ? PAXOS_HEADER : RAFT_HEADER).find(
+    (it) => header[it as keyof TraceHeader] !== undefined,
+  );
   if (field) return fault('trace.protocol', [field], `the field "${field}" ${belongs}`);
   for (const [name, kind] of Object.entries(header.mapping?.events ?? {}))
     if (!Object.hasOwn(isRaft ? RAFT_FIELDS : EVENT_FIELDS, kind))

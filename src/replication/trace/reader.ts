@@ -74,6 +74,8 @@ export class TraceReader implements Reader<ReadTrace> {
   /** Files that were joined may each begin with the header. */
   #headerText: string | undefined;
   #hasEvents = false;
+  /** What is wrong with the header that a program has given. */
+  readonly #refusal: Invalid | undefined;
   /** What is wrong with the first record, unless it turns out to precede a trace of etcd. */
   #stray: Invalid | undefined;
   readonly #records = new RecordCutter((record) => this.#take(record), this.passedOver);
@@ -85,11 +87,13 @@ export class TraceReader implements Reader<ReadTrace> {
     readonly settings: TraceSettings,
     readonly isRecorded: boolean,
   ) {
-    if (settings.header) this.#begin(settings.header);
+    const wrong = settings.header && headerFault(settings.header);
+    if (wrong) this.#refusal = invalid(wrong.code, undefined, wrong.message);
+    else if (settings.header) this.#begin(settings.header);
   }
 
   write(chunk: Uint8Array): ReadTrace | undefined {
-    const result = this.#lines.write(chunk);
+    const result = this.#refusal ?? this.#lines.write(chunk);
     return result && (this.#stray ?? result);
   }
 

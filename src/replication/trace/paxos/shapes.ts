@@ -3,10 +3,10 @@ import {
   ballot,
   eventShapes,
   type Field,
-  isObject,
   list,
   name,
   object,
+  objectTest,
   value,
   whole,
 } from '../fields.js';
@@ -19,7 +19,7 @@ const MAX_WEIGHT = 1000;
 const flag: Field = { schema: { type: 'boolean' }, isValid: (it) => typeof it === 'boolean' };
 
 const REPORT = { slot, ballot, value } as const;
-const report: Field = { schema: object(REPORT, []), isValid: (it) => isObject(it, REPORT, []) };
+const report: Field = { schema: object(REPORT, []), isValid: objectTest(REPORT, []) };
 
 const range = {
   slots: list(slot, 'These slots; where both fields are left out, all.'),
@@ -53,7 +53,7 @@ const quorum: Field = {
     then: object(SIZES, []),
     else: size.schema,
   },
-  isValid: (it) => size.isValid(it) || isObject(it, SIZES, []),
+  isValid: (it) => size.isValid(it) || objectTest(SIZES, [])(it),
 };
 
 const by = { server: name };

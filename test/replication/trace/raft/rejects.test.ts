@@ -120,3 +120,7 @@ test.each<[string, string, Partial<TraceHeader>?]>([
 ])('it is right that %s', async (_, log, header?) => {
   expect(await judged(log, header)).toBe('accepted');
 });
+
+test('a header that a program gives is checked, too', async () => {
+  expect(await judged(LED, { voters: ['z'] })).toContain('trace.unknown-server');
+});
