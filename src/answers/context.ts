@@ -2,6 +2,7 @@ import type { PageAssets } from '../explorer/html.js';
 import type { Reading } from '../input/reading.js';
 import type { Style } from '../present/style.js';
 import type { TaskDescription } from '../work.js';
+import type { DeveloperTools } from './commands/algorithm/developer-tools.js';
 import type { Files } from './files.js';
 
 /** Files and supervision, as the terminal, the library and the playground each provide them. */
@@ -13,6 +14,7 @@ export interface System {
   /** Until the returned function is called, Ctrl-C only aborts `signal`, so work can be saved. */
   readonly holdInterrupts: () => () => Promise<void>;
   readonly pageAssets: () => Promise<PageAssets>;
+  readonly developerTools?: DeveloperTools | undefined;
 }
 
 /** Is told how much of a task is done. Waiting for it lets signals in. */

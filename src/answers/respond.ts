@@ -60,6 +60,7 @@ export function contextOf(host: CommandHost, isStrict = false): Context & { note
   const readings: (readonly [string, Reading])[] = [];
   return {
     ...{ files, signal, progress, holdInterrupts, pageAssets },
+    developerTools: host.developerTools,
     stdin: () => (host.stdinIsTerminal ? typedInput(host) : performOn(host, host.stdin)),
     reading(source) {
       const reading = new Reading(isStrict);

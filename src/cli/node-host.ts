@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import type { QuietHost } from '../answers/capture.js';
 import type { CommandHost, Stream } from '../answers/host.js';
 import type { PageAssets } from '../explorer/html.js';
+import { developerTools } from './developer-tools.js';
 import { DiskFiles } from './disk-files.js';
 import { yieldToEventLoop } from './interrupts.js';
 import type { Io, Output, Surroundings } from './io.js';
@@ -19,6 +20,7 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
     stdout: await streamOf(io, io.stdout),
     stderr: await streamOf(io, io.stderr),
     showPage: async (file, how) => (await import('./show-page.js')).showPage(io, file, how),
+    developerTools: developerTools(io, argv, (its) => shellHost(its, argv)),
     commands: {
       scenarios: async () => ({ declare: (await import('./commands/scenarios.js')).question(io) }),
       lsp: async () => ({ declare: (await import('./commands/lsp.js')).question(io) }),
@@ -48,11 +50,12 @@ async function streamOf(io: Io, output: Output): Promise<Stream> {
 /** Scripts and style of the page, as the build leaves them; also if this file runs as source. */
 async function pageAssets(): Promise<PageAssets> {
   const { resolve } = createRequire(import.meta.url);
-  const [script, steps, style, editor] = await Promise.all([
+  const [script, steps, style, editor, algorithm] = await Promise.all([
     readFile(resolve('#explore-script'), 'utf8'),
     readFile(resolve('#explore-steps'), 'utf8'),
     readFile(resolve('#explore-style'), 'utf8'),
     readFile(resolve('#explore-editor'), 'utf8'),
+    readFile(resolve('#explore-algorithm'), 'utf8'),
   ]);
-  return { script, steps, style, editor };
+  return { script, steps, style, editor, algorithm };
 }

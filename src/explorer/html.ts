@@ -12,31 +12,50 @@ export interface PageAssets {
   readonly style: string;
   /** The script of the editor. The page runs it when the user begins to edit. */
   readonly editor: string;
+  /** The script that runs an algorithm. */
+  readonly algorithm: string;
+}
+
+/** Another script that opens the page. It finds its data in #front, and may start #behind. */
+interface Front {
+  readonly script: string;
+  readonly data: object;
 }
 
 /**
  * A page that needs no other file. Its security policy allows nothing from elsewhere, and no script
  * but its own, which it names by a fingerprint. So nothing that stands in a chain can do any harm.
  */
-export function explorerPage(subject: PageSubject, assets: PageAssets): string {
-  const script = escapedScript('steps' in subject ? assets.steps : assets.script);
-  const editor = isEditable(subject) ? escapedScript(assets.editor) : '';
+export function explorerPage(
+  subject: PageSubject | undefined,
+  assets: PageAssets,
+  front?: Front,
+): string {
+  const own = subject ? escapedScript('steps' in subject ? assets.steps : assets.script) : '';
+  const [script, behind] = front ? [escapedScript(front.script), own] : [own, ''];
+  const editor = subject && isEditable(subject) ? escapedScript(assets.editor) : '';
   const style = [colours(), assets.style.trim()].join('\n');
   return [
     '<!DOCTYPE html>',
     '<html lang="en">',
     '<head>',
-    ...head([script, editor], style),
+    ...head([script, editor, behind].filter(Boolean), style),
     '</head>',
     '<body>',
     `<noscript>${WITHOUT_SCRIPTS}</noscript>`,
-    `<script type="application/json" id="subject">${embedded(subject)}</script>`,
-    ...(editor === '' ? [] : [`<script type="text/plain" id="editor">${editor}</script>`]),
+    ...inert('application/json', 'subject', subject && embedded(subject)),
+    ...inert('application/json', 'front', front && embedded(front.data)),
+    ...inert('text/plain', 'editor', editor),
+    ...inert('text/plain', 'behind', behind),
     `<script>${script}</script>`,
     '</body>',
     '</html>',
     '',
   ].join('\n');
+}
+
+function inert(type: string, id: string, text: string | undefined): readonly string[] {
+  return text ? [`<script type="${type}" id="${id}">${text}</script>`] : [];
 }
 
 /** A script that cannot end the element around it, in ASCII. */
@@ -78,7 +97,7 @@ export function fingerprint(text: string): string {
 }
 
 /** JSON that cannot end the element around it. */
-function embedded(subject: PageSubject): string {
+function embedded(subject: object): string {
   return ascii(visible(JSON.stringify(subject)).replaceAll('<', '\\u003c'));
 }
 

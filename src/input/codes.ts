@@ -267,6 +267,7 @@ export const CODES = {
   'algorithm.unloadable': 'the module cannot be found or loaded',
   'algorithm.shape': 'the module does not export an algorithm',
   'algorithm.rounds': 'the number of rounds is not a whole number from 0 to 1000',
+  'algorithm.size': 'the algorithm is not meant for this n and f',
   'algorithm.built-in-changed': 'the module changes a built-in function of the language',
   'algorithm.property': 'the algorithm has no such property of its own, or that does not answer',
   'algorithm.not-comparable': 'the states of the algorithm cannot be compared',
@@ -278,6 +279,7 @@ export const CODES = {
   'algorithm.decision': 'the algorithm decides something that is not a value',
   'algorithm.not-deterministic': 'a process decides differently when it sees the same again',
   'algorithm.refuted': 'the algorithm breaks a property in an execution',
+  'algorithm.not-reached': 'no execution reaches what the algorithm must sometimes do',
   'algorithm.not-proven':
     'no execution was found in which the algorithm breaks a property, but not all were tried',
   'algorithm.time': 'the algorithm takes too long to load, or for one execution',

@@ -94,6 +94,14 @@ const explorer = {
   steps: await bundled('src/explorer/browser/steps-script.ts', { plugins: [glossary] }),
   style: await bundled('src/explorer/browser/page.css'),
   editor: await bundled('src/explorer/browser/editor-script.ts', { plugins: [textOnly] }),
+  algorithm: await bundled('src/explorer/algorithm/page-script.ts', {
+    define: {
+      ASSETS: JSON.stringify({
+        worker: await bundled('src/explorer/algorithm/worker-script.ts', { plugins: [standIns] }),
+        style: await bundled('src/explorer/algorithm/page.css'),
+      }),
+    },
+  }),
 };
 
 mkdirSync('dist/explorer/browser', { recursive: true });
@@ -101,6 +109,7 @@ writeFileSync('dist/explorer/browser/page.js', explorer.script);
 writeFileSync('dist/explorer/browser/steps.js', explorer.steps);
 writeFileSync('dist/explorer/browser/page.css', explorer.style);
 writeFileSync('dist/explorer/browser/editor.js', explorer.editor);
+writeFileSync('dist/explorer/browser/algorithm.js', explorer.algorithm);
 
 const [program, page, style] = await Promise.all([
   bundled('src/playground/worker.ts', {
@@ -125,7 +134,7 @@ writeFileSync(
     program,
     page,
     style,
-    explorer: [explorer.script, explorer.steps, explorer.editor],
+    explorer: [explorer.script, explorer.steps, explorer.editor, explorer.algorithm],
     examples: examples(),
   }),
 );

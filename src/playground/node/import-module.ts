@@ -24,8 +24,7 @@ export function isFile(path: string): boolean {
 function load(id: string, known: Map<string, { exports: Exports }>): Exports {
   const ours = PACKAGES[id];
   if (ours !== undefined) return ours;
-  const file = [id, `${id}.ts`, `${id}.js`, id.replace(/\.js$/, '.ts')].find(existsSync);
-  if (file === undefined || !isAbsolute(id)) throw new Error(`Cannot find module '${id}'`);
+  const file = fileOf(id);
   const before = known.get(file);
   if (before !== undefined) return before.exports;
   const module = { exports: {} };
@@ -34,6 +33,19 @@ function load(id: string, known: Map<string, { exports: Exports }>): Exports {
     load(name.startsWith('.') ? join(dirname(file), name) : name, known);
   new Function('module', 'exports', 'require', translated(file))(module, module.exports, near);
   return module.exports;
+}
+
+function fileOf(id: string): string {
+  const file = [id, `${id}.ts`, `${id}.js`, id.replace(/\.js$/, '.ts')].find(existsSync);
+  if (file === undefined || !isAbsolute(id)) throw new Error(`Cannot find module '${id}'`);
+  return file;
+}
+
+/** Finds and translates modules, but runs none. */
+export async function moduleReader() {
+  const find = (name: string, from: string) =>
+    fileOf(name.startsWith('.') ? join(dirname(from), name) : name);
+  return { find, toCommonJs: translated };
 }
 
 /** Without its types, and as a function that an older module system would call. */
