@@ -19,6 +19,8 @@ export interface ExportPart {
  */
 export class ExportCutter {
   readonly #open = new Map<string | undefined, OpenDocument>();
+  /** Buffers are used again: to make one takes longer than to read a short document. */
+  readonly #spare: GrowingBuffer[] = [];
   #line = 0;
   /** How many bytes the open documents have. */
   size = 0;
@@ -28,7 +30,7 @@ export class ExportCutter {
     return this.#open.values().next().value?.line ?? this.#line + 1;
   }
 
-  /** The parts that end with this line. They are valid until the next one. */
+  /** The parts that end with this line. Each is valid until the next one is asked for. */
   *take(written: Uint8Array): Generator<ExportPart> {
     const line = ++this.#line;
     const { text, source, offset } = cleaned(written);
@@ -36,9 +38,9 @@ export class ExportCutter {
     if (text[0] === BRACE && this.#open.get(source)?.takesValue === false)
       yield this.#close(source);
     const begun = this.#open.get(source);
-    if (begun ? isProse(text) : !BEGINNING.test(startOf(text, 200)))
+    if (begun ? isProse(text) : text[0] !== BRACE && !BEGINNING.test(startOf(text, 200)))
       return yield { kind: 'text', text, line, source };
-    const open = begun ?? new OpenDocument(line);
+    const open = begun ?? new OpenDocument(line, this.#spare.pop());
     this.#open.set(source, open);
     this.size += open.add(text, line, offset);
     if (open.depth <= 0) yield this.#close(source);
@@ -54,10 +56,13 @@ export class ExportCutter {
     this.size -= buffer.length;
     // What may have swallowed whole documents is not passed over.
     const kind = depth > 0 && beginnings <= 1 ? 'cut-off' : 'document';
-    return { kind, text: buffer.bytes, line, source };
+    this.#spare.push(buffer);
+    return { kind, text: buffer.take(NOTHING), line, source };
   }
 }
 
+const DOCKER = [...bytesOf('{"log"')];
+const NOTHING = new Uint8Array();
 const BEGINNING = /^\s*(?:\{|\[\s*(?:[{[\]]|$)|$)/;
 const [ESCAPE, SPACE, BACKSLASH, BRACE] = [0x1b, 0x20, 0x5c, 0x7b];
 
@@ -74,7 +79,8 @@ function isProse(text: Uint8Array): boolean {
 
 /** Most lines show by their first bytes that they have no prefix. */
 function cleaned(line: Uint8Array) {
-  const isBare = line[0]! <= SPACE || (line[0] === BRACE && startOf(line, 6) !== '{"log"');
+  const isBare =
+    line[0]! <= SPACE || (line[0] === BRACE && !DOCKER.every((it, i) => line[i] === it));
   if (isBare && !line.includes(ESCAPE)) return { text: line, source: undefined, offset: 0 };
   const clean = cleanLine(readableText(line.subarray(0, -1)));
   return { ...clean, text: bytesOf(`${clean.text}\n`) };
@@ -91,7 +97,6 @@ for (const [signs, meaning] of [
 const BEFORE_VALUE = bytesOf(',:[');
 
 class OpenDocument {
-  readonly buffer = new GrowingBuffer();
   depth = 0;
   /** Whether an object can come next. If not, a brace begins the next document. */
   takesValue = true;
@@ -99,7 +104,10 @@ class OpenDocument {
   beginnings = 0;
   #next: number;
 
-  constructor(readonly line: number) {
+  constructor(
+    readonly line: number,
+    readonly buffer = new GrowingBuffer(),
+  ) {
     this.#next = line;
   }
 

@@ -10,7 +10,7 @@ import {
 } from './console.js';
 import { spansOfJaeger, spansOfTrace } from './jaeger.js';
 import { spansOfOpenTelemetry } from './open-telemetry.js';
-import { jaegerSchema, jaegerTraceSchema, openTelemetrySchema } from './schema.js';
+import { jaegerSchema, jaegerTraceSchema, openTelemetrySchema, tempoSchema } from './schema.js';
 import type { TracedSpan } from './traced-span.js';
 import { spanOfZipkin, zipkinSchema } from './zipkin.js';
 
@@ -44,11 +44,8 @@ function has(value: unknown, ...fields: readonly string[]): value is Fields {
 }
 
 const EXPORTERS: readonly Exporter[] = [
-  exporter(
-    openTelemetrySchema,
-    spansOfOpenTelemetry,
-    (it) => 'resourceSpans' in it || Array.isArray(it['batches']),
-  ),
+  exporter(openTelemetrySchema, spansOfOpenTelemetry, (it) => 'resourceSpans' in it),
+  exporter(tempoSchema, spansOfOpenTelemetry, (it) => Array.isArray(it['batches'])),
   exporter(
     jaegerSchema,
     spansOfJaeger,

@@ -58,7 +58,7 @@ const KINDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 export function* spansOfOpenTelemetry(json: OpenTelemetryExport): Generator<TracedSpan> {
-  const name = json.resourceSpans ? 'resourceSpans' : 'batches';
+  const name = 'resourceSpans' in json ? 'resourceSpans' : 'batches';
   for (const [r, { resource, ...scopes }] of (json[name] ?? []).entries()) {
     const attributes = attributesOf(resource?.attributes);
     for (const field of ['scopeSpans', 'instrumentationLibrarySpans'] as const)

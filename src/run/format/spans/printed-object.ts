@@ -18,7 +18,7 @@ const STRING = [...'\'"`'].map((q) => String.raw`${q}(?:[^${q}\\\n]|\\.){0,20000
 
 const TOKEN = new RegExp(
   [
-    String.raw`( \+\n\s*)?(${STRING})(?:\.\.\. \d+ more characters?)?`,
+    String.raw`( \+[ \t]*\n\s*)?(${STRING})(?:\.\.\. \d+ more characters?)?`,
     String.raw`([A-Za-z_$][\w$]*)(?=:)`,
     String.raw`\[[A-Z]\w*\]|\.\.\. \d+ more items?|(?:TraceState\w{0,9}|_TraceState) \{[^{}]*(?:\{[^{}]*\}\s*)?\}`,
     String.raw`-?[\w$][\w$.+-]*`,

@@ -59,7 +59,8 @@ const resources = list(
 );
 
 /** What the reader needs of an export of OpenTelemetry; everything else may be there. */
-export const openTelemetrySchema = record({ resourceSpans: resources, batches: resources });
+export const openTelemetrySchema = record({ resourceSpans: resources });
+export const tempoSchema = record({ batches: resources });
 
 const jaegerSpan = record(
   {

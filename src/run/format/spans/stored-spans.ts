@@ -30,11 +30,8 @@ export class StoredSpans {
 
   constructor(readonly checkpoint: RegExp) {}
 
-  add(
-    { id, causes, kind, start, end, isAnswered, mayShareId, ...span }: TracedSpan,
-    place: PlaceInList,
-    line: number,
-  ): void {
+  add(span: TracedSpan, place: PlaceInList, line: number): void {
+    const { id, causes, kind, start, end, isAnswered, mayShareId } = span;
     // Most documents with a line of their own look alike, so that they can share the pointer.
     if (place.list !== this.#list) this.#list = place.list;
     const checkpoints = span.events.filter(({ name }) => this.checkpoint.test(name));
