@@ -1,6 +1,6 @@
 import { slotsByEvent } from '../../present/replication/story-slots.js';
 import { SAFETY_WORDS, violationWords } from '../../present/replication/words.js';
-import { lengthsOf, runOf } from '../../replication/story/run-of.js';
+import { recordStory, runOf } from '../../replication/story/run-of.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { count, plural } from '../../words/count.js';
 import { logFault, refused, type SubjectResult } from './result.js';
@@ -45,7 +45,7 @@ function verdictOf({ violation, underway }: StoryOutcome): AnnotatedRun['verdict
 }
 
 function stepsOf(story: Story, found: StoryOutcome): readonly RunStep[] {
-  const lengths = [story.start.map(() => 0), ...lengthsOf(story, found.events)];
+  const lengths = [story.start.map(() => 0), ...recordStory(story, found).lengths()];
   const { steps } = slotsByEvent(story, found);
   return steps.map((step, i) => ({ learned: [], ...step, kept: lengths[i]!, blamed: undefined }));
 }

@@ -1,5 +1,6 @@
 import type { RecordedTrace } from '../../replication/trace/check.js';
-import type { TraceEvent, TraceValue } from '../../replication/trace/event.js';
+import type { TraceEvent } from '../../replication/trace/event.js';
+import { shortName } from '../../replication/trace/trace-of.js';
 import { PAXOS_WORDS, type SlotHistory, type SlotStep } from './slot-grid.js';
 import type { Learned, SlotState } from './slot-state.js';
 import { traceEventWords } from './trace-event.js';
@@ -71,10 +72,4 @@ function standingAfter(event: TraceEvent): string | undefined {
   if (event.event === 'promise') return `promised ${event.ballot}`;
   if (event.event === 'crash') return 'down';
   return event.event === 'recover' ? 'up again' : undefined;
-}
-
-/** A request is named by its client and its number, as in `a1`. */
-function shortName(value: TraceValue): string {
-  if (value === null) return 'no-op';
-  return typeof value === 'string' ? value : `${value.client}${value.sequence}`;
 }

@@ -1,30 +1,35 @@
-import type { TraceEvent } from '../../replication/trace/event.js';
+import type { TraceEvent, TraceValue } from '../../replication/trace/event.js';
 import { showValue } from '../../replication/trace/value.js';
 
 /** An event of a trace in a few words. */
 export function traceEventWords(event: TraceEvent): string {
+  return ('server' in event ? `${event.server} ` : '') + eventWords(event, showValue);
+}
+
+/** The same without its server. */
+export function eventWords(event: TraceEvent, name: (value: TraceValue) => string): string {
   const slot = 'slot' in event ? ` slot ${event.slot}` : '';
   switch (event.event) {
     case 'prepare':
-      return `${event.server} begins ballot ${event.ballot}`;
+      return `begins ballot ${event.ballot}`;
     case 'promise':
-      return `${event.server} promises ballot ${event.ballot}`;
+      return `promises ballot ${event.ballot}`;
     case 'propose':
-      return `${event.server} proposes ${showValue(event.value)} for${slot}`;
+      return `proposes ${name(event.value)} for${slot}`;
     case 'accept':
-      return `${event.server} accepts ${showValue(event.value)} for${slot}`;
+      return `accepts ${name(event.value)} for${slot}`;
     case 'chosen':
-      return `${event.server} learns that ${showValue(event.value)} is chosen for${slot}`;
+      return `learns that ${name(event.value)} is chosen for${slot}`;
     case 'execute':
-      return `${event.server} executes${slot}`;
+      return `executes${slot}`;
     case 'crash':
-      return `${event.server} crashes`;
+      return 'crashes';
     case 'recover':
-      return `${event.server} recovers`;
+      return 'recovers';
     case 'install':
-      return `${event.server} installs a snapshot up to${slot}`;
+      return `installs a snapshot up to${slot}`;
     case 'snapshot':
-      return `${event.server} keeps a snapshot up to${slot}`;
+      return `keeps a snapshot up to${slot}`;
     case 'reconfigure':
       return `other servers vote from${slot} on`;
     case 'truncate':

@@ -3,13 +3,13 @@ import type { PaxosEvent, ProposalReason } from '../../replication/protocol/even
 import type { Instance } from '../../replication/protocol/instance.js';
 import type { Slots, Vote } from '../../replication/protocol/message.js';
 import { messageLabel } from '../../replication/protocol/message.js';
-
 import type { Action, Transition } from '../../replication/protocol/step.js';
 import type { SafetyViolation } from '../../replication/protocol/violation.js';
-
 import type { StoryEvent } from '../../replication/story/story.js';
+import { shortName, traceEventOf } from '../../replication/trace/trace-of.js';
 import { count, plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
+import { eventWords } from './trace-event.js';
 
 /** Slots in increasing order, as in `1–10, 13 and 15`. */
 export function ranges(slots: readonly number[]): string {
@@ -54,7 +54,7 @@ export function transitionWords(
   action: Action,
   { events, sent }: Pick<Transition, 'events' | 'sent'>,
 ): string {
-  const effects = events.filter((it) => !isImplied(it, events)).map(eventWords);
+  const effects = events.filter((it) => !isImplied(it, events)).map(effectWords);
   const reports = sent.flatMap((it) => (it.kind === 'promise' ? [votesWords(it.votes)] : []));
   const effect = [...effects, ...reports];
   if (action.kind === 'crash' || action.kind === 'recover') return actionWords(action);
@@ -93,25 +93,15 @@ function actionWords(action: Action): string {
   }
 }
 
-function eventWords(it: PaxosEvent): string {
-  switch (it.kind) {
-    case 'campaign':
-      return `begins ballot ${it.ballot} for ${slotsWords(it.slots)}`;
-    case 'promise':
-      return `promises ballot ${it.ballot}`;
-    case 'propose':
-      return `proposes ${shortValue(it.value)} for slot ${it.slot}, ${reasonWords(it.why)}`;
-    case 'accept':
-      return `accepts ${shortValue(it.value)} for slot ${it.slot}`;
-    case 'chosen':
-      return it.ballot === undefined
-        ? `learns slot ${it.slot}`
-        : `has a quorum: ${shortValue(it.value)} is chosen for slot ${it.slot}`;
-    case 'execute':
-      return `executes slot ${it.slot}`;
-    default:
-      return it.kind;
-  }
+/** The words of a log, with what only a simulation knows. */
+function effectWords(it: PaxosEvent): string {
+  if (it.kind === 'chosen')
+    return it.ballot === undefined
+      ? `learns slot ${it.slot}`
+      : `has a quorum: ${shortValue(it.value)} is chosen for slot ${it.slot}`;
+  const words = eventWords(traceEventOf(it), shortName);
+  if (it.kind === 'campaign') return `${words} for ${slotsWords(it.slots)}`;
+  return it.kind === 'propose' ? `${words}, ${reasonWords(it.why)}` : words;
 }
 
 export function violationWords(violation: SafetyViolation): string {

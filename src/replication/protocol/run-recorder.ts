@@ -1,102 +1,152 @@
 import type { Message as Arrow, Event, Run } from '../../run/run.js';
-import { shortValue } from './command.js';
-import type { PaxosEvent } from './event.js';
+import type { TraceEvent } from '../trace/event.js';
+import { shortName, traceEventOf } from '../trace/trace-of.js';
 import { messageLabel, type PaxosMessage } from './message.js';
-
 import { type Action, serverOf, type Transition } from './step.js';
 
+/** Where a server sends something. Later events can tell of further messages from there. */
+interface Sending {
+  readonly from: number;
+  readonly label: string | undefined;
+  readonly sent: Event[];
+}
+
+const DOWN: Event = { kind: 'checkpoint', label: 'down' };
+
 /**
- * Records the transitions of the protocol as a run, so that it can be drawn. The answers of phase 2
- * and the messages about chosen values have no names: a picture shows what they lead to.
+ * Records what servers do as a run that can be drawn, whether they are simulated or have written a
+ * log. The answers of phase 2 and the news of chosen values have no labels: a picture shows what
+ * they lead to.
  */
 export class RunRecorder {
-  readonly #events: Event[][];
+  readonly #logs: readonly (readonly Event[])[][];
   readonly #arrows: Arrow[] = [];
-  /** The contents of each message, by its number. */
-  readonly #keys: string[] = [];
-  /** The numbers of the messages that are sent and not yet received, by their contents. */
+  /** Where each content was last sent, and the numbers of its messages that are underway. */
+  readonly #sendings = new Map<string, Sending>();
   readonly #underway = new Map<string, number[]>();
-  readonly #down = new Set<number>();
+  /** Where each known message was first sent: its duplicates begin there, too. */
+  readonly #originals = new Map<string, Event[]>();
+  /** The last proposal of each server for each slot. */
+  readonly #proposals = new Map<string, string>();
+  readonly #steps: (readonly number[])[] = [];
 
   constructor(servers: number) {
-    this.#events = Array.from({ length: servers }, () => []);
+    this.#logs = Array.from({ length: servers }, () => []);
   }
 
+  /** A crash is an event of the run if the server stays down. Otherwise it is a checkpoint. */
+  run(): Run {
+    const events = this.#logs.map((log) => log.flat());
+    for (const log of events) if (log.at(-1) === DOWN) log.splice(-1, 1, { kind: 'crash' });
+    return { events, messages: this.#arrows };
+  }
+
+  /** For each step that was ended, how many events of each server have happened by then. */
+  lengths(): readonly (readonly number[])[] {
+    const sums = this.#logs.map((log) => {
+      const counts = [0];
+      for (const { length } of log) counts.push(counts.at(-1)! + length);
+      return counts;
+    });
+    return this.#steps.map((entries) => entries.map((count, p) => sums[p]![count]!));
+  }
+
+  endStep(): void {
+    this.#steps.push(this.#logs.map((log) => log.length));
+  }
+
+  /** An action whose messages are known. One that arrives twice is drawn as sent twice. */
   record(action: Action, { sent, events }: Pick<Transition, 'sent' | 'events'>): void {
-    const log = this.#events[serverOf(action)] ?? [];
-    if (action.kind === 'deliver')
-      log.push({ kind: 'receive', message: this.#receive(action.message) });
-    for (const it of events) log.push(...this.#eventsOf(it));
-    for (const message of sent) log.push({ kind: 'send', message: this.#send(message) });
+    const server = serverOf(action);
+    if (action.kind === 'deliver') {
+      const key = JSON.stringify(action.message);
+      // It may have been underway when the recording began.
+      if (!this.#sendings.has(key)) this.#post(action.message);
+      this.#receive(server, key);
+    }
+    if (events[0]?.kind === 'campaign') this.#add(server, { kind: 'compute' });
+    for (const event of events) this.#mark(server, traceEventOf(event));
+    for (const message of sent) this.#post(message);
+  }
+
+  #post(message: PaxosMessage): void {
+    const [key, { kind, from, to }] = [JSON.stringify(message), message];
+    const isLabelled = kind !== 'accepted' && kind !== 'chosen';
+    this.#offer(from, key, isLabelled ? messageLabel(message) : undefined);
+    this.#send(key, to);
+    if (!this.#originals.has(key)) this.#originals.set(key, this.#sendings.get(key)!.sent);
   }
 
   /** One copy of a message is lost. */
   lose(message: PaxosMessage): void {
-    const number = this.#underway.get(keyOf(message))?.shift();
-    const arrow = number === undefined ? undefined : this.#arrows[number];
-    if (number !== undefined && arrow !== undefined)
-      this.#arrows[number] = { ...arrow, lost: true };
+    const number = this.#underway.get(JSON.stringify(message))?.shift();
+    if (number !== undefined) this.#arrows[number] = { ...this.#arrows[number]!, lost: true };
   }
 
   /**
-   * The run so far. A crash is an event of it only if the server never recovers; otherwise the run
-   * has a checkpoint where the server goes down, and one where it is up again.
+   * An event of a log, which tells no messages. A server that promises or accepts has received the
+   * ballot or the proposal; answers arrive where the leader makes use of them.
    */
-  run(): Run {
-    const events = this.#events.map((log, p): readonly Event[] =>
-      this.#down.has(p) ? ended(log) : log,
-    );
-    return { events, messages: this.#arrows };
+  infer(server: number, it: TraceEvent): void {
+    const [ballot, slot] = [`@${'ballot' in it && it.ballot}`, `${'slot' in it && it.slot}`];
+    if (it.event === 'prepare') this.#offer(server, ballot, `1a ${ballot}`);
+    else if (it.event === 'promise') this.#answer(server, ballot, '1b');
+    else if (it.event === 'accept') this.#answer(server, slot + ballot);
+    else if (it.event === 'propose') {
+      this.#collect(server, ballot);
+      this.#offer(server, slot + ballot, `2a ${slot}:${shortName(it.value)}`);
+      this.#proposals.set(`${server} ${slot}`, slot + ballot);
+    } else if (it.event === 'chosen') {
+      const proposal = this.#proposals.get(`${server} ${slot}`);
+      if (proposal === undefined) this.#receive(server, slot);
+      else this.#collect(server, proposal);
+    }
+    this.#mark(server, it);
+    if (it.event === 'chosen' && !this.#sendings.has(slot)) this.#offer(server, slot);
   }
 
-  #send(message: PaxosMessage): number {
-    const { from, to, kind } = message;
-    const isNamed = kind === 'prepare' || kind === 'promise' || kind === 'accept';
-    const number =
-      this.#arrows.push({
-        from,
-        to,
-        lost: false,
-        ...(isNamed ? { label: messageLabel(message) } : {}),
-      }) - 1;
-    const key = keyOf(message);
-    this.#keys[number] = key;
-    this.#underway.set(key, [...(this.#underway.get(key) ?? []), number]);
-    return number;
+  #mark(server: number, it: TraceEvent): void {
+    if (it.event === 'crash') this.#add(server, DOWN);
+    if (it.event === 'recover') this.#add(server, { kind: 'checkpoint', label: 'up' });
+    if (it.event === 'chosen')
+      this.#add(server, { kind: 'decide', value: `${it.slot} ${shortName(it.value)}` });
   }
 
-  /**
-   * A message that arrives more often than it was sent was duplicated. It is drawn as sent twice.
-   */
-  #receive(message: PaxosMessage): number {
-    const number = this.#underway.get(keyOf(message))?.shift();
-    if (number !== undefined) return number;
-    const log = this.#events[message.from] ?? [];
-    const original = log.findIndex(
-      (event) => event.kind === 'send' && this.#keys[event.message] === keyOf(message),
-    );
-    const copy = this.#send(message);
-    log.splice(original + 1, 0, { kind: 'send', message: copy });
-    this.#underway.get(keyOf(message))?.shift();
-    return copy;
+  #add(server: number, ...events: Event[]): Event[] {
+    this.#logs[server]!.push(events);
+    return events;
   }
 
-  #eventsOf(it: PaxosEvent): readonly Event[] {
-    if (it.kind === 'chosen')
-      return [{ kind: 'decide', value: `${it.slot} ${shortValue(it.value)}` }];
-    if (it.kind === 'campaign') return [{ kind: 'compute' }];
-    if (it.kind === 'crash') this.#down.add(it.server);
-    if (it.kind === 'recover') this.#down.delete(it.server);
-    if (it.kind === 'crash') return [{ kind: 'checkpoint', label: 'down' }];
-    return it.kind === 'recover' ? [{ kind: 'checkpoint', label: 'up' }] : [];
+  #offer(from: number, key: string, label?: string): void {
+    this.#sendings.set(key, { from, label, sent: this.#add(from) });
   }
-}
 
-function ended(log: readonly Event[]): readonly Event[] {
-  const last = log.findLastIndex((event) => event.kind === 'checkpoint');
-  return [...log.slice(0, last), { kind: 'crash' }];
-}
+  #send(key: string, to: number): void {
+    const { from, label, sent } = this.#sendings.get(key)!;
+    const message = this.#arrows.push({ from, to, lost: false, ...(label && { label }) }) - 1;
+    const original = sent.length > 0 ? this.#originals.get(key) : undefined;
+    (original ?? sent).splice(original ? 1 : sent.length, 0, { kind: 'send', message });
+    this.#underway.set(key, [...(this.#underway.get(key) ?? []), message]);
+  }
 
-function keyOf(message: PaxosMessage): string {
-  return JSON.stringify(message);
+  /** Returns the sender; undefined if no other server has sent this. */
+  #receive(server: number, key: string): number | undefined {
+    const { from = server } = this.#sendings.get(key) ?? {};
+    if (from === server) return undefined;
+    if (!this.#underway.get(key)?.length) this.#send(key, server);
+    this.#add(server, { kind: 'receive', message: this.#underway.get(key)!.shift()! });
+    return from;
+  }
+
+  #answer(server: number, key: string, label?: string): void {
+    const to = this.#receive(server, key);
+    if (to === undefined) return;
+    this.#offer(server, `${to} for ${key}`, label);
+    this.#send(`${to} for ${key}`, to);
+  }
+
+  #collect(server: number, key: string): void {
+    for (const message of this.#underway.get(`${server} for ${key}`)?.splice(0) ?? [])
+      this.#add(server, { kind: 'receive', message });
+  }
 }

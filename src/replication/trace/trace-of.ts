@@ -1,10 +1,10 @@
 import type { Cluster } from '../protocol/cluster.js';
 import { formatValue, type SlotValue } from '../protocol/command.js';
 import type { PaxosEvent } from '../protocol/event.js';
-import { isAsked, type Slots, type Vote } from '../protocol/message.js';
+import { isAsked, type Vote } from '../protocol/message.js';
 
 import { type PerSlot, withSlot } from '../protocol/server.js';
-import type { ReportedProposal, TraceEvent, TraceHeader, TraceValue } from './event.js';
+import type { TraceEvent, TraceHeader, TraceValue } from './event.js';
 
 /**
  * The events of simulated servers as a trace, as a real system would log them. Its quorums are
@@ -19,7 +19,7 @@ export function traceOf(
     const own = votes[it.server] ?? [];
     if (it.kind === 'accept')
       votes[it.server] = withSlot(own, { slot: it.slot, ballot: it.ballot, value: it.value });
-    return eventOf(it, own);
+    return traceEventOf(it, own);
   });
   return { header: { servers: Array.from({ length: servers }, (_, id) => `p${id}`) }, events };
 }
@@ -30,62 +30,31 @@ export function formatTrace({ header, events }: ReturnType<typeof traceOf>): str
   return [first, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
-function eventOf(it: PaxosEvent, votes: PerSlot<Vote>): TraceEvent {
+/** What a simulated server does, in the words of a log. A promise reports from `votes`. */
+export function traceEventOf(it: PaxosEvent, votes: PerSlot<Vote> = []): TraceEvent {
   const server = `p${it.server}`;
-  switch (it.kind) {
-    case 'campaign':
-      return { event: 'prepare', server, ballot: it.ballot, ...range(it.slots) };
-    case 'promise':
-      return {
-        event: 'promise',
-        server,
-        ballot: it.ballot,
-        ...range(it.slots),
-        ...reports(it.slots, votes),
-      };
-    case 'propose':
-    case 'accept':
-      return {
-        event: it.kind,
-        server,
-        ballot: it.ballot,
-        slot: it.slot,
-        value: traceValue(it.value),
-      };
-    case 'chosen':
-      return {
-        event: 'chosen',
-        server,
-        ...(it.ballot && { ballot: it.ballot }),
-        slot: it.slot,
-        value: traceValue(it.value),
-      };
-    case 'execute':
-      return {
-        event: 'execute',
-        server,
-        slot: it.slot,
-        value: traceValue(it.value),
-        ...(isSkipped(it) && { skipped: true }),
-      };
-    default:
-      return { event: it.kind, server };
+  if ('slots' in it) {
+    const { listed, onward: from } = it.slots;
+    const fields = { server, ballot: it.ballot, ...(listed.length > 0 && { slots: listed }), from };
+    if (it.kind === 'campaign') return { event: 'prepare', ...fields };
+    const asked = votes.filter(({ slot }) => isAsked(it.slots, slot));
+    const accepted = asked.map((vote) => ({ ...vote, value: traceValue(vote.value) }));
+    return { event: 'promise', ...fields, ...(accepted.length > 0 && { accepted }) };
   }
+  if (!('slot' in it)) return { event: it.kind, server };
+  const [slot, value] = [it.slot, traceValue(it.value)];
+  if (it.kind === 'execute') {
+    const skipped = value !== null && it.result === undefined;
+    return { event: 'execute', server, slot, value, ...(skipped && { skipped }) };
+  }
+  if (it.ballot === undefined) return { event: 'chosen', server, slot, value };
+  return { event: it.kind, server, ballot: it.ballot, slot, value };
 }
 
-function isSkipped({ value, result }: PaxosEvent & { kind: 'execute' }): boolean {
-  return value !== 'no-op' && result === undefined;
-}
-
-function range({ listed, onward }: Slots): { slots?: readonly number[]; from: number } {
-  return listed.length === 0 ? { from: onward } : { slots: listed, from: onward };
-}
-
-function reports(slots: Slots, votes: PerSlot<Vote>): { accepted?: readonly ReportedProposal[] } {
-  const accepted = votes
-    .filter(({ slot }) => isAsked(slots, slot))
-    .map((vote) => ({ ...vote, value: traceValue(vote.value) }));
-  return accepted.length === 0 ? {} : { accepted };
+/** A request is named by its client and its number, as in `a1`. */
+export function shortName(value: TraceValue): string {
+  if (value === null) return 'no-op';
+  return typeof value === 'string' ? value : `${value.client}${value.sequence}`;
 }
 
 function traceValue(value: SlotValue): TraceValue {
