@@ -140,7 +140,7 @@ function isSolid({ kind, tint }: SlotCell): boolean {
   return kind === 'executed' && tint === undefined;
 }
 
-const TINTS = ['witness'] as const;
+const TINTS = ['tint0', 'tint1', 'tint2', 'tint3', 'tint4', 'tint5'] as const;
 
 /**
  * What is chosen has a frame, so that no state is told by colour alone. What is executed is solid,
@@ -149,7 +149,7 @@ const TINTS = ['witness'] as const;
 function shapes(cell: SlotCell, at: Point, width: number, height: number): readonly Item[] {
   const { kind, tint, mark } = cell;
   const fill = tint === undefined ? 'witness' : TINTS[tint % TINTS.length]!;
-  const items: Item[] = mark ? [box(at, width + 5, height + 5, 6, 'change')] : [];
+  const items: Item[] = mark ? [box(at, width + 2, height + 2, 5, 'change')] : [];
   if (kind === 'unknown') items.push(box(at, width, height, 4, 'more'));
   else if (kind === 'accepted') items.push(box(at, width, height, 4, fill));
   else if (kind !== 'omitted') {
@@ -164,6 +164,6 @@ function shapes(cell: SlotCell, at: Point, width: number, height: number): reado
 function cross(at: Point): readonly Item[] {
   return [
     box(at, 14, 14, 7, 'paper'),
-    { kind: 'cross', at, radius: 4, role: 'crash', emphasis: 'plain' },
+    { kind: 'cross', at, radius: 4, role: 'crash', emphasis: 'changed' },
   ];
 }

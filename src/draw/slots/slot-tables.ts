@@ -57,8 +57,7 @@ export function slotLegend({ tables, words }: SlotTables): readonly [SlotCell, s
   for (const mark of ['new', 'broken'] as const)
     if (cells.some((it) => it.mark === mark) || (mark === 'broken' && rows.some(isBroken)))
       legend.push([{ kind: 'unknown', mark }, MARKS[mark]]);
-  const ballot = cells.find((it) => it.ballot !== undefined)?.ballot;
-  if (ballot) legend.push([{ kind: 'omitted' }, `@${ballot}: ${words.ballot} ${ballot}`]);
+  if (cells.some((it) => it.ballot)) legend.push([{ kind: 'omitted' }, `@ ${words.ballot}`]);
   return legend;
 }
 

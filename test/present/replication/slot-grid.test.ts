@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { slotFrames } from '../../../src/draw/slots/slot-figure.js';
@@ -18,6 +19,7 @@ import { commandsOf } from '../../../src/replication/protocol/command.js';
 import { newServer, type Server } from '../../../src/replication/protocol/server.js';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
 import { playStory } from '../../../src/replication/story/play-story.js';
+import { readStory } from '../../../src/replication/story/read-story.js';
 import type { Story, StoryStep } from '../../../src/replication/story/story.js';
 import { recordTrace } from '../../../src/replication/trace/check.js';
 import { formatTrace, traceOf } from '../../../src/replication/trace/trace-of.js';
@@ -39,6 +41,17 @@ describe('the slots by servers', () => {
   law([fc.nat()], { numRuns: 60 })('can be read off the trace of a system, too', async (seed) => {
     const { events, servers } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
     expectSlots(await logged(formatTrace(traceOf(cluster, events))), events.length, servers);
+  });
+
+  test('go through the stages of the slides', async () => {
+    const file = new URL('../../../scenarios/replicate-slides/slides.json', import.meta.url);
+    const result = await readStory([readFileSync(file)]);
+    if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
+    const history = slotsByStage(result.story, playStory(result.story));
+    const { tables, columns } = slotTables(history, changingSteps(history));
+    const changed = tables.map(({ rows }) => columns.filter((_, i) => rows[2]!.cells[i]!.mark));
+    expect(changed.map(String)).toEqual(['', '', '14,16', '11,12', '11,12,13,14,15,16']);
+    expect(tables[1]!.asked.map((i) => columns[i])).toEqual(['11', '12', '14', '16', '17…']);
   });
 
   test('mark what a step adds or removes, in frames of one size', () => {

@@ -1,4 +1,4 @@
-import type { Figure, Item } from '../../../draw/figure.js';
+import type { Figure } from '../../../draw/figure.js';
 import { slotFigure } from '../../../draw/slots/slot-figure.js';
 import { cellWords, type SlotTables } from '../../../draw/slots/slot-tables.js';
 import { elements } from '../../../draw/svg.js';
@@ -39,7 +39,7 @@ export class SlotView {
     const { width, height, items } = slotFigure(bare, this.#width);
     set(this.#picture, 'viewBox', `0 0 ${width} ${height}`);
     set(this.#picture, 'width', Math.min(room, width * zoom));
-    this.#picture.innerHTML = items.map(markup).join('');
+    this.#picture.innerHTML = elements(items);
     fill(this.#table, ...rowsOf(tables));
   }
 
@@ -53,12 +53,6 @@ export class SlotView {
     const part = steps.slice(0, logPart(steps, this.#step).last + 1);
     return slotTables({ title, names, words, steps: part }, [this.#step]);
   }
-}
-
-function markup(item: Item): string {
-  if (item.kind !== 'group') return elements([item]);
-  const inner = item.items.map(markup).join('');
-  return `<g transform="translate(${item.at.x} ${item.at.y})">${inner}</g>`;
 }
 
 function rowsOf({ words, servers, columns, tables }: SlotTables): readonly HTMLElement[] {
