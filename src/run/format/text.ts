@@ -78,7 +78,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
       const { text, line } = this.#lines[last]!;
       return invalid(
         'run.process-range',
-        { line, column: text.search(/p/i) + 1 },
+        { line, column: text.indexOf('p') + 1 },
         `there is no process p${last}: p${missing} has no line, and processes are numbered ` +
           'from 0 or 1 without gaps',
       );
@@ -215,11 +215,11 @@ interface Head {
  * that a name may be an address with a port.
  */
 function headOf(text: string): Head | undefined {
-  const match = /^\s*(p)(\d{1,15})[ \t]*(:?)/i.exec(text);
+  const match = /^\s*p(\d{1,15})[ \t]*(:?)/.exec(text);
   if (match === null) return undefined;
-  const [start, letter, digits, colon] = match;
+  const [start, digits, colon] = match;
   const process = Number(digits);
-  if (colon !== '') return { process, name: `${letter}${process}`, length: start.length };
+  if (colon !== '') return { process, name: `p${process}`, length: start.length };
   const end = text.slice(start.length).search(/:(?:\s|$)/);
   if (end < 0 || !/[ \t]$/.test(start)) return undefined;
   const name = text.slice(start.length, start.length + end).trimEnd();

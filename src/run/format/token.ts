@@ -15,7 +15,7 @@ export type EventToken =
 /** The name of a message. That of a control message has `*` before it. */
 export const NAME = /^[^\s!?:[\]()#=@*,]+$/u;
 
-const SENT = /!(?<lost>-(?=[pP]\d))?(?:[pP](?<to>\d{1,15}))?(?:@(?<sent>\d{1,15}))?/u;
+const SENT = /!(?<lost>-(?=p\d))?(?:p(?<to>\d{1,15}))?(?:@(?<sent>\d{1,15}))?/u;
 const EVENTS = [
   new RegExp(`(?<name>\\*?[^\\s!?:[\\]()#=@*,]+)(?:(?<receive>\\?)|${SENT.source})`),
   /\[(?<label>[^\]]*)\]/u,

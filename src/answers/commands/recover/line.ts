@@ -107,8 +107,11 @@ function textWithPicture(findings: Findings, options: LineOptions, screen: Scree
 }
 
 function pictureOf({ subject, recovery }: Findings, options: LineOptions): Picture {
-  const { steps = false, processNames } = options;
+  const { steps = false, processNames, firstProcess } = options;
   assertDrawable(subject.run, steps ? recovery.steps.length : 1);
-  const names = subject.names.map((name, p) => processNames?.[p] ?? name);
-  return recoveryPicture(subject.first ? { ...subject, names } : subject, recovery, steps);
+  if (!subject.first || (processNames ?? firstProcess) === undefined)
+    return recoveryPicture(subject, recovery, steps);
+  // These options rename p0, p1 …
+  const names = subject.names.map((name, p) => (name === `p${p + 1}` ? `p${p}` : name));
+  return recoveryPicture({ run: subject.run, names }, recovery, steps);
 }

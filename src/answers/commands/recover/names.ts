@@ -47,7 +47,7 @@ function processNamed({ names, first = 0 }: NamedRun, name: string): number {
   const process = [
     names.indexOf(name),
     names.indexOf(name.replace(/^\[(.+)\]:?$/, '$1')),
-    Number(/^p(\d{1,9})$/.exec(name)?.[1]) - first,
+    Number(/^p(\d{1,9})$/i.exec(name)?.[1]) - first,
   ].find((it) => names[it] !== undefined);
   if (process !== undefined) return process;
   throw usageError(

@@ -32,7 +32,7 @@ function* events(whole: string, { start, end }: Span): Generator<WrittenEvent> {
   }
 }
 
-/** Only an object whose brace ends its line goes on below. One that is cut off ends at the next. */
+/** Only an object whose brace ends its line goes on below. A cut-off one ends at the next. */
 function endOfObject(text: string, from: number): number {
   const isOneLine = !/^\{[ \t]*\n/.test(text.slice(from, from + 20));
   const token = /"(?:[^"\\\n]{1,999}|\\.){0,9999}"?|[{}\n]/g;

@@ -20,7 +20,8 @@ const TOKEN = new RegExp(
   [
     String.raw`( \+[ \t]*\n\s*)?(${STRING})(?:\.\.\. \d+ more characters?)?`,
     String.raw`([A-Za-z_$][\w$]*)(?=:)`,
-    String.raw`\[[A-Z]\w*\]|\.\.\. \d+ more items?|(?:TraceState\w{0,9}|_TraceState) \{[^{}]*(?:\{[^{}]*\}\s*)?\}`,
+    String.raw`\[[A-Z]\w*\]|\.\.\. \d+ more items?`,
+    String.raw`_?TraceState\w{0,9} \{[^{}]*(?:\{[^{}]*\}\s*)?\}`,
     String.raw`-?[\w$][\w$.+-]*`,
   ].join('|'),
   'g',

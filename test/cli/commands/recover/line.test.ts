@@ -117,7 +117,7 @@ describe('pictures', () => {
       expect(stdout).toContain(name);
     expect(stdout.match(/p0 [━─]/g)).toHaveLength(5);
     expect((await recover('- --steps --format tikz --standalone')).stdout).toMatch(
-      /^\\documentclass.*sv cut\]/s,
+      /^\\documentclass.*sv cut line\]/s,
     );
   });
 
@@ -127,7 +127,13 @@ describe('pictures', () => {
     const texts = Array.from(stdout.matchAll(/<text.*?<\/text>/gs), ([text]) =>
       text.replace(/<[^>]*>/g, ''),
     );
-    expect(texts).toEqual(['m1', 'p0', 'p1', 'p0 is bank, p1 is shop']);
+    expect(texts).toEqual(['m1', 'p0', 'p1', 'message', 'crash', 'p0 is bank, p1 is shop']);
+  });
+
+  test.each(['', ' --first-process 1'])('processes may count from 1%s', async (option) => {
+    const { stdout } = await recover(`- --steps --crash P1${option}`, 'P1: [] a!\nP2: a? b!P1');
+    expect(stdout).toMatch(/1\. p1 goes back.*^p1 .*╳.*^p2 /ms);
+    expect(stdout).not.toMatch(/p[03]/);
   });
 
   test('what is too large to be drawn is refused, or left out below the words', async () => {
