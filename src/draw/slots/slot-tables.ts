@@ -25,7 +25,7 @@ export interface SlotTable {
   readonly asked: readonly number[];
 }
 
-export interface SlotRow {
+interface SlotRow {
   /** What is said of the server, such as the ballot that it has promised. */
   readonly standing: string;
   /** The server breaks a rule that is about no slot. */

@@ -12,7 +12,9 @@ export interface SlotTextOptions {
 
 /** Each table below its caption, and a legend. */
 export function slotText(all: SlotTables, options: SlotTextOptions = {}): string {
-  const tables = all.tables.map((it) => `${visible(it.caption)}\n${tableText(all, it, options)}`);
+  const line = new RegExp(`\\S.{0,${Math.ceil(options.width ?? 80) - 1}}(?= |$)|\\S+`, 'gu');
+  const wrapped = (text: string) => (visible(text).match(line) ?? []).join('\n');
+  const tables = all.tables.map((it) => `${wrapped(it.caption)}\n${tableText(all, it, options)}`);
   const keys = slotLegend(all).map(([cell, words]) => {
     const sign = cell.mark ? SIGNS[cell.mark] : cellText({ ...cell, value: 'v' });
     return visible(cell.kind === 'omitted' ? words : `${sign} ${words}`);

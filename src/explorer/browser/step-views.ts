@@ -10,7 +10,7 @@ import { stepDiagram } from '../views/step-diagram.js';
 import type { Child } from './dom.js';
 import { fill, h, label, set, svgElement } from './dom.js';
 import { explained } from './views/glossary-panel.js';
-import { Dominoes, RunDrawing } from './views/run-drawing.js';
+import { Dominoes, READABLE, RunDrawing } from './views/run-drawing.js';
 import { SlotView } from './views/slot-table.js';
 /** What a page shows of its subject in each step. */
 export interface StepView {
@@ -37,7 +37,7 @@ export function runView(subject: AnnotatedRun): StepView {
     ],
     show: (step) => dominoes.show(step),
     draw(step, room) {
-      width = room;
+      width = room / READABLE + MARGINS;
       slots?.show(step, room);
       if (hasDiagram) drawing.show(step, room);
     },
@@ -48,11 +48,16 @@ export function runView(subject: AnnotatedRun): StepView {
       const name = table ? undefined : words;
       const cell = { diagram: stepDiagram(subject, step), name, relation: undefined };
       const shown = picture(title, table?.description ?? words, [cell], undefined, {});
-      const diagram = layOutPicture(shown, { size: 'full', width });
+      const diagram = layOutPicture(shown, { size: 'full', width, legend: table && LEGEND });
       return table ? { ...diagram, ...stack([table, diagram], 0, 'left') } : diagram;
     },
   };
 }
+
+/** A saved picture is this much wider than its diagram, which is to break as on the page. */
+const MARGINS = 20;
+
+const LEGEND = { kept: 'done', cut: 'where the servers are now' };
 
 const DOUBLES =
   'A double is a copy of a process with an input. Each runs the algorithm honestly, and hears ' +

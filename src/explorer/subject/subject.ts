@@ -114,10 +114,10 @@ export interface AnnotatedRun extends SteppedSubject {
   readonly run: Run;
   readonly steps: readonly RunStep[];
   readonly remarks: readonly string[];
-  /** What the diagram calls the processes. Left out: p0, p1 … */
+  /** What pictures call the processes. Left out: p0, p1 … */
   readonly names?: readonly string[] | undefined;
-  /** For the table of a replicated log. Left out: p0, p1 … and the words of Multi-Paxos. */
-  readonly slots?: Pick<SlotHistory, 'names' | 'words'> | undefined;
+  /** For the table of a replicated log. Left out: the words of Multi-Paxos. */
+  readonly slotWords?: SlotHistory['words'] | undefined;
 }
 
 export interface RunStep extends SlotStep {

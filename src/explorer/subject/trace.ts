@@ -26,7 +26,7 @@ export function traceSubject(trace: RecordedTrace, file: string): SubjectResult 
         kept: lengths[i] ?? lengths.at(-1)!,
         blamed: undefined,
       })),
-      slots: { names, words },
+      slotWords: words,
       names,
       remarks: [...(trace.raft ? [] : [GUESSED]), ...(trace.verdict.remarks ?? [])],
     },

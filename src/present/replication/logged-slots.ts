@@ -6,10 +6,7 @@ import type { Learned, SlotState } from './slot-state.js';
 import { traceEventWords } from './trace-event.js';
 
 /** The slots after each event of a log of Multi-Paxos, and after the one that breaks a rule. */
-export function loggedSlots(
-  { run, steps, wrong }: RecordedTrace & { readonly wrong?: TraceEvent | undefined },
-  title: string,
-): SlotHistory {
+export function loggedSlots({ run, steps, wrong }: RecordedTrace, title: string): SlotHistory {
   const { names } = run;
   const logs = new LoggedServers(names.length);
   const events = [...steps.map(({ event }) => event), ...(wrong ? [wrong] : [])];

@@ -54,6 +54,12 @@ describe('the slots by servers', () => {
     expect(tables[1]!.asked.map((i) => columns[i])).toEqual(['11', '12', '14', '16', '17…']);
   });
 
+  test('mark the cell at which a trace is rejected', async () => {
+    const events = [{ event: 'execute', server: 'b', slot: 1, value: 'x' }] as const;
+    const history = await logged(formatTrace({ header: { servers: ['a', 'b'] }, events }));
+    expect(textOf(history, 1)).toContain('  a     -\n  b     [x]✓×\n');
+  });
+
   test('mark what a step adds or removes, in frames of one size', () => {
     const removed = { words: '', learned: [{ ...held(7), state: { kind: 'unknown' } }] } as const;
     const added = { words: 'a long caption '.repeat(9), learned: [held(7)] };

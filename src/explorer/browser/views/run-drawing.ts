@@ -7,7 +7,7 @@ import { Drawing } from '../drawing.js';
 import { Motion } from './motion.js';
 
 /** A page scrolls anyway, so a diagram takes several panels before it becomes hard to read. */
-const READABLE = 0.92;
+export const READABLE = 0.92;
 
 /** With more messages than this, a frame takes too long to draw. */
 const MOST_MOVING = 300;

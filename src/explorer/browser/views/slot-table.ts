@@ -48,8 +48,8 @@ export class SlotView {
   }
 
   #tables(): SlotTables {
-    const { title, run, steps, slots } = this.subject;
-    const { names = run.events.map((_, p) => `p${p}`), words = PAXOS_WORDS } = slots ?? {};
+    const { title, run, steps, slotWords: words = PAXOS_WORDS } = this.subject;
+    const { names = run.events.map((_, p) => `p${p}`) } = this.subject;
     const part = steps.slice(0, logPart(steps, this.#step).last + 1);
     return slotTables({ title, names, words, steps: part }, [this.#step]);
   }

@@ -16,6 +16,13 @@ const CRASH = fileURLToPath(
 const folder = emptyFolder();
 
 describe('replicate tells a story', () => {
+  test('as tables of slots: an overlay for each, or one of them', async () => {
+    const slots = (options: string) => sameview(`replicate '${SLIDES}' --slots ${options}`);
+    expect((await slots('--format beamer')).stdout.match(/\\only</g)).toHaveLength(5);
+    expect((await slots('--table 4 --process-names λ,q,r')).stdout).toMatch(/^ {2}λ .*no-op/m);
+    expect((await slots('--table 6')).stderr).toContain('there are 5 tables');
+  });
+
   test('from a file as from standard input', async () => {
     const [file, stdin] = [
       await sameview(`replicate '${SLIDES}'`),
@@ -29,9 +36,10 @@ describe('replicate tells a story', () => {
     const { exit, stdout } = await sameview(`replicate '${CRASH}' --steps`);
     expect(exit).toBe(0);
     expect(stdout).toContain(
-      '2. p0 wants to lead: begins ballot 1 for all slots from 1 on\n  slot\n  p0    promised 1\n',
+      '2. p0 wants to lead: begins ballot 1 for all slots from 1 on\n' +
+        '  slot  1\n  p0    -  leads with 1\n',
     );
-    expect(stdout).toContain('6. p0 crashes\n  slot       1\n  p0 (down)  a1 @1  promised 1\n');
+    expect(stdout).toContain('6. p0 crashes\n  slot  1\n  p0    a1 @1  down, promised 1\n');
     expect(stdout).toContain('"1a @1" from p0 to p2 is lost\n');
   });
 
