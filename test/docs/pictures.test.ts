@@ -14,6 +14,7 @@ test.each([
   ['k-set.svg', "draw '01222 p0@1:p2 p1@1:p3' --format svg"],
   ['liars.svg', 'draw -n 3 -f 1 --failures lying --format svg'],
   ['domino.svg', 'recover scenarios/recover-domino/domino.run --steps --format svg'],
+  ['slots.svg', 'replicate scenarios/replicate-slides/slides.json --slots --format svg'],
   ['new-leader.svg', 'replicate scenarios/replicate-slides/slides.json --format svg'],
   ['backoff.svg', 'replicate simulate --trials 500 --format svg'],
   ['policies.svg', 'recover simulate --processes 8 --messages 1000 --seed 1 --format svg'],
