@@ -84,6 +84,8 @@ export interface Diagram {
   readonly arrows: readonly Arrow[];
   readonly marks: readonly Mark[];
   readonly labels: boolean;
+  /** The word before the number of a round; default `round`. */
+  readonly roundWord?: string | undefined;
   /** The recovery line: after which spot it crosses each row, or before or after all of them. */
   readonly cut: readonly (Spot | 'before' | 'after')[] | undefined;
   /** What the diagram leaves out. */

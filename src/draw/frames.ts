@@ -8,6 +8,7 @@ import type { Picture } from './picture.js';
  */
 export function frames(picture: Picture): readonly Picture[] {
   const { cells } = picture;
+  if (picture.links && cells.length > 1) return picture.links();
   const [first] = cells;
   if (first !== undefined && cells.length === 1)
     return grown(first.diagram).map((diagram) => {
@@ -16,6 +17,7 @@ export function frames(picture: Picture): readonly Picture[] {
     });
   const isRelated = cells.some((cell) => cell.relation !== undefined);
   if (!isRelated) return cells.map((cell) => ({ ...picture, cells: [cell] }));
+  if (cells.length === 2) return [picture];
   return cells.slice(1).map((cell, i) => {
     const before = cells[i]!;
     const unmarked = { ...before, diagram: withoutChanges(before.diagram), relation: undefined };

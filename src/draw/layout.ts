@@ -127,8 +127,9 @@ function heading(geometry: Geometry, column: Column, i: number): readonly Item[]
   const { edges, metrics, isHeaded, height } = geometry;
   const { small, header, edge } = metrics;
   const [x, room] = [edges[i]!, edges[i + 1]! - edges[i]!];
-  const word = measure('round 00', small) < room ? 'round ' : '';
-  const words = column.kind === 'gap' ? '⋯' : word + column.round;
+  const number = column.kind === 'gap' ? '⋯' : `${column.round}`;
+  const full = `${geometry.diagram.roundWord ?? 'round'} ${number}`;
+  const words = column.kind === 'round' && measure(full, small) < room - 4 ? full : number;
   return [
     ...(isHeaded
       ? [text({ x: x + room / 2, y: 0.85 * small }, 'middle', words, small, 'round')]
@@ -216,7 +217,9 @@ function mark(geometry: Geometry, it: Mark): readonly Item[] {
   }
   if (kind === 'decide') {
     const place = geometry.decision(it);
-    return disc(place.at, words, metrics, emphasis, place.width);
+    if (it.at.side !== 'middle') return disc(place.at, words, metrics, emphasis, place.width);
+    const frame = box(place.at, place.width, place.height, 3, 'decide', emphasis);
+    return [frame, text(place.at, 'middle', words, small, 'value')];
   }
   const name = text(moved(at, 0, -pill - small / 2), 'middle', words, small, 'label');
   return [box(at, pill, 1.6 * pill, 1, 'checkpoint', emphasis), ...(words ? [name] : [])];

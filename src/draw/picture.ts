@@ -30,6 +30,8 @@ export interface Picture {
   readonly caption: string | undefined;
   /** Everything that the picture leaves out is said here. */
   readonly notes: readonly string[];
+  /** Of a part of a chain: a picture of each link with few words, for slides. */
+  readonly links?: (() => readonly Picture[]) | undefined;
 }
 
 /** Options of every picture. */

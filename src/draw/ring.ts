@@ -1,7 +1,8 @@
 import { flow, row, stack } from './arrange.js';
-import type { Block, Figure, Point, SimpleItem, TextRole } from './figure.js';
+import type { Block, Figure, Point, SimpleItem } from './figure.js';
 import { box, group, line, text } from './items.js';
-import { lines, measure } from './measure.js';
+import { measure } from './measure.js';
+import { textBlock } from './text-block.js';
 
 /** Processes around a ring, and windows on it that are lit in turn. */
 export interface Ring {
@@ -56,7 +57,7 @@ export function ringFigure(ring: Ring, width = 960): Figure {
     GAP,
     'centre',
   );
-  const all = stack([body, paragraph(RING_LEGEND, body.width, 12, 'note')], 10, 'centre');
+  const all = stack([body, textBlock(RING_LEGEND, body.width, 12, 'note')], 10, 'centre');
   return {
     title: ring.title,
     description: ring.windows.map((it) => `${it.title}. ${it.note}`).join(' '),
@@ -67,19 +68,31 @@ export function ringFigure(ring: Ring, width = 960): Figure {
   };
 }
 
-function paragraph(words: string, width: number, size: number, role: TextRole, least = 1): Block {
-  const items = lines(words, width, size).map((it, i) =>
-    text({ x: width / 2, y: 1.4 * size * (i + 0.5) }, 'middle', it, size, role),
-  );
-  return { width, height: 1.4 * size * Math.max(least, items.length), items };
+/** A slide for each window, with the words beside the ring. */
+export function ringSlides(ring: Ring, room: number): readonly Figure[] {
+  return ring.windows.map(({ title, note, members }) => {
+    const drawing = ringDrawing(ring, members);
+    const width = Math.max(130, room - drawing.width);
+    const parts = [
+      textBlock(title, width, 14, 'name'),
+      textBlock(note, width, 12, 'caption'),
+      textBlock(RING_LEGEND, width, 12, 'note'),
+    ];
+    const words = stack([{ width, height: 0, items: [] }, ...parts], 8, 'centre');
+    const items = [group(drawing.items), group(words.items, { x: drawing.width, y: 0 })];
+    const height = Math.max(drawing.height, words.height);
+    return { title, description: note, stroke: 1, width: drawing.width + width, height, items };
+  });
 }
 
 function windowBlock(ring: Ring, { title, note, members }: RingWindow): Block {
   const drawing = ringDrawing(ring, members);
   const { width } = drawing;
-  // Notes get the same height, so that the ring does not move from slide to slide.
-  const below = paragraph(note, width, 13, 'caption', 3);
-  return stack([paragraph(title, width, 15, 'name'), drawing, below], 4, 'centre');
+  return stack(
+    [textBlock(title, width, 15, 'name'), drawing, textBlock(note, width, 13, 'caption')],
+    4,
+    'centre',
+  );
 }
 
 /** The ring alone, with these nodes lit. */

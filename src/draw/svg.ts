@@ -219,18 +219,19 @@ function spans(label: string, size: number): string {
   const parts = labelParts(label).map((part) => {
     if (part.kind === 'plain') return span(part.text, '', 0);
     const { base, below, above } = part;
-    const small = ` font-size="${decimal(0.75 * size)}"`;
+    const italic = ' font-style="italic"';
+    const small = ` font-size="${decimal(0.75 * size)}"${/[a-z]/.test(below + above) ? italic : ''}`;
     // The wider script comes last and goes back over the other one: the text goes on after it.
     const [first, second] = [
-      { text: below, to: 0.24 },
-      { text: above, to: -0.42 },
+      { text: below, to: above ? 0.3 : 0.22 },
+      { text: above, to: -0.44 },
     ]
       .filter((it) => it.text !== '')
       .sort((a, b) => scriptWidth(a.text) - scriptWidth(b.text));
     return (
-      span(base, ' font-style="italic"', 0) +
+      span(base, italic, 0) +
       (first ? span(first.text, small, first.to) : '') +
-      (second ? span(second.text, small, second.to, 0.8 * scriptWidth(first!.text)) : '')
+      (second ? span(second.text, small, second.to, 0.7 * scriptWidth(first!.text)) : '')
     );
   });
   return parts.join('');

@@ -11,7 +11,7 @@ function texPart(part: LabelPart): string {
   const { base, below, above } = part;
   const index = /^p\d+$/u.test(below) ? `p_{${below.slice(1)}}` : below;
   const scripts = `${below && `_{${index}}`}${above && `^{${above}}`}`;
-  return `$${MATH[base] ?? base}${scripts}$`;
+  return `$${MATH[base] ?? base}${scripts.replaceAll('−', '-')}$`;
 }
 
 const SPECIAL: Readonly<Record<string, string>> = {

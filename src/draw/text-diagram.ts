@@ -98,7 +98,7 @@ class TextDiagram {
     const { edges } = this.#lanes;
     for (const [i, column] of this.diagram.columns.entries()) {
       const [from, width] = [edges[i]!, edges[i + 1]! - edges[i]!];
-      const text = headerOf(column, width, this.glyphs);
+      const text = headerOf(column, width, this.glyphs, this.diagram.roundWord);
       const indent = Math.floor((width - text.length) / 2);
       this.#canvas.put(from + Math.min(30, indent), 0, text);
       if (column.kind === 'gap')
@@ -202,10 +202,10 @@ function endOf({ fate, omitted }: Arrow, isDown: boolean, glyphs: Glyphs): strin
   return isFault(omitted) ? OMISSION_SIGNS[omitted] : glyphs.lost;
 }
 
-function headerOf(column: Column, width: number, glyphs: Glyphs): string {
+function headerOf(column: Column, width: number, glyphs: Glyphs, word = 'round'): string {
   if (column.kind === 'event') return '';
   if (column.kind === 'gap') return glyphs.text('…');
-  const full = `round ${column.round}`;
+  const full = glyphs.text(`${word} ${column.round}`);
   return full.length < width ? full : String(column.round);
 }
 

@@ -2,7 +2,12 @@ import { Option } from '@commander-js/extra-typings';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import { renderDiagnostic } from '../../present/diagnostic.js';
-import { type Arrangement, chainPicture } from '../../present/pictures/chain-picture.js';
+import {
+  type Arrangement,
+  brokenLink,
+  chainPicture,
+  endsPicture,
+} from '../../present/pictures/chain-picture.js';
 import { lemmasOf } from '../../present/pictures/lemmas.js';
 import type { Drawable } from '../../present/pictures/render.js';
 import { PICTURE_FORMATS } from '../../present/pictures/render.js';
@@ -37,6 +42,7 @@ Examples:
   sameview draw '0000 p0@1-p3' '0000 p0@1:p1'
   sameview draw '0120 p0!1-p3' '0120 p3?1-p0'
   sameview draw -n 4 -f 1 --strip 0..7
+  sameview draw '110 # α^i' --process-names 'p_0,…,p_{i-1},p_i,…' -o alpha.svg
   sameview draw -n 3 -f 1 --failures lying
   sameview draw -n 6 -f 4 --link 20000 --format svg
 `;
@@ -67,7 +73,13 @@ export const declare: Declare = (command, context, answering) => {
         .argParser(bigNumber)
         .conflicts('strip'),
     )
-    .option('--strip <from..to>', 'only these executions of the chain, as in 0..7');
+    .option('--strip <from..to>', 'only these executions of the chain, as in 0..7')
+    .addOption(
+      new Option('--ends', 'only the first and the last execution, with ≈ between them').conflicts([
+        'at',
+        'link',
+      ]),
+    );
   withPicture(ofChain, PICTURE_FORMATS)
     .option('--highlight <process>', 'highlight what this process sees, as in p2', processNumber)
     .addOption(
@@ -137,7 +149,7 @@ async function drawGenerated(
   const selection = selectionOf(options);
   const chain = chainFor(strategy, modelOf({ processes, faulty, rounds, failures }));
   const last = length(chain.derivation);
-  if (selection === undefined && last > LONGEST_STRIP)
+  if (selection === undefined && !options.ends && last > LONGEST_STRIP)
     return { picture: lemmasOf(chain.derivation) };
   const { arrangement, from, to } = selection ?? { arrangement: 'strip', from: 0n, to: last };
   return drawExcerpt(context, generatedExcerpt(chain, from, to), arrangement, options);
@@ -190,6 +202,12 @@ async function drawExcerpt(
   const highlight = named === undefined ? undefined : named - first;
   if (highlight !== undefined && (highlight < 0 || highlight >= n))
     throw usageError(`--highlight p${named}: ${range('process', first, first + n - 1)}`);
+  if (options.ends) {
+    const broken = brokenLink(excerpt);
+    if (broken !== undefined)
+      throw usageError(`--ends: link ${broken} does not hold`, 'draw it without --ends to see why');
+    return { picture: endsPicture(excerpt, { ...options, highlight }), first };
+  }
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
   const work = chainPicture(excerpt, arrangement, { ...options, highlight });
   return { picture: await perform(context, task, work), first };

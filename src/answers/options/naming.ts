@@ -11,14 +11,22 @@ export interface NamingOptions {
 
 /** Undefined if nothing gets another name. */
 export function namingOf(options: NamingOptions): Naming | undefined {
-  const { processNames: processes, firstProcess: first, valueNames: values } = options;
-  return (processes ?? first ?? values) === undefined ? undefined : { processes, first, values };
+  const { processNames: names, firstProcess: first, valueNames: values } = options;
+  if (names === undefined) return (first ?? values) === undefined ? undefined : { first, values };
+  const [processes, dots]: [string[], number[]] = [[], []];
+  for (const name of names) {
+    if (processes.length > 0 && DOTS.includes(name)) dots.push(processes.length - 1);
+    else processes.push(name);
+  }
+  return { processes, first, values, ...(dots.length > 0 && { dots }) };
 }
+
+const DOTS = ['…', '...', '\\dots', '\\ldots'];
 
 export function processNamesOption() {
   return new Option(
     '--process-names <names>',
-    'what to call the processes, the first one first, as in λ,q,r',
+    'what to call the processes, the first one first, as in λ,q,r or p_0,…,p_{n-1}',
   ).argParser(namesOf);
 }
 

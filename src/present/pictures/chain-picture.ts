@@ -9,6 +9,7 @@ import {
   type PictureOptions,
   picture,
   single,
+  strip,
   stripCell,
   stripOf,
 } from '../../draw/picture.js';
@@ -45,7 +46,10 @@ export function* chainPicture(
   arrangement: Arrangement,
   { blank, ...options }: ChainPictureOptions = {},
 ): Work<Picture> {
-  if (arrangement === 'link' && !blank) return linkOf(excerpt, options);
+  const remarks = arrangement === 'strip' ? [] : excerpt.steps.flatMap(longName);
+  const links = () => linksOf(excerpt, options);
+  if (arrangement === 'link' && !blank)
+    return { ...linkOf(excerpt, { ...options, remarks }), links };
   const shown: DrawnStep[] = [];
   const cells: PictureCell[] = [];
   for (const i of excerpt.steps.keys()) {
@@ -55,12 +59,43 @@ export function* chainPicture(
     yield shown.length;
   }
   const [first, second] = shown;
-  const remarks = arrangement === 'strip' ? [] : excerpt.steps.flatMap(longName);
   if (arrangement === 'link' && first && second)
     return link({ first, second, ...linkTo(excerpt, 1) }, { ...options, remarks });
-  return arrangement === 'single' && first
-    ? single(first, { ...options, remarks })
-    : stripOf(shown, cells, { ...options, remarks });
+  if (arrangement === 'single' && first) return single(first, { ...options, remarks });
+  return { ...stripOf(shown, cells, options), links: blank ? undefined : links };
+}
+
+/** The first link of an excerpt that does not hold, by the number of its second execution. */
+export function brokenLink(excerpt: Excerpt): bigint | undefined {
+  return excerpt.steps.find((_, i) => i > 0 && linkTo(excerpt, i).relation.kind !== 'similar')
+    ?.index;
+}
+
+/** The first and the last execution with ≈ between them. The excerpt has no `brokenLink`. */
+export function endsPicture(
+  { model, steps }: Excerpt,
+  { blank, ...options }: ChainPictureOptions,
+): Picture {
+  const ends = [steps[0]!, steps.at(-1)!];
+  const shown = ends.map(
+    (step, i): DrawnStep => ({
+      run: unfold(step.execution, model.rounds),
+      name: nameOf(step, 'link'),
+      relation: i === 0 ? undefined : { kind: 'connected', witness: undefined },
+      blank,
+    }),
+  );
+  const title = shown.map(({ name }) => name).join(' ≈ ');
+  const caption = 'A chain of similar executions leads from one to the other.';
+  return { ...strip(shown, { ...options, remarks: ends.flatMap(longName) }), title, caption };
+}
+
+/** The captions do not repeat the names, which stand above the diagrams. */
+function linksOf({ model, steps }: Excerpt, options: PictureOptions): readonly Picture[] {
+  return steps.slice(1).map((step, i) => {
+    const it = linkOf({ model, steps: [steps[i]!, step] }, options);
+    return { ...it, caption: it.caption?.slice(`${it.title}: `.length) };
+  });
 }
 
 /** The picture of the two executions of an excerpt. */
@@ -75,7 +110,7 @@ function linkOf(excerpt: Excerpt, options: PictureOptions): Picture {
       names: [nameOf(first, 'link'), nameOf(second, 'link')],
       relation: linkTo(excerpt, 1).relation,
     },
-    { ...options, remarks: steps.flatMap(longName) },
+    options,
   );
 }
 

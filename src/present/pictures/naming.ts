@@ -8,6 +8,10 @@ import type { Ring } from '../../draw/ring.js';
 export interface Naming {
   readonly processes?: readonly string[] | undefined;
   readonly values?: readonly string[] | undefined;
+  /** Dots stand below these processes, for any number of further ones. */
+  readonly dots?: readonly number[] | undefined;
+  /** The word for a round. */
+  readonly round?: string | undefined;
   /** The number of the first process; default 0. */
   readonly first?: number | undefined;
 }
@@ -36,6 +40,7 @@ export function renamePicture(picture: Picture, naming: Naming): Picture {
     description: renamed(picture.description),
     caption: picture.caption === undefined ? undefined : renamed(picture.caption),
     notes: picture.notes.map(renamed),
+    links: picture.links && (() => picture.links!().map((it) => renamePicture(it, naming))),
     cells: picture.cells.map((cell) => renameCell(cell, naming)),
   };
 }
@@ -55,9 +60,11 @@ function renameCell({ diagram, name, relation }: PictureCell, naming: Naming): P
 function renameDiagram(diagram: Diagram, naming: Naming): Diagram {
   return {
     ...diagram,
+    roundWord: naming.round,
     rows: diagram.rows.map(
       (row): Row => ({
         ...row,
+        dots: naming.dots?.includes(row.process),
         name: row.name ?? processName(naming, row.process),
         value: row.value === undefined ? undefined : valueName(naming, row.value),
       }),

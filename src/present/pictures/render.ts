@@ -1,16 +1,17 @@
 import { beamer } from '../../draw/beamer.js';
 import type { Figure } from '../../draw/figure.js';
-import { frames } from '../../draw/frames.js';
 import { layOutPicture, type SheetOptions } from '../../draw/lay-out-picture.js';
 import { mermaid, mermaidOutline, mermaidRing } from '../../draw/mermaid.js';
 import type { ChainOutline } from '../../draw/outline.js';
 import { overview } from '../../draw/overview.js';
 import type { Picture } from '../../draw/picture.js';
 import type { Ring } from '../../draw/ring.js';
-import { ringFigure } from '../../draw/ring.js';
+import { ringFigure, ringSlides } from '../../draw/ring.js';
+import { outlineSlides, pictureSlides } from '../../draw/slides.js';
 import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
 import { renameServers, type SlotTables } from '../../draw/slots/slot-tables.js';
 import { slotText } from '../../draw/slots/slot-text.js';
+import type { Room } from '../../draw/stretch.js';
 import { svg } from '../../draw/svg.js';
 import type { PictureTheme } from '../../draw/svg-style.js';
 import { text } from '../../draw/text.js';
@@ -18,14 +19,7 @@ import { textOutline } from '../../draw/text-outline.js';
 import { textRing } from '../../draw/text-ring.js';
 import { tikz, UNIT } from '../../draw/tikz.js';
 import { type Naming, renamePicture, renameProcesses, renameRing } from './naming.js';
-import {
-  type PictureWidth,
-  pixels,
-  SLIDE_HEIGHT,
-  SLIDE_WIDTH,
-  TEXT_COLUMN,
-  TEXT_HEIGHT,
-} from './width.js';
+import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
 /** The formats of every command that draws. */
 export const FIGURE_FORMATS = ['svg', 'tikz', 'beamer', 'png', 'pdf'] as const;
@@ -69,9 +63,8 @@ export function renderPicture(original: Picture, how: Rendering): string {
       legend: how.legend !== false,
     });
   if (format === 'mermaid') return mermaid(picture);
-  const steps = format === 'beamer' ? frames(picture) : [];
   return format === 'beamer'
-    ? slides(picture.title, (width) => steps.map((it) => layOutPicture(it, { width })), how)
+    ? slides(picture.title, (room) => pictureSlides(picture, room, how.legend), how)
     : renderFigure((width) => layOutPicture(picture, { width, legend: how.legend }), how);
 }
 
@@ -81,7 +74,7 @@ export function renderOutline(outline: ChainOutline, how: Rendering): string {
     return textOutline(outline, { width: charactersOf(how), ascii: format === 'ascii' });
   if (format === 'mermaid') return mermaidOutline(outline);
   return format === 'beamer'
-    ? slides(outline.title, () => [overview(outline)], how)
+    ? slides(outline.title, (room) => outlineSlides(outline, room), how)
     : renderFigure((width) => overview(outline, { width }), how);
 }
 
@@ -90,17 +83,19 @@ function renderRing(original: Ring, how: Rendering): string {
   const ring = renameRing(original, naming);
   if (format === 'text' || format === 'ascii') return textRing(ring, { ascii: format === 'ascii' });
   if (format === 'mermaid') return mermaidRing(ring);
-  const steps = () => ring.windows.map((it) => ringFigure({ ...ring, windows: [it] }));
   return format === 'beamer'
-    ? slides(ring.title, steps, how)
+    ? slides(ring.title, ({ width }) => ringSlides(ring, width), how)
     : renderFigure((width) => ringFigure(ring, width), how);
 }
+
+/** The text of a table has 12 units, so it still has 8 points if the table is this much too wide. */
+const SLOTS_WIDER = 1.1;
 
 function renderSlots(original: SlotTables, how: Rendering): string {
   const tables = renameServers(original, (it) => renameProcesses(it, how.naming ?? {}));
   if (how.format === 'text') return slotText(tables, { width: charactersOf(how) });
   return how.format === 'beamer'
-    ? slides(tables.title, (width) => slotFrames(tables, width), how)
+    ? slides(tables.title, ({ width }) => slotFrames(tables, SLOTS_WIDER * width), how)
     : renderFigure((width) => slotFigure(tables, width), how);
 }
 
@@ -118,36 +113,10 @@ function renderFigure(layOut: LayOut, how: Rendering): string {
   return tikz(figure, { scale, standalone, within, theme: how.theme });
 }
 
-/**
- * The largest scale on a slide, and the smallest at which a picture stays in one line: below that
- * it is unreadable.
- */
-const [LARGEST, SMALLEST] = [1.5, 0.55];
-
-/** Longer pictures are broken into lines that are this many times as wide as the slide. */
-const LINES = [2, 1.7, 1.4, 1.2, 1];
-
-type LayOutSteps = (width: number) => readonly Figure[];
-
-/** The steps of a picture on one slide, as large as possible. */
-function slides(title: string, layOut: LayOutSteps, how: Rendering): string {
-  const { scale = 1, width, standalone } = how;
-  const room = (width?.kind === 'length' ? width.points : SLIDE_WIDTH) / UNIT;
-  const inOneLine = layOut(Number.MAX_SAFE_INTEGER);
-  const figures =
-    slideScale(inOneLine, room) >= SMALLEST
-      ? inOneLine
-      : LINES.map((lines) => layOut(lines * room)).reduce((best, next) =>
-          slideScale(next, room) > slideScale(best, room) ? next : best,
-        );
-  return beamer(title, figures, { scale: scale * slideScale(figures, room), standalone });
-}
-
-/** The largest scale at which all figures fit. */
-function slideScale(figures: readonly Figure[], room: number): number {
-  const width = Math.max(...figures.map((figure) => figure.width));
-  const height = Math.max(...figures.map((figure) => figure.height));
-  return Math.min(LARGEST, room / width, SLIDE_HEIGHT / UNIT / height);
+function slides(title: string, layOut: (room: Room) => readonly Figure[], how: Rendering): string {
+  const { width } = how;
+  const points = width?.kind === 'length' ? width.points : undefined;
+  return beamer(title, layOut, { ...how, width: width?.kind === 'tex' ? width.length : points });
 }
 
 /** How much smaller a picture may become so that it fits on a page. */

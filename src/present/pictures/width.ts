@@ -37,6 +37,3 @@ export function pixels(points: number): number {
 
 /** The text on a page of LaTeX's `article`, in points. It is this high on letter paper. */
 export const [TEXT_COLUMN, TEXT_HEIGHT] = [345, 550];
-
-/** The room below the title of a slide of LaTeX's `beamer`, in points. */
-export const [SLIDE_WIDTH, SLIDE_HEIGHT] = [307, 205];

@@ -3,6 +3,7 @@ import type { Chain } from '../../../lower-bound/chain/chain.js';
 import { length } from '../../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt } from '../../../lower-bound/chain/excerpt.js';
 import { readExcerpt } from '../../../lower-bound/chain/format/read-excerpt.js';
+import { renameProcesses } from '../../../present/pictures/naming.js';
 import { assertChainDrawable, MOST_EXECUTIONS, tooManyExecutions } from '../../drawable.js';
 import type { InputFile } from '../../input.js';
 import { Refusal, usageError } from '../../refusal.js';
@@ -37,8 +38,19 @@ export async function fileExcerpt(
       throw beyondEnd(to ?? from, read.last);
     case 'excerpt':
       assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
-      return read.excerpt;
+      return {
+        ...read.excerpt,
+        steps: read.excerpt.steps.map((it) => ({
+          ...it,
+          name: givenName(it.name, input.reading.first),
+        })),
+      };
   }
+}
+
+/** A name as a picture keeps it, with processes counted from 0; its writer counts from `first`. */
+export function givenName(name: string | undefined, first = 0): string | undefined {
+  return renameProcesses(name?.trim() ?? '', { first: -first }) || undefined;
 }
 
 function beyondEnd(asked: bigint, last: bigint): Refusal {

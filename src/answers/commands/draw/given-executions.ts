@@ -1,3 +1,4 @@
+import { textLine } from '../../../input/text-line.js';
 import type { Failures } from '../../../kernel/model/model.js';
 import type { Excerpt, NumberedStep } from '../../../lower-bound/chain/excerpt.js';
 import { formatExecution } from '../../../lower-bound/chain/notation.js';
@@ -10,13 +11,16 @@ import {
 import { assertChainDrawable } from '../../drawable.js';
 import { executionArgument } from '../../options/execution.js';
 import { usageError } from '../../refusal.js';
+import { givenName } from './excerpt.js';
 import type { DrawOptions } from './options.js';
 
 /**
  * One or two executions that are written on the command line, in the smallest model that has them
- * unless the options say more.
+ * unless the options say more. A comment is the name.
  */
-export function givenExecutions(texts: readonly string[], options: DrawOptions): Excerpt {
+export function givenExecutions(lines: readonly string[], options: DrawOptions): Excerpt {
+  const parsed = lines.map((line) => textLine(line, 1));
+  const texts = parsed.map((it) => it?.text ?? '');
   if ((options.at ?? options.link ?? options.strip) !== undefined)
     throw usageError('--at, --link and --strip are for chains');
   if (texts.length > 2)
@@ -38,7 +42,9 @@ export function givenExecutions(texts: readonly string[], options: DrawOptions):
       index: BigInt(i),
       execution,
       witness: undefined,
-      name: options.first ? formatExecution(execution) : text,
+      name:
+        givenName(parsed[i]?.comment, options.first) ??
+        (options.first ? formatExecution(execution) : text),
     }),
   );
   return { model, steps };
