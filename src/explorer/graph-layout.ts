@@ -1,64 +1,55 @@
-import {
-  forceLink,
-  forceManyBody,
-  forceSimulation,
-  forceX,
-  forceY,
-  type Simulation,
-  type SimulationLinkDatum,
-  type SimulationNodeDatum,
-} from 'd3-force';
+import type { Point } from '../draw/figure.js';
 import { distancesFrom } from './graph-distances.js';
 import type { ExecutionGraph } from './subject/subject.js';
 
-/** Where everything stands: x and y of each node and then of each view, in any unit. */
+export const GRAPH_SIZE = { width: 700, height: 400 } as const;
+
+/** Where the nodes and the views of a graph stand, within `GRAPH_SIZE`. */
 export interface GraphLayout {
-  readonly places: Float32Array;
-  readonly isDone: boolean;
+  readonly nodes: readonly Point[];
+  readonly views: readonly Point[];
 }
 
-/** The number of steps; after every `TOLD` of them the layout is shown. */
-const [STEPS, TOLD] = [300, 30];
+const SWEEPS = 6;
 
-/** The distance between the ends of a shortest chain grows with the size of the graph. */
-const SPREAD = 34;
+/** The room that a node needs. */
+const DOT = 5;
 
 /**
- * Lays a graph out by forces. Its layers are the distances from α^0, which is on the left. Within a
- * layer, nodes that share a view attract each other, and everything else is driven apart.
+ * A column for each distance from α^0, which is on the left. A view stands amid its nodes. Each
+ * column is sorted by the height of its nodes' views, a few times, so that few lines cross.
  */
-export function* layOutGraph(graph: ExecutionGraph): Generator<GraphLayout> {
-  const bodies: SimulationNodeDatum[] = [...graph.nodes, ...graph.views].map(() => ({}));
-  const simulation = simulationOf(graph, bodies);
-  for (let step = 1; step <= STEPS; step++) {
-    simulation.tick();
-    if (step % TOLD !== 0) continue;
-    const places = Float32Array.from(bodies.flatMap(({ x = 0, y = 0 }) => [x, y]));
-    yield { places, isDone: step === STEPS };
-  }
-}
-
-function simulationOf(
-  graph: ExecutionGraph,
-  bodies: SimulationNodeDatum[],
-): Simulation<SimulationNodeDatum, undefined> {
-  const { nodes, views } = graph;
-  const links: SimulationLinkDatum<SimulationNodeDatum>[] = views.flatMap((view, i) =>
-    view.nodes.map((node) => ({ source: nodes.length + i, target: node })),
-  );
-  const width = SPREAD * Math.sqrt(bodies.length);
+export function layOutGraph(graph: ExecutionGraph): GraphLayout {
   const distances = distancesFrom(graph, graph.chain[0]!);
   const last = Math.max(1, ...distances);
-  const layers = [...distances, ...views.map((view) => middleOf(view.nodes, distances))];
-  const toLayer = forceX((_, i: number) => (layers[i]! / last - 0.5) * width);
-  return forceSimulation(bodies)
-    .force('links', forceLink(links).distance(12).strength(0.7))
-    .force('apart', forceManyBody().strength(-18).distanceMax(260))
-    .force('x', toLayer.strength(0.8))
-    .force('y', forceY(0).strength(0.12))
-    .stop();
+  const nodes = distances.map((it) => ({
+    x: (GRAPH_SIZE.width * it) / last,
+    y: GRAPH_SIZE.height / 2,
+    views: [] as Point[][],
+  }));
+  const views = graph.views.map((view) => view.nodes.map((node) => nodes[node]!));
+  for (const view of views) for (const node of view) node.views.push(view);
+  const columns = Array.from({ length: last + 1 }, (_, d) =>
+    nodes.filter((_, i) => distances[i] === d),
+  );
+  const most = Math.max(...columns.map((it) => it.length));
+  const stepOf = ({ length }: readonly Point[]) => GRAPH_SIZE.height / Math.sqrt(length * most);
+  for (let sweep = 0; sweep < SWEEPS; sweep++)
+    for (const column of columns) {
+      const wishes = column.map((node) => ({ node, y: middle(node.views.map(middle)).y }));
+      for (const [i, { node }] of wishes.sort((a, b) => a.y - b.y).entries())
+        node.y = GRAPH_SIZE.height / 2 + (i - (column.length - 1) / 2) * stepOf(column);
+    }
+  // In a crowded column, neighbours step aside.
+  for (const column of columns) {
+    const abreast = Math.ceil(DOT / stepOf(column));
+    for (const [i, node] of column.sort((a, b) => a.y - b.y).entries())
+      node.x += DOT * ((i % abreast) - (abreast - 1) / 2);
+  }
+  return { nodes, views: views.map(middle) };
 }
 
-function middleOf(nodes: readonly number[], distances: readonly number[]): number {
-  return nodes.reduce((sum, node) => sum + distances[node]!, 0) / nodes.length;
+function middle(points: readonly Point[]): Point {
+  const mean = (axis: 'x' | 'y') => points.reduce((sum, it) => sum + it[axis] / points.length, 0);
+  return { x: mean('x'), y: mean('y') };
 }

@@ -1,12 +1,15 @@
-import type { Diagram } from '../diagram.js';
-import type { Item, Point } from '../figure.js';
+import { stack } from '../arrange.js';
+import type { Block, Figure, Item, Point } from '../figure.js';
 import { Geometry } from '../geometry.js';
 import { text } from '../items.js';
 import { layOutPanel } from '../layout.js';
+import { legendBlock } from '../legend.js';
 import { disc, equality } from '../signs.js';
 import { elements } from '../svg.js';
+import { textBlock } from '../text-block.js';
 import { type Board, boardWords, type Handle, handleName, lineEnd, messageWords } from './board.js';
-import type { BoardLayout } from './board-layout.js';
+import { boardDiagram, boardLegend } from './board-diagram.js';
+import { BoardLayout } from './board-layout.js';
 import { tag } from './signs.js';
 
 /** Lines are this many times as wide as in print. */
@@ -16,16 +19,38 @@ const STROKE = 1.4;
  * A board as an element of a page: its diagram, the decisions beside it, and its handles, which are
  * buttons with their name in `data-handle`.
  */
-export function boardSvg(board: Board, diagram: Diagram, layout: BoardLayout): string {
-  const { width, height, items } = layOutPanel(new Geometry(diagram, layout.geometry.metrics));
+export function boardSvg(board: Board, layout: BoardLayout): string {
+  const { width, height, items } = lines(board, layout);
   const picture = tag(
     'g',
     { role: 'img', 'aria-label': boardWords(board) },
-    elements([...items, ...headings(board, layout)], STROKE),
-    ...board.comparison.processes.map((p) => decision(board, layout, p)),
+    elements(items, STROKE),
+    ...board.comparison.processes.map((p) => {
+      const kind = board.wrong?.processes.includes(p) ? 'clash' : 'decided';
+      return tag('g', { class: kind }, elements(decision(board, layout, p), STROKE));
+    }),
   );
   const buttons = (board.handles ?? []).map((it) => button(board, layout, it));
   return tag('svg', { role: 'group', viewBox: `0 0 ${width} ${height}` }, picture, ...buttons);
+}
+
+/** A board without handles, between a title and its legend. */
+export function boardFigure(shown: Board, title: string): Figure {
+  const board = { ...shown, handles: [] };
+  const { model, processes } = board.comparison;
+  const layout = new BoardLayout(model, 520 + 120 * model.rounds, 70 * model.n);
+  const { width, height, items } = lines(board, layout);
+  const parts = [
+    textBlock(title, width, 18, 'name'),
+    { width, height, items: [...items, ...processes.flatMap((p) => decision(board, layout, p))] },
+    legendBlock(boardLegend(board, boardDiagram(board, layout)), width, 13),
+  ];
+  return { ...stack(parts, 8, 'centre'), title, description: boardWords(board), stroke: STROKE };
+}
+
+function lines(board: Board, layout: BoardLayout): Block {
+  const block = layOutPanel(new Geometry(boardDiagram(board, layout), layout.geometry.metrics));
+  return { ...block, items: [...block.items, ...headings(board, layout)] };
 }
 
 function headings(
@@ -44,11 +69,11 @@ function headings(
   ];
 }
 
-function decision(board: Board, layout: BoardLayout, p: number): string {
+function decision(board: Board, layout: BoardLayout, p: number): readonly Item[] {
   const { comparison, decisions, wrong } = board;
   const at = (shift: number) => layout.after(p, shift);
   const { words } = lineEnd(board, p);
-  if (comparison.second.pattern.isFaulty(p)) return elements([note(at(38), words)]);
+  if (comparison.second.pattern.isFaulty(p)) return [note(at(38), words)];
   const value = (shift: number, it: string, pill: number) =>
     disc(at(shift), it, { pill, small: 15 });
   const isWrong = wrong?.processes.includes(p);
@@ -60,7 +85,7 @@ function decision(board: Board, layout: BoardLayout, p: number): string {
       ]
     : value(42, decisions[p]!, 14);
   if (layout.isWide) items.push(text(at(68), 'start', words, 13, 'note'));
-  return tag('g', { class: isWrong ? 'clash' : 'decided' }, elements(items, STROKE));
+  return items;
 }
 
 function note(at: Point, words: string): Item {

@@ -1,7 +1,8 @@
 import { type Board, handleName } from '../../draw/board/board.js';
 import { boardDiagram, boardLegend } from '../../draw/board/board-diagram.js';
 import { BoardLayout } from '../../draw/board/board-layout.js';
-import { boardSvg } from '../../draw/board/board-svg.js';
+import { boardFigure, boardSvg } from '../../draw/board/board-svg.js';
+import type { Figure } from '../../draw/figure.js';
 import { fill, h, set } from './dom.js';
 import { legendItem, legendList } from './drawing.js';
 
@@ -43,16 +44,17 @@ export class BoardView {
     this.#draw();
   }
 
+  /** The board that is shown, for a file. */
+  figure(title: string): Figure {
+    return boardFigure(this.#board!, title);
+  }
+
   #draw(): void {
     const { element } = this;
     if (this.#board === undefined || element.clientWidth === 0) return;
     const focused = nameOf(document.activeElement);
     this.#layout = new BoardLayout(this.#board.comparison.model, ...roomIn(element));
-    element.innerHTML = boardSvg(
-      this.#board,
-      boardDiagram(this.#board, this.#layout),
-      this.#layout,
-    );
+    element.innerHTML = boardSvg(this.#board, this.#layout);
     if (element.matches('[data-motion=spread]')) this.#delay(this.#layout);
     const buttons = this.#buttons();
     if (focused)

@@ -17,7 +17,7 @@ import { listenTo, openHelp } from './help.js';
 import type { Mode } from './mode-switch.js';
 import type { ChainContext } from './panel.js';
 import { ProofView } from './proof-view.js';
-import { start } from './worker.js';
+import { startCheck } from './worker.js';
 
 /** The proof: one link of a chain, with the reason why it holds. */
 export class ChainPage implements Mode {
@@ -143,7 +143,7 @@ class VerdictLine {
     if (isRejected) return;
     // The text stands there from the start, so that the page does not move when the check begins.
     this.#check.textContent = 'Checking …';
-    const check = (): void => start('check', subject, (progress) => this.#show(progress));
+    const check = (): void => startCheck(subject, (progress) => this.#show(progress));
     setTimeout(check, AFTER_FIRST_PICTURE);
   }
 

@@ -1,3 +1,4 @@
+import type { Figure } from '../../draw/figure.js';
 import type { PageAddress } from '../address.js';
 import type { ComparedLinks } from '../compared-links.js';
 import type { IndexedChain } from '../indexed-chain.js';
@@ -15,6 +16,8 @@ export interface Panel {
   /** Whether the panel lights the view of one process, which the reader then can choose. */
   readonly hasViewer: boolean;
   show(link: ShownLink): void;
+  /** The picture to save, as it is shown. Left out: both executions. */
+  figure?(): Figure;
 }
 
 /** What a panel knows of its page. */

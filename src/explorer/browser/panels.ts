@@ -1,4 +1,6 @@
 import { executionDiagram } from '../../draw/execution-diagram.js';
+import { layOutPicture } from '../../draw/lay-out-picture.js';
+import { picture } from '../../draw/picture.js';
 import { defaultZoom, viewportOf } from '../../draw/viewport.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { embeddedExecution } from '../embedded-chain.js';
@@ -48,47 +50,39 @@ function graphPanel({ subject, go }: ChainContext): Panel | undefined {
   };
 }
 
+/** The execution in which an algorithm fails, with all decisions, and how it was found. */
 function counterexamplePanel({ subject }: ChainContext): Panel | undefined {
   if (subject.kind !== 'generated' || subject.algorithm === undefined) return undefined;
+  const { words, counterexample, verdict } = subject.algorithm;
+  const { execution: name, violation } = counterexample;
+  const [drawing, diagram] = [new Drawing(), diagramOf(counterexample)];
+  const cells = [{ diagram, name, relation: undefined }];
   return {
     name: 'counterexample',
     title: 'Counterexample',
-    element: counterexampleView(subject.algorithm),
+    element: h(
+      'section',
+      { class: 'counterexample' },
+      h('h3', {}, verdict),
+      h('p', { class: 'fault' }, label(violation)),
+      h(
+        'figure',
+        { class: 'execution' },
+        h('figcaption', {}, h('code', {}, name)),
+        drawing.element,
+      ),
+      words.map((sentence) => h('p', {}, label(sentence))),
+    ),
     hasViewer: false,
-    show: () => {},
+    show: () => drawing.show(diagram, `Space-time diagram of the counterexample ${name}`),
+    figure: () => layOutPicture(picture(verdict, violation, cells, violation, {})),
   };
 }
 
-/**
- * The execution in which an algorithm fails: its picture with all decisions, and how it was found.
- */
-function counterexampleView(algorithm: RefutedAlgorithm): HTMLElement {
-  const { words, counterexample, verdict } = algorithm;
-  return h(
-    'section',
-    { class: 'counterexample' },
-    h('h3', {}, verdict),
-    h('p', { class: 'fault' }, ...label(counterexample.violation)),
-    picture(counterexample),
-    ...words.map((sentence) => h('p', {}, ...label(sentence))),
-  );
-}
-
-function picture({
-  execution: notation,
-  rounds,
-  f,
-  decisions,
-}: RefutedAlgorithm['counterexample']): HTMLElement {
-  const execution = embeddedExecution(notation);
-  const comparison = compare({ n: execution.inputs.length, f, rounds }, execution, execution);
-  const { model, first: shown } = comparison;
+function diagramOf({ execution, rounds, f, decisions }: RefutedAlgorithm['counterexample']) {
+  const parsed = embeddedExecution(execution);
+  const model = { n: parsed.inputs.length, f, rounds };
+  const comparison = compare(model, parsed, parsed);
   const viewport = viewportOf(comparison, defaultZoom(model));
-  const drawing = new Drawing();
-  drawing.show(
-    executionDiagram({ model, shown, viewport, decisions }),
-    `Space-time diagram of the counterexample ${notation}`,
-  );
-  const caption = h('figcaption', {}, h('code', {}, notation));
-  return h('figure', { class: 'execution' }, caption, drawing.element);
+  return executionDiagram({ model, shown: comparison.first, viewport, decisions });
 }

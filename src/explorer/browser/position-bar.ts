@@ -5,14 +5,23 @@ import { button } from './button.js';
 import { h, label, set } from './dom.js';
 import type { Keys } from './help.js';
 import { icon } from './icon.js';
+import { Player } from './player.js';
 import { Slider } from './slider.js';
 import type { Track } from './track.js';
+
+/** Steps per second. */
+const SPEEDS = [1, 2, 5, 10, 25];
 
 /** The bar that shows the current position, with every way to go to another one. */
 export class PositionBar {
   readonly element: HTMLElement;
   readonly #slider: Slider;
   readonly #player: Player;
+  readonly #speed = h(
+    'select',
+    { 'aria-label': 'Speed' },
+    SPEEDS.map((it) => h('option', { value: it, selected: it === 2 }, `${it}/s`)),
+  );
   readonly #jump: JumpForm;
   #position: bigint;
 
@@ -24,10 +33,13 @@ export class PositionBar {
     this.#position = track.first;
     this.#slider = new Slider(track, go);
     this.#jump = new JumpForm(track, go);
-    this.#player = new Player(
-      () => this.#step(1n),
-      () => this.#position === track.last,
-    );
+    const played = {
+      begin: () => this.#position !== track.last,
+      step: () => this.#step(1n),
+      pause: () => 1000 / Number(this.#speed.value),
+    };
+    this.#player = new Player('Play', played, ' (space)');
+    this.#player.button.className = 'play';
     const bar = { class: 'bar', 'aria-label': 'Position' };
     this.element = h('footer', bar, this.#slider.element, this.#controls());
   }
@@ -38,7 +50,7 @@ export class PositionBar {
       'div',
       { class: 'controls' },
       this.#stepButtons(),
-      this.#player.speed,
+      this.#speed,
       this.#jump.element,
       this.#milestoneSelect(),
       tipping === undefined ? undefined : this.#tippingButton(tipping),
@@ -187,56 +199,5 @@ class JumpForm {
     if (isWrong) return;
     this.#input.blur();
     this.onGo(position);
-  }
-}
-
-/** Steps per second. */
-const SPEEDS = [1, 2, 5, 10, 25];
-const DEFAULT_SPEED = 2;
-
-/** Goes on by itself, step by step, until it is stopped. */
-class Player {
-  readonly button = button(icon('play'), 'Play (space)', () => this.toggle());
-  readonly speed = h(
-    'select',
-    { 'aria-label': 'Speed' },
-    ...SPEEDS.map((it) => h('option', { value: it, selected: it === DEFAULT_SPEED }, `${it}/s`)),
-  );
-  #timer: number | undefined;
-
-  constructor(
-    readonly onStep: () => void,
-    readonly isAtEnd: () => boolean,
-  ) {
-    this.button.classList.add('play');
-  }
-
-  toggle(): void {
-    if (this.#timer !== undefined) this.stop();
-    else if (!this.isAtEnd()) this.#start();
-  }
-
-  stop(): void {
-    window.clearTimeout(this.#timer);
-    this.#timer = undefined;
-    this.#label('play', 'Play');
-  }
-
-  #start(): void {
-    this.#label('pause', 'Pause');
-    this.#wait();
-  }
-
-  #wait(): void {
-    this.#timer = window.setTimeout(() => {
-      this.onStep();
-      if (this.#timer !== undefined) this.#wait();
-    }, 1000 / Number(this.speed.value));
-  }
-
-  #label(sign: 'play' | 'pause', name: string): void {
-    this.button.replaceChildren(icon(sign));
-    set(this.button, 'aria-label', name);
-    set(this.button, 'title', `${name} (space)`);
   }
 }

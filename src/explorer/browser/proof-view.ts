@@ -149,10 +149,12 @@ export class ProofView {
 
   picture(): Downloadable {
     const { after } = this.#linkView.shown;
+    const panel = this.#tabs.panels.find(({ name }) => name === this.#tab);
     const number = positionWords(after.index).replaceAll(',', '').replace('…', '--');
     return {
       name: `link-${number}`,
-      figure: () => layOutPicture(this.#linkView.picture(), { size: 'full', width: 1400 }),
+      figure: () =>
+        panel?.figure?.() ?? layOutPicture(this.#linkView.picture(), { size: 'full', width: 1400 }),
     };
   }
 }

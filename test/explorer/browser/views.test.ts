@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import { Chromium } from './chromium.js';
 
@@ -51,6 +52,22 @@ describe('the proof in motion', () => {
     expect(await page.getByRole('button').count()).toBeGreaterThan(5);
     await visit.expectQuiet();
   });
+});
+
+test('the saved picture is that of the open tab', async () => {
+  const visit = await chromium.open(`${await chromium.write('explore -n 4 -f 2')}#link=6`);
+  const { page } = visit;
+  for (const [name, words] of [
+    ['In motion', '2 of 2 crashes'],
+    ['Who knows', 'It leaks'],
+  ] as const) {
+    await page.getByRole('tab', { name }).click();
+    await page.getByText('Picture', { exact: true }).click();
+    const saved = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'SVG' }).click();
+    expect(readFileSync(await (await saved).path(), 'utf8')).toContain(words);
+  }
+  await visit.expectQuiet();
 });
 
 describe('the glossary', () => {

@@ -1,3 +1,4 @@
+import type { Figure } from '../../../draw/figure.js';
 import { changeSentences } from '../../../lower-bound/link/reason-sentences.js';
 import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
 import { BoardView } from '../board-view.js';
@@ -11,21 +12,17 @@ const MOST_DRAWN = { n: 8, rounds: 5 } as const;
 export function motionPanel(page: ChainContext): Panel | undefined {
   const { n, rounds } = page.chain.model;
   if (n > MOST_DRAWN.n || rounds > MOST_DRAWN.rounds || rounds === 0) return undefined;
-  const view = new MotionView(page);
-  return {
-    name: 'motion',
-    title: 'In motion',
-    element: view.element,
-    hasViewer: true,
-    show: (link) => view.show(link),
-  };
+  return new MotionView(page);
 }
 
 /**
  * One picture that moves from link to link, as the position does: what changes is orange, and the
  * witnesses are blue. The decision of the first execution stays.
  */
-class MotionView {
+class MotionView implements Panel {
+  readonly name = 'motion';
+  readonly title = 'In motion';
+  readonly hasViewer = true;
   readonly #sentence = h('p', { class: 'sentence' });
   readonly #board = new BoardView();
   readonly #choice = h(
@@ -49,6 +46,10 @@ class MotionView {
   show(link: ShownLink): void {
     this.#link = link;
     this.#draw();
+  }
+
+  figure(): Figure {
+    return this.#board.figure(linkSentence(this.#link!));
   }
 
   #draw(): void {

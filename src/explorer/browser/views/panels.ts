@@ -1,3 +1,4 @@
+import { layOutPicture } from '../../../draw/lay-out-picture.js';
 import type { Derivation } from '../../../lower-bound/chain/derivation.js';
 import { count } from '../../../words/count.js';
 import { abbreviated, grouped } from '../../../words/grouped.js';
@@ -15,6 +16,7 @@ export function whoKnowsPanel(): Panel {
     element: lesson.element,
     hasViewer: false,
     show: ({ comparison }) => lesson.show(comparison),
+    figure: () => layOutPicture(lesson.picture()),
   };
 }
 

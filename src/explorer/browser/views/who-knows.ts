@@ -1,13 +1,13 @@
 import { Geometry } from '../../../draw/geometry.js';
 import { METRICS } from '../../../draw/metrics.js';
+import { type Picture, type PictureCell, picture } from '../../../draw/picture.js';
 import { defaultZoom, firstDifference, viewportOf } from '../../../draw/viewport.js';
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import { type Leak, leakOf } from '../../views/leak.js';
 import { endWords, hidingWords, spreadDiagram, spreadWords } from '../../views/spread.js';
-import { button } from '../button.js';
 import { fill, h, label, set } from '../dom.js';
 import { Drawing, LARGEST, SMALLEST } from '../drawing.js';
-import { icon } from '../icon.js';
+import { Player } from '../player.js';
 
 /**
  * Which processes can tell the two executions of a link apart, round by round: once as the link
@@ -16,12 +16,28 @@ import { icon } from '../icon.js';
 export class WhoKnows {
   readonly #hidden = new Spread();
   readonly #leaking = new Spread();
-  readonly #rounds = new Stepper('Rounds', whenWords, (round) => this.#render(round));
+  readonly #when = h('output');
+  readonly #round: HTMLInputElement = h('input', {
+    type: 'range',
+    'aria-label': 'Rounds',
+    oninput: () => {
+      this.#player.stop();
+      this.#go(this.#round.valueAsNumber);
+    },
+  });
+  readonly #player = new Player('Show it step by step', {
+    begin: () => {
+      if (this.#round.value === this.#round.max) this.#go(Number(this.#round.min));
+      return true;
+    },
+    step: () => this.#go(this.#round.valueAsNumber + 1),
+    pause: () => 1100,
+  });
   readonly element = h(
     'section',
     { class: 'who-knows' },
     h('p', { class: 'lead' }, LEAD),
-    this.#rounds.element,
+    h('div', { class: 'stepper' }, this.#player.button, this.#when, this.#round),
     h('div', { class: 'beside' }, this.#hidden.element, this.#leaking.element),
   );
   #last = 0;
@@ -35,21 +51,34 @@ export class WhoKnows {
     const { rounds } = (leak?.comparison ?? comparison).model;
     const changed = firstDifference(comparison);
     this.#last = Math.min(changed + 1, rounds);
-    this.#rounds.show(this.#last, { first: changed - 1, last: this.#last });
+    set(this.#round, 'min', changed - 1);
+    set(this.#round, 'max', this.#last);
+    this.#go(this.#last);
+  }
+
+  picture(): Picture {
+    const shown = [this.#hidden, this.#leaking].filter((it) => !it.element.hidden);
+    return picture(
+      LEAD,
+      LEAD,
+      shown.map((it) => it.cell!),
+      this.#when.value,
+      {},
+    );
   }
 
   /** A difference spreads within one round, so nothing new comes after the last step. */
-  #render(step: number): void {
+  #go(step: number): void {
     if (this.#shown === undefined) return;
     const { comparison, leak } = this.#shown;
+    this.#round.value = String(step);
+    this.#when.value = step === 0 ? 'At the start' : `After round ${step}`;
+    set(this.#round, 'aria-valuetext', this.#when.value);
+    if (step >= this.#last) this.#player.stop();
     const round = step === this.#last ? Number.POSITIVE_INFINITY : step;
     this.#hidden.show(hidingWords(comparison), comparison, round);
     if (leak !== undefined) this.#leaking.show(LEAKS[leak.kind], leak.comparison, round);
   }
-}
-
-function whenWords(round: number): string {
-  return round === 0 ? 'At the start' : `After round ${round}`;
 }
 
 const LEAD = 'Something changes. Who notices it, and whom do they tell?';
@@ -68,6 +97,7 @@ class Spread {
   readonly #title = h('h3');
   readonly #words = h('p', { 'aria-live': 'polite' });
   readonly element = h('div', { class: 'spread' }, this.#title, this.#figure.element, this.#words);
+  cell: PictureCell | undefined;
 
   show(title: string, comparison: Comparison, asked: number): void {
     const { model } = comparison;
@@ -81,68 +111,9 @@ class Spread {
     const { width } = new Geometry(diagram, { ...METRICS.full, tail: 20 });
     this.element.style.flexBasis = `${Math.ceil(SMALLEST * width)}px`;
     this.element.style.maxWidth = `${Math.round(LARGEST * width)}px`;
+    this.cell = { diagram, name: title, relation: undefined };
     this.#figure.show(diagram, words);
     const end = round < model.rounds ? '' : ` ${endWords(comparison)}`;
     fill(this.#words, ...label(words + end));
-  }
-}
-
-/** Between two steps, in milliseconds. */
-const PAUSE = 1100;
-
-/** A slider with few steps, and a button that goes through them by itself. */
-class Stepper {
-  readonly #input: HTMLInputElement;
-  readonly #output = h('output');
-  readonly #button = button(icon('play'), 'Show it step by step', () => this.#toggle());
-  readonly element: HTMLElement;
-  #timer: number | undefined;
-
-  constructor(
-    name: string,
-    readonly words: (step: number) => string,
-    readonly onStep: (step: number) => void,
-  ) {
-    this.#input = h('input', { type: 'range', step: 1, 'aria-label': name });
-    this.#input.addEventListener('input', () => {
-      this.#stop();
-      this.#go(this.#input.valueAsNumber);
-    });
-    this.element = h('div', { class: 'stepper' }, this.#button, this.#output, this.#input);
-  }
-
-  /** Begins at a step, of the steps from `first` to `last`. */
-  show(step: number, { first, last }: { readonly first: number; readonly last: number }): void {
-    this.#stop();
-    set(this.#input, 'min', first);
-    set(this.#input, 'max', last);
-    this.#go(step);
-  }
-
-  #go(step: number): void {
-    this.#input.value = String(step);
-    this.#output.textContent = this.words(step);
-    set(this.#input, 'aria-valuetext', this.words(step));
-    this.onStep(step);
-  }
-
-  #toggle(): void {
-    if (this.#timer === undefined) this.#play();
-    else this.#stop();
-  }
-
-  #play(): void {
-    if (this.#input.value === this.#input.max) this.#go(Number(this.#input.min));
-    this.#button.replaceChildren(icon('pause'));
-    this.#timer = window.setInterval(() => {
-      this.#go(this.#input.valueAsNumber + 1);
-      if (this.#input.value === this.#input.max) this.#stop();
-    }, PAUSE);
-  }
-
-  #stop(): void {
-    window.clearInterval(this.#timer);
-    this.#timer = undefined;
-    this.#button.replaceChildren(icon('play'));
   }
 }

@@ -1,0 +1,54 @@
+import { button } from './button.js';
+import { set } from './dom.js';
+import { icon } from './icon.js';
+
+/** What a player plays. */
+interface Playable {
+  /** Prepares the first step; false if there is none. */
+  begin(): boolean;
+  step(): void;
+  /** Before each step, in milliseconds. */
+  pause(): number;
+}
+
+/** A button that goes on by itself, step by step, until it is stopped. */
+export class Player {
+  readonly button = button('', '', () => this.toggle());
+  #timer: number | undefined;
+
+  /** `key` follows the name in the tooltip. */
+  constructor(
+    readonly name: string,
+    readonly played: Playable,
+    readonly key = '',
+  ) {
+    this.stop();
+  }
+
+  toggle(): void {
+    if (this.#timer !== undefined) this.stop();
+    else if (this.played.begin()) {
+      this.#label('pause', 'Pause');
+      this.#wait();
+    }
+  }
+
+  stop(): void {
+    window.clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#label('play', this.name);
+  }
+
+  #wait(): void {
+    this.#timer = window.setTimeout(() => {
+      this.#wait();
+      this.played.step();
+    }, this.played.pause());
+  }
+
+  #label(sign: 'play' | 'pause', name: string): void {
+    this.button.replaceChildren(icon(sign));
+    set(this.button, 'aria-label', name);
+    set(this.button, 'title', name + this.key);
+  }
+}
