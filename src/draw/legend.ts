@@ -5,7 +5,7 @@ import { box, group, line, text } from './items.js';
 import { drawnPart, hasCut, isNews, roleOf } from './layout.js';
 import { measure } from './measure.js';
 import { omissionLegend } from './omission.js';
-import { arrow, cross, dot, equality, halo, stub } from './signs.js';
+import { arrow, cross, disc, dot, equality, halo, stub } from './signs.js';
 
 /** The size of a sign in a legend. */
 export const KEY = { width: 24, height: 16 } as const;
@@ -22,6 +22,7 @@ const SIGNS = {
   crash: ['crash', cross(MIDDLE, 4.5)],
   compute: ['local step', dot(MIDDLE, 3)],
   checkpoint: ['checkpoint', box(MIDDLE, 8, 13, 1, 'checkpoint')],
+  decided: ['on the right: decided', ...disc(MIDDLE, '', { pill: 6.5, small: 0 })],
   changed: ['differs', line(LEFT, RIGHT, 'process', 'changed')],
   cause: ['causes this step', arrow(LEFT, RIGHT, 'changed')],
   seen: ['seen by', line(LEFT, RIGHT, 'process', 'lit')],
@@ -69,6 +70,7 @@ function signsIn(diagram: Diagram): ReadonlySet<string> {
       marks.some((it) => it.changed) ||
       rows.some((it) => it.notices || (it.changed && it.value) || it.omits?.changed),
     [hasViewer ? 'seen' : 'kept']: isLit,
+    decided: marks.some((it) => it.kind === 'decide' && it.at.side !== 'middle'),
     cut: hasCut(diagram),
     same: rows.some((it) => it.sign === '='),
     notices: rows.some((it) => it.sign === '≠'),

@@ -204,10 +204,10 @@ function textElement(
  * follows, so each part first undoes the move before.
  */
 function spans(label: string, size: number): string {
-  let height = 0;
-  const span = (content: string, font: string, to: number, back = 0): string => {
+  let [height, ahead] = [0, 0];
+  const span = (content: string, font: string, to: number, back = -ahead): string => {
     const dy = decimal((to - height) * size);
-    height = to;
+    [height, ahead] = [to, 0];
     const attributes = [
       font,
       dy === '0' ? '' : ` dy="${dy}"`,
@@ -221,18 +221,14 @@ function spans(label: string, size: number): string {
     const { base, below, above } = part;
     const italic = ' font-style="italic"';
     const small = ` font-size="${decimal(0.75 * size)}"${/[a-z]/.test(below + above) ? italic : ''}`;
-    // The wider script comes last and goes back over the other one: the text goes on after it.
-    const [first, second] = [
-      { text: below, to: above ? 0.3 : 0.22 },
-      { text: above, to: -0.44 },
-    ]
-      .filter((it) => it.text !== '')
-      .sort((a, b) => scriptWidth(a.text) - scriptWidth(b.text));
-    return (
+    // The exponent goes back over the index. What follows must pass the wider one of them.
+    const [low, high] = [0.7 * scriptWidth(below), 0.7 * scriptWidth(above)];
+    const symbol =
       span(base, italic, 0) +
-      (first ? span(first.text, small, first.to) : '') +
-      (second ? span(second.text, small, second.to, 0.7 * scriptWidth(first!.text)) : '')
-    );
+      (below && span(below, small, above ? 0.3 : 0.22)) +
+      (above && span(above, small, -0.44, low));
+    ahead = above ? Math.max(0, low - high) : 0;
+    return symbol;
   });
   return parts.join('');
 }

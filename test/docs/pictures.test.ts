@@ -8,6 +8,11 @@ const PICTURES = fileURLToPath(new URL('../../docs/pictures/', import.meta.url))
 test.each([
   ['chain.svg', 'draw -n 3 -f 1 --strip 0..5 --width 420 --format svg'],
   ['slides-n4.svg', 'draw -n 4 -f 1 --strip 0..7 --width 560 --format svg'],
+  [
+    'neighbours.svg',
+    'draw examples/slides/general.chain --link 3 --format svg ' +
+      "--process-names 'p_0,…,p_{i-1},p_i,p_{i+1},…,p_{n-1}'",
+  ],
   ['omissions.svg', "draw '0120 p0!1-p3' '0120 p3?1-p0' --format svg"],
   ['generals.svg', 'draw -n 2 -f 1 -r 1 --failures message-loss --width 700 --format svg'],
   ['lost-messages.svg', 'draw -n 3 -f 2 -r 1 --failures message-loss --strip 0..5 --format svg'],

@@ -21,6 +21,7 @@ const anyName = fc.oneof(
     .array(
       fc.constantFrom(
         ...HOSTILE.split(' '),
+        ...['p', 'α', '_{', '^{', '_i', 'n-1}'],
         '</text>',
         '<!--',
         ']]>',
@@ -71,7 +72,6 @@ law([anyName])(
       'desc',
       'style',
       'defs',
-      'marker',
       'g',
       'use',
       'rect',

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { frames } from '../../src/draw/frames.js';
 import { layOutPicture } from '../../src/draw/lay-out-picture.js';
 import { overview } from '../../src/draw/overview.js';
+import { outlineSlides, pictureSlides } from '../../src/draw/slides.js';
 import { tikz } from '../../src/draw/tikz.js';
 import { latex } from '../../src/exercises/latex.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
@@ -14,6 +14,14 @@ import { renderOutline, renderPicture } from '../../src/present/pictures/render.
 import { parseWidth } from '../../src/present/pictures/width.js';
 import { tool } from '../tool.js';
 import { HOSTILE, OUTLINES, PICTURES } from './examples.js';
+
+/** The ratio of a slide and its width. Only CI tries both. */
+const SHAPES = (
+  [
+    ['43', 409],
+    ['169', 530],
+  ] as const
+).slice(0, process.env['CI'] ? 2 : 1);
 
 const figures = [
   ...Object.entries(PICTURES).map(([name, picture]) => [name, layOutPicture(picture)] as const),
@@ -98,22 +106,30 @@ test('every picture fits on a letter page of an article, also at half and at twi
   expect(log).not.toMatch(/Overfull|Missing character|undefined/);
 });
 
-test('every picture fits on the slides of beamer, one for each of its steps', {
-  timeout: 120_000,
-}, (context) => {
-  const pdflatex = tool('LaTeX', context);
-  const pictures = Object.values(PICTURES);
-  const log = logOf(pdflatex, [
-    '\\documentclass{beamer}\\usepackage{tikz}\\usetikzlibrary{arrows.meta}',
-    '\\begin{document}',
-    ...pictures.map((picture) => renderPicture(picture, { format: 'beamer' })),
-    ...Object.values(OUTLINES).map((it) => renderOutline(it, { format: 'beamer' })),
-    '\\end{document}',
-  ]);
-  const slides = pictures.reduce((sum, picture) => sum + frames(picture).length, 0);
-  expect(log).toContain(`(${slides + Object.keys(OUTLINES).length} pages`);
-  expect(log).not.toMatch(/Overfull|Missing character|Undefined/);
-});
+test.for(SHAPES)(
+  'every picture fits on the slides of beamer in the ratio %s',
+  {
+    timeout: 120_000,
+  },
+  ([ratio, width], context) => {
+    const pdflatex = tool('LaTeX', context);
+    const pictures = Object.values(PICTURES);
+    const log = logOf(pdflatex, [
+      `\\documentclass[aspectratio=${ratio}]{beamer}\\usepackage{tikz}\\usetikzlibrary{arrows.meta}`,
+      '\\begin{document}',
+      ...pictures.map((picture) => renderPicture(picture, { format: 'beamer' })),
+      ...Object.values(OUTLINES).map((it) => renderOutline(it, { format: 'beamer' })),
+      '\\end{document}',
+    ]);
+    const room = { width, height: 273 };
+    const slides = [
+      ...pictures.flatMap((it) => pictureSlides(it, room)),
+      ...Object.values(OUTLINES).flatMap((it) => outlineSlides(it, room)),
+    ];
+    expect(log).toContain(`(${slides.length} pages`);
+    expect(log).not.toMatch(/Overfull|Missing character|Undefined/);
+  },
+);
 
 /** What TeX says about a document. */
 function logOf(pdflatex: string, lines: readonly string[]): string {

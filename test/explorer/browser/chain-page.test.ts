@@ -414,7 +414,7 @@ describe('the page of an algorithm', () => {
     await page.getByRole('button', { name: 'Tipping point' }).click();
     expect(await visit.title()).toBe('Link 126');
     // Four inputs and two decisions in each execution.
-    expect(await page.locator('.link-view rect:is(.value, .one)').count()).toBe(12);
+    expect(await page.locator('.pair rect:is(.value, .one)').count()).toBe(12);
     await page.getByRole('tab', { name: 'Counterexample' }).click();
     expect(await visit.text('.counterexample .fault')).toMatch(
       /decides 0 and .* decides 1, and both are correct/,

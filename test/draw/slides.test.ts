@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import type { Item, SimpleItem } from '../../src/draw/figure.js';
+import { frames } from '../../src/draw/frames.js';
+import { pictureSlides } from '../../src/draw/slides.js';
+import { tex } from '../../src/draw/tex.js';
+import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
+import { textbook } from '../../src/lower-bound/chain/textbook.js';
+import { chainPicture } from '../../src/present/pictures/chain-picture.js';
+import { runToEnd } from '../../src/work.js';
+import { sameview } from '../cli/sameview.js';
+import { PICTURES } from './examples.js';
+
+const stripOf = (n: number, f: number) =>
+  runToEnd(chainPicture(excerpt(textbook({ n, f, rounds: f }), 2n, 5n), 'strip'));
+
+const flat = (it: Item): SimpleItem[] => (it.kind === 'group' ? it.items.flatMap(flat) : [it]);
+
+test.each([409, 530])(
+  'on a slide of %d units, pictures fit with text of 11 units or more',
+  (width) => {
+    const strips = [stripOf(3, 1), stripOf(5, 3), stripOf(10, 7), stripOf(20, 9)];
+    for (const picture of [...Object.values(PICTURES), ...strips])
+      for (const figure of pictureSlides(picture, { width, height: 273 })) {
+        const sizes = figure.items
+          .flatMap(flat)
+          .flatMap((it) => (it.kind === 'text' ? [it.size] : []));
+        expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
+        expect(Math.max(figure.width / width, figure.height / 273), picture.title).toBeLessThan(
+          1.001,
+        );
+      }
+  },
+);
+
+test('the slide of each link lights the view of its witness in both executions', () => {
+  const lit = frames(stripOf(4, 1)).map(({ cells }) =>
+    cells.map(({ diagram }) => diagram.rows.findIndex((it) => it.lit === 'end')).join(),
+  );
+  expect(lit).toEqual(['2,2', '1,1', '2,2']);
+});
+
+test.each([
+  ['p_{i-1}', '$p_{i-1}$'],
+  ['α^{i+1}_j', '$\\alpha_{j}^{i+1}$'],
+  ['~p_0 ~p_i', '$\\sim_{p_{0}}$ $\\sim$$p_{i}$'],
+  ['a_name is_a_b x_1_y', 'a\\_name is\\_a\\_b x\\_1\\_y'],
+  ['p_{\\bye}', 'p\\_\\{\\textbackslash{}bye\\}'],
+])('the name %s is set as %s', (name, set) => {
+  expect(tex(name)).toBe(set);
+});
+
+test.each(['chain', 'json', 'ndjson'])('the names in a %s file become titles', async (format) => {
+  const { stdout: stdin } = await sameview(`generate -n 3 -f 1 --format ${format}`);
+  expect((await sameview('draw - --link 2', { stdin })).stdout).toContain('α_1^0 ~p2 α_2^0');
+});
+
+test('a comment names an execution, with processes as its writer counts them', async () => {
+  const { stdout } = await sameview(['draw', '000 p1@1 # no p1@9!', '--first', '1']);
+  expect(stdout).toMatch(/^ *no p1@9!\n *round 1\np1 /);
+});
+
+test('≈ is drawn only if every link between the ends holds', async () => {
+  const ends = (witness: string) =>
+    sameview('draw - --ends', {
+      stdin: `sameview/chain 1\nn=3 f=1 rounds=1\n000\n~${witness} 000 p0@1-p2\n~p2 000 p0@1\n`,
+    });
+  expect((await ends('p1')).stdout).toContain('≈');
+  expect(await ends('p2')).toMatchObject({
+    stdout: '',
+    stderr: expect.stringContaining('link 1 does not hold'),
+  });
+});
