@@ -127,7 +127,7 @@ export class Geometry {
     // A message that its receiver omits has come all the way.
     if (arrow.omitted === 'receive') return before(3 * cross);
     if (arrow.omitted === 'send') return along(from, to, 0.3);
-    return along(from, to, arrow.reach ?? (arrow.to.side === 'end' ? 0.42 : 0.8));
+    return along(from, to, arrow.reach ?? (arrow.to.side === 'end' ? 0.64 : 0.8));
   }
 
   /** A crash stands after the messages that the process still sends. */

@@ -24,7 +24,8 @@ function scripts(bare: string): string {
  */
 const SYMBOL = new RegExp(
   '(?<![\\p{L}\\p{N}])([~≁]?)' +
-    `([α-ωΑ-Ω]${scripts('[0-9A-Za-z]+')}?|(?<!_)[A-Za-z]${scripts('[0-9]+|[A-Za-z]')}(?!_)|p[0-9]+)` +
+    `([α-ωΑ-Ω]${scripts('[0-9A-Za-z]+')}?|` +
+    `(?<!_)[A-Za-z]${scripts('[0-9]+|[A-Za-z]')}(?!_)|p[0-9]+)` +
     '(?![\\p{L}\\p{N}])',
   'gu',
 );

@@ -11,7 +11,7 @@ export interface Room {
 /** The least and the greatest height of a row, and width of a round or an event. */
 export type StretchLimits = Readonly<Record<'row' | 'column', readonly [number, number]>>;
 
-/** The metrics with which a diagram fills a room, as far as the limits allow. Text keeps its size. */
+/** The metrics with which a diagram fills a room, as far as the limits allow. */
 export function stretched(
   diagram: Diagram,
   base: Metrics,

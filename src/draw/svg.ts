@@ -220,7 +220,8 @@ function spans(label: string, size: number): string {
     if (part.kind === 'plain') return span(part.text, '', 0);
     const { base, below, above } = part;
     const italic = ' font-style="italic"';
-    const small = ` font-size="${decimal(0.75 * size)}"${/[a-z]/.test(below + above) ? italic : ''}`;
+    const slant = /[a-z]/.test(below + above) ? italic : '';
+    const small = ` font-size="${decimal(0.75 * size)}"${slant}`;
     // The exponent goes back over the index. What follows must pass the wider one of them.
     const [low, high] = [0.7 * scriptWidth(below), 0.7 * scriptWidth(above)];
     const symbol =

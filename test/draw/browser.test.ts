@@ -142,7 +142,7 @@ test('no text leaves the frame in the pictures of worksheets, for 3 to 8 process
   }
 });
 
-test('a picture is light, unless it is asked to be dark or to follow the screen', async (context) => {
+test('a picture is light, or on request dark or like the screen', async (context) => {
   const coloursIn = async (
     colorScheme: 'light' | 'dark',
     theme?: 'auto' | 'dark',

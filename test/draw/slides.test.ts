@@ -50,7 +50,7 @@ test.each([
 });
 
 test.each(['chain', 'json', 'ndjson'])('the names in a %s file become titles', async (format) => {
-  const { stdout: stdin } = await sameview(`generate -n 3 -f 1 --format ${format}`);
+  const { stdout: stdin } = await sameview(`generate -n 3 -f 1 --names --format ${format}`);
   expect((await sameview('draw - --link 2', { stdin })).stdout).toContain('α_1^0 ~p2 α_2^0');
 });
 

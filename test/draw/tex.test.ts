@@ -115,7 +115,8 @@ test.for(SHAPES)(
     const pdflatex = tool('LaTeX', context);
     const pictures = Object.values(PICTURES);
     const log = logOf(pdflatex, [
-      `\\documentclass[aspectratio=${ratio}]{beamer}\\usepackage{tikz}\\usetikzlibrary{arrows.meta}`,
+      `\\documentclass[aspectratio=${ratio}]{beamer}`,
+      '\\usepackage{tikz}\\usetikzlibrary{arrows.meta}',
       '\\begin{document}',
       ...pictures.map((picture) => renderPicture(picture, { format: 'beamer' })),
       ...Object.values(OUTLINES).map((it) => renderOutline(it, { format: 'beamer' })),

@@ -88,7 +88,7 @@ function renderRing(original: Ring, how: Rendering): string {
     : renderFigure((width) => ringFigure(ring, width), how);
 }
 
-/** The text of a table has 12 units, so it still has 8 points if the table is this much too wide. */
+/** A table that is this much wider than a slide still has text of 8 points on it. */
 const SLOTS_WIDER = 1.1;
 
 function renderSlots(original: SlotTables, how: Rendering): string {
