@@ -17,7 +17,7 @@ const NAMES = {
   text: ['event', 'text', 'message', 'msg', 'action', 'type', 'name'],
 } as const;
 
-/** A JSON object for each event, with a field for each part: on a line, on several, or in a list. */
+/** A JSON object with a field for each part of an event: on one line, on several, or in a list. */
 export const jsonLines: Layout = { title: 'a JSON object per event', events };
 
 function* events(whole: string, { start, end }: Span): Generator<WrittenEvent> {
