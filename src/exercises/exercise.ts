@@ -1,28 +1,30 @@
 import type { Picture } from '../draw/picture.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import type { ChainDemands } from '../lower-bound/chain/demands.js';
-import { type Naming, renameProcesses } from '../present/pictures/naming.js';
 import type { Random } from '../random.js';
+import type { Disguise } from './disguise.js';
+import type { Question } from './question.js';
+import type { SheetTexts } from './texts/en.js';
 
-/** How large the exercises are: how many links, messages or slots they have. */
+/** How large the exercises are, and how much help they give. */
 export const DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
 export type Difficulty = (typeof DIFFICULTIES)[number];
 
 /** What an exercise is drawn from. */
-interface ExerciseSource {
+export interface ExerciseSource {
   readonly chain: Chain;
+  /**
+   * The exercises of a sheet share it. An exercise that draws other numbers from it changes the
+   * sheets that were handed out: see `FIRST_EDITION`.
+   */
   readonly random: Random;
   readonly difficulty: Difficulty;
+  readonly texts: SheetTexts;
+  readonly disguise: Disguise;
 }
 
 /** Makes an exercise; undefined if the chain has no place for one of this kind. */
 export type MakeExercise = (source: ExerciseSource) => Exercise | undefined;
-
-/** A question with a short answer, which a program can compare; any of `answers` is right. */
-export interface Question {
-  readonly text: string;
-  readonly answers: readonly string[];
-}
 
 /** A chain in its text format, to be filled in, and as `sameview check` accepts it. */
 interface ChainForm {
@@ -31,12 +33,19 @@ interface ChainForm {
   readonly solution: string;
   /** What the task asks of an answer, as `grade` demands it. */
   readonly demands: ChainDemands;
+  /** True if each link is the student's own work, and so can earn a share of the points. */
+  readonly isDivisible?: boolean;
 }
 
-/** A task with its solution. Most are solved on paper, those with a `chain` also in a file. */
+/** A task with its solution. Students hand in its `chain`, or else answers to its questions. */
 export interface Exercise {
+  /** What is given, in no language. Two exercises of one kind differ if this does. */
+  readonly given: string;
   readonly title: string;
   readonly task: string;
+  /** The task where only the questions can be answered; default: `task`. */
+  readonly quizTask?: string | undefined;
+  /** Pictures are getters: grading makes the sheets of a whole class, and draws none. */
   readonly asked?: Picture | undefined;
   readonly solved?: Picture | undefined;
   /** Rows of cells; the first row is the head. */
@@ -49,41 +58,12 @@ export interface Exercise {
   readonly answer: string;
 }
 
-/** Whether an answer is right. The order of a list, blanks and capital letters do not matter. */
-export function isRight({ answers }: Question, answer: string): boolean {
-  const given = normalized(answer);
-  return answers.some((right) => normalized(right) === given);
-}
-
-function normalized(answer: string): string {
-  const parts = answer
-    .toLowerCase()
-    .replace(/\band\b/g, ',')
-    .split(/[\s,]+/);
-  return parts.filter(Boolean).sort().join(' ');
-}
-
-/** The questions with their answers, as a sentence. */
-export function answersOf(questions: readonly Question[]): string {
-  return questions.map(({ text, answers }) => `${text} ${answers.join(' or ')}.`).join(' ');
-}
-
 /** One of three sizes. */
 export function sizeFor<T>(difficulty: Difficulty, sizes: readonly [T, T, T]): T {
   return sizes[DIFFICULTIES.indexOf(difficulty)]!;
 }
 
-/** The words of an exercise with other names for the processes. Its files keep the notation. */
-export function renameExercise(exercise: Exercise, naming: Naming | undefined): Exercise {
-  if (naming === undefined) return exercise;
-  const renamed = (text: string) => renameProcesses(text, naming);
-  return {
-    ...exercise,
-    task: renamed(exercise.task),
-    answer: renamed(exercise.answer),
-    questions: exercise.questions.map(({ text, answers }) => ({
-      text: renamed(text),
-      answers: answers.map(renamed),
-    })),
-  };
+/** True if an answer has several links or lines that can be right by themselves. */
+export function isDivisible({ chain, questions }: Exercise): boolean {
+  return chain ? chain.isDivisible === true : questions.length > 1;
 }

@@ -2,7 +2,7 @@ import { labelParts } from '../draw/label.js';
 import { renderPicture } from '../present/pictures/render.js';
 import { escapeXml } from '../words/xml.js';
 import { partsOf, type SheetPart } from './sheet-part.js';
-import { preface, type SheetStyle, sheetTitle } from './sheet-text.js';
+import { frameOf, type PictureWords, pictureWords, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
 /** The text of a page is this wide, in points: it fits on A4 and on letter paper. */
@@ -13,44 +13,66 @@ const STYLE = (paper: string) => `
 @page { size: ${paper}; margin: 18mm 18mm 16mm }
 :root { color-scheme: light }
 body { max-width: 174mm; margin: auto; color: #000; background: #fff; font: 10.5pt/1.4 serif }
-section { break-inside: avoid; margin-top: 1.6em }
+section { break-inside: avoid; margin-top: 0.6em }
 h1 { font-size: 17pt } h2 { font-size: 12.5pt; margin-bottom: 0.3em }
 svg { display: block; max-width: 100%; max-height: 150mm; height: auto; margin: 0.8em auto }
 table { border-collapse: collapse; margin: 0.8em auto }
 th, td { border-bottom: 1px solid #999; padding: 0.2em 0.9em; text-align: left }
 pre { padding: 0.5em 0.8em; border: 1px solid #999; font-size: 9pt; white-space: pre-wrap }
 sub, sup { line-height: 0; font-size: 75% }
-.line { display: flex; gap: 0.6em; margin-top: 1em }
+.line { display: flex; gap: 0.6em; margin-top: 1em; min-height: 1em }
 .line::after { content: ""; flex: 1; min-width: 4cm; border-bottom: 1px solid #000 }
-.name::after { max-width: 9cm }
+.row { display: flex; gap: 2em; justify-content: space-between; align-items: baseline }
+.row .line { flex: 1 } .row p { margin: 0.3em 0 }
+header { border-bottom: 1px solid #000; padding-bottom: 0.6em }
+article + article { break-before: page }
+footer { break-before: avoid; font-style: italic }
 `;
 
-/** A worksheet as one page of HTML, which needs no other file. */
-export function html(sheet: Worksheet, style: SheetStyle): string {
-  const title = escapeXml(sheetTitle(sheet, style.isSolved));
+/** Worksheets as one document of HTML, which needs no other file. Each begins a page. */
+export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle): string {
+  const all = [sheets].flat();
+  const title = escapeXml(frameOf(all[0]!, style).title);
   return [
     '<!doctype html>',
-    '<html lang="en"><head><meta charset="utf-8">',
+    `<html lang="${all[0]!.texts.language}"><head><meta charset="utf-8">`,
     `<title>${title}</title><style>${STYLE(style.paper)}</style></head><body>`,
-    `<h1>${title}</h1>`,
-    ...(style.isSolved ? [] : ['<p class="line name">Name:</p>']),
-    ...preface(sheet, style.naming).map(paragraph),
-    ...partsOf(sheet, style).map((part) => partText(part, style)),
-    ...(style.hidesSeed ? [] : [`<p><em>Sheet ${sheet.seed}.</em></p>`]),
+    ...all.flatMap((sheet) => sheetLines(sheet, style)),
     '</body></html>',
     '',
   ].join('\n');
 }
 
+function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
+  const { title, facts, fields, preface, foot } = frameOf(sheet, style);
+  const filled = fields.map(([name, value]) =>
+    value === undefined
+      ? `<p class="line">${name}:</p>`
+      : `<p>${name}: <b>${escapeXml(value)}</b></p>`,
+  );
+  return [
+    `<article><header><h1>${escapeXml(title)}</h1>`,
+    `<p>${escapeXml(facts)}</p>`,
+    `<div class="row">${filled.join('')}</div></header>`,
+    ...preface.map(paragraph),
+    ...partsOf(sheet, style).map((part) => partText(part, pictureWords(sheet, style))),
+    `<footer>${foot}</footer></article>`,
+  ];
+}
+
 function partText(
-  { heading, task, picture, table, lines, words, file }: SheetPart,
-  { naming }: SheetStyle,
+  { heading, margin, task, picture, table, lines, words, file }: SheetPart,
+  inPictures: PictureWords,
 ): string {
   const width = { kind: 'length', points: WIDTH } as const;
+  // Few diagrams are laid out large. A little smaller, two exercises fit on a page.
+  const scale = picture && picture.cells.length < 4 ? 0.72 : 1;
   return [
-    `<section><h2>${label(heading)}</h2>`,
+    `<section><div class="row"><h2>${label(heading)}</h2><p>${escapeXml(margin)}</p></div>`,
     paragraph(task),
-    ...(picture === undefined ? [] : [renderPicture(picture, { format: 'svg', width, naming })]),
+    ...(picture === undefined
+      ? []
+      : [renderPicture(picture, { format: 'svg', width, scale, ...inPictures })]),
     ...(table.length === 0 ? [] : [tableText(table)]),
     ...lines.map((line) => `<p class="line"><span>${label(line)}</span></p>`),
     ...(words === '' ? [] : [paragraph(words)]),
@@ -59,12 +81,12 @@ function partText(
   ].join('\n');
 }
 
-function paragraph(text: string): string {
+export function paragraph(text: string): string {
   return `<p>${label(text)}</p>`;
 }
 
 /** Text in which names such as α_1^0 and p2 have an index and an exponent. */
-function label(text: string): string {
+export function label(text: string): string {
   return labelParts(text)
     .map((part) => {
       if (part.kind === 'plain') return escapeXml(part.text);
@@ -75,13 +97,13 @@ function label(text: string): string {
     .join('');
 }
 
-function tableText([head = [], ...rows]: SheetPart['table']): string {
+export function tableText([head = [], ...rows]: SheetPart['table']): string {
   const row = (cells: readonly string[], tag: string) =>
     `<tr>${cells.map((cell) => `<${tag}>${escapeXml(cell)}</${tag}>`).join('')}</tr>`;
   return `<table>${row(head, 'th')}${rows.map((cells) => row(cells, 'td')).join('')}</table>`;
 }
 
 /** Each line by itself, because the escape makes line ends visible. */
-function preformatted(text: string): string {
+export function preformatted(text: string): string {
   return `<pre>${text.trimEnd().split('\n').map(escapeXml).join('\n')}</pre>`;
 }

@@ -3,19 +3,19 @@ import type { Execution } from '../kernel/model/execution.js';
 import { type Chain, Walk } from '../lower-bound/chain/chain.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import { excerpt } from '../lower-bound/chain/excerpt.js';
-import { shownSteps } from '../present/pictures/chain-picture.js';
-import { chainFile, question, renamed, sameEnds } from './chain-steps.js';
+import { chainFile, executionsOf, question, renamed, sameEnds, shown } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
 /** The last links to an execution α^i, which has no failures: continue the chain up to there. */
-export const lastLinks: MakeExercise = ({ chain, random, difficulty }) => {
+export const lastLinks: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const links = sizeFor(difficulty, [2n, 3n, 4n]);
   const end = random.pick(quietPlaces(chain).filter((at) => at >= links));
   if (end === undefined) return undefined;
   const { model, steps: found } = excerpt(chain, end - links, end);
   const name = `α^${found.at(-1)!.execution.inputs.filter((input) => input === 1).length}`;
-  const steps = renamed(found).map((it, i) => (i === found.length - 1 ? { ...it, name } : it));
-  const shown = shownSteps({ model, steps }, 'strip');
+  const steps = renamed(disguise(found, true)).map((it, i) =>
+    i === found.length - 1 ? { ...it, name } : it,
+  );
   const solution = chainFile(model, steps);
   const rows = solution.trimEnd().split('\n');
   const blanks = steps.slice(1, -1).map(() => '~p? ?');
@@ -26,19 +26,23 @@ export const lastLinks: MakeExercise = ({ chain, random, difficulty }) => {
     '',
   ];
   return {
-    title: `Continue to ${name}`,
-    task:
-      `Continue the chain from ${steps[0]!.name} to ${name}, in which nobody crashes, with ` +
-      `${links} links or more. Draw the executions in between, and name the witnesses.`,
-    asked: question(shown, ...steps.slice(1, -1).map((_, i) => i + 1)),
-    solved: strip(shown),
+    given: executionsOf([steps[0]!, steps.at(-1)!]),
+    title: texts.continue.title(name),
+    task: texts.continue.task(name, Number(links)),
+    get asked() {
+      return question(shown(model, steps), ...blanks.map((_, i) => i + 1));
+    },
+    get solved() {
+      return strip(shown(model, steps));
+    },
     questions: [],
     chain: {
       form: form.join('\n'),
       solution,
+      isDivisible: true,
       demands: { ...sameEnds(model, steps), links: Number(links) },
     },
-    answer: 'For instance this one.',
+    answer: texts.example,
   };
 };
 

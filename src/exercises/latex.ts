@@ -1,42 +1,56 @@
 import { tex } from '../draw/tex.js';
 import { renderPicture } from '../present/pictures/render.js';
 import { partsOf, type SheetPart } from './sheet-part.js';
-import { preface, type SheetStyle, sheetTitle } from './sheet-text.js';
+import { frameOf, type PictureWords, pictureWords, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
 /** The text of a page is this wide, in points: it fits on A4 and on letter paper. */
 const WIDTH = 450;
 
-/** A worksheet as a LaTeX document, which compiles with texlive-pictures and texlive-latex-base. */
-export function latex(sheet: Worksheet, style: SheetStyle): string {
-  const { paper, isSolved, hidesSeed } = style;
+/** Worksheets as one LaTeX document. It needs texlive-pictures and texlive-latex-base. */
+export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyle): string {
+  const { paper } = style;
   return [
     `\\documentclass[${paper}paper]{article}`,
     `\\usepackage[${paper}paper,textwidth=${WIDTH}pt,textheight=245mm]{geometry}`,
     '\\usepackage{tikz}',
     '\\usetikzlibrary{arrows.meta}',
-    '\\setlength{\\parindent}{0pt}\\setlength{\\parskip}{1ex}\\raggedbottom',
+    '\\setlength{\\parindent}{0pt}\\setlength{\\parskip}{1ex}\\raggedbottom\\sloppy',
     '\\begin{document}',
-    `\\section*{${tex(sheetTitle(sheet, isSolved))}}`,
-    ...(isSolved ? [] : ['Name: \\hrulefill\\ Date: \\rule{3cm}{0.4pt}\n']),
-    ...preface(sheet, style.naming).map((paragraph) => `${tex(paragraph)}\n`),
-    '\\bigskip',
-    ...partsOf(sheet, style).map((part) => partText(part, style)),
-    ...(hidesSeed ? [] : [`\\emph{Sheet ${sheet.seed}.}`]),
+    ...[sheets].flat().flatMap((sheet) => sheetLines(sheet, style)),
     '\\end{document}',
     '',
   ].join('\n');
 }
 
+function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
+  const { title, facts, fields, preface, foot } = frameOf(sheet, style);
+  const filled = fields.map(
+    ([name, value]) =>
+      `${tex(name)}: ${value === undefined ? '\\hrulefill' : `\\textbf{${tex(value)}}`}`,
+  );
+  return [
+    '\\clearpage\\setcounter{page}{1}',
+    `\\section*{${tex(title)}}`,
+    `${tex(facts)}\n`,
+    `${filled.join('\\qquad ')}\n`,
+    ...preface.map((paragraph) => `${tex(paragraph)}\n`),
+    '\\bigskip',
+    ...partsOf(sheet, style).map((part) => partText(part, pictureWords(sheet, style))),
+    `\\emph{${tex(foot)}}`,
+  ];
+}
+
 /** An exercise in a box, which is never broken between two pages. */
-function partText(part: SheetPart, { naming }: SheetStyle): string {
-  const { heading, task, picture, table, lines, words, file } = part;
+function partText(part: SheetPart, inPictures: PictureWords): string {
+  const { heading, margin, task, picture, table, lines, words, file } = part;
   const width = { kind: 'length', points: WIDTH } as const;
   const drawn =
-    picture && renderPicture(picture, { format: 'tikz', width, naming, height: heightLeft(part) });
+    picture &&
+    renderPicture(picture, { format: 'tikz', width, ...inPictures, height: heightLeft(part) });
   return [
     '\\par\\noindent\\begin{minipage}{\\textwidth}\\setlength{\\parskip}{1ex}',
-    `\\subsection*{${tex(heading)}}`,
+    `\\subsection*{${tex(heading)}\\hfill{\\normalfont\\small ${tex(margin)}}}`,
     `${tex(task)}\n`,
     ...(drawn === undefined ? [] : [`\\begin{center}\n${drawn}\\end{center}`]),
     ...(table.length === 0 ? [] : [tableText(table)]),
@@ -50,7 +64,7 @@ function partText(part: SheetPart, { naming }: SheetStyle): string {
 /** What the rest of an exercise leaves of a page for its picture, in points. */
 function heightLeft({ table, lines, file = '' }: SheetPart): number {
   const fileLines = file === '' ? 0 : file.split('\n').length + 1;
-  return 540 - 24 * lines.length - 13 * table.length - 12 * fileLines;
+  return 510 - 24 * lines.length - 13 * table.length - 12 * fileLines;
 }
 
 function tableText([head = [], ...rows]: SheetPart['table']): string {

@@ -2,8 +2,10 @@ import type { Picture } from '../draw/picture.js';
 import type { Naming } from '../present/pictures/naming.js';
 import { escapeMarkdown } from '../words/markdown.js';
 import { partsOf, type SheetPart } from './sheet-part.js';
-import { preface, type SheetStyle, sheetTitle } from './sheet-text.js';
+import { frameOf, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
+
+const BLANK = '____________________';
 
 /** A worksheet as Markdown; `show` embeds the picture of an exercise (from 1). */
 export function markdown(
@@ -13,12 +15,14 @@ export function markdown(
 ): string {
   const naming = style.naming && escapeNames(style.naming);
   const parts = partsOf(sheet, { ...style, naming }).map((part, i) => partText(part, i + 1, show));
+  const { title, facts, fields, preface, foot } = frameOf(sheet, { ...style, naming });
   const paragraphs = [
-    `# ${sheetTitle(sheet, style.isSolved)}`,
-    ...(style.isSolved ? [] : ['Name: ____________________']),
-    ...preface(sheet, naming),
+    `# ${escapeMarkdown(title)}`,
+    escapeMarkdown(facts),
+    ...fields.map(([name, value]) => `${name}: ${value ? escapeMarkdown(value) : BLANK}`),
+    ...preface,
     ...parts,
-    ...(style.hidesSeed ? [] : [`_Sheet ${sheet.seed}._`]),
+    ...(foot === '' ? [] : [`_${foot}_`]),
   ];
   return `${paragraphs.join('\n\n')}\n`;
 }
@@ -29,16 +33,16 @@ function escapeNames({ processes, values, first }: Naming): Naming {
 }
 
 function partText(
-  { heading, task, picture, table, lines, words, file }: SheetPart,
+  { heading, margin, task, picture, table, lines, words, file }: SheetPart,
   number: number,
   show: (picture: Picture, exercise: number) => string,
 ): string {
   return [
-    `## ${heading}`,
+    `## ${heading} (${escapeMarkdown(margin)})`,
     task,
     ...(picture === undefined ? [] : [show(picture, number)]),
     ...(table.length === 0 ? [] : [tableText(table)]),
-    ...lines.map((line) => `${line} ____________________`),
+    ...lines.map((line) => `${line} ${BLANK}`),
     ...(words === '' ? [] : [words]),
     ...(file === undefined ? [] : [fenced(file)]),
   ].join('\n\n');

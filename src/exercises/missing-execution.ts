@@ -3,32 +3,48 @@ import { type Chain, Walk } from '../lower-bound/chain/chain.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
-import { shownSteps } from '../present/pictures/chain-picture.js';
 import type { Random } from '../random.js';
-import { chainFile, question, renamed, sameEnds, witnesses } from './chain-steps.js';
-import type { MakeExercise } from './exercise.js';
+import {
+  chainFile,
+  executionsOf,
+  question,
+  renamed,
+  sameEnds,
+  shown,
+  witnesses,
+} from './chain-steps.js';
+import { type MakeExercise, sizeFor } from './exercise.js';
 
 /** Two executions that are not similar, but both are similar to one in between: which one? */
-export const missingExecution: MakeExercise = ({ chain, random }) => {
+export const missingExecution: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const { model } = chain;
-  const steps = renamed(bridge(chain, random));
+  const steps = renamed(disguise(bridge(chain, random)));
   const [first, middle, last] = steps;
-  const shown = shownSteps({ model, steps }, 'strip');
   const ends = chainFile(model, [first!, { ...last!, witness: undefined }]);
+  const { title, task, help, answer } = texts.missing;
+  const more = sizeFor(difficulty, [
+    [help(`p${middle!.witness}`, `p${last!.witness}`)],
+    [],
+    [texts.undrawn],
+  ]);
   return {
-    title: 'What is missing?',
-    task:
-      'No process that is correct in both sees the same in the first execution and in the ' +
-      'last. Find one in between that is similar to both, draw it, and name the witnesses.',
-    asked: question(shown, 1),
-    solved: strip(shown),
+    given: executionsOf([first!, last!]),
+    title,
+    task: [task, ...more].join(' '),
+    get asked() {
+      return question(shown(model, steps), ...sizeFor(difficulty, [[1], [1], [0, 1, 2]]));
+    },
+    get solved() {
+      return strip(shown(model, steps));
+    },
     questions: [],
     chain: {
       form: ends.replace(/^~ /m, '~p? ?\n~p? '),
       solution: chainFile(model, steps),
+      isDivisible: true,
       demands: { ...sameEnds(model, steps), mostLinks: 2 },
     },
-    answer: `For instance ${formatExecution(middle!.execution)}.`,
+    answer: answer(formatExecution(middle!.execution)),
   };
 };
 

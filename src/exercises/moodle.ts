@@ -1,65 +1,107 @@
 import { bytesOf } from '../input/utf8.js';
 import { renderPicture } from '../present/pictures/render.js';
 import { escapeXml } from '../words/xml.js';
-import { type Exercise, type Question, renameExercise } from './exercise.js';
-import { preface, type SheetStyle } from './sheet-text.js';
+import { label, paragraph, preformatted, tableText } from './html.js';
+import { choiceWord, type Question } from './question.js';
+import { checkDigits } from './salted-seed.js';
+import { namesInFiles } from './sheet-part.js';
+import { pictureWords, preface, type SheetStyle, sheetTitle, withNames } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
 /**
- * A worksheet as Moodle XML, to be imported into a question bank. Moodle grades exercises with
- * short answers by itself; a chain is an essay, which `sameview check` can grade.
+ * Worksheets as Moodle XML, for a question bank. Moodle grades questions with short answers; a
+ * chain is an essay. The variants of an exercise share a category, from which a quiz can draw one.
  */
-export function moodle(sheet: Worksheet, style: SheetStyle): string {
-  const questions = sheet.exercises.map((exercise, i) =>
-    questionText(renameExercise(exercise, style.naming), i + 1, sheet, style),
-  );
-  return `<?xml version="1.0" encoding="UTF-8"?>\n<quiz>\n${questions.join('\n')}\n</quiz>\n`;
+export function moodle(sheets: Worksheet | readonly Worksheet[], style: SheetStyle): string {
+  const variants = [...new Map([sheets].flat().map((it) => [it.variant, it])).values()];
+  const first = variants[0]!;
+  const path = [style.course ?? 'sameview', sheetTitle(first)];
+  const questions = first.names.flatMap((name, i) => [
+    ...(variants.length > 1 ? [category([...path, `${i + 1}. ${name}`])] : []),
+    ...variants.map((sheet) => questionText(sheet, i, style)),
+  ]);
+  const head = '<?xml version="1.0" encoding="UTF-8"?>';
+  return [head, '<quiz>', category(path), ...questions, '</quiz>', ''].join('\n');
 }
 
-function questionText(
-  exercise: Exercise,
-  number: number,
-  sheet: Worksheet,
-  { naming }: SheetStyle,
-): string {
-  const { title, task, asked, table = [], questions, chain, answer } = exercise;
-  const [file, picture] = [`exercise-${number}.svg`, asked];
-  const body = [
-    ...[...preface(sheet, naming), task].map((it) => `<p>${escapeXml(it)}</p>`),
-    ...(picture ? [`<p><img src="@@PLUGINFILE@@/${file}" alt="${escapeXml(task)}"></p>`] : []),
-    ...(table.length > 0 ? [tableText(table)] : []),
-    ...questions.map((question) => `<p>${escapeXml(question.text)} ${gap(question)}</p>`),
+/** A slash in a name is doubled, and must not touch one between two names. */
+function category(names: readonly string[]): string {
+  const path = names.map((it) =>
+    escapeXml(it.replaceAll('/', '//').replace(/^(?=\/)|(?<=\/)$/g, ' ')),
+  );
+  const text = `<text>$course$/${path.join('/')}</text>`;
+  return `<question type="category"><category>${text}</category></question>`;
+}
+
+function questionText(sheet: Worksheet, index: number, style: SheetStyle): string {
+  const {
+    title,
+    task,
+    quizTask = task,
+    asked,
+    table,
+    questions,
+    chain,
+    answer,
+  } = sheet.exercises[index]!;
+  const named = withNames(style);
+  const essay = questions.length === 0 ? chain : undefined;
+  const id = checkDigits([sheet.variant, ...sheet.exercises.map((it) => it.given)].join(), 9);
+  const file = `exercise-${index + 1}-${id}.svg`;
+  const statement = [
+    ...[...preface(sheet, [sheet.names[index]!], style), named(quizTask)].map(paragraph),
+    ...(asked ? [`<p><img src="@@PLUGINFILE@@/${file}" alt="${escapeXml(title)}"></p>`] : []),
+    ...(table ? [tableText(table)] : []),
+    ...(essay ? [...namesInFiles(sheet, style).map(paragraph), preformatted(essay.form)] : []),
   ];
-  const drawn = picture && renderPicture(picture, { format: 'svg', naming });
-  const embedded = drawn
-    ? `<file name="${file}" path="/" encoding="base64">${base64(drawn)}</file>`
+  const word = (choice: string) => named(choiceWord(choice, sheet.texts));
+  const body = [
+    ...statement.map(withoutFields),
+    ...questions.map(
+      (it) => `<div>${withoutFields(label(named(it.text)))} ${field(it, word)}</div>`,
+    ),
+  ];
+  const svg = asked && renderPicture(asked, { format: 'svg', ...pictureWords(sheet, style) });
+  const picture = svg
+    ? `<file name="${file}" path="/" encoding="base64">${base64(svg)}</file>`
     : '';
-  const isGraded = questions.length > 0;
-  const template =
-    isGraded || !chain
-      ? ''
-      : `<responsetemplate format="plain_text">${cdata(chain.form)}</responsetemplate>`;
+  const solution = paragraph(named(answer)) + (essay ? preformatted(essay.solution) : '');
   return [
-    `<question type="${isGraded ? 'cloze' : 'essay'}">`,
-    `<name><text>${escapeXml(`${number}. ${title}`)}</text></name>`,
-    `<questiontext format="html">${cdata(body.join('\n'))}${embedded}</questiontext>`,
-    `<generalfeedback format="html">${cdata(`<p>${escapeXml(answer)}</p>`)}</generalfeedback>`,
-    ...(isGraded
-      ? []
-      : ['<defaultgrade>1</defaultgrade><responseformat>monospaced</responseformat>', template]),
+    `<question type="${essay ? 'essay' : 'cloze'}">`,
+    `<name><text>${escapeXml(`${index + 1}. ${title} (${id})`)}</text></name>`,
+    `<questiontext format="html">${cdata(body.join('\n'))}${picture}</questiontext>`,
+    `<generalfeedback format="html">${cdata(solution)}</generalfeedback>`,
+    ...(essay
+      ? [
+          `<defaultgrade>${sheet.points[index]}</defaultgrade>`,
+          '<responseformat>monospaced</responseformat>',
+          `<responsetemplate format="plain_text">${cdata(essay.form)}</responsetemplate>`,
+        ]
+      : []),
     '</question>',
   ].join('\n');
 }
 
-/** An embedded answer of Moodle, in which some characters have a meaning. */
-function gap({ answers }: Question): string {
-  const escaped = answers.map((answer) => `=${answer.replace(/[\\~=#{}"]/g, (it) => `\\${it}`)}`);
-  return `{1:SHORTANSWER:${escaped.join('~')}}`;
+/** A menu, or boxes to tick: neither spelling nor order can cost a point. */
+function field({ choices, answers, needsAll }: Question, word: (choice: string) => string): string {
+  const options = choices.map((it) => (answers.includes(it) ? '=' : '') + option(word(it)));
+  return `{1:${needsAll ? 'MULTIRESPONSE_H' : 'MULTICHOICE'}:${options.join('~')}}`;
 }
 
-function tableText(rows: readonly (readonly string[])[]): string {
-  const cells = rows.map((row) => row.map((cell) => `<td>${escapeXml(cell)}</td>`).join(''));
-  return `<table>${cells.map((row) => `<tr>${row}</tr>`).join('')}</table>`;
+/**
+ * An option is HTML, and Moodle knows only the escapes `\}` and `\#` in it. Other signs become
+ * character references, such as `&#126;` for `~`. Their `#` is escaped like any other: otherwise
+ * Moodle decodes them at the import, and `<b>` becomes markup.
+ */
+function option(text: string): string {
+  return escapeXml(text)
+    .replace(/[~=%\\{]/g, (it) => `&#${it.charCodeAt(0)};`)
+    .replace(/[}#]/g, '\\$&');
+}
+
+/** A brace in a name must not begin a field. */
+function withoutFields(html: string): string {
+  return html.replaceAll('{', '&#123;');
 }
 
 function cdata(text: string): string {

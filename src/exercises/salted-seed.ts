@@ -8,3 +8,8 @@ export function saltedSeed(seed: number, salt: string | undefined): number {
   if (salt === undefined) return seed;
   return createHash('sha256').update(`${seed} ${salt}`).digest().readInt32LE();
 }
+
+/** Some digits that tell a text from most others; at most 9. */
+export function checkDigits(text: string, length: number): string {
+  return String((saltedSeed(0, text) >>> 0) % 10 ** length).padStart(length, '0');
+}

@@ -1,11 +1,16 @@
 import type { Picture } from '../draw/picture.js';
-import { type Exercise, renameExercise } from './exercise.js';
-import { instructions, type SheetStyle } from './sheet-text.js';
+import { processName } from '../present/pictures/naming.js';
+import { visible } from '../words/visible.js';
+import { answerForm } from './answer-form.js';
+import { type Exercise, isDivisible } from './exercise.js';
+import { frameOf, type SheetStyle, withNames } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
 /** One exercise as it stands on a sheet, whatever the format. */
 export interface SheetPart {
   readonly heading: string;
+  /** Beside the heading: the points, and whose page this is. */
+  readonly margin: string;
   readonly task: string;
   readonly picture: Picture | undefined;
   readonly table: readonly (readonly string[])[];
@@ -22,23 +27,61 @@ export function partsOf(sheet: Worksheet, style: SheetStyle): readonly SheetPart
 }
 
 function partOf(
-  original: Exercise,
+  exercise: Exercise,
   number: number,
-  { model }: Worksheet,
-  { isSolved, naming }: SheetStyle,
+  sheet: Worksheet,
+  style: SheetStyle,
 ): SheetPart {
-  const exercise = renameExercise(original, naming);
-  const { chain } = exercise;
-  const emptyLines = Array.from({ length: exercise.room ?? 0 }, () => '');
-  const isOnPaper = chain === undefined && !isSolved;
-  const handIn = chain === undefined ? '' : instructions(number, naming, model.n);
+  const { texts, points, student, isPartial } = sheet;
+  const { isSolved } = style;
+  const named = withNames(style);
+  const isOnPaper = !hasForm(exercise, sheet);
+  const lines = [
+    ...(isOnPaper ? exercise.questions.map(({ text }) => named(text)) : []),
+    ...Array.from({ length: exercise.room ?? 0 }, () => ''),
+  ];
+  const handIn = [
+    ...(isPartial && isDivisible(exercise)
+      ? [texts.handIn[exercise.chain ? 'eachLink' : 'eachLine']]
+      : []),
+    ...namesInFiles(sheet, style),
+    exercise.chain
+      ? texts.handIn.chain(`answer${number}.chain`)
+      : texts.handIn.lines(`answer${number}.txt`),
+  ];
   return {
     heading: `${number}. ${exercise.title}`,
-    task: exercise.task,
+    margin: [student?.name, texts.points(points[number - 1]!)].filter(Boolean).join(' · '),
+    task: named(exercise.task),
     picture: isSolved ? exercise.solved : exercise.asked,
     table: exercise.table ?? [],
-    lines: isOnPaper ? [...exercise.questions.map(({ text }) => text), ...emptyLines] : [],
-    words: isSolved ? exercise.answer : handIn,
-    file: isSolved ? chain?.solution : chain?.form,
+    lines: isSolved ? [] : lines,
+    words: isSolved ? named(exercise.answer) : isOnPaper ? '' : handIn.join(' '),
+    file: isOnPaper ? undefined : answerForm(exercise, number, texts, isSolved),
   };
+}
+
+function hasForm({ chain }: Exercise, { edition }: Worksheet): boolean {
+  return chain !== undefined || edition > 1;
+}
+
+/** Files keep the notation, so a sheet with other names says who is who. */
+export function namesInFiles(
+  { model, texts }: Worksheet,
+  { naming = {} }: SheetStyle,
+): readonly string[] {
+  const names = Array.from({ length: model.n }, (_, p) => processName(naming, p));
+  return names.every((name, p) => name === `p${p}`) ? [] : [texts.handIn.names(names)];
+}
+
+/** The forms of all exercises of a sheet, as one text to fill in. */
+export function wholeForm(sheet: Worksheet, style: SheetStyle): string {
+  const { texts, exercises, student } = sheet;
+  const title = [frameOf(sheet, style).title, student?.name].filter(Boolean).join(': ');
+  const forms = exercises.flatMap((it, i) =>
+    hasForm(it, sheet)
+      ? [`# answer${i + 1}: ${it.title}\n${answerForm(it, i + 1, texts, style.isSolved)}`]
+      : [],
+  );
+  return [`# (${visible(title)})\n`, ...forms].join('\n');
 }

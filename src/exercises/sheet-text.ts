@@ -1,6 +1,7 @@
-import type { Naming } from '../present/pictures/naming.js';
-import { processName, renameProcesses } from '../present/pictures/naming.js';
-import { type ExerciseName, SUBJECTS, type Worksheet } from './worksheet.js';
+import { type Naming, renameProcesses } from '../present/pictures/naming.js';
+import type { Rendering } from '../present/pictures/render.js';
+import { sumOf } from './points.js';
+import { type ExerciseName, FIRST_EDITION, isAbout, type Worksheet } from './worksheet.js';
 
 /** How to print a worksheet. */
 export interface SheetStyle {
@@ -9,77 +10,69 @@ export interface SheetStyle {
   /** The seed, with the salt if there is one, is enough to print the solution. */
   readonly hidesSeed?: boolean | undefined;
   readonly naming?: Naming | undefined;
+  readonly course?: string | undefined;
+  readonly date?: string | undefined;
 }
 
-export function sheetTitle({ names }: Worksheet, isSolved: boolean): string {
-  const titles = Object.entries(TITLES).flatMap(([subject, title]) =>
-    names.some((name) => SUBJECTS[subject]?.includes(name)) ? [title] : [],
-  );
-  const [title] = titles.length === 1 ? titles : ['Exercises'];
-  return isSolved ? `${title}: solutions` : `${title}`;
+/** What stands around the exercises, whatever the format. */
+interface SheetFrame {
+  readonly title: string;
+  /** Course, date, points and variant. */
+  readonly facts: string;
+  /** Name and number of the student. Without a value there is a line to write on. */
+  readonly fields: readonly (readonly [name: string, value: string | undefined])[];
+  readonly preface: readonly string[];
+  readonly foot: string;
 }
 
-const TITLES = {
-  chain: 'Look-alike executions',
-  views: 'Views',
-  recovery: 'Rollback-recovery',
-  paxos: 'Multi-Paxos',
-} as const;
-
-/** The definitions that a reader needs, with the names that the processes have on this sheet. */
-export function preface(sheet: Worksheet, naming: Naming | undefined): readonly string[] {
-  const paragraphs = definitions(sheet);
-  return naming === undefined ? paragraphs : paragraphs.map((it) => renameProcesses(it, naming));
+export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
+  const { texts, student, variant, names, edition } = sheet;
+  const { isSolved, course, date, hidesSeed } = style;
+  const { head } = texts;
+  const facts = [course, date, texts.points(sumOf(sheet.points)), variant && head.variant(variant)];
+  const fields = [
+    [head.name, student?.name],
+    [head.number, student?.number],
+  ] as const;
+  const isRevised = edition > 1 && names.some((name) => name in FIRST_EDITION);
+  const foot = [!hidesSeed && `${head.sheet(sheet.seed)}.`, isRevised && head.edition(edition)];
+  return {
+    title: isSolved ? head.solutions(sheetTitle(sheet)) : sheetTitle(sheet),
+    facts: facts.filter(Boolean).join(' · '),
+    fields: fields.filter(([, value]) => !isSolved || value !== undefined),
+    preface: preface(sheet, names, style),
+    foot: foot.filter(Boolean).join(' '),
+  };
 }
 
-function definitions({ model, names, exercises }: Worksheet): readonly string[] {
-  const isNeeded = (subject: string) => names.some((it) => SUBJECTS[subject]?.includes(it));
-  const { n, f, rounds } = model;
-  const crashes = f === 1 ? 'at most one of them crashes' : `at most f=${f} of them crash`;
-  const duration = rounds === 1 ? 'there is one round' : `there are ${rounds} rounds`;
+export function sheetTitle({ title, names, texts }: Worksheet): string {
+  const [first, ...others] = Object.entries(texts.subjects).filter(([it]) => isAbout(names, it));
+  return title ?? (first && others.length === 0 ? first[1] : texts.head.title);
+}
+
+/** The definitions that a reader of these exercises needs. */
+export function preface(
+  { model, texts }: Worksheet,
+  names: readonly ExerciseName[],
+  style: SheetStyle,
+): readonly string[] {
+  const words = texts.preface;
+  const hasRounds = isAbout(names, 'chain', 'views');
   return [
-    ...(isNeeded('chain') || isNeeded('views')
-      ? [
-          `There are n=${n} processes, ${crashes}, and ${duration}. In a round every process ` +
-            'sends a message to every other one. A process that crashes in a round may send only ' +
-            'some of its messages in that round, and sends none afterwards.',
-        ]
-      : []),
-    ...(isNeeded('chain')
-      ? [
-          'Two executions are similar for p1, α ~p1 β, if p1 is correct in both and sees the ' +
-            'same in both: it has the same input, hears the same processes in each round, and ' +
-            'all that they tell it is the same. Likewise for every other process.',
-        ]
-      : []),
-    ...(exercises.some(({ asked }) => asked !== undefined) ? [legendOf(names)] : []),
+    ...(hasRounds ? [words.model(model)] : []),
+    ...(isAbout(names, 'chain') ? [withNames(style)(words.similar), words.notation(model.n)] : []),
   ];
 }
 
-/** What the signs in the pictures mean. */
-function legendOf(names: readonly ExerciseName[]): string {
-  const has = (subject: string) => names.some((name) => SUBJECTS[subject]?.includes(name));
-  const signs = [
-    'an arrow is a message',
-    ...(has('chain') || has('views')
-      ? ['a dashed arrow with a cross is a lost message', 'a circle is an input']
-      : []),
-    ...(has('recovery') ? ['a small box is a checkpoint'] : []),
-    'a large cross is a crash',
-  ];
-  return `In the pictures, ${signs.join('; ')}.`;
+/** Gives the processes in a text the names that they have on the sheet. */
+export function withNames({ naming }: SheetStyle): (text: string) => string {
+  return (text) => (naming ? renameProcesses(text, naming) : text);
 }
 
-/** How to hand in the answer to an exercise, and how to check it. */
-export function instructions(number: number, naming: Naming | undefined, n: number): string {
-  const file = `answer${number}.chain`;
-  const processes = Array.from({ length: n }, (_, p) => p);
-  const isRenamed = naming && processes.some((p) => processName(naming, p) !== `p${p}`);
-  const names = isRenamed
-    ? `In the file, ${processes.map((p) => `${processName(naming, p)} is p${p}`).join(', ')}. `
-    : '';
-  return (
-    `To hand in your answer, copy this into a file ${file} and fill it in. ${names}To check its ` +
-    `links: sameview check --claim similar --hints few ${file}`
-  );
+/** The names and words in the pictures of a sheet. */
+export function pictureWords({ texts }: Worksheet, { naming }: SheetStyle): PictureWords {
+  const names = { ...naming, round: texts.round };
+  return { naming: names, legend: texts.signs };
 }
+
+export type PictureWords = Pick<Rendering, 'naming' | 'legend'>;

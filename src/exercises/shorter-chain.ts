@@ -2,40 +2,42 @@ import { strip } from '../draw/picture.js';
 import type { Model } from '../kernel/model/model.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import { excerpt, type NumberedStep } from '../lower-bound/chain/excerpt.js';
-import { shownSteps } from '../present/pictures/chain-picture.js';
-import { count } from '../words/count.js';
-import { chainFile, renamed, sameEnds, witnesses } from './chain-steps.js';
+import { chainFile, executionsOf, renamed, sameEnds, shown, witnesses } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
 /** After so many places that cannot be shortened, the chain has none that we would find. */
 const TRIES = 60;
 
 /** Some executions in a row that can do without some of them: find a shorter chain. */
-export const shorterChain: MakeExercise = ({ chain, random, difficulty }) => {
+export const shorterChain: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const links = sizeFor(difficulty, [3n, 5n, 7n]);
   const last = length(chain.derivation) - links;
   for (let i = 0; i < TRIES; i++) {
     const from = random.belowBig(last + 1n);
-    const { model, steps: long } = excerpt(chain, from, from + links);
+    const { model, steps } = excerpt(chain, from, from + links);
+    const long = disguise(steps);
     const short = shortened(model, long);
     if (short.length === long.length) continue;
     const [given, found] = [renamed(long), renamed(short)];
     const mostLinks = found.length - 1;
     const ends = chainFile(model, [found[0]!, { ...found.at(-1)!, witness: undefined }]);
     return {
-      title: 'Find a shorter one',
-      task:
-        `This chain has ${links} links. Find one with the same ends and at most ` +
-        `${count(mostLinks, 'link')}. Write it down, with a witness for each link.`,
-      asked: strip(shownSteps({ model, steps: given }, 'strip')),
-      solved: strip(shownSteps({ model, steps: found }, 'strip')),
+      given: executionsOf([given[0]!, given.at(-1)!]),
+      title: texts.shorter.title,
+      task: texts.shorter.task(Number(links), mostLinks),
+      get asked() {
+        return strip(shown(model, given));
+      },
+      get solved() {
+        return strip(shown(model, found));
+      },
       questions: [],
       chain: {
         form: ends.replace(/^~ /m, '~p? '),
         solution: chainFile(model, found),
         demands: { ...sameEnds(model, found), mostLinks },
       },
-      answer: 'For instance this one.',
+      answer: texts.example,
     };
   }
   return undefined;

@@ -1,43 +1,62 @@
 import { strip } from '../draw/picture.js';
-import { similarity } from '../kernel/chain/similarity.js';
-import { explainStanding, standingWords } from '../lower-bound/chain/explain-standing.js';
-import { shownSteps } from '../present/pictures/chain-picture.js';
-import { renamed } from './chain-steps.js';
-import type { MakeExercise } from './exercise.js';
+import type { ProcessComparison } from '../kernel/chain/standing.js';
+import type { Run } from '../run/run.js';
+import { unfold } from '../run/unfold.js';
+import { comparisons, executionsOf, renamed, shown } from './chain-steps.js';
+import { type MakeExercise, sizeFor } from './exercise.js';
 import { bridge } from './missing-execution.js';
+import { processChoices } from './question.js';
+import { heardBy } from './seen-by.js';
 
 /** Two executions that no process takes for each other: why is this step too big? */
-export const tooBigStep: MakeExercise = ({ chain, random }) => {
+export const tooBigStep: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const { model } = chain;
-  const [first, , last] = bridge(chain, random);
+  const [first, , last] = disguise(bridge(chain, random));
   const steps = renamed([first!, { ...last!, witness: undefined }]);
-  const result = similarity(model, first!.execution, last!.execution);
-  if (result.kind === 'invalid') throw new Error('a generated chain has an invalid execution');
-  const { standings } = result;
-  const faulty = standings.filter((it) => it.faulty !== undefined).map((it) => `p${it.process}`);
-  const shown = shownSteps({ model, steps }, 'strip');
+  const all = comparisons(model, first!.execution, last!.execution);
+  const runs = steps.map((it) => unfold(it.execution, model.rounds));
+  const [correct, ...others] = all.filter((it) => !it.faulty);
+  const questions = [...(correct ? [correct] : []), ...all.filter((it) => it.faulty), ...others]
+    .slice(0, sizeFor(difficulty, [1, model.n - 1, model.n]))
+    .sort((a, b) => a.process - b.process)
+    .map(({ process }) => ({
+      text: texts.tooBig.question(`p${process}`),
+      choices: ['crash', 'input', ...processChoices(model.n).toSpliced(process, 1)],
+      answers: reasons(process, all, runs, model.rounds),
+    }));
   return {
-    title: 'Why is this step too big?',
-    task:
-      'These two executions are not similar: for each process, one of them is enough to say no. ' +
-      'Which processes crash in one of the two? What does each of the others see differently?',
-    asked: strip(
-      shown.map((step) => ({ ...step, relation: undefined })),
-      { marks: false },
-    ),
-    solved: strip(shown),
-    questions: [
-      {
-        text: 'The processes that crash in one of the two, or in both:',
-        answers: [faulty.length === 0 ? 'none' : faulty.join(', ')],
-      },
-    ],
-    room: 4,
-    answer: standings
-      .map((it) => {
-        const { process, faulty: side } = it;
-        return `p${process} ${side ? standingWords(it) : explainStanding(process, standings)}.`;
-      })
-      .join(' '),
+    given: executionsOf(steps),
+    title: texts.tooBig.title,
+    task: texts.tooBig.task,
+    get asked() {
+      return strip(
+        shown(model, steps).map((step) => ({ ...step, relation: undefined })),
+        { marks: false },
+      );
+    },
+    get solved() {
+      return strip(shown(model, steps));
+    },
+    questions,
+    answer: all.map((it) => texts.noWitness(it.process, all)).join(' '),
   };
 };
+
+/** Why a process is no witness: its crash, its input, or the senders of messages that differ. */
+function reasons(
+  viewer: number,
+  all: readonly ProcessComparison[],
+  runs: readonly Run[],
+  rounds: number,
+): readonly string[] {
+  if (all[viewer]!.faulty) return ['crash'];
+  if (all[viewer]!.difference?.cause.kind === 'input') return ['input'];
+  const differsIn = (round: number, { process, difference }: ProcessComparison) => {
+    const [first, second] = runs.map((run) => heardBy(run, viewer, round).includes(process));
+    return first !== second || (first && difference !== undefined && difference.round < round);
+  };
+  const numbers = Array.from({ length: rounds }, (_, i) => i + 1);
+  return all
+    .filter((sender) => numbers.some((round) => differsIn(round, sender)))
+    .map((it) => `p${it.process}`);
+}

@@ -1,15 +1,19 @@
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import { Random } from '../random.js';
-import type { Difficulty, Exercise, MakeExercise } from './exercise.js';
+import { brokenRule } from './broken-rule.js';
+import type { Student } from './class/student.js';
+import type { Difficulty, Exercise, ExerciseSource, MakeExercise } from './exercise.js';
 import { fillInWitness } from './fill-in-witness.js';
 import { lastLinks } from './last-links.js';
 import { missingExecution } from './missing-execution.js';
-import { brokenRule, mayBeChosen, proposals } from './multi-paxos.js';
+import { anyChosen, anyProposals, mayBeChosen, proposals } from './multi-paxos.js';
 import { nextExecution } from './next-execution.js';
-import { dominoes, orphans, recoveryLine, useless } from './recovery.js';
+import { anyDominoes, dominoes, orphans, recoveryLine, useless } from './recovery.js';
+import { saltedSeed } from './salted-seed.js';
 import { seenBy } from './seen-by.js';
 import { shorterChain } from './shorter-chain.js';
+import { en, type SheetTexts } from './texts/en.js';
 import { tooBigStep } from './too-big-step.js';
 import { wrongStep } from './wrong-step.js';
 
@@ -34,6 +38,19 @@ export const EXERCISES = {
 
 export type ExerciseName = keyof typeof EXERCISES;
 
+/**
+ * How these exercises were drawn at first. A sheet still draws them so before it replaces them:
+ * then a seed gives the same other exercises in every edition.
+ */
+export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
+  dominoes: anyDominoes,
+  proposals: anyProposals,
+  chosen: anyChosen,
+};
+
+/** In edition 1, short answers were written on paper; edition 2 has forms for them. */
+export const EDITION = 2;
+
 /** Exercises that belong together; the slides have a lecture for each. */
 export const SUBJECTS: Readonly<Record<string, readonly ExerciseName[]>> = {
   chain: ['witness', 'missing', 'mistake', 'next', 'too-big', 'continue', 'shorter'],
@@ -51,28 +68,49 @@ export interface Worksheet {
   readonly seed: number;
   readonly names: readonly ExerciseName[];
   readonly exercises: readonly Exercise[];
+  /** For each exercise. */
+  readonly points: readonly number[];
+  /** True if an answer that is partly right earns a share of the points. */
+  readonly isPartial: boolean;
+  readonly edition: number;
+  readonly texts: SheetTexts;
+  readonly title: string | undefined;
+  /** Its number from 1, if it is one of several for a class. */
+  readonly variant?: number | undefined;
+  readonly student?: Student | undefined;
 }
 
 export interface WorksheetOptions {
   /** Which exercises, in this order. A name may occur several times. */
   readonly names?: readonly ExerciseName[] | undefined;
   readonly difficulty?: Difficulty | undefined;
+  readonly salt?: string | undefined;
+  /** The list begins again at its end. */
+  readonly points?: readonly number[] | undefined;
+  readonly partial?: boolean | undefined;
+  readonly edition?: number | undefined;
+  readonly texts?: SheetTexts | undefined;
+  readonly title?: string | undefined;
 }
 
 /** A shorter chain is not enough for all exercises. */
 export const FEWEST_LINKS = 8n;
 
-const USUAL: readonly ExerciseName[] = ['witness', 'missing', 'mistake', 'next'];
+export const USUAL: readonly ExerciseName[] = ['witness', 'missing', 'mistake', 'next'];
 
 /** Leaves out exercises for which the chain has no place. */
-export function worksheet(
-  chain: Chain,
-  seed: number,
-  { names = USUAL, difficulty = 'medium' }: WorksheetOptions = {},
-): Worksheet {
-  const random = new Random(seed);
-  const made = names.flatMap((name) => {
-    const exercise = EXERCISES[name]({ chain, random, difficulty });
+export function worksheet(chain: Chain, seed: number, options: WorksheetOptions = {}): Worksheet {
+  const { names = USUAL, difficulty = 'medium', texts = en, edition = EDITION } = options;
+  const { salt, points = [1], partial = false, title } = options;
+  const secret = saltedSeed(seed, salt);
+  const random = new Random(secret);
+  const source: ExerciseSource = { chain, random, difficulty, texts, disguise: (steps) => steps };
+  const made = names.flatMap((name, i) => {
+    const first = (FIRST_EDITION[name] ?? EXERCISES[name])(source);
+    const exercise =
+      edition > 1 && name in FIRST_EDITION
+        ? EXERCISES[name]({ ...source, random: new Random(saltedSeed(secret, `exercise ${i}`)) })
+        : first;
     return exercise === undefined ? [] : [{ name, exercise }];
   });
   return {
@@ -80,5 +118,15 @@ export function worksheet(
     seed,
     names: made.map(({ name }) => name),
     exercises: made.map(({ exercise }) => exercise),
+    points: made.map((_, i) => points[i % points.length]!),
+    isPartial: partial,
+    edition,
+    texts,
+    title,
   };
+}
+
+/** True if one of these exercises belongs to one of these subjects. */
+export function isAbout(names: readonly ExerciseName[], ...subjects: readonly string[]): boolean {
+  return subjects.some((subject) => names.some((name) => SUBJECTS[subject]?.includes(name)));
 }

@@ -4,40 +4,55 @@ import type { Rejected } from '../kernel/chain/verdict.js';
 import type { Model } from '../kernel/model/model.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import { excerpt, type NumberedStep } from '../lower-bound/chain/excerpt.js';
-import { explainRejection } from '../lower-bound/chain/explain-rejection.js';
-import { shownSteps } from '../present/pictures/chain-picture.js';
-import { chainFile, renamed, sameEnds, witnesses } from './chain-steps.js';
+import {
+  chainFile,
+  comparisons,
+  executionsOf,
+  renamed,
+  sameEnds,
+  shown,
+  witnesses,
+} from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
 /** Some executions in a row, of which one link does not hold: which one, and why not? */
-export const wrongStep: MakeExercise = ({ chain, random, difficulty }) => {
+export const wrongStep: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const links = sizeFor(difficulty, [4n, 5n, 7n]);
   const from = random.belowBig(length(chain.derivation) - links + 1n);
-  const { model, steps: right } = excerpt(chain, from, from + links);
+  const { model, steps } = excerpt(chain, from, from + links);
+  const right = disguise(steps);
   const wrong = renamed(random.pick(mutants(model, right)) ?? []);
   const rejected = rejectionOf(model, wrong);
   if (rejected === undefined) throw new Error('the checker accepts a chain that was made wrong');
-  const shown = shownSteps({ model, steps: wrong }, 'strip');
-  const claimed = shown.map((step, i) => ({
-    ...step,
-    relation: step.relation && ({ kind: 'similar', witness: wrong[i]?.witness } as const),
-  }));
+  const { index } = rejected;
+  const { execution, witness } = wrong[index]!;
+  const reason = texts.noWitness(
+    witness!,
+    comparisons(model, wrong[index - 1]!.execution, execution),
+  );
+  const { title, task, quizTask, question: text, answer } = texts.mistake;
   return {
-    title: 'Where is the mistake?',
-    task:
-      'One link does not hold. Which one, and how does its witness find out? Then repair ' +
-      'the chain without making it shorter: its ends are right.',
-    asked: strip(claimed, { marks: false }),
-    solved: strip(shown),
-    questions: [
-      { text: 'The number of the wrong link, from 1:', answers: [String(rejected.index)] },
-    ],
+    given: executionsOf(wrong),
+    title,
+    task,
+    quizTask,
+    get asked() {
+      const claimed = shown(model, wrong).map((step, i) => ({
+        ...step,
+        relation: step.relation && ({ kind: 'similar', witness: wrong[i]?.witness } as const),
+      }));
+      return strip(claimed, { marks: false });
+    },
+    get solved() {
+      return strip(shown(model, wrong));
+    },
+    questions: [{ text, choices: wrong.slice(1).map((_, i) => `${i + 1}`), answers: [`${index}`] }],
     chain: {
       form: chainFile(model, wrong),
       solution: chainFile(model, renamed(right)),
       demands: { ...sameEnds(model, wrong), links: wrong.length - 1 },
     },
-    answer: `${explainRejection(rejected, model).message}.`,
+    answer: `${answer(index)} ${reason}`,
   };
 };
 

@@ -28,7 +28,7 @@ function exerciseOf(name: ExerciseName, seed: number, chain = textbook(SMALL), s
   const sheet = worksheet(chain, seed, { names: [name], difficulty });
   const [exercise] = sheet.exercises;
   const [part] = sheetAssignment(sheet).parts;
-  if (exercise?.chain === undefined || part === undefined) return undefined;
+  if (exercise?.chain === undefined || part === undefined || !('demands' in part)) return undefined;
   const { model } = chain;
   return {
     model,

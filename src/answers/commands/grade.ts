@@ -1,50 +1,42 @@
 import { basename, resolve } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
-import {
-  type Assignment,
-  FEEDBACK_HINTS,
-  type FeedbackHints,
-} from '../../exercises/grading/assignment.js';
-import { gradeAll } from '../../exercises/grading/grade.js';
-import { type Gradebook, gradebookData, gradebookOf } from '../../exercises/grading/gradebook.js';
-import { gradebookCsv } from '../../exercises/grading/gradebook-csv.js';
-import { gradingAnswer } from '../../exercises/grading/grading-answer.js';
-import { readAssignment } from '../../exercises/grading/read-assignment.js';
-import { sheetAssignment } from '../../exercises/grading/sheet-assignment.js';
-import { type SubmittedFile, submissionsIn } from '../../exercises/grading/submission.js';
+import { moodleWorksheet } from '../../exercises/class/moodle-worksheet.js';
+import { fillWorksheet } from '../../exercises/gradebook/fill-worksheet.js';
+import type { Gradebook } from '../../exercises/gradebook/gradebook.js';
+import { gradebookCsv, gradebookSpreadsheet } from '../../exercises/gradebook/gradebook-csv.js';
+import { gradingAnswer } from '../../exercises/gradebook/grading-answer.js';
+import { withOverrides } from '../../exercises/gradebook/overrides.js';
+import { FEEDBACK_HINTS, type FeedbackHints } from '../../exercises/grading/assignment.js';
+import { gradeClass } from '../../exercises/grading/grade-class.js';
+import type { SubmittedFile } from '../../exercises/handed-in/submission.js';
 import { Reading } from '../../input/reading.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import type { Answer } from '../../present/answer.js';
+import { visible } from '../../words/visible.js';
 import type { Context } from '../context.js';
 import type { Files } from '../files.js';
 import { exists, reasonOf, unreadable } from '../files.js';
-import { openFor } from '../input.js';
-import { chainFor, strategyOption } from '../options/chain.js';
-import {
-  faultyOption,
-  type ModelOptions,
-  modelOf,
-  processesOption,
-  roundsOption,
-} from '../options/model.js';
+import { strategyOption } from '../options/chain.js';
+import { faultyOption, processesOption, roundsOption } from '../options/model.js';
 import { firstOption } from '../options/naming.js';
-import { type SheetChoice, sheetFor, sheetOptions } from '../options/sheet.js';
+import { formatOf } from '../options/output.js';
+import { rosterFor, tableIn, unlessInvalid } from '../options/roster.js';
+import { type SheetChoice, sheetOptions } from '../options/sheet.js';
 import { perform } from '../perform.js';
-import type { Declare } from '../question.js';
+import type { Declare, Reply } from '../question.js';
 import { Refusal, usageError } from '../refusal.js';
 import { type Reporter, reporterOption } from '../reporters/report.js';
 import { filesInArchive } from './grade/archive.js';
+import { assignmentFor } from './grade/assignment-for.js';
 import { filesIn } from './grade/folder.js';
 import { writeFeedback } from './grade/write-feedback.js';
 
-const FORMATS = ['csv', 'json'] as const;
+const FORMATS = ['csv', 'json', 'excel'] as const;
 
 const HELP = `
 The sheet is an assignment that you wrote ("sameview schema assignment" describes it), or the
 number of a worksheet, with the options that it was made with. Each student has a folder with
 files that are called like the parts, as in ada/answer1.chain; or the files are called
-ada-answer1.chain. With -o, the table of all grades is kept as CSV or JSON.
+ada-answer1.chain. One text with all answers is read, too. With -o, the table of all grades is kept;
+"excel" is CSV for a spreadsheet, and takes the place of csv with --overrides or --language.
 
 Example:
   sameview generate -n 4 -f 1 -o ada-answer1.chain && sameview grade 7 . -n 4 -f 1
@@ -54,8 +46,8 @@ export const declare: Declare = (command, context, answering) => {
   for (const option of sheetOptions()) command.addOption(option);
   command
     .description(
-      'Grades the chains that a class has handed in. A file that cannot be read gets a line with ' +
-        'the reason, and does not stop the others.',
+      'Grades what a class has handed in. What cannot be read is listed with the reason, for a ' +
+        'person to look at.',
     )
     .argument('<sheet>', 'an assignment, or the number of a worksheet')
     .argument('[submissions]', 'a folder or a zip archive')
@@ -74,7 +66,9 @@ export const declare: Declare = (command, context, answering) => {
           'written instead of the report',
       ).choices(FORMATS),
     )
-    .option('--feedback <folder>', 'write a file for each student into this folder')
+    .option('--feedback <folder>', 'write a file for each student into this folder, or NAME.zip')
+    .option('--overrides <file>', 'keep what a person has changed in this table of grades')
+    .option('--gradebook <file>', 'fill in this worksheet of Moodle, as FILE-filled.csv')
     .addOption(
       new Option(
         '--hints <amount>',
@@ -84,21 +78,13 @@ export const declare: Declare = (command, context, answering) => {
     )
     .addHelpText('after', HELP)
     .action(
-      answering(async (sheet, path, options) => {
-        const { format, output = '-', reporter, feedback } = options;
-        const book = await grade(context, sheet, path, options as GradeOptions);
-        if (feedback !== undefined) await writeFeedback(context.files, feedback, book);
-        const answer = gradingAnswer(book, path ?? '');
-        const table = { ...gradesTable(answer.outcome, book), form: { format, output } };
-        const report = { ...answer, form: { reporter, format: 'text' } };
-        if (output !== '-') return { ...report, attachment: table };
-        return format === undefined ? report : table;
-      }),
+      answering((sheet, path, options) => grade(context, sheet, path, options as GradeOptions)),
     );
 };
 
-interface GradeOptions extends Partial<ModelOptions>, SheetChoice {
-  readonly strategy?: Strategy | undefined;
+interface GradeOptions extends SheetChoice {
+  readonly overrides?: string | undefined;
+  readonly gradebook?: string | undefined;
   readonly first?: number | undefined;
   readonly strict?: true | undefined;
   readonly reporter: Reporter;
@@ -113,66 +99,81 @@ async function grade(
   sheet: string,
   path: string | undefined,
   options: GradeOptions,
-): Promise<Gradebook> {
-  const assignment = await assignmentOf(context, sheet, options);
-  if (path === undefined) throw usageError('nothing to grade: name a folder or a zip archive');
-  const { output = '-', hints = assignment.hints } = options;
-  if (output !== '-') await context.files.assertWritable(output);
-  return graded(
-    context,
-    { ...assignment, hints },
-    path,
-    () => new Reading(options.strict, options.first),
-  );
-}
-
-function gradesTable(outcome: Answer['outcome'], book: Gradebook): Answer {
-  return {
-    outcome,
-    data: gradebookData(book),
-    documents: { csv: () => gradebookCsv(book) },
-  };
+): Promise<Reply> {
+  const { files } = context;
+  const { output = '-', feedback, gradebook } = options;
+  let book = await overridden(files, await graded(context, sheet, path, options), options);
+  const moodle =
+    gradebook && unlessInvalid(moodleWorksheet(await tableIn(files, gradebook)), gradebook);
+  if (output !== '-') await files.assertWritable(output);
+  if (feedback !== undefined) await writeFeedback(files, feedback, book);
+  if (moodle) {
+    const { text, report } = fillWorksheet(moodle, book);
+    const filled = `${gradebook.replace(/\.csv$/i, '')}-filled.csv`;
+    await files.write(filled, (sink) => sink.write(text));
+    book = { ...book, warnings: [...book.warnings, `${filled}: ${report}`] };
+  }
+  return replyOf(book, path ?? '', options);
 }
 
 async function graded(
   context: Context,
-  assignment: Assignment,
-  path: string,
-  reading: () => Reading,
-): Promise<Gradebook> {
-  const { parts } = assignment;
-  const submissions = submissionsIn(
-    await submittedIn(context.files, path),
-    parts,
-    basename(resolve(context.files.directory, path), '.zip'),
-  );
-  if (submissions.length === 0) throw usageError(`there is nothing to grade in ${path}`);
-  const task = { doing: 'graded', unit: 'submissions', total: submissions.length };
-  return gradebookOf(
-    assignment,
-    await perform(context, task, gradeAll(submissions, parts, reading)),
-  );
-}
-
-async function assignmentOf(
-  context: Context,
   sheet: string,
+  path: string | undefined,
   options: GradeOptions,
-): Promise<Assignment> {
-  if (/^\d{1,15}$/.test(sheet) && !(await exists(context.files, sheet)))
-    return sheetAssignment(sheetFor(sheetChain(options), Number(sheet), options));
-  if ((options.processes ?? options.faulty ?? options.rounds ?? options.strategy) !== undefined)
-    throw usageError('-n, -f, -r and --strategy are for the number of a worksheet');
-  const { name, input } = await openFor(context, sheet, 'grade');
-  const result = await readAssignment(input);
-  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, name);
-  return result.assignment;
+): Promise<Gradebook> {
+  const { files } = context;
+  const roster = await rosterFor(files, options);
+  const assignment = await assignmentFor(context, sheet, options, roster);
+  if (path === undefined) throw usageError('nothing to grade: name a folder or a zip archive');
+  const { hints = assignment.hints, strict, first } = options;
+  const handedIn = {
+    files: await submittedIn(files, path),
+    name: basename(resolve(files.directory, path), '.zip'),
+    roster,
+    reading: () => new Reading(strict, first),
+  };
+  const task = { doing: 'graded', unit: 'students' };
+  const book = await perform(context, task, gradeClass({ ...assignment, hints }, handedIn));
+  if (book.students.every((it) => it.isAbsent || it.grades.length === 0))
+    throw usageError(`there is nothing to grade in ${path}`);
+  return book;
 }
 
-function sheetChain({ processes, faulty, strategy = 'textbook', ...others }: GradeOptions): Chain {
-  if (processes === undefined || faulty === undefined)
-    throw usageError('the number of a worksheet needs the -n and -f that the sheet was made with');
-  return chainFor(strategy, modelOf({ ...others, processes, faulty }));
+/** The table may be the output, too. Then it need not exist yet, and nothing of it is lost. */
+async function overridden(
+  files: Files,
+  book: Gradebook,
+  options: GradeOptions,
+): Promise<Gradebook> {
+  const { overrides, output = '-' } = options;
+  if (overrides === undefined) return book;
+  const isOutput =
+    resolve(files.directory, overrides) === resolve(files.directory, output) &&
+    tableFormat(options) !== 'json';
+  if (isOutput && !(await exists(files, overrides))) return { ...book, ownColumns: [] };
+  return unlessInvalid(withOverrides(book, await tableIn(files, overrides, isOutput)), overrides);
+}
+
+function tableFormat({ format, output = '-', overrides, language }: GradeOptions): string {
+  const found = formatOf(FORMATS, { format, output });
+  return format === undefined && found === 'csv' && (overrides ?? language) ? 'excel' : found;
+}
+
+/** The report, the table, or both. Only the report for people has the warnings in it. */
+function replyOf(book: Gradebook, path: string, options: GradeOptions): Reply {
+  const { format, output = '-', reporter } = options;
+  const answer = gradingAnswer(book, path);
+  const documents = { csv: () => gradebookCsv(book), excel: () => gradebookSpreadsheet(book) };
+  const table = { ...answer, documents, form: { format: tableFormat(options), output } };
+  const error = () => book.warnings.map((it) => `${visible(it)}\n`).join('');
+  const report = {
+    ...answer,
+    form: { reporter, format: 'text' },
+    ...(reporter !== 'human' && { error }),
+  };
+  if (output !== '-') return { ...report, attachment: table };
+  return format === undefined ? report : { ...table, error };
 }
 
 /** The files in a folder or an archive. Throws Refusal if it is neither. */

@@ -11,6 +11,7 @@ const part = {
       description: 'Files are called by it: the part "answer1" is handed in as answer1.chain.',
     },
     points: { type: 'number', minimum: 0, description: 'For a right answer. The default is 1.' },
+    partial: { type: 'boolean', description: 'Whether each right link earns a share of them.' },
     model: modelSchema,
     claim: { enum: ['bound', 'similar'], description: 'What the chain must prove.' },
     from: { type: 'string', description: 'The first execution, as in "0000 p0@1-p3".' },

@@ -1,17 +1,42 @@
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import type { Question } from '../question.js';
+import type { SheetTexts } from '../texts/en.js';
 
-/** What students are to hand in: one chain for each part. */
+/** What students are to hand in: one answer for each part. */
 export interface Assignment {
   readonly title: string;
   readonly parts: readonly Part[];
   readonly hints: FeedbackHints;
+  readonly texts: SheetTexts;
+  /** For a worksheet: the parts of each variant. They have the names and points of `parts`. */
+  readonly variants?: readonly (readonly Part[])[];
+  /** True if the sheet may be of the edition that had no forms for short answers. */
+  readonly mayBeOnPaper?: boolean;
+  readonly warnings?: readonly string[];
 }
 
-export interface Part {
+export type Part = ChainTask | FormTask;
+
+interface AnyPart {
   /** Files are called by it, as in `answer1.chain`. */
   readonly name: string;
   readonly points: number;
+  /** True if each right link or line earns its share of the points. */
+  readonly isPartial?: boolean | undefined;
+}
+
+export interface ChainTask extends AnyPart {
   readonly demands: ChainDemands;
+}
+
+/** Short answers, on a line each. */
+export interface FormTask extends AnyPart {
+  /** The number of the exercise, with which the lines begin. */
+  readonly number: number;
+  /** Stands in the form, and tells it from that of another sheet. */
+  readonly code: string;
+  readonly questions: readonly Question[];
+  readonly texts: SheetTexts;
 }
 
 /**

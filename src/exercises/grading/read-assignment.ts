@@ -14,6 +14,7 @@ import {
 } from '../../lower-bound/chain/explain-execution.js';
 import { unexpected } from '../../lower-bound/chain/format/unexpected.js';
 import { parseExecution } from '../../lower-bound/chain/notation.js';
+import { en } from '../texts/en.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';
 import { assignmentSchema } from './assignment-schema.js';
 
@@ -24,6 +25,7 @@ export type AssignmentResult =
 interface PartData {
   readonly name: string;
   readonly points?: number;
+  readonly partial?: boolean;
   readonly model: Model;
   readonly claim?: Claim;
   readonly from?: string;
@@ -58,7 +60,7 @@ function parseAssignment(bytes: Uint8Array): AssignmentResult {
     if ('kind' in part) return part;
     parts.push(part);
   }
-  return { kind: 'assignment', assignment: { title, hints, parts } };
+  return { kind: 'assignment', assignment: { title, hints, parts, texts: en } };
 }
 
 function nameTwice(json: Located, path: Path, name: string): Diagnostic {
@@ -79,7 +81,12 @@ function partOf(data: PartData, json: Located, path: Path): Part | Invalid {
   if (from && 'kind' in from) return from;
   const to = endOf(data.to, model, json, [...path, 'to']);
   if (to && 'kind' in to) return to;
-  return { name, points, demands: { model, claim, from, to, witnesses, links } };
+  return {
+    name,
+    points,
+    isPartial: data.partial,
+    demands: { model, claim, from, to, witnesses, links },
+  };
 }
 
 function endOf(

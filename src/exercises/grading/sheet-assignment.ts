@@ -1,10 +1,25 @@
+import { isDivisible } from '../exercise.js';
+import { checkDigits } from '../salted-seed.js';
 import type { Worksheet } from '../worksheet.js';
-import type { Assignment } from './assignment.js';
+import type { Assignment, Part } from './assignment.js';
 
-/** The chains that answer a worksheet; the rest is solved on paper. */
-export function sheetAssignment({ exercises, seed }: Worksheet): Assignment {
-  const parts = exercises.flatMap(({ chain }, i) =>
-    chain === undefined ? [] : [{ name: `answer${i + 1}`, points: 1, demands: chain.demands }],
-  );
-  return { title: `Sheet ${seed}`, parts, hints: 'few' };
+/** What answers a worksheet, and its variants. */
+export function sheetAssignment(...sheets: readonly Worksheet[]): Assignment {
+  const { seed, texts, title = texts.head.sheet(seed) } = sheets[0]!;
+  const variants = sheets.map(partsOf);
+  return { title, parts: variants[0]!, variants, hints: 'few', texts };
+}
+
+function partsOf({ exercises, points, isPartial, texts }: Worksheet): readonly Part[] {
+  return exercises.map((exercise, i) => {
+    const { chain, questions, given } = exercise;
+    const part = {
+      name: `answer${i + 1}`,
+      points: points[i]!,
+      isPartial: isPartial && isDivisible(exercise),
+    };
+    return chain
+      ? { ...part, demands: chain.demands }
+      : { ...part, number: i + 1, code: checkDigits(given, 4), questions, texts };
+  });
 }

@@ -16,13 +16,14 @@ import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { parse } from 'csv-parse/sync';
 import { zipSync } from 'fflate';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { gradeAll } from '../../../src/exercises/grading/grade.js';
-import { gradebookOf } from '../../../src/exercises/grading/gradebook.js';
-import { gradebookCsv } from '../../../src/exercises/grading/gradebook-csv.js';
-import { gradingAnswer } from '../../../src/exercises/grading/grading-answer.js';
-import { type SubmittedFile, submissionsIn } from '../../../src/exercises/grading/submission.js';
+import { gradebookCsv } from '../../../src/exercises/gradebook/gradebook-csv.js';
+import { gradingAnswer } from '../../../src/exercises/gradebook/grading-answer.js';
+import { gradeClass } from '../../../src/exercises/grading/grade-class.js';
+import type { SubmittedFile } from '../../../src/exercises/handed-in/submission.js';
+import { en } from '../../../src/exercises/texts/en.js';
 import { worksheet } from '../../../src/exercises/worksheet.js';
 import { invalid } from '../../../src/input/diagnostic.js';
+import { Reading } from '../../../src/input/reading.js';
 import { bytesOf } from '../../../src/input/utf8.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { PLAIN } from '../../../src/present/style.js';
@@ -82,6 +83,11 @@ describe('thirty submissions, of which eleven are wrong', () => {
     const rows: Record<string, string>[] = parse(readFileSync(grades), { columns: true });
     expect(rows).toHaveLength(15);
     for (const { 'Full name': name, Grade, answer1, answer2, ...row } of rows) {
+      if (name === 'frances') {
+        // An empty file is left to a person.
+        expect([Grade, answer1, answer2]).toEqual(['', '', '2']);
+        continue;
+      }
       expect(Number(Grade)).toBe(Number(answer1) + Number(answer2));
       expect([answer1, answer2]).toEqual([
         `${name}/answer1` in WRONG ? '0' : '3',
@@ -122,7 +128,7 @@ test('a submission that cannot be graded gets a row with the reason', async () =
     'ada/answer1.chain': RIGHT,
     'ada/answer2 (1).chain': RIGHT,
     'ben/answer1.chain': RIGHT,
-    'ben/final-answer1.chain': RIGHT,
+    'ben/final-answer1.chain': `${RIGHT}~p0 1111\n`,
     'cem/answer1.docx': Buffer.from('PK\u0003\u0004\0\0'),
     'dan/answer1.chain': '',
     'fay/notes.txt': 'p0: a! []\n',
@@ -131,26 +137,23 @@ test('a submission that cannot be graded gets a row with the reason', async () =
   });
   truncateSync(join(folder, 'dan/answer1.chain'), 2 ** 30);
   mkdirSync(join(folder, 'eve'));
-  symlinkSync('/etc/passwd', join(folder, 'eve/answer1.chain'));
+  symlinkSync(join(folder, 'ada/answer1.chain'), join(folder, 'eve/answer1.chain'));
   execFileSync('mkfifo', [join(folder, 'eve/answer2.chain')]);
   expect(await table()).toEqual([
     'ada | answer1 | right | 3/3',
-    'ada | answer2 | wrong | 0/2 | answer2 was not handed in',
-    'ada | answer2 (1).chain | wrong | ' +
-      'the name "answer2 (1).chain" does not say which part this is',
-    'ben | answer1 | wrong | 0/3 | ' +
+    'ada | answer2 | wrong | 0/2 | this is an answer to answer1',
+    'ben | answer1 | open | ?/3 | ' +
       'answer1 was handed in 2 times: "answer1.chain" and "final-answer1.chain"',
     'ben | answer2 | wrong | 0/2 | answer2 was not handed in',
-    'cem | answer1 | wrong | 0/3 | 1:5: there is a NUL byte in the text',
+    'cem | answer1 | open | ?/3 | 1:1: this is an office document or an archive',
     'cem | answer2 | wrong | 0/2 | answer2 was not handed in',
-    'dan | answer1 | wrong | 0/3 | ' +
+    'dan | answer1 | open | ?/3 | ' +
       'the file has 1,073,741,824 bytes: no answer has more than 4,194,304',
     'dan | answer2 | wrong | 0/2 | answer2 was not handed in',
-    'eve | answer1 | wrong | 0/3 | this is a symbolic link, which is not followed',
-    'eve | answer2 | wrong | 0/2 | this is not a file',
-    'fay | answer1 | wrong | 0/3 | answer1 was not handed in',
-    'fay | answer2 | wrong | 0/2 | answer2 was not handed in',
-    'fay | notes.txt | wrong | the name "notes.txt" does not say which part this is',
+    'eve | answer1 | open | ?/3 | this is a symbolic link, which is not followed',
+    'eve | answer2 | open | ?/2 | this is not a file',
+    'fay | answer1 | open | ?/3 | answer1 was not handed in, unless in "notes.txt"',
+    'fay | answer2 | open | ?/2 | answer2 was not handed in, unless in "notes.txt"',
   ]);
 });
 
@@ -171,10 +174,13 @@ test('a folder that cannot be opened leaves the grades of its student open', asy
     { path: 'bob/old/', read: async () => denied },
   ];
   const parts = ['answer1', 'answer2'].map((name) => ({ name, points: 0.1, demands: {} }));
-  const grading = gradeAll(submissionsIn(files, parts, 'class'), parts);
+  const grading = gradeClass(
+    { title: 'Homework', parts, hints: 'few', texts: en },
+    { files, name: 'class', reading: () => new Reading() },
+  );
   let step = await grading.next();
   while (step.done !== true) step = await grading.next();
-  const book = gradebookOf({ title: 'Homework', parts, hints: 'few' }, step.value);
+  const book = step.value;
   const rows: string[][] = parse(gradebookCsv(book), { from_line: 2 });
   const unread = 'it cannot be read: permission denied';
   expect(
@@ -184,7 +190,7 @@ test('a folder that cannot be opened leaves the grades of its student open', asy
     ['bob', '', `answer2: ${unread}`, ['0.1', '']],
   ]);
   const text = String(gradingAnswer(book, 'class').text?.({ style: PLAIN }));
-  expect(text).toMatch(/ada +answer1 +not read +\?\/0\.1 +it cannot be read/);
+  expect(text).toMatch(/ada +answer1 +open +\?\/0\.1 +it cannot be read/);
 });
 
 test('points of tenths have no other digits in their sum', async () => {
@@ -217,7 +223,7 @@ test('a file without the name of a student does not touch the grades of the othe
   const rows = (await table()).filter((it) => it.includes('answer1 |'));
   expect(rows.map((it) => it.split(' | ').slice(0, 3))).toEqual([
     ['ada', 'answer1', 'right'],
-    ['bob', 'answer1', 'wrong'],
+    ['bob', 'answer1', 'open'],
     [basename(folder), 'answer1', 'right'],
   ]);
 });

@@ -1,5 +1,6 @@
-import type { SubmittedBytes, SubmittedFile } from '../../../exercises/grading/submission.js';
+import type { SubmittedBytes, SubmittedFile } from '../../../exercises/handed-in/submission.js';
 import { diagnosticOf, refused } from '../../../input/diagnostic.js';
+import { GrowingBuffer } from '../../../input/growing-buffer.js';
 import type { Files } from '../../files.js';
 import { unreadable } from '../../files.js';
 import { isBeside, tooLarge } from './submitted.js';
@@ -16,14 +17,23 @@ export async function filesInArchive(
   files: Files,
   path: string,
 ): Promise<readonly SubmittedFile[]> {
-  const { size } = await files.status(path);
-  if (size > MOST_BYTES) throw unreadable(path, 'the archive is larger than 1 GiB');
-  return entriesIn(path, await files.readWhole(path)).flatMap((entry) => {
+  assertFits(path, (await files.status(path)).size);
+  // Reading it as an input keeps an archive of feedback from being written over it.
+  const archive = new GrowingBuffer();
+  for await (const chunk of files.read(path)) {
+    archive.add(chunk);
+    assertFits(path, archive.length);
+  }
+  return entriesIn(path, archive.bytes).flatMap((entry) => {
     const folders = entry.name.split(/[/\\]/).filter((it) => !/^\.{0,2}$/.test(it));
-    return entry.name.endsWith('/') || folders.some(isBeside)
+    return /[/\\]$/.test(entry.name) || folders.some(isBeside)
       ? []
-      : [{ path: folders.join('/'), read: async () => unpacked(entry) }];
+      : [{ path: folders.join('/'), time: entry.time, read: async () => unpacked(entry) }];
   });
+}
+
+function assertFits(path: string, size: number): void {
+  if (size > MOST_BYTES) throw unreadable(path, 'the archive is larger than 1 GiB');
 }
 
 function entriesIn(path: string, { buffer, byteOffset, length }: Uint8Array): readonly ZipEntry[] {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { SubmittedBytes, SubmittedFile } from '../../../exercises/grading/submission.js';
+import type { SubmittedBytes, SubmittedFile } from '../../../exercises/handed-in/submission.js';
 import { type Diagnostic, diagnosticOf, refused } from '../../../input/diagnostic.js';
 import type { Files, FolderEntry } from '../../files.js';
 import { reasonOf } from '../../files.js';

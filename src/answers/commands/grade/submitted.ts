@@ -15,5 +15,7 @@ export function tooLarge(size: number): Diagnostic | undefined {
 
 /** What systems and editors leave beside the files of people. */
 export function isBeside(name: string): boolean {
-  return /^\.|^(?:__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$|~$/i.test(name);
+  return /^\.|^(?:__MACOSX|node_modules|Thumbs\.db|desktop\.ini|Icon\r)$|^~\$|~$|\.bak$/i.test(
+    name,
+  );
 }

@@ -1,11 +1,13 @@
-import { isUtf8 } from 'node:buffer';
 import { inflateRawSync } from 'node:zlib';
+import { nameOf } from './zip-name.js';
 
 /** A file in a zip archive. */
 export interface ZipEntry {
   readonly name: string;
   /** The bytes that the archive says it has when it is unpacked. */
   readonly size: number;
+  /** When it was saved, in seconds on the clock of the packer; undefined if that is not told. */
+  readonly time: number | undefined;
   /** @throws Error if it is damaged, encrypted, or packed in an unusual way */
   readonly unpack: () => Uint8Array;
 }
@@ -46,13 +48,15 @@ function directoryOf(archive: Buffer): { readonly start: number; readonly count:
 
 function entryAt(archive: Buffer, at: number, extra: number, extraLength: number): ZipEntry {
   const [flags, method] = [archive.readUInt16LE(at + 8), archive.readUInt16LE(at + 10)];
-  const long = longFields(archive, extra, extraLength);
+  const extras = archive.subarray(extra, extra + extraLength);
+  const long = longFields(extraField(extras, LONG_NUMBERS));
   const [size, packed, offset] = [24, 20, 42].map((field) => {
     const short = archive.readUInt32LE(at + field);
     return short === 0xffffffff ? (long.shift() ?? short) : short;
   }) as [number, number, number];
   return {
-    name: nameOf(archive.subarray(at + 46, extra)),
+    name: nameOf(extraField(extras, UNICODE_NAME)?.subarray(5) ?? archive.subarray(at + 46, extra)),
+    time: timeOf(archive.readUInt16LE(at + 14), archive.readUInt16LE(at + 12)),
     size,
     unpack: () => {
       if (flags % 2 === 1) throw new Error('the file is encrypted');
@@ -67,26 +71,31 @@ function entryAt(archive: Buffer, at: number, extra: number, extraLength: number
   };
 }
 
-/** The numbers of an entry that do not fit into 32 bits, in the order in which they are wanted. */
-function longFields(archive: Buffer, start: number, length: number): number[] {
-  for (let at = start; at + 4 <= start + length; ) {
-    const size = archive.readUInt16LE(at + 2);
-    if (archive.readUInt16LE(at) === 1)
-      return Array.from({ length: Math.floor(size / 8) }, (_, i) =>
-        longAt(archive, at + 4 + 8 * i),
-      );
-    at += 4 + size;
+const [LONG_NUMBERS, UNICODE_NAME] = [0x0001, 0x7075];
+
+function extraField(extras: Buffer, kind: number): Buffer | undefined {
+  for (let at = 0; at + 4 <= extras.length; ) {
+    const end = at + 4 + extras.readUInt16LE(at + 2);
+    if (extras.readUInt16LE(at) === kind) return extras.subarray(at + 4, end);
+    at = end;
   }
-  return [];
+  return undefined;
+}
+
+/** The numbers of an entry that do not fit into 32 bits, in the order in which they are wanted. */
+function longFields(field: Buffer | undefined): number[] {
+  return field ? Array.from({ length: field.length >> 3 }, (_, i) => longAt(field, 8 * i)) : [];
 }
 
 function longAt(archive: Buffer, at: number): number {
   return Number(archive.readBigUInt64LE(at));
 }
 
-/** Many programs write UTF-8 without saying so. */
-function nameOf(bytes: Buffer): string {
-  return bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1');
+/** Programs that know no time write the first year, 1980. */
+function timeOf(date: number, time: number): number | undefined {
+  if (date >> 9 === 0) return undefined;
+  const day = Date.UTC(1980 + (date >> 9), ((date >> 5) & 15) - 1, date & 31) / 1000;
+  return day + 3600 * (time >> 11) + 60 * ((time >> 5) & 63) + 2 * (time & 31);
 }
 
 function assertSignature(archive: Buffer, at: number, signature: number): void {

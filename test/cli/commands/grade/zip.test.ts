@@ -33,6 +33,24 @@ test('an archive may tell its sizes and places in 64 bits', () => {
   expect(unpacked(archive)).toEqual([['a.chain', new Uint8Array(Buffer.from('hello'))]]);
 });
 
+test.each([
+  ['M\x81ller', 'Müller'],
+  ['Gro\xe1', 'Groß'],
+  ['Garc\xa1a', 'García'],
+  ['Jo\xc6o', 'João'],
+  ['J\xe4ger', 'Jäger'],
+  ['S\xe1nchez', 'Sánchez'],
+])('a name in a code page of Windows is read: %j is %s', (bytes, name) => {
+  const place = '%'.repeat(bytes.length);
+  const archive = Buffer.from(zipSync({ [place]: new Uint8Array() })).toString('latin1');
+  expect(unpacked(Buffer.from(archive.replaceAll(place, bytes), 'latin1'))[0]![0]).toBe(name);
+});
+
+test('a second name in Unicode counts', () => {
+  const extra = { 28789: Buffer.from('\x01....王') };
+  expect(unpacked(zipSync({ _: [new Uint8Array(), { extra }] }))[0]![0]).toBe('王');
+});
+
 test('the directory is read once, however many files there are', () => {
   const files = Array.from({ length: 10_000 }, (_, i) => [`s${i}/a.chain`, new Uint8Array(9)]);
   const archive = zipSync(Object.fromEntries(files), { level: 0 });

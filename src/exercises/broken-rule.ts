@@ -1,0 +1,56 @@
+import { once } from '../collections/once.js';
+import { single } from '../draw/picture.js';
+import { counterexampleRun, isViolated } from '../present/replication/exploration.js';
+import { usualInstance } from '../replication/protocol/instance.js';
+import type { BreakableRule } from '../replication/protocol/rule.js';
+import { explore } from '../replication/search/explore.js';
+import { runToEnd } from '../work.js';
+import { type MakeExercise, sizeFor } from './exercise.js';
+import { answersOf } from './question.js';
+
+/** Rules that a picture shows to be broken. */
+const RULES = [
+  'own-value',
+  'lowest-ballot',
+  'skip-phase-1',
+  'accept-any-ballot',
+  'small-quorums',
+  'unanswered-is-empty',
+] as const satisfies readonly BreakableRule[];
+
+/** Every one of these rules leads to a violation long before. */
+const MOST_STATES = 1_000_000;
+
+/** A run that ends in a violation: which rule is broken? */
+export const brokenRule: MakeExercise = ({ random, difficulty, texts }) => {
+  const rules = random.shuffled(RULES).slice(0, sizeFor(difficulty, [2, 3, 5]));
+  const broken = random.pick(rules)!;
+  const { title, task, question, head, legend, mistakes } = texts.rule;
+  const choices = [...'abcde'].slice(0, rules.length);
+  const questions = [{ text: question, choices, answers: [choices[rules.indexOf(broken)]!] }];
+  return {
+    given: `${broken} of ${rules.join()}`,
+    title,
+    task,
+    get asked() {
+      return single({ run: RUNS.get(broken)!() }, { remarks: [legend] });
+    },
+    get solved() {
+      return this.asked;
+    },
+    table: [['', head], ...rules.map((rule, i) => [choices[i]!, mistakes[rule]])],
+    questions,
+    answer: answersOf(questions, texts),
+  };
+};
+
+/** The search for a rule runs once for all sheets of a class. */
+const RUNS = new Map(RULES.map((rule) => [rule, once(() => violatingRun(rule))]));
+
+function violatingRun(broken: BreakableRule) {
+  const exploration = runToEnd(
+    explore(usualInstance(broken), { limit: MOST_STATES, symmetry: true }),
+  );
+  if (!isViolated(exploration)) throw new Error(`${broken} does not lead to a violation`);
+  return counterexampleRun(exploration);
+}

@@ -1,0 +1,71 @@
+import type { Invalid } from '../../input/diagnostic.js';
+import { visible } from '../../words/visible.js';
+import { pointsIn } from '../points.js';
+import type { Student } from './student.js';
+import { cellOf, rowFault, type SavedTable } from './table.js';
+
+/** The grading worksheet of an assignment in Moodle. */
+export interface MoodleWorksheet {
+  readonly kind: 'worksheet';
+  readonly table: SavedTable;
+  /** One for each row below the head. */
+  readonly students: readonly Student[];
+  /** The highest grade as it is written, such as `100,00`. */
+  readonly maximum: string;
+  readonly gradeColumn: number;
+  /** Undefined if the assignment has no feedback comments. */
+  readonly feedbackColumn: number | undefined;
+}
+
+/**
+ * Finds the columns by their cells and their order, which are the same in every language: the
+ * participant comes first, the maximum follows the grade, and the feedback follows the last time
+ * (Moodle, mod/assign/gradingtable.php).
+ */
+export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
+  const [head, ...rows] = table.rows;
+  const hint = 'take the file of "Download grading worksheet" in the assignment';
+  const other = rows.find((it) => participantIn(cellOf(it, 0)) === undefined);
+  if (head === undefined || rows.length === 0 || other)
+    return rowFault(other, 'expected a row that begins with a participant of Moodle', hint);
+  const uneven = rows.find((it) => it.cells.length !== head.cells.length);
+  if (uneven) return rowFault(uneven, `expected ${head.cells.length} cells, as in the head`);
+  const columns = head.cells.map((_, i) => rows.map((it) => cellOf(it, i)));
+  const firstTime = columns.findIndex((cells, i) => i > 3 && cells.every(isTime));
+  const gradeColumn = columns.findLastIndex(
+    (cells, i) => i < firstTime && cells.every(isGrade) && isMaximum(columns[i + 1]!),
+  );
+  if (gradeColumn < 0)
+    return rowFault(
+      head,
+      'there are no columns for a grade, its maximum and its time',
+      `${hint}; its type of grade must be points, not a scale`,
+    );
+  const feedback = columns.findLastIndex((cells) => cells.every(isTime)) + 1;
+  // With blind marking there are no names, and the status comes second.
+  const students = rows.map((row) => ({
+    name: visible(cellOf(row, gradeColumn > 2 ? 1 : 0)),
+    participant: participantIn(cellOf(row, 0)),
+    logins: row.cells.slice(2, gradeColumn).filter((it) => /^\S+$/.test(it) && /[@\d]/.test(it)),
+  }));
+  const feedbackColumn = feedback < columns.length ? feedback : undefined;
+  const maximum = columns[gradeColumn + 1]![0]!;
+  return { kind: 'worksheet', table, students, maximum, gradeColumn, feedbackColumn };
+}
+
+/** The number in `Participant 7` or `Teilnehmer/in7`. */
+function participantIn(cell: string): string | undefined {
+  return /^\D+(\d{1,15})$/.exec(cell)?.[1];
+}
+
+function isGrade(cell: string): boolean {
+  return cell === '' || cell === '-' || pointsIn(cell) !== undefined;
+}
+
+function isMaximum([first = '', ...others]: readonly string[]): boolean {
+  return (pointsIn(first) ?? 0) > 0 && others.every((it) => it === first);
+}
+
+function isTime(cell: string): boolean {
+  return cell === '-' || (cell.length < 80 && /\d{4}[^<@]*\s\d\d?[:.h]\d\d/.test(cell));
+}

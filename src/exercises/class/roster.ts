@@ -1,0 +1,161 @@
+import type { Invalid } from '../../input/diagnostic.js';
+import { quote } from '../../words/quote.js';
+import { visible } from '../../words/visible.js';
+import type { SheetTexts } from '../texts/en.js';
+import { LANGUAGES } from '../texts/languages.js';
+import { moodleWorksheet } from './moodle-worksheet.js';
+import type { Student } from './student.js';
+import {
+  cellOf,
+  MOST_STUDENTS,
+  rowFault,
+  type SavedRow,
+  type SavedTable,
+  spreadsheet,
+} from './table.js';
+
+/** The students of a class, and who has which sheet. */
+export interface Roster {
+  readonly kind: 'roster';
+  readonly students: readonly EnrolledStudent[];
+  /** The highest variant. */
+  readonly variants: number;
+  /** True if the file names the variant of every student, so that its order does not matter. */
+  readonly isSettled: boolean;
+}
+
+interface EnrolledStudent extends Student {
+  /** From 1. */
+  readonly variant: number;
+}
+
+type Field = keyof SheetTexts['columns'] | 'participant';
+
+/** Students without a variant get one of `variants` in turn, or else a new one each. */
+export function rosterOf(table: SavedTable, variants: number | undefined): Roster | Invalid {
+  const moodle = moodleWorksheet(table);
+  const ofMoodle = moodle.kind === 'worksheet' ? moodle.students : undefined;
+  const start = ofMoodle ? 0 : table.rows.findIndex(isHead);
+  const head = table.rows[start];
+  if (head === undefined)
+    return rowFault(
+      table.rows[0],
+      'no column is called "name"',
+      'write the heads of the columns above the students, as in "name,number"',
+    );
+  const rows = table.rows.slice(start + 1).filter((it) => isStudent(it, head));
+  if (rows.length === 0) return rowFault(head, 'there is no student below this head');
+  // The first column of Moodle is called "ID", but has no student number.
+  const fields = head.cells.map((it, i) => (ofMoodle && i === 0 ? undefined : fieldOf(it)));
+  const entries = rows.map((row, i) => ({
+    ...entryOf(row, fields, table.separator),
+    ...ofMoodle?.[i],
+  }));
+  const fault = firstFault(entries, fields.length);
+  if (fault) return fault;
+  let highest = Math.max(0, ...entries.map((it) => Number(it.variant ?? 0)));
+  const students = entries.map(({ row: _, variant, ...student }, i) => ({
+    ...student,
+    variant: Number(variant ?? (variants ? 1 + (i % variants) : ++highest)),
+  }));
+  const isSettled = entries.every((it) => it.variant !== undefined);
+  return {
+    kind: 'roster',
+    students,
+    variants: Math.max(...students.map((it) => it.variant)),
+    isSettled,
+  };
+}
+
+/** The roster with the variant of each student, to be read again. */
+export function rosterFile({ students }: Roster, { decimalSign }: SheetTexts): string {
+  const rows = students.map((it) => [
+    it.name,
+    it.variant,
+    it.number ?? '',
+    it.participant ?? '',
+    it.logins?.join(' ') ?? '',
+  ]);
+  return spreadsheet([['name', 'variant', 'number', 'participant', 'login'], ...rows], decimalSign);
+}
+
+const FIELDS = new Map<string, Field>([
+  ['participant', 'participant'],
+  ...Object.values(LANGUAGES)
+    .flatMap((it) => Object.entries(it.columns))
+    .flatMap(([field, heads]) => heads.map((it) => [it, field as Field] as const)),
+]);
+
+function fieldOf(head: string): Field | undefined {
+  return FIELDS.get(head.normalize().toLowerCase().replace(/\P{L}/gu, ''));
+}
+
+function isHead({ cells }: SavedRow): boolean {
+  return cells.map(fieldOf).some((it) => it === 'name' || it === 'last');
+}
+
+/** Not the head once more, nor the sum that a spreadsheet puts below. */
+function isStudent(row: SavedRow, head: SavedRow): boolean {
+  return (
+    row.cells.join() !== head.cells.join() && !/^(?:total|summe|gesamt):?$/i.test(cellOf(row, 0))
+  );
+}
+
+/** A student number that a spreadsheet has formatted, as `100,001` or `100001.0`. */
+function plainNumber(cell: string): string {
+  const text = cell.normalize('NFKC').replace(/^(\d+)[.,]00?$/, '$1');
+  return /^\d{1,3}(?:[ .,]\d{3})+$/.test(text) ? text.replace(/\D/g, '') : text;
+}
+
+function entryOf(saved: SavedRow, fields: readonly (Field | undefined)[], separator: string) {
+  // A table of one column has no separator: this is "Lovelace, Ada".
+  const row = fields.length === 1 ? { ...saved, cells: [saved.cells.join(separator)] } : saved;
+  const all = (field: Field) =>
+    fields.flatMap((it, i) => (it === field && visible(cellOf(row, i)).replace(/\s+/g, ' ')) || []);
+  const [[whole], [first], [last]] = [all('name'), all('first'), all('last')];
+  const names = first && last ? [first, last] : [first, whole, last];
+  const logins = all('login').flatMap((it) => it.split(' '));
+  const [number, ...otherNumbers] = all('number').map(plainNumber);
+  return {
+    row,
+    name: names.filter(Boolean).join(' ') || (logins[0] ?? ''),
+    number,
+    participant: all('participant').find((it) => /^\d{1,15}$/.test(it)),
+    logins: [...logins, ...otherNumbers] as readonly string[] | undefined,
+    variant: all('variant')[0]?.replace(/^[A-Z]$/i, (it) => `${Number.parseInt(it, 36) - 9}`),
+  };
+}
+
+function firstFault(
+  entries: readonly (Student & { readonly row: SavedRow; readonly variant: string | undefined })[],
+  width: number,
+): Invalid | undefined {
+  const lines = new Map<string, number>();
+  for (const { row, name, number, participant, logins, variant = '1' } of entries) {
+    if (row.cells.slice(width).some((it) => it.trim() !== ''))
+      return rowFault(
+        row,
+        'this row has more cells than the head',
+        'put a name with a comma in quotes',
+      );
+    if (name === '' || name.length > 200)
+      return rowFault(row, 'expected a name of 1 to 200 characters');
+    if (!/^[1-9]\d*$/.test(variant) || Number(variant) > MOST_STUDENTS)
+      return rowFault(
+        row,
+        `${quote(variant)} is not a variant`,
+        `write a letter, or 1 to ${MOST_STUDENTS}`,
+      );
+    if (/^\d[.,]\d+E\+\d+$/i.test(number ?? ''))
+      return rowFault(row, `${quote(number)} may have lost digits`, 'format the column as text');
+    const key = JSON.stringify([name, participant ?? number ?? logins?.[0]]);
+    if (lines.has(key))
+      return rowFault(
+        row,
+        `${quote(name)} is also in line ${lines.get(key)}`,
+        'two students with one name need different cells in a column "number"',
+      );
+    lines.set(key, row.line);
+  }
+  return undefined;
+}

@@ -1,0 +1,31 @@
+import { type Decoded, decode } from '../../input/decode.js';
+import { type Invalid, invalid } from '../../input/diagnostic.js';
+import { openInput } from '../../input/input.js';
+import { read, WholeReader } from '../../input/reader.js';
+import type { Reading } from '../../input/reading.js';
+
+const START = { line: 1, column: 1 };
+
+/** How files begin that people take for text. */
+const KINDS: readonly (readonly [start: RegExp, what: string])[] = [
+  [/^(?:\x89PNG|\xff\xd8\xff|GIF8|RIFF.{4}WEBP|.{4}ftyp)/s, 'a picture'],
+  [/^%PDF-/, 'a PDF'],
+  [/^(?:PK\x03\x04|\xd0\xcf\x11\xe0)/, 'an office document or an archive'],
+];
+
+/** Says what a file is, if its beginning shows that it is no text. */
+export function notText(bytes: Uint8Array, format: string): Invalid | undefined {
+  const head = String.fromCharCode(...bytes.subarray(0, 12));
+  const [, what] = KINDS.find(([start]) => start.test(head)) ?? [];
+  return what
+    ? invalid('format.encoding', START, `this is ${what}`, `save it as ${format}`)
+    : undefined;
+}
+
+/** The text of a whole file, whatever its encoding and its line endings. */
+export async function savedText(bytes: Uint8Array, reading: Reading): Promise<Decoded | Invalid> {
+  const reader = new WholeReader<Decoded>(Number.POSITIVE_INFINITY, (all) =>
+    decode(all, START, reading),
+  );
+  return read(await openInput([bytes], reading), () => reader);
+}

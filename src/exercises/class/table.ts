@@ -1,0 +1,108 @@
+import { type Invalid, invalid } from '../../input/diagnostic.js';
+import { withoutFrame } from '../../input/frame.js';
+import { Reading } from '../../input/reading.js';
+import { visibleLines } from '../../words/visible.js';
+import { notText, savedText } from './saved-text.js';
+
+/** A CSV file, without its empty rows. */
+export interface SavedTable {
+  readonly kind: 'table';
+  readonly separator: string;
+  readonly rows: readonly SavedRow[];
+}
+
+export interface SavedRow {
+  /** The line on which it ends. */
+  readonly line: number;
+  readonly cells: readonly string[];
+}
+
+/** The largest class. */
+export const MOST_STUDENTS = 5000;
+
+/** The same with the empty rows between them. */
+const MOST_ROWS = 3 * MOST_STUDENTS;
+
+/** Reads a table as spreadsheets save it: with commas, semicolons or tabs, in any encoding. */
+export async function readTable(bytes: Uint8Array): Promise<SavedTable | Invalid> {
+  const saved = notText(bytes, 'CSV') ?? (await savedText(bytes, new Reading()));
+  if (saved.kind === 'invalid') return saved;
+  const text = withoutFrame(saved.text, new Reading()).replace(/^sep=.$/im, '');
+  const separator = separatorOf(text);
+  // This build also runs in the playground.
+  const { parse, CsvError } = await import('csv-parse/browser/esm/sync');
+  const rows: SavedRow[] = [];
+  let count = 0;
+  const next = () => ({ line: (rows.at(-1)?.line ?? 0) + 1, column: 1 });
+  try {
+    parse(withoutEmptyEnd(text), {
+      delimiter: separator,
+      record_delimiter: '\n',
+      relax_column_count: true,
+      relax_quotes: true,
+      skip_empty_lines: true,
+      to: MOST_ROWS,
+      on_record: (cells: string[], { lines }) => {
+        count++;
+        if (cells.some((it) => it.trim() !== '')) rows.push({ line: lines, cells });
+        return undefined;
+      },
+    });
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+    return invalid('format.syntax', next(), 'a quotation mark in this row is never closed');
+  }
+  return rows.length > MOST_STUDENTS + 1 || count === MOST_ROWS
+    ? invalid('format.too-long', next(), `a table has at most ${MOST_STUDENTS} students`)
+    : { kind: 'table', separator, rows };
+}
+
+/** A spreadsheet may save a million empty rows below a table. */
+function withoutEmptyEnd(text: string): string {
+  let end = text.length;
+  while (end > 0 && ',;\t\n '.includes(text[end - 1]!)) end--;
+  return text.slice(0, text.indexOf('\n', end) + 1);
+}
+
+/** The sign that most lines have outside quotes. Names and numbers have commas, too. */
+function separatorOf(text: string): string {
+  const lines = text.replace(/"[^"]*"/g, '').split('\n', 100);
+  const signs = ['\t', ';', '|', ','];
+  const counts = signs.map((sign) => lines.filter((it) => it.includes(sign)).length);
+  return signs.find((_, i) => counts[i]! > Math.max(...counts) / 2) ?? ',';
+}
+
+/** Refuses a table because of one of its rows. */
+export function rowFault(row: SavedRow | undefined, message: string, hint?: string): Invalid {
+  return invalid('format.schema', { line: row?.line ?? 1, column: 1 }, message, hint);
+}
+
+/** What a cell says, without the apostrophe that keeps it from being a formula. */
+export function cellOf({ cells }: SavedRow, column = -1): string {
+  return (cells[column] ?? '')
+    .trim()
+    .replace(/^'(?=\s*[=+\-@])/, '')
+    .normalize();
+}
+
+/** Cells as they are. The byte-order mark tells Excel that this is UTF-8; Moodle skips it. */
+export function tableFile(rows: readonly (readonly string[])[], separator: string): string {
+  const quoted = (it: string) =>
+    /["\n\t;|]/.test(it) || it.includes(separator) ? `"${it.replaceAll('"', '""')}"` : it;
+  return `\ufeff${rows.map((row) => `${row.map(quoted).join(separator)}\r\n`).join('')}`;
+}
+
+/** A table for Excel in a language with this decimal sign. No cell becomes a formula. */
+export function spreadsheet(
+  rows: readonly (readonly (string | number)[])[],
+  decimalSign: string,
+): string {
+  const cell = (it: string | number) =>
+    typeof it === 'number'
+      ? String(it).replace('.', decimalSign)
+      : visibleLines(it).replace(/^(?=\s*[=+\-@])/, "'");
+  return tableFile(
+    rows.map((row) => row.map(cell)),
+    decimalSign === ',' ? ';' : ',',
+  );
+}

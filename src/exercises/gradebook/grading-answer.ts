@@ -1,0 +1,142 @@
+import { join } from 'node:path/posix';
+import type { Answer, Finding } from '../../present/answer.js';
+import type { Style } from '../../present/style.js';
+import { type Cell, columns } from '../../present/table.js';
+import { count, plural } from '../../words/count.js';
+import { list } from '../../words/list.js';
+import { visible } from '../../words/visible.js';
+import type { Student } from '../class/student.js';
+import type { FeedbackHints } from '../grading/assignment.js';
+import { computedPoints, diagnosticsFor, type Grade, pointsOf } from '../grading/grade.js';
+import { type Gradebook, mostPoints, openGrades, type StudentGrades } from './gradebook.js';
+import { gradebookData } from './gradebook-data.js';
+import { summaryOf } from './summary.js';
+
+type Rows = readonly (readonly Cell[])[];
+
+/** The report shows this many kinds of mistakes. */
+const MOST_MISTAKES = 5;
+
+/** The grades of a class. `folder` is where the files are. */
+export function gradingAnswer(book: Gradebook, folder: string): Answer {
+  const { students, assignment } = book;
+  const isRight = (it: Grade) =>
+    it.override === undefined ? it.status === 'right' : it.override === it.part?.points;
+  return {
+    outcome: students.every((it) => it.grades.every(isRight)) ? 'holds' : 'fails',
+    text: ({ style }) => reportOf(book, style),
+    data: gradebookData(book),
+    findings: students.flatMap(({ student, grades }) =>
+      grades.map((it) => findingOf(student, it, folder, assignment.hints)),
+    ),
+  };
+}
+
+function reportOf(book: Gradebook, style: Style): string {
+  const { students, assignment, warnings } = book;
+  const present = students.filter((it) => !it.isAbsent);
+  const names = (all: readonly StudentGrades[]) => all.map((it) => [it.student.name]);
+  const sections: Readonly<Record<string, Rows>> = {
+    ...(present.length > 1 && summaryRows(book)),
+    'Set by a person': students.flatMap((it) => overrideRows(it, mostPoints(assignment))),
+    'Handed in nothing': names(students.filter((it) => it.isAbsent)),
+    'Not on the roster': names(students.filter((it) => it.isUnlisted)),
+    'To look at': students.flatMap((it) =>
+      openGrades(it).map((grade) => openRow(it.student, grade)),
+    ),
+  };
+  return [
+    columns(
+      present.flatMap((it) => it.grades.map((grade) => row(it.student, grade))),
+      style,
+    ),
+    ...Object.entries(sections).flatMap(([title, rows]) =>
+      rows.length > 0 ? `${title}:\n${columns(rows)}` : [],
+    ),
+    [verdictOf(present), ...warnings.map(visible), ''].join('\n'),
+  ].join('\n');
+}
+
+function verdictOf(students: readonly StudentGrades[]): string {
+  const grades = students.flatMap((it) => it.grades);
+  const right = grades.filter((it) => it.status === 'right').length;
+  const open = students.flatMap(openGrades).length;
+  const all = `${count(grades.length, 'submission')} of ${count(students.length, 'student')}`;
+  const left = open > 0 ? ` ${count(open, 'is', 'are')} to look at.` : '';
+  return `${right} of ${all} ${plural(right, 'is', 'are')} right.${left}`;
+}
+
+function row(student: Student, grade: Grade): readonly Cell[] {
+  const { part, file, status, notes = [], isChosen, override } = grade;
+  const points = pointsOf(grade);
+  const verdict = override !== undefined ? 'set' : status === 'wrong' && points ? 'partly' : status;
+  return [
+    shortened(student.name),
+    shortened(part?.name ?? visible(file?.split('/').at(-1) ?? '?')),
+    verdict === 'right' || verdict === 'wrong'
+      ? { words: verdict, meaning: verdict === 'right' ? 'good' : 'bad' }
+      : verdict,
+    part === undefined ? '' : `${points ?? '?'}/${part.points}`,
+    [reasonOf(grade), isChosen && visible(notes[0] ?? '')].filter(Boolean).join('; '),
+  ];
+}
+
+function openRow(student: Student, grade: Grade): readonly Cell[] {
+  const file = grade.file?.split('/').at(-1) ?? '';
+  return [
+    shortened(student.name),
+    grade.part?.name ?? '',
+    shortened(visible(file)),
+    reasonOf(grade),
+  ];
+}
+
+/** The first fault; of an open answer, the one that keeps it open. */
+function reasonOf({ faults, status }: Grade): string {
+  const all = faults('few');
+  const unread = all.find(({ code }) => code.startsWith('format.') || code === 'answer.unclear');
+  const { at, message = '' } = (status === 'open' && unread) || (all[0] ?? {});
+  return visible(at ? `${at.line}:${at.column}: ${message}` : message);
+}
+
+function overrideRows({ student, grades, override }: StudentGrades, most: number): Rows {
+  const changes = [
+    ...grades
+      .filter((it) => it.override !== undefined)
+      .map((it) => `${it.part?.name} ${it.override} instead of ${computedPoints(it) ?? '?'}`),
+    ...(override?.total === undefined ? [] : [`in all ${override.total} of ${most}`]),
+    ...(override?.comment === undefined ? [] : ['a comment']),
+  ];
+  return changes.length > 0 ? [[shortened(student.name), changes.join(', ')]] : [];
+}
+
+function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
+  const { parts, mistakes, equalWrongAnswers } = summaryOf(book);
+  return {
+    'Points per exercise': parts.map((it) => [
+      it.part,
+      `mean ${it.mean ?? '?'} of ${it.of}`,
+      `${it.right} of ${it.graded} right`,
+      count(it.different, 'different answer'),
+    ]),
+    'Most frequent mistakes': mistakes
+      .slice(0, MOST_MISTAKES)
+      .map((it) => [`${it.students}×`, it.part, it.mistake]),
+    'Equal wrong answers': equalWrongAnswers.map((it) => [it.part, list(it.students)]),
+  };
+}
+
+/** One long name is not to push all remarks off the screen. */
+function shortened(name: string): string {
+  return name.length > 32 ? `${name.slice(0, 31)}…` : name;
+}
+
+/** Students may read what tools show, so that tells no more than their feedback. */
+function findingOf(student: Student, grade: Grade, folder: string, hints: FeedbackHints): Finding {
+  const { part, file, proven = ['Every line is right.'], override } = grade;
+  const source = join(folder, file ?? `${student.name}/${part?.name}`);
+  if (part && override === part.points)
+    return { source, verdict: 'set', conclusion: 'A person has given all points.' };
+  const [diagnostic] = diagnosticsFor(grade, hints);
+  return diagnostic ? { source, diagnostic } : { source, conclusion: proven.join(' ') };
+}

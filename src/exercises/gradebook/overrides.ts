@@ -1,0 +1,128 @@
+import type { Invalid } from '../../input/diagnostic.js';
+import { quote } from '../../words/quote.js';
+import { cellOf, rowFault, type SavedRow, type SavedTable } from '../class/table.js';
+import type { Assignment } from '../grading/assignment.js';
+import { htmlText } from '../handed-in/html-text.js';
+import { pointsIn } from '../points.js';
+import { type Gradebook, knownSum, mostPoints, type StudentGrades } from './gradebook.js';
+import { COMPUTED, commentMark, computedCell, HEADS, identifierOf } from './gradebook-csv.js';
+
+/** The cell of a row below a head; undefined if there is no such column. */
+type Cells = (head: string) => string | undefined;
+
+/**
+ * Keeps what a person has changed in a table of grades: the cells that differ from what its column
+ * `COMPUTED` remembers, or without it from what is computed now.
+ */
+export function withOverrides(
+  book: Gradebook,
+  { rows: [head, ...rows] }: SavedTable,
+): Gradebook | Invalid {
+  const { assignment } = book;
+  const heads =
+    head?.cells.map((_, i) => cellOf(head, i).replace(/^(?:full )?name$/i, HEADS.name)) ?? [];
+  const changeable = [HEADS.total, HEADS.comment, ...assignment.parts.map((it) => it.name)];
+  if (!heads.includes(HEADS.name) || !heads.some((it) => changeable.includes(it)))
+    return rowFault(
+      head,
+      `expected the columns "${HEADS.name}", and "${HEADS.total}" or a part`,
+      'take the table that -o has written',
+    );
+  const known = [...Object.values(HEADS), COMPUTED, ...changeable];
+  const own = heads.flatMap((it, i) => (known.includes(it) ? [] : [i]));
+  const find = rowFinder(book);
+  const changed = new Map<StudentGrades, StudentGrades>();
+  for (const row of rows) {
+    const cells: Cells = (it) => (heads.includes(it) ? cellOf(row, heads.indexOf(it)) : undefined);
+    const student = find(cells);
+    const computed = cells(COMPUTED) || (student && computedCell(assignment, student));
+    const fault = cellFault(row, cells, assignment);
+    if (fault) return fault;
+    const { parts, ...override } = {
+      ...changesIn(cells, computed, assignment),
+      cells: own.map((i) => cellOf(row, i)),
+    };
+    const name = quote(cells(HEADS.name));
+    if (student === undefined && isUntouched(parts, override)) continue;
+    if (student === undefined)
+      return rowFault(
+        row,
+        `${name} is not exactly one student of this class`,
+        'mend the name, or put the student on a --roster',
+      );
+    if (changed.has(student)) return rowFault(row, `this is a second row for ${name}`);
+    const grades = student.grades.map((it, i) => ({ ...it, override: parts[i] }));
+    changed.set(student, { ...student, grades, override });
+  }
+  const students = book.students.map((it) => changed.get(it) ?? it);
+  return { ...book, students, ownColumns: own.map((i) => heads[i]!) };
+}
+
+/** Finds a student by name; by identifier where two have one name, or a spreadsheet spoiled it. */
+function rowFinder({ students }: Gradebook): (cells: Cells) => StudentGrades | undefined {
+  const keysOf = (name = '', identifier = '') => {
+    const id = identifier.replace(/^0+/, '');
+    return [
+      `${name}\n${id}`,
+      ...(id ? [`\n${id}`] : []),
+      ...(/^Participant/.test(id) ? [] : [name]),
+    ];
+  };
+  const index = new Map<string, StudentGrades | undefined>();
+  for (const it of students)
+    for (const key of new Set([
+      ...keysOf(it.student.name, identifierOf(it.student)),
+      it.student.name,
+    ]))
+      index.set(key, index.has(key) ? undefined : it);
+  return (cells) =>
+    keysOf(cells(HEADS.name), cells(HEADS.identifier))
+      .map((it) => index.get(it))
+      .find(Boolean);
+}
+
+function cellFault(row: SavedRow, cells: Cells, assignment: Assignment): Invalid | undefined {
+  const { parts } = assignment;
+  const computed = cells(COMPUTED);
+  if (computed && !new RegExp(`^sum \\S+:(?: \\S+){${parts.length}} #\\d+$`).test(computed))
+    return rowFault(
+      row,
+      `${quote(computed)} was not computed for these parts`,
+      'take the table of this assignment, or delete that column',
+    );
+  for (const { name, points } of [
+    ...parts,
+    { name: HEADS.total, points: mostPoints(assignment) },
+  ]) {
+    const cell = cells(name);
+    if (cell && (pointsIn(cell) ?? Number.POSITIVE_INFINITY) > points)
+      return rowFault(row, `${name} must be a number from 0 to ${points}, not ${quote(cell)}`);
+  }
+  return undefined;
+}
+
+/** An empty cell changes no points. A total that is the sum of its row follows the parts. */
+function changesIn(cells: Cells, computed: string | undefined, { parts }: Assignment) {
+  const [, sum = '', ...before] = computed?.split(/:? /) ?? [];
+  const written = parts.map((it) => pointsIn(cells(it.name) ?? ''));
+  const total = pointsIn(cells(HEADS.total) ?? '');
+  const comment = plainComment(cells(HEADS.comment) ?? '', cells(HEADS.identifier));
+  return {
+    parts: written.map((it, i) => (it === pointsIn(before[i] ?? '') ? undefined : it)),
+    total: total === pointsIn(sum) || total === knownSum(written) ? undefined : total,
+    comment: comment === '' || commentMark(comment) === before.at(-1) ? undefined : comment,
+  };
+}
+
+/** The table for Moodle has its comments in HTML. */
+function plainComment(cell: string, identifier = ''): string {
+  const isHtml = identifier.startsWith('Participant') && /<br>|&#\d+;/.test(cell);
+  return isHtml ? htmlText(cell).trim() : cell;
+}
+
+function isUntouched(
+  parts: readonly (number | undefined)[],
+  { total, comment, cells }: NonNullable<StudentGrades['override']>,
+): boolean {
+  return [...parts, total, comment].every((it) => it === undefined) && !cells.some(Boolean);
+}

@@ -1,0 +1,70 @@
+import { CODES } from '../../input/codes.js';
+import type { Diagnostic } from '../../input/diagnostic.js';
+import { type Grade, pointsOf } from '../grading/grade.js';
+import { sumOf } from '../points.js';
+import type { Gradebook } from './gradebook.js';
+
+interface Entry {
+  readonly student: string;
+  readonly grade: Grade;
+}
+
+/** How the students did who handed in something. */
+export function summaryOf({ assignment, students }: Gradebook) {
+  const present = students.filter((it) => !it.isAbsent);
+  const parts = assignment.parts.map(({ name, points }, i) => ({
+    part: name,
+    of: points,
+    entries: present.map((it) => ({ student: it.student.name, grade: it.grades[i]! })),
+  }));
+  const wrong = parts.map(({ part, entries }) => ({
+    part,
+    entries: entries.filter((it) => it.grade.status === 'wrong'),
+  }));
+  return {
+    parts: parts.map(({ entries, ...part }) => ({ ...part, ...figuresOf(entries) })),
+    mistakes: wrong
+      .flatMap(({ part, entries }) =>
+        grouped(entries, (it) => it.faults('few').map(mistakeOf)).map(([mistake, who]) => ({
+          part,
+          mistake,
+          students: who.length,
+        })),
+      )
+      .sort((a, b) => b.students - a.students),
+    /** Right answers are often equal, so only wrong ones are a sign of anything. */
+    equalWrongAnswers: wrong.flatMap(({ part, entries }) =>
+      grouped(entries, (it) => (it.content ? [it.content] : [])).flatMap(([, who]) =>
+        who.length > 1 ? [{ part, students: who }] : [],
+      ),
+    ),
+  };
+}
+
+function figuresOf(entries: readonly Entry[]) {
+  const points = entries.flatMap((it) => pointsOf(it.grade) ?? []);
+  return {
+    mean: points.length === 0 ? null : Number((sumOf(points) / points.length).toFixed(2)),
+    right: entries.filter((it) => it.grade.status === 'right').length,
+    graded: points.length,
+    different: new Set(entries.flatMap((it) => it.grade.content ?? [])).size,
+  };
+}
+
+/** The kind of a mistake, which is the same in all variants. */
+function mistakeOf({ code, message }: Diagnostic): string {
+  return code === 'answer.wrong'
+    ? `line ${/\d+[a-z]/.exec(message)} is not right`
+    : CODES[code].split(':')[0]!;
+}
+
+/** The students for each key. */
+function grouped(entries: readonly Entry[], keysOf: (grade: Grade) => readonly string[]) {
+  const groups = new Map<string, string[]>();
+  for (const { student, grade } of entries)
+    for (const key of new Set(keysOf(grade))) {
+      if (!groups.has(key)) groups.set(key, []);
+      groups.get(key)!.push(student);
+    }
+  return [...groups];
+}

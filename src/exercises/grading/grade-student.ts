@@ -1,0 +1,174 @@
+import type { Reading } from '../../input/reading.js';
+import { list } from '../../words/list.js';
+import { quote } from '../../words/quote.js';
+import { type Attempt, attemptsIn, isNewer, newest } from '../handed-in/attempt.js';
+import { ALL_ANSWERS, type PartNames } from '../handed-in/part-name.js';
+import type { NamedFile } from '../handed-in/submission.js';
+import type { Part } from './assignment.js';
+import { type Grade, hasFault, type Marking, marked } from './grade.js';
+import { markChain } from './mark-chain.js';
+import { markForm } from './mark-form.js';
+
+/** What one student was to hand in, and how it is read. */
+export interface StudentTask {
+  readonly parts: readonly Part[];
+  readonly names: PartNames;
+  readonly reading: () => Reading;
+}
+
+/** A grade for each part, in their order, and then one for each answer that fits no part. */
+export async function gradeStudent(
+  files: readonly NamedFile[],
+  task: StudentTask,
+): Promise<readonly Grade[]> {
+  const all = await attemptsOf(files, task);
+  const loose = all.filter((it) => !task.parts.some(({ name }) => name === it.part));
+  const grades: Grade[] = [];
+  for (const part of task.parts) {
+    const own = all.filter((it) => it.part === part.name);
+    const found = own.length === 0 && task.parts.length === 1 ? loose.splice(0) : own;
+    const grade =
+      found.length > 0 ? await gradeOf(preferred(found), part, task) : missing(part, loose);
+    grades.push(grade);
+  }
+  const strays = new Set(loose.map((it) => it.file).filter((it) => /\.chain$/i.test(it.name)));
+  return [...grades, ...[...strays].map((it) => stray(it, task.parts))];
+}
+
+/** What a repository has beside the answers. */
+const BESIDE = /^(?:readme|license)\b/i;
+
+async function attemptsOf(
+  files: readonly NamedFile[],
+  task: StudentTask,
+): Promise<readonly Attempt[]> {
+  const all: Attempt[] = [];
+  for (const file of files)
+    for (const it of await attemptsIn(file, task.names, task.reading())) {
+      const isBeside = BESIDE.test(file.name) || it.text.includes('"sameview/assignment"');
+      if (isBeside && !it.isAnswer && file.part === undefined) continue;
+      all.push(
+        it.isAnswer && it.part === undefined ? { ...it, part: await fitting(it, task) } : it,
+      );
+    }
+  return all;
+}
+
+/** The only part that a chain without a name answers, or else the only one with its start. */
+async function fitting(
+  attempt: Attempt,
+  { parts, reading }: StudentTask,
+): Promise<string | undefined> {
+  const fits = await Promise.all(
+    parts.map(async (part) => {
+      if (!('demands' in part)) return 0;
+      const marking = await markChain(attempt, part, reading());
+      if (marking.status === 'right') return 3;
+      if (hasFault(marking, 'claim.start', 'claim.model')) return 0;
+      return hasFault(marking, 'claim.end', 'claim.execution') ? 1 : 2;
+    }),
+  );
+  const best = Math.max(1, ...fits);
+  const [only, other] = parts.filter((_, i) => fits[i] === best);
+  return other ? undefined : only?.name;
+}
+
+/** A draft under another name does not compete with a file that is called as the sheet says. */
+function preferred(attempts: readonly Attempt[]): readonly Attempt[] {
+  const called = attempts.filter(
+    ({ file, part }) => (part && file.part === part) || ALL_ANSWERS.test(file.name),
+  );
+  return called.some((it) => it.isAnswer) ? called : attempts;
+}
+
+async function gradeOf(
+  attempts: readonly Attempt[],
+  part: Part,
+  task: StudentTask,
+): Promise<Grade> {
+  const answers = attempts.some((it) => it.isAnswer)
+    ? attempts.filter((it) => it.isAnswer)
+    : attempts;
+  const attempt = newest(answers);
+  if (attempt === undefined) return twice(part, answers);
+  const { file, fault } = attempt;
+  if (fault) return { part, file: file.path, status: 'open', faults: () => [fault] };
+  const reading = task.reading();
+  const marking = await markingOf(attempt, part, reading, task);
+  // A picture beside a wrong text may be the answer that was meant.
+  const unread = attempts.filter((it) => it.fault && !isNewer(attempt, it));
+  if (marking.status === 'wrong' && unread.length > 0) return twice(part, [attempt, ...unread]);
+  const notes = [
+    ...fileNotes(attempt, attempts, part),
+    ...attempt.notes,
+    ...reading.notes.map((it) => it.message),
+  ];
+  return {
+    ...marking,
+    part,
+    file: file.path,
+    notes: [...new Set(notes)],
+    isChosen: attempts.length > 1,
+  };
+}
+
+async function markingOf(
+  attempt: Attempt,
+  part: Part,
+  reading: Reading,
+  task: StudentTask,
+): Promise<Marking> {
+  if ('questions' in part) return markForm(attempt.text, part, reading);
+  const marking = await markChain(attempt, part, reading);
+  if (!marking.faults('few')[0]?.code.startsWith('claim.') || marking.share) return marking;
+  for (const other of task.parts)
+    if ('demands' in other && (await markChain(attempt, other, task.reading())).status === 'right')
+      return marked('wrong', 'submission.other-part', `this is an answer to ${other.name}`);
+  return marking;
+}
+
+function fileNotes(attempt: Attempt, all: readonly Attempt[], part: Part): readonly string[] {
+  const { name } = attempt.file;
+  const others = all.filter((it) => it !== attempt);
+  if (others.length === 0)
+    return name.replace(/\.\w+$/, '') === part.name
+      ? []
+      : [`${part.name} was read from ${quote(name)}`];
+  const why = others.every((it) => isNewer(attempt, it)) ? 'is the newest and counts' : 'counts';
+  return [`${namesOf([attempt], all)} ${why}, not ${namesOf(others, all)}`];
+}
+
+function twice(part: Part, attempts: readonly Attempt[]): Grade {
+  const message = `${part.name} was handed in ${attempts.length} times: ${namesOf(attempts)}`;
+  return { part, ...marked('open', 'submission.twice', message, 'hand in one of them') };
+}
+
+/** What was not found may be in a file that was not understood, or a folder that is closed. */
+function missing(part: Part, loose: readonly Attempt[]): Grade {
+  const closed = loose.find((it) => it.file.path.endsWith('/'));
+  if (closed)
+    return { part, file: closed.file.path, status: 'open', faults: () => [closed.fault!] };
+  const message = `${part.name} was not handed in`;
+  if (loose.length === 0) return { part, ...marked('wrong', 'submission.missing', message) };
+  const reason = loose.length === 1 && loose[0]!.fault ? `: ${loose[0]!.fault.message}` : '';
+  return {
+    part,
+    ...marked('open', 'submission.missing', `${message}, unless in ${namesOf(loose)}${reason}`),
+  };
+}
+
+function stray({ name, path }: NamedFile, parts: readonly Part[]): Grade {
+  const message = `the name ${quote(name)} does not say which part this is`;
+  const hint = `the parts are ${list(parts.map((it) => it.name))}`;
+  return { part: undefined, file: path, ...marked('wrong', 'submission.part', message, hint) };
+}
+
+/** A few names of files; with their folders, where two of `all` are called the same. */
+function namesOf(attempts: readonly Attempt[], all = attempts): string {
+  const files = [...new Set(attempts.map((it) => it.file))];
+  const names = files.slice(0, 4).map(({ name, path }) => {
+    const isUnique = all.every(({ file }) => file.name !== name || file.path === path);
+    return quote(isUnique ? name : path.slice(-40));
+  });
+  return list(files.length > 4 ? [...names, `${files.length - 4} more`] : names);
+}

@@ -1,0 +1,121 @@
+import { openInput } from '../../input/input.js';
+import type { Reading } from '../../input/reading.js';
+import { bytesOf } from '../../input/utf8.js';
+import { similarity } from '../../kernel/chain/similarity.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { type FaultyChain, judgeChain } from '../../lower-bound/chain/chain-judge.js';
+import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import { explainFaults } from '../../lower-bound/chain/explain-fault.js';
+import { readChain } from '../../lower-bound/chain/format/read.js';
+import type { ChainSink } from '../../lower-bound/chain/format/result.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { hasSameMessages, isSame } from '../../lower-bound/chain/same-execution.js';
+import { conclusion } from '../../present/chain/conclusion.js';
+import { asMeant } from '../../words/lookalike.js';
+import type { Attempt } from '../handed-in/attempt.js';
+import { LONGEST_TEXT } from '../handed-in/sections.js';
+import type { ChainTask } from './assignment.js';
+import type { Marking } from './grade.js';
+
+/** The checker decides whether a chain is right. What it cannot read is left to a person. */
+export async function markChain(
+  { bytes, text, isAnswer }: Attempt,
+  { demands, isPartial }: ChainTask,
+  reading: Reading,
+): Promise<Marking> {
+  // Explaining each line of a long text that is no chain would hold up the class.
+  const wantsAll = isAnswer || text.length <= LONGEST_TEXT;
+  const judged = await judgeChain(await openInput([bytes], reading), demands, wantsAll);
+  if (judged.kind === 'accepted') {
+    const { links } = judged.verdict;
+    return {
+      status: 'right',
+      faults: () => [],
+      tally: { unit: 'links', right: links, of: links },
+      proven: conclusion(judged.verdict),
+      content: contentOf(text),
+    };
+  }
+  const { model, right, links } = judged;
+  const isOpen = !reading.isStrict && isUnreadable(judged, text);
+  const earned =
+    isPartial && !isOpen && model && !isOtherTask(judged)
+      ? ownLinks(await stepsIn(text, model, reading), model, demands)
+      : undefined;
+  return {
+    status: isOpen ? 'open' : 'wrong',
+    faults: (hints) => explainFaults(judged, demands, hints),
+    tally: { unit: 'links', right, of: links, ...earned },
+    share: earned && earned.right < earned.of ? earned.right / earned.of : 0,
+    content: judged.faults.some((it) => it.kind === 'unreadable') ? undefined : contentOf(text),
+  };
+}
+
+/** A question mark of the form that is still there is read well enough: it is no answer. */
+function isUnreadable({ faults }: FaultyChain, text: string): boolean {
+  const lines = text.split('\n');
+  return faults.some((it) => {
+    if (it.kind !== 'unreadable') return false;
+    const { code, at } = it.diagnostic;
+    return (
+      code.startsWith('format.') && !/^\W*p(?:\?|\d+\s+\?)/i.test(lines[(at?.line ?? 0) - 1] ?? '')
+    );
+  });
+}
+
+function isOtherTask({ faults }: FaultyChain): boolean {
+  const codes = faults.map((it) =>
+    it.kind === 'rejected' ? it.rejected.fault.code : it.kind === 'demand' && it.fault.code,
+  );
+  return codes.some((it) => it === 'claim.model' || it === 'claim.start');
+}
+
+/** Undefined stands for a line that is no execution. */
+type Step = { readonly execution: Execution; readonly witness: number | undefined } | undefined;
+
+/** The executions of a chain, also those whose witness is not filled in. */
+async function stepsIn(text: string, model: Model, reading: Reading): Promise<readonly Step[]> {
+  const steps: Step[] = [];
+  const sink: ChainSink = {
+    model: () => undefined,
+    execution: (execution, witness) => void steps.push({ execution, witness }),
+    continueAfterError: () => steps.push(undefined) > 0,
+  };
+  await readChain(await openInput([bytesOf(text.replace(/p\?/gi, '  '))], reading), sink, model);
+  return steps;
+}
+
+/** The lines with executions, without blanks and comments; all of a chain in JSON. */
+function contentOf(text: string): string {
+  const plain = asMeant(text, () => undefined).replace(/#.*|[^\S\n]|>/g, '');
+  return plain.match(/^[~\d].*/gm)?.join('\n') ?? plain;
+}
+
+/**
+ * The links that earn points: they hold, and lead to a new execution on a way between the demanded
+ * ends. So repeating an execution earns nothing. Undefined for a chain that does another task.
+ */
+function ownLinks(steps: readonly Step[], model: Model, demands: ChainDemands) {
+  const { executions, claim, links = 1, mostLinks = steps.length } = demands;
+  const { to = claim === 'bound' ? { inputs: Array(model.n).fill(1), crashes: [] } : undefined } =
+    demands;
+  const is = (step: Step, wanted: Execution | undefined) =>
+    step && wanted && isSame(step.execution, wanted, model.rounds);
+  if (!executions && (steps.length > mostLinks + 1 || (to && !is(steps.at(-1), to))))
+    return undefined;
+  const seen = new Set<string>();
+  const right = steps.slice(1).filter((step, i) => {
+    const before = steps[i];
+    if (!before || !step) return false;
+    seen.add(formatExecution(before.execution));
+    const isOwn = executions
+      ? is(before, executions[i]) && is(step, executions[i + 1])
+      : !seen.has(formatExecution(step.execution)) &&
+        !hasSameMessages(before.execution, step.execution, model.rounds);
+    const compared = similarity(model, before.execution, step.execution);
+    const able = compared.kind === 'compared' ? compared.witnesses : [];
+    return isOwn && able.some((p) => p === (step.witness ?? (demands.witnesses ? -1 : p)));
+  });
+  return { right: right.length, of: Math.max(steps.length - 1, executions ? mostLinks : links) };
+}

@@ -1,0 +1,115 @@
+import { once } from '../../collections/once.js';
+import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagnostic.js';
+import type { Reading } from '../../input/reading.js';
+import type { Hints } from '../../lower-bound/chain/explain-fault.js';
+import { asMeant } from '../../words/lookalike.js';
+import { quote } from '../../words/quote.js';
+import { lineLabel } from '../answer-form.js';
+import { FORM_LINE, isProse, LONGEST_TEXT } from '../handed-in/sections.js';
+import { answerWords, isRight, type Question } from '../question.js';
+import type { FormTask } from './assignment.js';
+import { type Marking, marked } from './grade.js';
+import { choicesIn } from './short-answer.js';
+
+/** What stands behind a label of the form. */
+interface Entry {
+  readonly at: Position;
+  readonly written: string;
+  readonly comment: string;
+}
+
+/** Judges the lines of a form. One that is not understood leaves the points to a person. */
+export function markForm(text: string, part: FormTask, reading: Reading): Marking {
+  const { number, code, questions } = part;
+  if (text.length > LONGEST_TEXT)
+    return marked('open', 'format.too-long', `a form has at most ${LONGEST_TEXT} characters`);
+  const entries = entriesIn(text, number, reading);
+  if (entries.size === 0)
+    return marked('open', 'answer.unclear', `there is no line such as "${number}a: …"`);
+  const other = entries.get(`${number}code`)?.find((it) => it.written !== code);
+  const isMixed = once(() => hasProse(text));
+  const lines = questions.map((question, i) => {
+    const label = lineLabel(number, i);
+    return {
+      question,
+      label,
+      ...lineOf(question, entries.get(label) ?? [], reading.first, isMixed),
+    };
+  });
+  const wrong = lines.filter(({ question, named }) => !named || !isRight(question, named));
+  const tally = { unit: 'lines', right: lines.length - wrong.length, of: lines.length } as const;
+  if (other) {
+    const message = `the form has the code ${quote(other.written)}, but this sheet has ${code}`;
+    return { ...marked('open', 'submission.other-sheet', message), tally };
+  }
+  return {
+    status: wrong.some((it) => !it.named) ? 'open' : wrong.length > 0 ? 'wrong' : 'right',
+    faults: (hints) => wrong.map((it) => faultOf(it, part, hints)),
+    tally,
+    share: tally.right / tally.of,
+    content: lines.some((it) => it.named?.length)
+      ? lines.map((it) => it.named).join(';')
+      : undefined,
+  };
+}
+
+/** The lines for one exercise, by their labels. */
+function entriesIn(text: string, number: number, reading: Reading): Map<string, Entry[]> {
+  const entries = new Map<string, Entry[]>();
+  for (const [i, line] of text.split('\n').entries()) {
+    if (line === '') continue;
+    const [own = '', comment = ''] = line.split('#', 2);
+    const notes: string[] = [];
+    const meant = reading.isStrict ? own : asMeant(own, (_, note) => notes.push(note));
+    const [, exercise, letter = '', rest = ''] = FORM_LINE.exec(meant) ?? [];
+    if (Number(exercise) !== number) continue;
+    const at = { line: i + 1, column: meant.length - rest.trimStart().length + 1 };
+    for (const note of notes) reading.note(at, note);
+    const label = `${number}${letter.toLowerCase()}`;
+    if (!entries.has(label)) entries.set(label, []);
+    entries.get(label)!.push({ at, written: rest.trim().replace(/^\?\s*/, ''), comment });
+  }
+  return entries;
+}
+
+function hasProse(text: string): boolean {
+  const lines = asMeant(text, () => undefined).split('\n');
+  return lines.some((it) => isProse(it.trim()));
+}
+
+interface Line {
+  readonly entry: Entry | undefined;
+  /** The choices that the student names; undefined if they are not understood. */
+  readonly named: readonly string[] | undefined;
+}
+
+/** An answer that is not in its place may be in the comment, or on a line without a label. */
+function lineOf(
+  question: Question,
+  entries: readonly Entry[],
+  first: number,
+  mayBeElsewhere: () => boolean,
+): Line {
+  const filled = entries.filter((it) => it.written !== '');
+  if (filled.length === 0) {
+    const hasRemark = entries.some((it) => !question.text.includes(it.comment.trim()));
+    return { entry: entries[0], named: mayBeElsewhere() || hasRemark ? undefined : [] };
+  }
+  const [named, ...others] = filled.map((it) => choicesIn(it.written, question, first));
+  const isSame = others.every((it) => it?.join() === named?.join());
+  const written = filled.map((it) => it.written).join(' / ');
+  return { entry: { ...filled[0]!, written }, named: isSame ? named : undefined };
+}
+
+function faultOf(
+  { question, label, entry, named }: Line & { readonly question: Question; readonly label: string },
+  { texts }: FormTask,
+  hints: Hints,
+): Diagnostic {
+  const { wrong, blank, unclear, solution, elsewhere } = texts.feedback;
+  const hint = hints === 'all' ? solution(answerWords(question, texts)) : undefined;
+  const message = entry?.written
+    ? (named ? wrong : unclear)(label, quote(entry.written))
+    : (named ? blank : elsewhere)(label);
+  return diagnosticOf(named ? 'answer.wrong' : 'answer.unclear', entry?.at, message, hint);
+}

@@ -1,0 +1,78 @@
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
+import type { Reading } from '../../input/reading.js';
+import { bytesOf, readableText } from '../../input/utf8.js';
+import { notText, savedText } from '../class/saved-text.js';
+import { htmlText, isHtml } from './html-text.js';
+import type { PartNames } from './part-name.js';
+import { sectionsOf } from './sections.js';
+import type { NamedFile } from './submission.js';
+
+/** A file, or a section of one, that may be the answer to a part. */
+export interface Attempt {
+  readonly file: NamedFile;
+  readonly part: string | undefined;
+  readonly text: string;
+  readonly bytes: Uint8Array;
+  /** Why it cannot be read at all. */
+  readonly fault?: Diagnostic;
+  /** True if it has lines of a chain or of a form. */
+  readonly isAnswer: boolean;
+  /** What was done to read it. */
+  readonly notes: readonly string[];
+}
+
+/** Reads a file. One that is called like a part stays whole, unless it has several answers. */
+export async function attemptsIn(
+  file: NamedFile,
+  names: PartNames,
+  reading: Reading,
+): Promise<readonly Attempt[]> {
+  const whole = await wholeFile(file, reading);
+  const sections = sectionsOf(whole.text, names);
+  const isOne =
+    file.part !== undefined &&
+    (sections.length < 2 || sections.every((it) => (it.part ?? file.part) === file.part));
+  const isAnswer = sections.length > 0 || whole.text.includes('sameview/chain');
+  if (isOne || sections.length === 0 || reading.isStrict) return [{ ...whole, isAnswer }];
+  return sections.map((it) => ({ ...whole, ...it, bytes: bytesOf(it.text), isAnswer }));
+}
+
+async function wholeFile(file: NamedFile, reading: Reading): Promise<Attempt> {
+  const empty = { file, part: file.part, text: '', bytes: bytesOf(''), isAnswer: false, notes: [] };
+  const read = await file.read();
+  if (read.kind === 'invalid') return { ...empty, fault: read.diagnostic };
+  const { bytes } = read;
+  const saved = notText(bytes, 'plain text') ?? (await savedText(bytes, reading));
+  if (saved.kind === 'invalid') {
+    // The comments of a chain may be in any encoding.
+    const text = readableText(bytes);
+    const isChain = /^(?:\s|#.*\n)*sameview\/chain/.test(
+      text.slice(0, 4096).replaceAll('\r', '\n'),
+    );
+    return isChain ? { ...empty, bytes, text } : { ...empty, fault: saved.diagnostic };
+  }
+  const isPage = !reading.isStrict && (isHtml(saved.text) || /\.html?$/i.test(file.name));
+  const text = isPage ? htmlText(saved.text) : saved.text;
+  if (text.trim() === '') return { ...empty, fault: EMPTY };
+  const notes = [
+    ...reading.notes.map((it) => it.message),
+    ...(isPage ? ['HTML was read as text'] : []),
+  ];
+  return { ...empty, text, bytes: isPage ? bytesOf(text) : bytes, notes };
+}
+
+const EMPTY = diagnosticOf('format.syntax', { line: 1, column: 1 }, 'the input is empty');
+
+/** A zip archive counts time in steps of two seconds, and packing a class takes some. */
+const SAME_TIME = 2;
+
+export function isNewer({ file: one }: Attempt, { file: other }: Attempt): boolean {
+  return one.time !== undefined && other.time !== undefined && one.time > other.time + SAME_TIME;
+}
+
+/** The attempt that is newer than all that differ from it; undefined if none is known to be. */
+export function newest(attempts: readonly Attempt[]): Attempt | undefined {
+  const last = attempts.reduce((a, b) => ((b.file.time ?? 0) > (a.file.time ?? 0) ? b : a));
+  const isClear = attempts.every((it) => it.text.trim() === last.text.trim() || isNewer(last, it));
+  return isClear ? last : undefined;
+}

@@ -1,0 +1,75 @@
+import { asMeant } from '../../words/lookalike.js';
+import type { PartNames } from './part-name.js';
+
+/** The lines of a text that are one answer, and the part that its heading or its labels name. */
+export interface AnswerSection {
+  readonly part: string | undefined;
+  /** Empty lines stand for those above it, so that places are those in the file. */
+  readonly text: string;
+}
+
+/** A line of an answer form: the number of the exercise, a letter or `code`, and the rest. */
+export const FORM_LINE =
+  /^[\s>*•-]*\(?(\d{1,2})[ .]{0,2}(code|[a-z])\s*(?:\)\s*:|[:)=]|\.\s)(.*)$/is;
+
+/** The lines of a chain, in their order: format, model, first execution, link. */
+const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|#|$)/, /^~/];
+
+/** A text with more characters or chains than these is not taken apart. */
+export const LONGEST_TEXT = 1 << 16;
+const MOST_CHAINS = 100;
+
+interface Block {
+  readonly part: string | undefined;
+  readonly from: number;
+  to: number;
+  /** The kind of its last line, as a place in `CHAIN_LINES`. */
+  stage: number;
+}
+
+/** The answers in a text that may have several, with headings and greetings around them. */
+export function sectionsOf(text: string, names: PartNames): readonly AnswerSection[] {
+  if (text.length > LONGEST_TEXT) return [];
+  const lines = text.split('\n');
+  const meant = lines.map((it) => asMeant(it, () => undefined).replace(/^[>\s]+/, ''));
+  const owners = meant.map((it) => Number(FORM_LINE.exec(it)?.[1] ?? 0));
+  const numbers = new Set(owners.filter(Boolean));
+  // An answer may have slipped into the text around the form, so that stays.
+  const prose = meant.map((it) => isProse(it) && names.inHeading(it) === undefined);
+  const form = (number: number) =>
+    lines.map((it, i) => (prose[i] || owners[i] === number ? it : '')).join('\n');
+  const chains = chainsIn(meant, names);
+  if (chains.length > MOST_CHAINS) return [];
+  return [
+    ...chains.map(({ part, from, to }) => ({
+      part,
+      text: '\n'.repeat(from) + lines.slice(from, to + 1).join('\n'),
+    })),
+    ...[...numbers]
+      .map((it) => ({ part: `answer${it}`, text: form(it) }))
+      .filter(({ part }) => !chains.some((it) => it.part === part)),
+  ];
+}
+
+/** True if a line is no comment, and belongs to neither a form nor a chain. */
+export function isProse(line: string): boolean {
+  return /^[^#]/.test(line) && ![FORM_LINE, ...CHAIN_LINES].some((it) => it.test(line));
+}
+
+function chainsIn(lines: readonly string[], names: PartNames): readonly Block[] {
+  const blocks: Block[] = [];
+  let heading: string | undefined;
+  for (const [i, line] of lines.entries()) {
+    const stage = CHAIN_LINES.findIndex((it) => it.test(line));
+    if (stage < 0) {
+      heading = FORM_LINE.test(line) ? undefined : (names.inHeading(line) ?? heading);
+      continue;
+    }
+    const last = blocks.at(-1);
+    const goesOn = line.startsWith('~') || (heading === undefined && stage > (last?.stage ?? 0));
+    if (last && goesOn) Object.assign(last, { to: i, stage });
+    else blocks.push({ part: heading, from: i, to: i, stage });
+    heading = undefined;
+  }
+  return blocks.filter((it) => it.to > it.from);
+}

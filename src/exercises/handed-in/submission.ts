@@ -1,0 +1,129 @@
+import type { Invalid } from '../../input/diagnostic.js';
+import { visible } from '../../words/visible.js';
+import type { Student } from '../class/student.js';
+import type { PartNames } from './part-name.js';
+
+/**
+ * A submitted file, by its path in the folder or archive, with `/` between. A folder that cannot be
+ * opened counts as one, too; its path ends with `/`.
+ */
+export interface SubmittedFile {
+  readonly path: string;
+  /** When it was saved, in seconds. Only an archive knows: copying a folder changes its times. */
+  readonly time?: number | undefined;
+  readonly read: () => Promise<SubmittedBytes>;
+}
+
+/** The content of the file, or why it cannot be read. */
+export type SubmittedBytes = { readonly kind: 'bytes'; readonly bytes: Uint8Array } | Invalid;
+
+export interface NamedFile extends SubmittedFile {
+  /** What the student called it. */
+  readonly name: string;
+  /** The part that its name says. */
+  readonly part: string | undefined;
+}
+
+/** All that one student has handed in. */
+export interface Submission {
+  readonly student: Student;
+  readonly files: readonly NamedFile[];
+}
+
+/** What Moodle puts between the name of a participant and that of a file. */
+const MOODLE = /^(.*)_(\d{1,15})_assignsubmission_(?:file|onlinetext)_?(.*)$/s;
+
+/**
+ * Finds out from the paths of files whose they are. Each student has a folder, or the name of a
+ * student stands before that of the part: `ada/answer1.chain`, `ada-answer1.chain`. Where
+ * `answer1.chain` has neither, it is of the student `whole`, and so are the files beside it that
+ * name no part.
+ */
+export function submissionsIn(
+  files: readonly SubmittedFile[],
+  names: PartNames,
+  whole: string,
+): readonly Submission[] {
+  const all = unwrapped(
+    files.map((it) => placed(it, names)),
+    whole,
+  );
+  const isOwn = all.some((it) => ownerOf(it) === '');
+  const byStudent = new Map<string, { student: Student; files: NamedFile[] }>();
+  for (const it of all) {
+    const isBeside = isOwn && it.folders.length === 0 && it.file.part === undefined;
+    const student = it.participant ?? studentOf(isBeside ? whole : ownerOf(it) || whole);
+    const key = `${student.name}/${student.participant}`;
+    const known = byStudent.get(key) ?? { student, files: [] };
+    known.files.push(it.file);
+    byStudent.set(key, known);
+  }
+  return [...byStudent.values()];
+}
+
+interface Placed {
+  readonly file: NamedFile;
+  readonly folders: readonly string[];
+  /** What stands in the name of the file before the part. */
+  readonly before: string;
+  readonly participant: Student | undefined;
+}
+
+function placed(file: SubmittedFile, names: PartNames): Placed {
+  const pieces = file.path.normalize('NFC').split('/');
+  const moodle = pieces.map((it) => MOODLE.exec(it));
+  const name = moodle.at(-1)?.[3] ?? pieces.at(-1)!;
+  const { part, before } = names.inFile(name);
+  const [, who = '', number] = moodle.find(Boolean) ?? [];
+  const participant = number === undefined ? undefined : studentOf(who, number);
+  return { file: { ...file, name, part }, folders: pieces.slice(0, -1), before, participant };
+}
+
+function ownerOf({ participant, folders, before }: Placed): string {
+  return participant?.name ?? folders[0] ?? before;
+}
+
+/** More folders than these are not around a class. */
+const MOST_AROUND = 8;
+
+/** The files without the folders around the whole class, and without the teacher's tables. */
+function unwrapped(files: readonly Placed[], whole: string, depth = 0): readonly Placed[] {
+  const all = files.filter((it) => !isLoose(it) || !/\.(?:csv|xlsx)$/i.test(it.file.name));
+  const [beside, below] = [all.filter(isLoose), all.filter((it) => !isLoose(it))];
+  const top = below[0]?.folders[0];
+  if (top === undefined || depth === MOST_AROUND || below.some((it) => it.folders[0] !== top))
+    return all;
+  const inner = unwrapped(
+    below.map((it) => ({ ...it, folders: it.folders.slice(1) })),
+    whole,
+    depth + 1,
+  );
+  return isClass(inner, top === whole) ? [...beside, ...inner] : all;
+}
+
+function isLoose({ folders, file, participant }: Placed): boolean {
+  return folders.length === 0 && file.part === undefined && participant === undefined;
+}
+
+/** One student seldom has this many files or folders of one kind. */
+const MANY = 4;
+
+/**
+ * In a class, two students answer the same part. The folder of one student has answers without a
+ * name, or each part once. "Compress" calls an archive like the folder in it, which is a sign, too.
+ */
+function isClass(files: readonly Placed[], isCompressed: boolean): boolean {
+  const hasOwn = files.some((it) => ownerOf(it) === '');
+  const kinds = new Map<string, Set<string>>();
+  const isShared = files.some((it) => {
+    const kind = isLoose(it) ? '' : (it.file.part ?? it.file.name);
+    const owners = kinds.get(kind) ?? new Set();
+    kinds.set(kind, owners.add(ownerOf(it)));
+    return kind === '' ? !hasOwn && owners.size >= MANY : owners.size >= (hasOwn ? MANY : 2);
+  });
+  return isShared || (isCompressed && !hasOwn && new Set(files.map(ownerOf)).size > 1);
+}
+
+function studentOf(name: string, participant?: string): Student {
+  return { name: visible(name).trim() || '?', participant };
+}

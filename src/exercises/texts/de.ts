@@ -1,0 +1,292 @@
+import type { ProcessComparison } from '../../kernel/chain/standing.js';
+import { count, plural } from '../../words/count.js';
+import type { SheetTexts } from './en.js';
+
+export const de: SheetTexts = {
+  language: 'de',
+  decimalSign: ',',
+  and: 'und',
+  or: 'oder',
+  points: (points) => count(points, 'Punkt', 'Punkte').replace('.', ','),
+  words: {
+    yes: ['ja', 'j'],
+    no: ['nein'],
+    none: ['keine', 'keiner', 'keinen', 'niemand', 'niemanden', 'nichts'],
+    nothing: ['nichts'],
+    'no-op': ['no-op'],
+    crash: ['Absturz', 'abgestürzt'],
+    input: ['Eingabe'],
+  },
+  exercise: ['antwort', 'aufgabe', 'frage', 'lösung', 'loesung'],
+  columns: {
+    name: ['vollständigername'],
+    first: ['vorname'],
+    last: ['nachname', 'familienname'],
+    number: ['matrikelnummer', 'matrikelnr', 'matrnr', 'matrikel', 'idnummer', 'nummer'],
+    login: ['anmeldename', 'benutzername', 'ordner', 'emailadresse'],
+    variant: ['variante'],
+  },
+  subjects: {
+    chain: 'Ununterscheidbare Ausführungen',
+    views: 'Sichten',
+    recovery: 'Rollback-Recovery',
+    paxos: 'Multi-Paxos',
+  },
+  head: {
+    title: 'Aufgaben',
+    solutions: (title) => `${title}: Lösungen`,
+    name: 'Name',
+    number: 'Matrikelnummer',
+    sheet: (seed) => `Blatt ${seed}`,
+    variant: (variant) => `Variante ${variant}`,
+    edition: (edition) => `Ausgabe ${edition}.`,
+  },
+  preface: {
+    model: ({ n, f, rounds }) =>
+      `Es gibt n=${n} Prozesse, von denen höchstens ${f === 1 ? 'einer' : f} ` +
+      `${plural(f, 'abstürzt', 'abstürzen')}, und ${count(rounds, 'Runde', 'Runden')}. In ` +
+      'einer Runde sendet jeder Prozess jedem anderen eine Nachricht. Stürzt ein Prozess in ' +
+      'einer Runde ab, so sendet er in ihr womöglich nur einen Teil seiner Nachrichten und ' +
+      'danach keine mehr.',
+    similar:
+      'Zwei Ausführungen sind für p1 ähnlich, α ~p1 β, wenn p1 in beiden korrekt ist und ' +
+      'dasselbe sieht: Er hat dieselbe Eingabe, hört in jeder Runde dieselben Prozesse und ' +
+      'erfährt von ihnen dasselbe. Dann ist p1 ein Zeuge dieses Schritts. Für die anderen ' +
+      'Prozesse gilt das entsprechend.',
+    notation: (n) =>
+      `In einer Datei steht ${'1'.padEnd(n, '0')} p0@1-p2 für die Ausführung mit diesen ` +
+      'Eingaben, in der p0 in Runde 1 abstürzt und alle außer p2 erreicht. Bei p0@1:p2 ' +
+      'erreicht er nur p2, bei p0@1 niemanden.',
+  },
+  round: 'Runde',
+  signs: {
+    message: 'Nachricht',
+    control: 'Steuernachricht',
+    lost: 'verloren',
+    unseen: 'nicht empfangen',
+    crash: 'Absturz',
+    compute: 'lokaler Schritt',
+    checkpoint: 'Checkpoint',
+    changed: 'anders',
+    cause: 'Ursache',
+    seen: 'Sicht von',
+    kept: 'bleibt',
+    cut: 'Schnitt',
+    same: 'sieht dasselbe',
+    notices: 'merkt es',
+  },
+  handIn: {
+    chain: (file) =>
+      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei ${file} und füllen Sie sie aus. So ` +
+      `prüfen Sie die Schritte: sameview check --claim similar --hints few ${file}`,
+    lines: (file) =>
+      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei ${file} und ersetzen Sie das ? nach ` +
+      'jedem Doppelpunkt.',
+    names: (names) =>
+      `In der Datei steht ${names.map((name, p) => `p${p} für ${name}`).join(', ')}.`,
+    eachLink: 'Jeder richtige Schritt gibt Teilpunkte.',
+    eachLine: 'Jede richtige Zeile gibt Teilpunkte.',
+  },
+  example: 'Zum Beispiel diese Kette.',
+  undrawn: 'Was gegeben ist, steht nur in der Vorlage unten: Zeichnen Sie es zuerst.',
+  noWitness: (p, all) => `p${p} ${reasonWords(all[p]!)}.`,
+  witness: {
+    title: 'Wer merkt nichts?',
+    task:
+      'Zwei benachbarte Ausführungen sehen stets für einen Prozess gleich aus, der in beiden ' +
+      'korrekt ist. Nennen Sie für jeden Schritt einen solchen Prozess.',
+    link: (link) => `Schritt ${link}, von γ_${link} nach γ_${link + 1}:`,
+  },
+  missing: {
+    title: 'Was fehlt?',
+    task:
+      'Kein Prozess, der in der ersten und der letzten Ausführung korrekt ist, sieht in beiden ' +
+      'dasselbe. Finden Sie eine Ausführung dazwischen, die beiden ähnlich ist, und nennen Sie ' +
+      'die Zeugen.',
+    help: (first, second) =>
+      `Tipp: Versuchen Sie ${first} für den ersten Schritt und ${second} für den zweiten.`,
+    answer: (execution) => `Zum Beispiel ${execution}.`,
+  },
+  mistake: {
+    title: 'Wo steckt der Fehler?',
+    task:
+      'Ein Schritt ist falsch. Welcher, und woran merkt es sein Zeuge? Reparieren Sie dann die ' +
+      'Kette, ohne sie zu kürzen: Ihre Enden stimmen.',
+    quizTask: 'Ein Schritt ist falsch. Welcher?',
+    question: 'Die Nummer des falschen Schritts, ab 1:',
+    answer: (link) => `Falsch ist Schritt ${link}, von γ_${link} nach γ_${link + 1}:`,
+  },
+  next: {
+    title: 'Wie geht es weiter?',
+    change: (changes) =>
+      `In der nächsten Ausführung der Kette ändert sich dies: ${changes.join('; ')}. Die ` +
+      'übrigen Eingaben bleiben gleich, und von den übrigen Nachrichten gehen dieselben ' +
+      'verloren wie zuvor.',
+    proposes: (process, input) => `${process} hat die Eingabe ${input}`,
+    message: (from, to, round) => `die Nachricht von ${from} an ${to} in Runde ${round}`,
+    lost: (message) => `${message} geht verloren`,
+    regained: (message) => `${message} geht nicht mehr verloren`,
+    write: 'Schreiben Sie die Ausführung auf und nennen Sie einen Zeugen.',
+    draw: 'Zeichnen Sie die Ausführung und nennen Sie einen Zeugen.',
+    question: 'Ein Prozess, der die beiden nicht unterscheiden kann:',
+  },
+  tooBig: {
+    title: 'Warum ist dieser Schritt zu groß?',
+    task:
+      'Diese beiden Ausführungen sind nicht ähnlich: Kein Prozess ist Zeuge. Geben Sie für ' +
+      'jeden Prozess unten den Grund an. Antworten Sie „Absturz“, wenn er in mindestens einer ' +
+      'der beiden abstürzt, sonst „Eingabe“, wenn sich seine eigene Eingabe unterscheidet. ' +
+      'Nennen Sie andernfalls einen Prozess, dessen Nachricht an ihn nur in einer der beiden ' +
+      'ankommt oder etwas anderes mitteilt.',
+    question: (process) => `Warum ist ${process} kein Zeuge?`,
+  },
+  continue: {
+    title: (end) => `Weiter bis ${end}`,
+    task: (end, links) =>
+      `Setzen Sie die Kette mit mindestens ${links} Schritten von γ_1 bis ${end} fort, wo ` +
+      'niemand abstürzt. Finden Sie die Ausführungen dazwischen und nennen Sie die Zeugen.',
+  },
+  shorter: {
+    title: 'Geht es kürzer?',
+    task: (links, most) =>
+      `Diese Kette hat ${links} Schritte. Finden Sie eine mit denselben Enden und höchstens ` +
+      `${count(most, 'Schritt', 'Schritten')}. Schreiben Sie sie mit einem Zeugen für jeden ` +
+      'Schritt auf.',
+  },
+  view: {
+    title: 'Wer sieht was?',
+    task:
+      'Die Sicht eines Prozesses besteht aus seiner Eingabe und dem, was er in jeder Runde von ' +
+      'den anderen hört. Welche seiner eigenen Nachrichten ankommen, sieht er nicht.',
+    question: (process, round) => `Wen hört ${process} in Runde ${round}?`,
+  },
+  orphans: {
+    title: 'Welche Nachrichten sind verwaist?',
+    task:
+      'Jeder Prozess geht auf seinen letzten Checkpoint zurück (gestrichelte Linie). Eine ' +
+      'Nachricht ist verwaist, wenn sie vor der Linie empfangen, aber erst danach gesendet ' +
+      'wird.',
+    question: 'Die verwaisten Nachrichten:',
+  },
+  recovery: {
+    crash: (process) =>
+      `${process} stürzt am Ende ab und geht auf seinen letzten Checkpoint zurück. Kein ` +
+      'Prozess darf eine Nachricht empfangen haben, die nicht gesendet wurde; daher müssen ' +
+      'womöglich auch andere zurückgehen.',
+    restart:
+      'Bei welchem Checkpoint macht jeder Prozess schließlich weiter? Geben Sie die Nummer an ' +
+      '(0: Anfangszustand; -: der Prozess geht nicht zurück).',
+    question: (process) => `${process} macht weiter bei:`,
+    step: (process, checkpoint, orphan) =>
+      `${process} geht wegen ${orphan ?? 'seines Absturzes'} auf ${checkpoint} zurück.`,
+  },
+  line: { title: 'Wo liegt die Recovery-Linie?', task: 'Zeichnen Sie die Recovery-Linie ein.' },
+  dominoes: {
+    title: 'Der Dominoeffekt',
+    task:
+      'Notieren Sie Stein für Stein, wer wegen welcher Nachricht auf welchen Checkpoint ' +
+      'zurückgeht.',
+  },
+  useless: {
+    title: 'Welche Checkpoints sind nutzlos?',
+    task:
+      'Ein Checkpoint ist nutzlos, wenn er in keiner konsistenten Menge von Checkpoints liegt. ' +
+      'Eine solche Menge enthält von jedem Prozess einen Checkpoint, und keine Nachricht wird ' +
+      'vor ihr empfangen, aber erst nach ihr gesendet. Auch Anfangs- und Endzustand eines ' +
+      'Prozesses zählen als Checkpoints. p1.2 ist der zweite Checkpoint von p1.',
+    question: 'Die nutzlosen Checkpoints:',
+  },
+  votes: { slot: 'Slot', vote: (value, ballot) => `${value}, Ballot ${ballot}` },
+  proposals: {
+    title: 'Was schlägt λ vor?',
+    task:
+      'λ ist neuer Leader von fünf Servern. Er hat die Zusagen zweier anderer, die mit seiner ' +
+      'eigenen ein Quorum bilden. Die Tabelle zeigt, welchen Wert jeder für einen Slot mit ' +
+      'welchem Ballot akzeptiert hat. Neue Anfragen von Clients gibt es nicht. Was schlägt λ ' +
+      'in jedem Slot vor: einen Wert, „no-op“ für eine Lücke oder „nichts“?',
+    question: (slot) => `Slot ${slot}:`,
+  },
+  chosen: {
+    title: 'Kann dieser Wert gewählt sein?',
+    task:
+      'Es gibt fünf Server. Drei haben λ ein neues Ballot zugesagt und melden, was sie ' +
+      'akzeptiert haben; die beiden anderen schweigen. Kann der Wert schon gewählt worden ' +
+      'sein? Antworten Sie mit ja oder nein.',
+    question: (slot, value = 'irgendein Wert') => `Slot ${slot}, ${value}:`,
+    reason:
+      'Nur der Wert mit dem höchsten Ballot kann gewählt sein: Sein Leader hätte einen früher ' +
+      'gewählten Wert erneut vorgeschlagen. Drei Server müssen ihn akzeptiert haben, also ' +
+      'mindestens einer von denen, die geantwortet haben.',
+  },
+  rule: {
+    title: 'Welche Regel ist verletzt?',
+    task:
+      'In diesem Lauf von Multi-Paxos halten Server für einen Slot verschiedene Werte für ' +
+      'gewählt. Sie haben eine Regel verletzt. Welche?',
+    question: 'Der Buchstabe der verletzten Regel:',
+    head: 'was die Server tun',
+    legend:
+      '1a, 1b: Phase 1 und ihre Antwort; @2: Ballot 2; 2a: Phase 2 mit Slot und Wert; Kasten: ' +
+      'Der Server weiß, dass der Wert gewählt ist',
+    mistakes: {
+      'own-value': 'ein Leader schlägt seinen eigenen Wert vor, egal was die Zusagen melden',
+      'lowest-ballot': 'ein Leader schlägt den Wert mit dem niedrigsten Ballot vor',
+      'skip-phase-1': 'ein neuer Leader schlägt sofort vor, ohne nach Gewähltem zu fragen',
+      'accept-any-ballot': 'ein Akzeptor vergleicht das Ballot nicht mit seiner Zusage',
+      'small-quorums': 'die Hälfte der Server, abgerundet, gilt als Quorum',
+      'unanswered-is-empty': 'ein Leader hält Slots für leer, bevor ein Quorum geantwortet hat',
+    },
+  },
+  feedback: {
+    earned: (points, most) =>
+      `${points ?? '?'} von ${count(most, 'Punkt', 'Punkten')}`.replaceAll('.', ','),
+    right: () => 'Richtig.',
+    links: (right, all) => `Richtige Schritte: ${right} von ${all}.`,
+    lines: (right, all) => `Richtige Zeilen: ${right} von ${all}.`,
+    line: 'Zeile',
+    place: (line, column) => `Zeile ${line}, Spalte ${column}`,
+    more: (more) => `… und ${more} weitere`,
+    note: 'Hinweis',
+    open: 'Das wird noch von Hand geprüft.',
+    changed: 'Diese Punkte wurden von Hand vergeben.',
+    wrong: (label, written) => `${label}: ${written} ist falsch`,
+    blank: (label) => `${label} ist nicht beantwortet`,
+    elsewhere: (label) => `bei ${label} steht keine Antwort, aber es gibt weiteren Text`,
+    unclear: (label, written) => `${label}: ${written} wurde nicht verstanden`,
+    solution: (answer) => `richtig ist ${answer}`,
+    faults: {
+      'link.view-differs': 'Der Zeuge sieht einen Unterschied',
+      'link.witness-faulty': 'Der Zeuge stürzt ab',
+      'link.no-witness': 'Dieser Schritt hat keinen Zeugen',
+      'claim.model': 'Die Kette gehört zu einem anderen Modell',
+      'claim.start': 'Die Kette beginnt nicht wie verlangt',
+      'claim.end': 'Die Kette endet nicht wie verlangt',
+      'claim.execution': 'Das ist nicht die verlangte Ausführung',
+      'claim.witness': 'Der Zeuge ist nicht genannt',
+      'claim.links': 'Die Zahl der Schritte stimmt nicht',
+      'format.syntax': 'Das ist unvollständig oder nicht lesbar',
+      'format.encoding': 'Die Datei ist kein reiner Text',
+      'submission.missing': 'Keine Antwort gefunden',
+      'submission.twice': 'Mehrfach abgegeben',
+      'submission.part': 'Der Dateiname nennt keine Aufgabe',
+      'submission.other-part': 'Das ist die Antwort zu einer anderen Aufgabe',
+      'submission.other-sheet': 'Die Antwort lässt sich Ihrem Blatt nicht zuordnen',
+    },
+  },
+};
+
+const SIDES = {
+  first: 'in der ersten Ausführung',
+  second: 'in der zweiten Ausführung',
+  both: 'in beiden Ausführungen',
+};
+
+function reasonWords({ faulty, difference }: ProcessComparison): string {
+  if (faulty) return `stürzt ${SIDES[faulty]} ab`;
+  if (difference === undefined) return 'sieht in beiden dasselbe';
+  const { cause, round } = difference;
+  if (cause.kind === 'input') return 'hat verschiedene Eingaben';
+  return cause.kind === 'only'
+    ? `hört p${cause.sender} in Runde ${round} nur ${SIDES[cause.side]}`
+    : `erfährt in Runde ${round} von p${cause.sender} einen Unterschied`;
+}

@@ -1,0 +1,107 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { rosterFile, rosterOf } from '../../src/exercises/class/roster.js';
+import { finderOf } from '../../src/exercises/class/student.js';
+import { readTable } from '../../src/exercises/class/table.js';
+import { variantsOf } from '../../src/exercises/class/variants.js';
+import { de } from '../../src/exercises/texts/de.js';
+import { worksheet } from '../../src/exercises/worksheet.js';
+import { textbook } from '../../src/lower-bound/chain/textbook.js';
+import { runToEnd } from '../../src/work.js';
+import { law } from '../law.js';
+import { graded, ONE, SHEET } from './graded.js';
+
+async function roster(text: string, encoding: BufferEncoding = 'utf8', variants?: number) {
+  const table = await readTable(Buffer.from(text, encoding));
+  return table.kind === 'invalid' ? table : rosterOf(table, variants);
+}
+
+test.each([
+  ['name,number\nJörg Groß,007', 'utf8'],
+  ['```\nname,number\nJörg Groß,007.0\nTotal,7\n```', 'utf8'],
+  ['Kurs 1, Gruppe 2\r\n\r\nName;Vorname;Matr.-Nr.\r\n;;\r\nGroß;Jörg;007\r\n', 'latin1'],
+  ['\ufeffFirst name\tSurname\tID number\r\nJörg\tGroß\t007\r\n', 'utf16le'],
+  ['\ufeffsep=;\n"Name";"Number"\r" Jo\u0308rg Groß ";007', 'utf8'],
+] as const)('the roster %j in %s is read', async (text, encoding) => {
+  expect(await roster(text, encoding)).toMatchObject({
+    students: [{ name: 'Jörg Groß', number: '007' }],
+  });
+});
+
+test.each([
+  ['Ada\nAlan\n', 1, 'no column is called "name"'],
+  ['name\n', 1, 'no student'],
+  ['name\nAda\n\nAda\n', 4, 'also in line 2'],
+  ['name,number\nLovelace, Ada,1\n', 2, 'more cells'],
+  ['name,number\nAda,1.2E+11\n', 2, 'lost digits'],
+  ['name,variant\nAda,0\n', 2, 'not a variant'],
+  ['name\n"Ada\nAlan\n', 2, 'never closed'],
+  ['PK\x03\x04', 1, 'office document'],
+])('the roster %j is refused', async (text, line, words) => {
+  expect(await roster(text)).toMatchObject({
+    diagnostic: { at: { line }, message: expect.stringContaining(words) },
+  });
+});
+
+law([fc.string({ unit: fc.constantFrom(...'ab1é=,;"\n\t '), maxLength: 30 })], { numRuns: 400 })(
+  'a roster is refused, or its record gives the same class',
+  async (rows) => {
+    const first = await roster(`name;number\n${rows}`);
+    if (first.kind === 'roster')
+      expect(await roster(rosterFile(first, de))).toEqual({ ...first, isSettled: true });
+  },
+);
+
+test('variants go round, and a student who comes late gets a new one', async () => {
+  const having = (...variants: number[]) => ({
+    students: variants.map((variant) => ({ variant })),
+  });
+  expect(await roster('name\na\nb\nc', 'utf8', 2)).toMatchObject(having(1, 2, 1));
+  expect(await roster('name,variant\na,\nb,B\nc,1')).toMatchObject(having(3, 2, 1));
+});
+
+test.each([
+  ['mueller_joerg', 0],
+  ['Jorg Muller', 0],
+  ['homework-3-jm42', 0],
+  ['Li Wei 20002', 2],
+  ['Li Wei', -1],
+  ['Jörg', -1],
+  ['Hans Jörg Müller', -1],
+])('the folder %s is of student %i', (name, place) => {
+  const students = [
+    { name: 'Jörg Müller', logins: ['jm42@example.org'] },
+    { name: 'Li Wei', number: '20001' },
+    { name: 'Li Wei', number: '20002' },
+  ].map((it) => ({ ...it, participant: undefined }));
+  expect(finderOf(students)({ name, participant: undefined })).toBe(students[place]);
+});
+
+test('two sheets of a class share no exercise, or that is said', () => {
+  const chain = textbook({ n: 3, f: 1, rounds: 1 });
+  const first = worksheet(chain, 1, { names: ['witness', 'missing', 'continue'] });
+  const { sheets, shared } = runToEnd(variantsOf(chain, first, 40, {}));
+  const different = (i: number) => new Set(sheets.map((it) => it.exercises[i]!.chain!.form)).size;
+  expect([different(0), different(1), shared]).toEqual([40, 40, ['continue']]);
+});
+
+test('the record of a class says who had which sheet, and who handed in nothing', async () => {
+  const write = `worksheet --seed 7 ${SHEET} --roster class.csv --format form`;
+  const printed = await graded(
+    { 'class.csv': 'name\nada\nbob\ncem\ndan\neve' },
+    `${write} -o all.txt`,
+  );
+  const [head, ...rows] = printed.text('all-roster.csv').split('\n');
+  const sorted = { 'class.csv': [head, ...rows.toReversed()].join('\n') };
+  const { text } = await graded(sorted, `${write} --solution --split key`);
+  const files = {
+    ...sorted,
+    'in/Ada/answer1.chain': ONE,
+    'in/bob.txt': text('key/bob.txt'),
+    'in/cem.txt': text('key/bob.txt'),
+    'in/zoe/answer1.chain': ONE,
+  };
+  const { totals, stdout } = await graded(files, `grade 7 in ${SHEET} --roster class.csv`);
+  expect(totals).toEqual([1, 2, null, 0, 0, null]);
+  expect(stdout).toContain('Handed in nothing:\n  dan\n  eve\n\nNot on the roster:\n  zoe\n');
+});

@@ -1,0 +1,99 @@
+import { parse } from 'csv-parse/sync';
+import { unzipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';
+
+const LINE = `grade 7 in ${SHEET} --partial`;
+const FILES = {
+  'in/Jörg M_11_assignsubmission_file/<b>.txt': WRONG + TWO,
+  'in/Li_Wei_12_assignsubmission_file/answer1.pdf': '%PDF-',
+};
+
+test.each([
+  {
+    head: 'ID,Vollständiger Name,Nr,Status,Bewertung,Bestwertung,Frei,Am,Text,Am,Feedback'.split(
+      ',',
+    ),
+    row: 'Teilnehmer/in#|Name #|70#|Abgegeben||30,00|Ja|Montag, 2. März 2026, 10:37|a\n"b"|-|',
+    column: 4,
+    grade: '25,05',
+  },
+  {
+    head: 'ID,状態,評点,最大評点,変更,提出,評定,コメント'.split(','),
+    row: '参加者#|提出済み|5.00|100.00|Yes|-|2026年 03月 2日(月曜日) 10:37|old',
+    column: 2,
+    grade: '83.50',
+  },
+])(
+  'a worksheet gets $grade and a comment in HTML, and keeps all else',
+  async ({ head, row, column, grade }) => {
+    const rows = [head, ...['12', '11', '13'].map((it) => row.replaceAll('#', it).split('|'))];
+    const csv = rows.map((cells) => cells.map((it) => `"${it.replaceAll('"', '""')}"`)).join('\n');
+    const { text } = await graded({ ...FILES, 'm.csv': csv }, `${LINE} --gradebook m.csv`);
+    const comment = expect.stringMatching(/^<p>1.67 of 2 points<\/p>.*<br>.*&#60;b&#62;/);
+    expect(parse(text('m-filled.csv'), { bom: true })).toEqual(
+      rows.with(2, rows[2]!.with(column, grade).with(-1, comment)),
+    );
+  },
+);
+
+test('a worksheet with a scale is refused before anything is written', async () => {
+  const files = { ...FILES, 'm.csv': 'a,b,c,d,e,f,g\nParticipant 11,J,Sent,,fail pass,Yes,-\n' };
+  const result = await graded(files, `${LINE} --gradebook m.csv --feedback out -o g.csv`);
+  expect([result.exit, result.written]).toEqual([2, {}]);
+  expect(result.stderr).toContain('not a scale');
+});
+
+test('feedback files have the participant behind the first underscore', async () => {
+  const { written } = await graded(FILES, `${LINE} --feedback out.zip`);
+  expect(Object.keys(unzipSync(written['out.zip']!))).toEqual([
+    'Jörg M_11_assignsubmission_file_feedback.html',
+    'Li Wei_12_assignsubmission_file_feedback.html',
+  ]);
+});
+
+test('a German spreadsheet has a byte-order mark, semicolons and decimal commas', async () => {
+  const { text } = await graded({ 'in/=ö/answer1.txt': WRONG }, `${LINE} --language de -o g.csv`);
+  expect(text('g.csv')).toMatch(/^\ufeffIdentifier;.*\r\n;'=ö;0,67;2;;"answer1, Zeile 5/);
+});
+
+test.each(['excel', 'csv'])(
+  'in %s, what a person changed stays, and the rest is graded again',
+  async (format) => {
+    const line = `${LINE} --overrides g.csv -o g.csv --format ${format}`;
+    const files = { ...FILES, 'in/=cem/answer1.chain': WRONG };
+    const rows: string[][] = parse((await graded(files, line)).text('g.csv'), { bom: true });
+    const edited = [
+      [...rows[0]!, 'Mine'],
+      [...rows[1]!, 'ask'],
+      rows[2]!.with(2, '2'),
+      rows[3]!.with(6, '0,5').with(5, 'Use <b>\ntext'),
+    ];
+    let table = edited.map((cells) => cells.map((it) => `"${it}"`).join(';')).join('\r\n');
+    for (const _ of [1, 2]) {
+      const later = { ...files, 'in/=cem/answer1.chain': ONE, 'g.csv': table };
+      const { totals, text, stdout } = await graded(later, `${line} --feedback out`);
+      expect(totals).toEqual([1, 2, 0.5]);
+      expect(stdout).toMatch(
+        /person:\n.*in all 2 of 2\n.*answer1 0.5 instead of \?, a comment\n\n\d/,
+      );
+      expect(text('out/Li Wei_12_assignsubmission_file_feedback.md')).toContain(
+        'Use \\<b\\>\n\ntext',
+      );
+      table = text('g.csv');
+      expect(table).toMatch(/,Mine\s+.*,ask\s/);
+    }
+  },
+);
+
+test.each([
+  ['name,answer1\nLi_Wei,1. Mai', 'g.csv:2:1: format.schema: answer1 must be a number from 0 to 1'],
+  ['name,Grade\nLi_Wei,3', 'Grade must be a number from 0 to 2'],
+  ['name,answer1\nLee,1', '"Lee" is not exactly one student'],
+  ['name,answer1\nLi_Wei,1\nLi_Wei,0', 'a second row'],
+  ['name,points\nLi_Wei,1', 'expected the columns'],
+])('the overrides %j are refused', async (table, words) => {
+  expect(
+    (await graded({ ...FILES, 'g.csv': table }, `${LINE} --overrides g.csv`)).stderr,
+  ).toContain(words);
+});

@@ -1,0 +1,119 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { DIFFICULTIES } from '../../src/exercises/exercise.js';
+import { choicesIn } from '../../src/exercises/grading/short-answer.js';
+import { isRight, listQuestion } from '../../src/exercises/question.js';
+import { law } from '../law.js';
+import { graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
+
+const CLASS = { 'class.csv': 'name\nada\nbob\n' };
+
+law([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 'de -f 2')], {
+  numRuns: 12,
+})(
+  'the solution of every exercise earns all points, and its form none',
+  async (seed, level, more) => {
+    const options = `--exercises chain,views,recovery,paxos --difficulty ${level}`;
+    const shared = `${options} -n 4 --language ${more} --roster class.csv --partial`;
+    for (const [solution, total] of [
+      ['--solution', 15],
+      ['', 0],
+    ]) {
+      const write = `worksheet --seed ${seed} ${shared} --format form --split in ${solution}`;
+      const { written } = await graded(CLASS, write);
+      const { totals, stdout } = await graded(
+        { ...CLASS, ...written },
+        `grade ${seed} in ${shared}`,
+      );
+      expect(totals, stdout).toEqual([total, total]);
+    }
+  },
+  60_000,
+);
+
+test.each([
+  ['p1, p2', true],
+  ['p2,p1', true],
+  ['P1 and p2.', true],
+  ['{p_2; p1}', true],
+  ['p2 und p1', true],
+  ['p1', false],
+  ['p0 p1 p2', false],
+  ['p1 p2 p7', false],
+  ['niemand', false],
+  ['all but p0', undefined],
+  ['not p1, p2', undefined],
+])('"%s" for p1 and p2 is %s', (written, verdict) => {
+  const question = listQuestion('', ['p0', 'p1', 'p2'], ['p1', 'p2']);
+  const named = choicesIn(written, question);
+  expect(named && isRight(question, named)).toBe(verdict);
+});
+
+const CHOSEN = '--exercises chosen --difficulty easy';
+const FORM = (await graded({}, `worksheet --seed 7 ${CHOSEN} --format form --solution`)).stdout;
+
+test.each([
+  ['one of two lines right', FORM.replace(': no', ': yes'), 1],
+  ['both answers on a line', FORM.replace(': no', ': yes or no'), 1],
+  ['a line left open', FORM.replace(': no', ': ?'), 1],
+  ['other labels and words', FORM.replace(/1(.): no/, '1.$1) Nein'), 2],
+  ['a sentence', FORM.replace(': no', ': I think no'), null],
+  ['an answer in the comment', FORM.replace(/: no(.*)/, ': ?$1 no'), null],
+  ['an answer on the next line', FORM.replace(/: no.*/, ':\nno'), null],
+  ['a line twice', `${FORM}1a: yes\n1b: yes\n`, null],
+  ['the code of another sheet', FORM.replace('code: ', 'code: 1'), null],
+])('a form with %s', async (_, text, total) => {
+  const line = `grade 7 in ${CHOSEN} --points 2 --partial`;
+  expect((await graded({ 'in/ada/answers.txt': text }, line)).totals).toEqual([total]);
+});
+
+test('only --hints all tells the right answer, and --hints none not even the line', async () => {
+  const files = { 'in/ada/answer1.txt': FORM.replace(': no', ': yes') };
+  const told = async (hints: string) =>
+    (await graded(files, `grade 7 in ${CHOSEN} --feedback out --hints ${hints}`)).text(
+      'out/ada.md',
+    );
+  expect(await told('all')).toContain('the answer is no');
+  expect(await told('few')).toMatch(/"yes" is wrong\n\n/);
+  expect(await told('none')).not.toMatch(/1[ab]/);
+});
+
+const [start, middle, end] = TWO.replace(HEAD, '').split('\n') as [string, string, string];
+const witness = middle.split(' ')[0];
+
+test.each([
+  ['a wrong witness', 1, WRONG, 2],
+  ['a witness left open', 1, ONE.replace('~p2', '~p?'), 2],
+  ['only the first link', 1, ONE.replace(/~p1.*/s, ''), 1],
+  ['no witnesses', 1, ONE.replace(/~p\d/g, '~'), 0],
+  ['half a bridge', 2, [start, middle, end.replace(/~p\d/, '~p?')].join('\n'), 1.5],
+  ['the start twice', 2, [start, `${witness} ${start}`, end].join('\n'), 0],
+  ['another end', 2, [start, middle, '~p0 010'].join('\n'), 0],
+])('a chain with %s earns its share only if the sheet says so', async (_, part, text, total) => {
+  const [files, line] = [
+    { [`in/ada/answer${part}.chain`]: text },
+    `grade 7 in ${SHEET} --points 3`,
+  ];
+  expect((await graded(files, `${line} --partial`)).totals).toEqual([total]);
+  expect((await graded(files, line)).totals).toEqual([0]);
+});
+
+const THREE = {
+  'in/ada/answer1.chain': ONE,
+  'in/bob/answer1.chain': WRONG,
+  'in/cem/answer1.chain': `# mine\n${WRONG.replaceAll(' ', '  ')}`,
+};
+
+test('the report ends with points per exercise, frequent mistakes and equal answers', async () => {
+  const { stdout } = await graded(THREE);
+  expect(stdout).toContain('answer1  mean 0.33 of 1  1 of 3 right  2 different answers');
+  expect(stdout).toMatch(/mistakes:\n {2}3× {2}answer2.*\n {2}2× {2}answer1 {2}the witness sees/);
+  expect(stdout).toContain('Equal wrong answers:\n  answer1  bob and cem\n\n');
+  expect(stdout).not.toContain('salt');
+});
+
+test('with a wrong salt a class gets no zeros, and the teacher is told', async () => {
+  const { totals, stderr } = await graded(THREE, `grade 7 in ${SHEET} --salt milk --format csv`);
+  expect(totals).toEqual([null, null, null]);
+  expect(stderr).toContain('the salt or the seed is probably wrong');
+});
