@@ -49,6 +49,6 @@ export function halo(at: Point, width: number, height: number): Item {
 export function equality(at: Point, sign: '=' | '≠', radius: number): Item[] {
   const stroke = (x: number, y: number, down: number): Item =>
     line(moved(at, -x, down - y), moved(at, x, down + y), 'sign', sign === '=' ? 'lit' : 'changed');
-  const bars = [-0.42, 0.42].map((it) => stroke(radius, 0, it * radius));
+  const bars = [-0.5, 0.5].map((it) => stroke(radius, 0, it * radius));
   return sign === '=' ? bars : [...bars, stroke(0.55 * radius, -1.25 * radius, 0)];
 }

@@ -51,13 +51,13 @@ export function pictureSlides(
   const rows = Math.max(...cells.map(({ diagram }) => diagram.rows.length));
   const areWordsApart = top + SLIDE.header + SLIDE.edge + rows * LEAST_ROW + bottom > room.height;
   const height = room.height - top - (areWordsApart ? 0 : bottom);
-  const draw = (cell: PictureCell): readonly Block[] =>
-    panels(cell.diagram, { width, height }).map((it) =>
-      stack([{ ...headingOf(cell), height: top }, layOutPanel(it)], 0, 'centre'),
-    );
   const isGrowing = picture.cells.length === 1 && steps.length > 1;
+  const draw = (cell: PictureCell): readonly Block[] =>
+    panels(cell.diagram, { width, height })
+      .slice(isGrowing ? -1 : 0)
+      .map((it) => stack([{ ...headingOf(cell), height: top }, layOutPanel(it)], 0, 'centre'));
   return steps.flatMap((step, i) => {
-    const all = step.cells.flatMap(draw).slice(isGrowing ? -1 : 0);
+    const all = step.cells.flatMap(draw);
     const sign = isBeside && relationBlock(step.cells[1]!.relation!, 'full', all[1]!.height - top);
     const pages = sign ? [row([all[0]!, sign, all[1]!], 0)] : all;
     const blocks = areWordsApart

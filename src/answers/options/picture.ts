@@ -51,10 +51,7 @@ export function withPicture<
     new Option('--scale <factor>', 'draw everything larger or smaller').argParser(
       positiveNumber,
     ) as Option,
-    new Option(
-      '--theme <colours>',
-      'with auto, an SVG follows the screen (default: light)',
-    ).choices(['light', 'dark', 'auto']) as Option,
+    themeOption() as Option,
     new Option('--no-legend', 'leave out the legend below a diagram') as Option,
     processNamesOption() as Option,
     firstProcessOption() as Option,
@@ -64,6 +61,13 @@ export function withPicture<
   const plain = command as unknown as Command;
   for (const option of options) plain.addOption(option);
   return plain as unknown as Command<A, O & PictureOutput<F>, G>;
+}
+
+export function themeOption() {
+  return new Option(
+    '--theme <colours>',
+    'with auto, an SVG follows the screen (default: light)',
+  ).choices(['light', 'dark', 'auto'] as const);
 }
 
 function pictureWidth(text: string): PictureWidth {
