@@ -10,12 +10,13 @@ const WIDTH = 480;
 
 /** A page cannot be higher than letter paper, so a picture is never higher than this. */
 const STYLE = (paper: string) => `
-@page { size: ${paper}; margin: 18mm 18mm 16mm }
+@page { size: ${paper}; margin: 14mm 18mm }
 :root { color-scheme: light }
-body { max-width: 174mm; margin: auto; color: #000; background: #fff; font: 10.5pt/1.4 serif }
+body { max-width: 174mm; margin: auto; color: #000; background: #fff; font: 10.5pt/1.3 serif }
 section { break-inside: avoid; margin-top: 0.6em }
+p { margin: 0.6em 0 }
 h1 { font-size: 17pt } h2 { font-size: 12.5pt; margin-bottom: 0.3em }
-svg { display: block; max-width: 100%; max-height: 150mm; height: auto; margin: 0.8em auto }
+svg { display: block; max-width: 100%; max-height: 150mm; height: auto; margin: 0 auto }
 table { border-collapse: collapse; margin: 0.8em auto }
 th, td { border-bottom: 1px solid #999; padding: 0.2em 0.9em; text-align: left }
 pre { padding: 0.5em 0.8em; border: 1px solid #999; font-size: 9pt; white-space: pre-wrap }
@@ -65,8 +66,8 @@ function partText(
   inPictures: PictureWords,
 ): string {
   const width = { kind: 'length', points: WIDTH } as const;
-  // Few diagrams are laid out large. A little smaller, two exercises fit on a page.
-  const scale = picture && picture.cells.length < 4 ? 0.72 : 1;
+  // One or two diagrams are laid out large, and more are laid out too small to draw in.
+  const scale = picture && picture.cells.length < 3 ? 0.85 : 1.15;
   return [
     `<section><div class="row"><h2>${label(heading)}</h2><p>${escapeXml(margin)}</p></div>`,
     paragraph(task),

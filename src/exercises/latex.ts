@@ -16,6 +16,8 @@ export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyl
     '\\usepackage{tikz}',
     '\\usetikzlibrary{arrows.meta}',
     '\\setlength{\\parindent}{0pt}\\setlength{\\parskip}{1ex}\\raggedbottom\\sloppy',
+    // English rules would break German words, and the names of files.
+    '\\hyphenpenalty=10000',
     '\\begin{document}',
     ...[sheets].flat().flatMap((sheet) => sheetLines(sheet, style)),
     '\\end{document}',

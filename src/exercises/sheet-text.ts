@@ -71,8 +71,7 @@ export function withNames({ naming }: SheetStyle): (text: string) => string {
 
 /** The names and words in the pictures of a sheet. */
 export function pictureWords({ texts }: Worksheet, { naming }: SheetStyle): PictureWords {
-  const names = { ...naming, round: texts.round };
-  return { naming: names, legend: texts.signs };
+  return { naming: { ...naming, round: texts.round }, legend: texts.signs };
 }
 
 export type PictureWords = Pick<Rendering, 'naming' | 'legend'>;
