@@ -44,7 +44,7 @@ function partOf(
     ...(isPartial && isDivisible(exercise)
       ? [texts.handIn[exercise.chain ? 'eachLink' : 'eachLine']]
       : []),
-    ...namesInFiles(sheet, style),
+    ...(exercise.chain || style.naming?.processes ? namesInFiles(sheet, style) : []),
     exercise.chain
       ? texts.handIn.chain(`answer${number}.chain`)
       : texts.handIn.lines(`answer${number}.txt`),
@@ -57,7 +57,7 @@ function partOf(
     table: exercise.table ?? [],
     lines: isSolved ? [] : lines,
     words: isSolved ? named(exercise.answer) : isOnPaper ? '' : handIn.join(' '),
-    file: isOnPaper ? undefined : answerForm(exercise, number, texts, isSolved),
+    file: isOnPaper ? undefined : answerForm(exercise, number, texts, style),
   };
 }
 
@@ -80,7 +80,7 @@ export function wholeForm(sheet: Worksheet, style: SheetStyle): string {
   const title = [frameOf(sheet, style).title, student?.name].filter(Boolean).join(': ');
   const forms = exercises.flatMap((it, i) =>
     hasForm(it, sheet)
-      ? [`# answer${i + 1}: ${it.title}\n${answerForm(it, i + 1, texts, style.isSolved)}`]
+      ? [`# answer${i + 1}: ${it.title}\n${answerForm(it, i + 1, texts, style)}`]
       : [],
   );
   return [`# (${visible(title)})\n`, ...forms].join('\n');

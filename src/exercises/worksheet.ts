@@ -75,6 +75,8 @@ export interface Worksheet {
   readonly edition: number;
   readonly texts: SheetTexts;
   readonly title: string | undefined;
+  /** The number of the first process in short answers. */
+  readonly first: number;
   /** Its number from 1, if it is one of several for a class. */
   readonly variant?: number | undefined;
   readonly student?: Student | undefined;
@@ -87,6 +89,7 @@ export interface WorksheetOptions {
   readonly salt?: string | undefined;
   /** The list begins again at its end. */
   readonly points?: readonly number[] | undefined;
+  readonly firstProcess?: number | undefined;
   readonly partial?: boolean | undefined;
   readonly edition?: number | undefined;
   readonly texts?: SheetTexts | undefined;
@@ -121,6 +124,7 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
     points: made.map((_, i) => points[i % points.length]!),
     isPartial: partial,
     edition,
+    first: options.firstProcess ?? 0,
     texts,
     title,
   };

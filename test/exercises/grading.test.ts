@@ -78,6 +78,24 @@ test('only --hints all tells the right answer, and --hints none not even the lin
   expect(await told('none')).not.toMatch(/1[ab]/);
 });
 
+test('short answers number the processes as their sheet does', async () => {
+  const options = '-n 3 -f 1 --exercises view --difficulty hard';
+  const { stdout } = await graded(
+    {},
+    `worksheet --seed 7 ${options} --first-process 1 --format form --solution`,
+  );
+  expect(stdout).toContain('p3');
+  const files = { 'in/ada/answer1.txt': stdout };
+  expect((await graded(files, `grade 7 in ${options} --first-process 1`)).totals).toEqual([1]);
+  expect((await graded(files, `grade 7 in ${options}`)).totals).toEqual([null]);
+});
+
+test('a frequent mistake in a form is named by the word that was needed', async () => {
+  const text = FORM.replace(': no', ': yes');
+  const { stdout } = await graded({ 'in/a.txt': text, 'in/b.txt': text }, `grade 7 in ${CHOSEN}`);
+  expect(stdout).toContain('2×  answer1  a line needs "no"');
+});
+
 const [start, middle, end] = TWO.replace(HEAD, '').split('\n') as [string, string, string];
 const witness = middle.split(' ')[0];
 
@@ -96,6 +114,12 @@ test.each([
   ];
   expect((await graded(files, `${line} --partial`)).totals).toEqual([total]);
   expect((await graded(files, line)).totals).toEqual([0]);
+});
+
+test('a part of an assignment can give shares, too', async () => {
+  const parts = [{ name: 'a', points: 3, partial: true, model: { n: 3, f: 1, rounds: 1 } }];
+  const sheet = JSON.stringify({ format: 'sameview/assignment', version: 1, title: 'A', parts });
+  expect((await graded({ sheet, 'in/ada/a.chain': WRONG }, 'grade sheet in')).totals).toEqual([2]);
 });
 
 const THREE = {

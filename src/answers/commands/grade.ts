@@ -16,7 +16,7 @@ import type { Files } from '../files.js';
 import { exists, reasonOf, unreadable } from '../files.js';
 import { strategyOption } from '../options/chain.js';
 import { faultyOption, processesOption, roundsOption } from '../options/model.js';
-import { firstOption } from '../options/naming.js';
+import { firstOption, firstProcessOption } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { rosterFor, tableIn, unlessInvalid } from '../options/roster.js';
 import { type SheetChoice, sheetOptions } from '../options/sheet.js';
@@ -43,7 +43,8 @@ Example:
 `;
 
 export const declare: Declare = (command, context, answering) => {
-  for (const option of sheetOptions()) command.addOption(option);
+  for (const option of [...sheetOptions(), firstProcessOption() as Option])
+    command.addOption(option);
   command
     .description(
       'Grades what a class has handed in. What cannot be read is listed with the reason, for a ' +

@@ -38,6 +38,7 @@ export interface SheetChoice extends Partial<ModelOptions> {
   readonly variants?: number | undefined;
   readonly title?: string | undefined;
   readonly language?: keyof typeof LANGUAGES | undefined;
+  readonly firstProcess?: number | undefined;
   readonly edition?: number | undefined;
 }
 

@@ -1,5 +1,4 @@
 import { CODES } from '../../input/codes.js';
-import type { Diagnostic } from '../../input/diagnostic.js';
 import { type Grade, pointsOf } from '../grading/grade.js';
 import { sumOf } from '../points.js';
 import type { Gradebook } from './gradebook.js';
@@ -25,7 +24,7 @@ export function summaryOf({ assignment, students }: Gradebook) {
     parts: parts.map(({ entries, ...part }) => ({ ...part, ...figuresOf(entries) })),
     mistakes: wrong
       .flatMap(({ part, entries }) =>
-        grouped(entries, (it) => it.faults('few').map(mistakeOf)).map(([mistake, who]) => ({
+        grouped(entries, mistakesOf).map(([mistake, who]) => ({
           part,
           mistake,
           students: who.length,
@@ -51,11 +50,8 @@ function figuresOf(entries: readonly Entry[]) {
   };
 }
 
-/** The kind of a mistake, which is the same in all variants. */
-function mistakeOf({ code, message }: Diagnostic): string {
-  return code === 'answer.wrong'
-    ? `line ${/\d+[a-z]/.exec(message)} is not right`
-    : CODES[code].split(':')[0]!;
+function mistakesOf({ mistakes, faults }: Grade): readonly string[] {
+  return mistakes ?? faults('few').map(({ code }) => CODES[code].split(':')[0]!);
 }
 
 /** The students for each key. */

@@ -35,6 +35,8 @@ export interface FormTask extends AnyPart {
   readonly number: number;
   /** Stands in the form, and tells it from that of another sheet. */
   readonly code: string;
+  /** The number of the first process. */
+  readonly first: number;
   readonly questions: readonly Question[];
   readonly texts: SheetTexts;
 }

@@ -121,8 +121,8 @@ function withOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
   };
   const warning =
     `Most answers to ${list(parts)} are for another sheet: the salt or the seed is probably ` +
-    'wrong. Give the number, --salt, -n, -f, --exercises, --difficulty, --roster and ' +
-    '--variants as you did for the worksheet.';
+    'wrong. Give the number, --salt, -n, -f, --exercises, --difficulty, --first-process, ' +
+    '--roster and --variants as you did for the worksheet.';
   const advice = hasVariants ? ' If all had the same sheet, add --variants 1.' : '';
   return {
     ...book,

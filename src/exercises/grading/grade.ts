@@ -8,6 +8,8 @@ export interface Marking {
   /** `open`: a person has to look at it. */
   readonly status: 'right' | 'wrong' | 'open';
   readonly faults: (hints: Hints) => readonly Diagnostic[];
+  /** The kinds of its mistakes, where the codes of its faults say too little. */
+  readonly mistakes?: readonly string[];
   /** How many of its links or lines are right. */
   readonly tally?: {
     readonly unit: 'links' | 'lines';

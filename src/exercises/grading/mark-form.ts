@@ -3,6 +3,7 @@ import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagno
 import type { Reading } from '../../input/reading.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
 import { asMeant } from '../../words/lookalike.js';
+import { countedFrom } from '../../words/process-names.js';
 import { quote } from '../../words/quote.js';
 import { lineLabel } from '../answer-form.js';
 import { FORM_LINE, isProse, LONGEST_TEXT } from '../handed-in/sections.js';
@@ -33,7 +34,7 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
     return {
       question,
       label,
-      ...lineOf(question, entries.get(label) ?? [], reading.first, isMixed),
+      ...lineOf(question, entries.get(label) ?? [], part.first, isMixed),
     };
   });
   const wrong = lines.filter(({ question, named }) => !named || !isRight(question, named));
@@ -45,6 +46,14 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   return {
     status: wrong.some((it) => !it.named) ? 'open' : wrong.length > 0 ? 'wrong' : 'right',
     faults: (hints) => wrong.map((it) => faultOf(it, part, hints)),
+    mistakes: wrong.map(
+      ({
+        label,
+        question: {
+          answers: [right = ''],
+        },
+      }) => (right in part.texts.words ? `a line needs "${right}"` : `line ${label} is not right`),
+    ),
     tally,
     share: tally.right / tally.of,
     content: lines.some((it) => it.named?.length)
@@ -103,11 +112,12 @@ function lineOf(
 
 function faultOf(
   { question, label, entry, named }: Line & { readonly question: Question; readonly label: string },
-  { texts }: FormTask,
+  { texts, first }: FormTask,
   hints: Hints,
 ): Diagnostic {
   const { wrong, blank, unclear, solution, elsewhere } = texts.feedback;
-  const hint = hints === 'all' ? solution(answerWords(question, texts)) : undefined;
+  const hint =
+    hints === 'all' ? solution(countedFrom(first, answerWords(question, texts))) : undefined;
   const message = entry?.written
     ? (named ? wrong : unclear)(label, quote(entry.written))
     : (named ? blank : elsewhere)(label);

@@ -1,5 +1,5 @@
+import { formCode } from '../answer-form.js';
 import { isDivisible } from '../exercise.js';
-import { checkDigits } from '../salted-seed.js';
 import type { Worksheet } from '../worksheet.js';
 import type { Assignment, Part } from './assignment.js';
 
@@ -10,7 +10,7 @@ export function sheetAssignment(...sheets: readonly Worksheet[]): Assignment {
   return { title, parts: variants[0]!, variants, hints: 'few', texts };
 }
 
-function partsOf({ exercises, points, isPartial, texts }: Worksheet): readonly Part[] {
+function partsOf({ exercises, points, isPartial, texts, first }: Worksheet): readonly Part[] {
   return exercises.map((exercise, i) => {
     const { chain, questions, given } = exercise;
     const part = {
@@ -20,6 +20,6 @@ function partsOf({ exercises, points, isPartial, texts }: Worksheet): readonly P
     };
     return chain
       ? { ...part, demands: chain.demands }
-      : { ...part, number: i + 1, code: checkDigits(given, 4), questions, texts };
+      : { ...part, number: i + 1, code: formCode(given, first), first, questions, texts };
   });
 }
