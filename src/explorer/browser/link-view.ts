@@ -25,7 +25,7 @@ import { ZoomControls } from './zoom-controls.js';
 /** A longer name of an execution stands only in the reason. */
 export const LONGEST_NAME = 24;
 
-/** The legend below the diagrams, in pixels. */
+/** The height of the legend below the diagrams, and that of the notes, in pixels. */
 const NOTES = 34;
 
 /** A link of the chain as it is shown. */
@@ -117,7 +117,8 @@ export class LinkView {
     const { before, after } = this.#shown;
     const viewport = this.#viewport();
     const diagrams = this.#diagrams(viewport);
-    const { isBeside, width, scale, metrics } = arrange(diagrams[0], this.#room);
+    const height = this.#room.height - (diagrams[1].notes.length > 0 ? NOTES : 0);
+    const { isBeside, width, scale, metrics } = arrange(diagrams[0], { ...this.#room, height });
     set(this.#pair, 'data-beside', isBeside);
     for (const [i, step] of [before, after].entries()) {
       const panels = layOut(diagrams[i]!, metrics, width / scale);
