@@ -1,13 +1,13 @@
 const [QUOTE, BACKSLASH, OPEN, CLOSE] = [0x22, 0x5c, 0x7b, 0x7d];
 
 /** Numbers, `true`, `false`, `null` and punctuation have only these characters. */
-const OUTSIDE_OF_STRINGS = new Set(
-  Array.from('0123456789+-.Eaeflnrstu[]:, \t', (it) => it.charCodeAt(0)),
-);
+const OUTSIDE_OF_STRINGS = '":,}[]0123456789+-.Eaeflnrstu';
 
 /** Finds where an object of JSON ends, line by line. It does not check the object. */
 export class ObjectScanner {
   #depth = 0;
+  /** The last sign outside of strings. An object cannot begin right after a value. */
+  #last = ':';
 
   /**
    * The offset after the object. Otherwise `open`: it goes on in the next line; `cut`: the line
@@ -16,14 +16,21 @@ export class ObjectScanner {
   scan(text: string, from: number): number | 'open' | 'cut' | 'damaged' {
     for (let i = from; i < text.length; i++) {
       const code = text.charCodeAt(i);
+      if (!this.#mayCome(text[i]!)) return 'damaged';
       if (code === QUOTE) i = closingQuote(text, i);
       else if (code === OPEN) this.#depth++;
       else if (code === CLOSE) this.#depth--;
-      else if (!OUTSIDE_OF_STRINGS.has(code)) return 'damaged';
       if (i >= text.length) return 'cut';
       if (this.#depth === 0) return i + 1;
     }
     return 'open';
+  }
+
+  #mayCome(sign: string): boolean {
+    if (sign === ' ' || sign === '\t') return true;
+    const isAllowed = sign === '{' ? ':[,'.includes(this.#last) : OUTSIDE_OF_STRINGS.includes(sign);
+    this.#last = sign;
+    return isAllowed;
   }
 }
 

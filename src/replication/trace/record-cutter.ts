@@ -114,7 +114,8 @@ export class RecordCutter<Result> {
     if (/^(?:#|\/\/)/.test(rest) || !this.#keys.some((key) => rest.includes(key))) return undefined;
     const brace = rest.search(/\{\s*"/);
     const isAfterKey = this.#keys.some((key) => rest.lastIndexOf(key, brace) >= 0);
-    return brace < 0 || isAfterKey ? from : from + brace;
+    const isFirst = from === afterSeparators(text, 0);
+    return brace < 0 || isAfterKey || !isFirst ? from : from + brace;
   }
 
   #leaveOpen(open: OpenObject, how: 'open' | 'cut' | 'damaged'): Invalid | undefined {
@@ -130,8 +131,7 @@ export class RecordCutter<Result> {
     const { text, offset } = clean;
     const indent = text.search(/\S/);
     const isNext =
-      text.startsWith('{"event"', indent) ||
-      (indent <= open.indent && text.startsWith('{"', indent));
+      text.startsWith('{"event"', indent) || (indent <= open.indent && text[indent] === '{');
     const end = open.isCut || isNext ? 'damaged' : open.scanner.scan(text, 0);
     const part = `\n${' '.repeat(offset)}${typeof end === 'number' ? text.slice(0, end) : text}`;
     if (end === 'damaged' && !/^\s*["}]/.test(text)) return this.#afterCut(open, text, line);

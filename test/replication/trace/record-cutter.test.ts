@@ -82,6 +82,15 @@ test('an event that has lost its end or its beginning is refused if another foll
     );
 });
 
+test.each(['', ' '])(
+  'an indented object without its brace hides no later ones (%#)',
+  async (more) => {
+    const later = pretty(vote('λ')).replace(/^/gm, more);
+    const log = `${ndjson(RIGHT)}${pretty(vote('b')).slice(0, -1)}${later}`;
+    expect(await outcome(log)).toContain('format.syntax');
+  },
+);
+
 test('a whole last line that lacks a quote is not taken as cut off', async () => {
   expect(await outcome(ndjson(WRONG).replace('"λ"}', '"λ}'))).toBe('4 format.syntax');
 });
