@@ -4,6 +4,7 @@ import { sourceOf } from '../../lower-bound/refute/reference.js';
 import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
 import { againLine, repetitionOf, runCommand } from '../../present/refute/again.js';
 import { judgementAnswer } from '../../present/refute/answer.js';
+import { isVacuous } from '../../present/refute/judgement.js';
 import { trialsPlot } from '../../present/refute/trials.js';
 import type { Context } from '../context.js';
 import { needsShell } from '../host.js';
@@ -171,7 +172,7 @@ function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[
   const { notByProof } = judgement;
   if (notByProof === undefined || (judgement.kind === 'refuted' && !why)) return [];
   const isLimited =
-    judgement.kind === 'not-found' && !judgement.isCompleteForCoins && !judgement.isComplete;
+    judgement.kind === 'not-found' && !judgement.isCompleteForCoins && !isVacuous(judgement);
   const more = isLimited ? ['With --exhaustive the search has no limit.'] : [];
   return [`This was a search of all executions: ${notByProof}.`, ...more];
 }
