@@ -32,22 +32,13 @@ function partOf(
   sheet: Worksheet,
   style: SheetStyle,
 ): SheetPart {
-  const { texts, points, student, isPartial } = sheet;
+  const { texts, points, student } = sheet;
   const { isSolved } = style;
   const named = withNames(style);
   const isOnPaper = !hasForm(exercise, sheet);
   const lines = [
     ...(isOnPaper ? exercise.questions.map(({ text }) => named(text)) : []),
     ...Array.from({ length: exercise.room ?? 0 }, () => ''),
-  ];
-  const handIn = [
-    ...(isPartial && isDivisible(exercise)
-      ? [texts.handIn[exercise.chain ? 'eachLink' : 'eachLine']]
-      : []),
-    ...(exercise.chain || style.naming?.processes ? namesInFiles(sheet, style) : []),
-    exercise.chain
-      ? texts.handIn.chain(`answer${number}.chain`)
-      : texts.handIn.lines(`answer${number}.txt`),
   ];
   return {
     heading: `${number}. ${exercise.title}`,
@@ -56,9 +47,24 @@ function partOf(
     picture: isSolved ? exercise.solved : exercise.asked,
     table: exercise.table ?? [],
     lines: isSolved ? [] : lines,
-    words: isSolved ? named(exercise.answer) : isOnPaper ? '' : handIn.join(' '),
+    words: isSolved
+      ? named(exercise.answer)
+      : isOnPaper
+        ? ''
+        : handIn(exercise, number, sheet, style),
     file: isOnPaper ? undefined : answerForm(exercise, number, texts, style),
   };
+}
+
+/** How to hand in an answer, and what it earns. */
+function handIn(exercise: Exercise, number: number, sheet: Worksheet, style: SheetStyle): string {
+  const words = sheet.texts.handIn;
+  const { chain } = exercise;
+  return [
+    ...(sheet.isPartial && isDivisible(exercise) ? [chain ? words.eachLink : words.eachLine] : []),
+    ...(chain || style.naming?.processes ? namesInFiles(sheet, style) : []),
+    chain ? words.chain(`answer${number}.chain`) : words.lines(`answer${number}.txt`),
+  ].join(' ');
 }
 
 function hasForm({ chain }: Exercise, { edition }: Worksheet): boolean {

@@ -33,6 +33,7 @@ test.each<[string, FileTree, (number | null)[]]>([
     { 'answer1.chain': ONE, 'x.chain': WRONG, 'answer1-notes.txt': 'hm' },
     [1, 0],
   ],
+  ['a mistyped last link', { 'all.txt': TWO + ONE.replace('~p0', '-p0') }, [null, 1]],
   ['an equal copy', { 'answer1.chain': ONE, 'answer1 (1).chain': ONE }, [1, 0]],
   ['a picture beside a right text', { 'answer1.chain': ONE, 'answer1.png': PNG }, [1, 0]],
   ['a picture beside a wrong text', { 'answer1.chain': WRONG, 'answer1.png': PNG }, [null, 0]],

@@ -12,8 +12,11 @@ export interface AnswerSection {
 export const FORM_LINE =
   /^[\s>*•-]*\(?(\d{1,2})[ .]{0,2}(code|[a-z])\s*(?:\)\s*:|[:)=]|\.\s)(.*)$/is;
 
+/** A link, also where its sign is mistyped: it must not be left out like a greeting. */
+const LINK = /^~|^[^\w#]{0,3}p\d+\s+\d\d/;
+
 /** The lines of a chain, in their order: format, model, first execution, link. */
-const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|#|$)/, /^~/];
+const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|#|$)/, LINK];
 
 /** A text with more characters or chains than these is not taken apart. */
 export const LONGEST_TEXT = 1 << 16;
@@ -66,7 +69,7 @@ function chainsIn(lines: readonly string[], names: PartNames): readonly Block[] 
       continue;
     }
     const last = blocks.at(-1);
-    const goesOn = line.startsWith('~') || (heading === undefined && stage > (last?.stage ?? 0));
+    const goesOn = LINK.test(line) || (heading === undefined && stage > (last?.stage ?? 0));
     if (last && goesOn) Object.assign(last, { to: i, stage });
     else blocks.push({ part: heading, from: i, to: i, stage });
     heading = undefined;
