@@ -6,7 +6,7 @@ import { type CheckpointPattern, patternOf } from '../rollback-recovery/pattern.
 import { recover } from '../rollback-recovery/recovery.js';
 import { uselessCheckpoints } from '../rollback-recovery/useless.js';
 import type { Event, Run } from '../run/run.js';
-import type { Exercise, MakeExercise } from './exercise.js';
+import type { Exercise, ExerciseSource, MakeExercise } from './exercise.js';
 import { answersOf, listQuestion, processChoices, type Question } from './question.js';
 import { dominoRun, eventsOf, smallRun } from './small-run.js';
 import type { SheetTexts } from './texts/en.js';
@@ -61,10 +61,22 @@ export const anyDominoes: MakeExercise = ({ random, difficulty, texts }) => {
   return recoveryOf(run, 'dominoes', texts);
 };
 
-/** Which checkpoints are in no consistent set? That does not depend on a crash. */
-export const useless: MakeExercise = ({ random, difficulty, texts }) => {
+/** Which checkpoints are in no consistent set? Some are, and some are not. */
+export const useless: MakeExercise = (source) => uselessAmong(source, 1);
+
+/** The same in the first edition, where all could be useless. */
+export const anyUseless: MakeExercise = (source) => uselessAmong(source, 0);
+
+function uselessAmong(
+  { random, difficulty, texts }: ExerciseSource,
+  fewestUseful: number,
+): Exercise {
   const uselessIn = (run: Run) => uselessCheckpoints(patternOf(run));
-  const run = withoutCrash(smallRun(random, difficulty, (it) => uselessIn(it).length > 0));
+  const isMixed = (run: Run) => {
+    const { length } = uselessIn(run);
+    return length > 0 && run.events.flatMap(checkpointsIn).length >= length + fewestUseful;
+  };
+  const run = withoutCrash(smallRun(random, difficulty, isMixed));
   const all = run.events.flatMap((log, p) => checkpointsIn(log).map((it) => `p${p}.${it}`));
   const found = uselessIn(run).map((it) => `p${it.process}.${it.checkpoint}`);
   const { title, task, question } = texts.useless;
@@ -82,7 +94,7 @@ export const useless: MakeExercise = ({ random, difficulty, texts }) => {
     questions,
     answer: answersOf(questions, texts),
   };
-};
+}
 
 function withoutCrash({ events, messages }: Run): Run {
   return { messages, events: events.map((log) => log.filter((it) => it.kind !== 'crash')) };

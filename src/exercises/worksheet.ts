@@ -9,7 +9,7 @@ import { lastLinks } from './last-links.js';
 import { missingExecution } from './missing-execution.js';
 import { anyChosen, anyProposals, mayBeChosen, proposals } from './multi-paxos.js';
 import { nextExecution } from './next-execution.js';
-import { anyDominoes, dominoes, orphans, recoveryLine, useless } from './recovery.js';
+import { anyDominoes, anyUseless, dominoes, orphans, recoveryLine, useless } from './recovery.js';
 import { saltedSeed } from './salted-seed.js';
 import { seenBy } from './seen-by.js';
 import { shorterChain } from './shorter-chain.js';
@@ -43,6 +43,7 @@ export type ExerciseName = keyof typeof EXERCISES;
  * then a seed gives the same other exercises in every edition.
  */
 export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
+  useless: anyUseless,
   dominoes: anyDominoes,
   proposals: anyProposals,
   chosen: anyChosen,

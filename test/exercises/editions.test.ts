@@ -34,5 +34,5 @@ test('the sheets of a class stay as they are, until there is a new edition', asy
     {},
     `worksheet --seed 11 ${OPTIONS} --variants 3 --solution --format form`,
   );
-  expect(checkDigits(stdout.replace(/#.*|\s/g, ''), 9)).toBe('061471856');
+  expect(checkDigits(stdout.replace(/#.*|\s/g, ''), 9)).toBe('740768596');
 });

@@ -77,6 +77,7 @@ always(
       ...consistent.flatMap((set) => set.map((it, p) => `p${p}.${it}`)),
     ]);
     expect(questions[0]!.answers).toEqual(questions[0]!.choices.filter((it) => !used.has(it)));
+    expect(questions[0]!.answers.length).toBeLessThan(logs.flat().length - logs.length);
   },
 );
 
