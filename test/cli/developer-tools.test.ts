@@ -61,7 +61,7 @@ test('--inspect listens on loopback, and stops once, in init', async () => {
   expect(await closed).toEqual([0, null]);
 });
 
-test('an exception has its lines, also behind an alias, and a command that repeats it', async () => {
+test('an exception has its lines, also behind an alias, and a command', async () => {
   writeFileSync(
     `${folder}/tsconfig.json`,
     '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',

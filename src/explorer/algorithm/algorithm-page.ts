@@ -58,11 +58,11 @@ export class AlgorithmPage {
       height: `${3 + 4 * model.n}em`,
     });
     const condition = failuresOf(model).condition(model.f);
-    const size = `${count(model.rounds, 'round')} among n=${count(model.n, 'process')}; ${condition}`;
+    const size = `${count(model.rounds, 'round')} among n=${count(model.n, 'process')}`;
     const header = h(
       'header',
       {},
-      h('div', {}, this.#title, h('p', {}, size)),
+      h('div', {}, this.#title, h('p', {}, `${size}; ${condition}`)),
       h('nav', {}, tools),
     );
     this.element = h('div', { class: 'algorithm' }, header, this.#main());

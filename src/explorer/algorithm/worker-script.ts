@@ -7,6 +7,7 @@ import { diagnose } from '../../lower-bound/refute/diagnose.js';
 import { guarded } from '../../lower-bound/refute/guarded.js';
 import type { Exports } from '../../lower-bound/refute/import-module.js';
 import { NoAnswer } from '../../lower-bound/refute/no-answer.js';
+import { assertModule } from './assert.js';
 import { QUESTIONS } from './questions.js';
 import type { RunnerReply, RunnerRequest } from './runner.js';
 import type { AlgorithmSubject } from './subject.js';
@@ -17,7 +18,7 @@ import type { AlgorithmSubject } from './subject.js';
 declare const MODULES: readonly ((
   module: object,
   exports: object,
-  require: (name: string) => Exports,
+  require: (name: string) => object,
 ) => void)[];
 
 const REPORT_EVERY_MS = 200;
@@ -50,6 +51,8 @@ function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algori
       const imported = modules[index]!.imports[name];
       if (imported !== undefined) return load(imported);
       if (name.startsWith('sameview')) return { always, sometimes, bundled };
+      const assert = assertModule(name);
+      if (assert) return assert;
       throw new Error(`the page does not have the module ${name}`);
     });
     return module.exports;

@@ -28,7 +28,7 @@ export type AlgorithmFault = { readonly coin?: number } & (
 );
 
 /** A property of its own that it does not have (`known` are those that it has), or that fails. */
-export type PropertyFault = { readonly code: 'algorithm.property'; readonly name: string } & (
+type PropertyFault = { readonly code: 'algorithm.property'; readonly name: string } & (
   | { readonly known: readonly string[] }
   | { readonly found: string }
 );

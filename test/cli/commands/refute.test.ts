@@ -128,7 +128,7 @@ describe('refute', () => {
     );
   });
 
-  test('the answer ends with the line that repeats it; --why claims nothing of rounds', async () => {
+  test('the answer ends with its command; --why claims nothing of rounds', async () => {
     const line = 'refute own-value -n 3 -f 1 -r 1';
     expect((await sameview(line)).stdout).toMatch(/\nAgain: .*\n$/);
     expect((await sameview(`${line} --why`)).stdout).toMatch(/needs no failure\.\n$/);
@@ -141,6 +141,18 @@ describe('refute', () => {
       (await sameview('run rotating-coordinator 01111 -f 4 -r 14 --trace --json')).stdout,
     );
     expect(stdout.match(/●/g)).toHaveLength(JSON.stringify(trace).match(/"sends":\[\{/g)!.length);
+  });
+
+  test('what is never reached fails, also with --accept-unproven', async () => {
+    const file = algorithm(
+      'idle',
+      "checks: [{ kind: 'sometimes', name: 'x', holds: () => false }]",
+    );
+    const line = `refute ${file} -n 2 -f 1 --property validity --accept-unproven`;
+    expect(await sameview(line)).toMatchObject({
+      exit: 1,
+      stdout: expect.stringMatching(/^not reached/),
+    });
   });
 
   test('with many processes only those who are concerned are shown', async () => {

@@ -13,6 +13,8 @@ test('a reader changes a run of a module, finds a failure, and passes it on', as
   writeFileSync(
     `${folder}/mine.ts`,
     `import ring from '${process.cwd()}/test/lower-bound/refute/literature/ring.cjs';
+    import assert from 'node:assert/strict';
+    assert.equal(ring.rounds(3), 2);
     export default { ...ring, name: '${name}' as string };`,
   );
   const visit = await chromium.visit(

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
 import { type Request, refute } from '../../../src/lower-bound/refute/refute.js';
+import { tried } from '../../law.js';
 
 const SAFE = { properties: ['agreement', 'validity'] } as const;
 const LOSSY = { failures: 'message-loss', ...SAFE } as const;
@@ -9,7 +10,7 @@ const VOTING = '../../../../examples/consensus/last-voting.ts';
 const translations = new Map();
 
 /** Each is proven for n=3, f=1 and the first options, and refuted once the second are added. */
-test.each<[string, Partial<Request>, Partial<Request>, string]>([
+const KINDS: readonly [string, Partial<Request>, Partial<Request>, string][] = [
   ['./flooding.ts#withSets', {}, { rounds: 1 }, 'agreement'],
   ['./flooding.ts#eigWithMaps', {}, { rounds: 1 }, 'agreement'],
   ['./flooding.ts#withPrivateFields', {}, { failures: 'send-omission' }, 'agreement'],
@@ -32,12 +33,21 @@ test.each<[string, Partial<Request>, Partial<Request>, string]>([
   [`${VOTING}#oldest`, {}, { ...LOSSY, f: 6, method: { kind: 'random' } }, 'agreement'],
   ['./voting.mjs#benOr', SAFE, { properties: undefined }, 'termination'],
   ['./ring.cjs', { f: 0 }, { f: 1 }, 'agreement'],
-])('%s holds with %j, but not with %j', async (reference, right, wrong, property) => {
-  const loaded = await loadAlgorithm(reference, `${import.meta.dirname}/literature`, translations);
-  if (loaded.kind === 'faulty') throw new Error(JSON.stringify(loaded.fault));
-  const request = { n: 3, f: 1, method: { kind: 'exhaustive' }, ...right } as const;
-  expect(refute(loaded.algorithm, request).kind).toBe('proven');
-  expect(refute(loaded.algorithm, { ...request, ...wrong })).toMatchObject({
-    counterexample: { violation: { property } },
-  });
-});
+];
+
+test.each(tried(KINDS))(
+  '%s holds with %j, but not with %j',
+  async (reference, right, wrong, property) => {
+    const loaded = await loadAlgorithm(
+      reference,
+      `${import.meta.dirname}/literature`,
+      translations,
+    );
+    if (loaded.kind === 'faulty') throw new Error(JSON.stringify(loaded.fault));
+    const request = { n: 3, f: 1, method: { kind: 'exhaustive' }, ...right } as const;
+    expect(refute(loaded.algorithm, request).kind).toBe('proven');
+    expect(refute(loaded.algorithm, { ...request, ...wrong })).toMatchObject({
+      counterexample: { violation: { property } },
+    });
+  },
+);

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { assertModule } from '../../../explorer/algorithm/assert.js';
 import { type AlgorithmSubject, MOST_EXPLORED } from '../../../explorer/algorithm/subject.js';
 import { explorerPage } from '../../../explorer/html.js';
 import { generatedChainSubject } from '../../../explorer/subject/generated-chain.js';
@@ -132,7 +133,9 @@ async function codeOf(reference: string, directory: string) {
     );
   };
   // Packages often ask for modules that they can do without.
-  const needed = missing.find(({ from }) => !from.includes('node_modules'));
+  const needed = missing.find(
+    ({ name, from }) => !assertModule(name) && !from.includes('node_modules'),
+  );
   if (needed) return refusal(needed.from, `imports ${quote(needed.name)}`);
   const waiting = modules.find(({ code }) => !isFunctionBody(code));
   if (waiting) return refusal(waiting.file, 'uses import.meta, or await outside of a function');

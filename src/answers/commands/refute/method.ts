@@ -56,7 +56,7 @@ export function withoutChain(
   return diagnosticOf(
     'bound.not-provable',
     undefined,
-    `--trials counts failures along the chain of the proof, and has none to follow: ${because}`,
+    `--trials counts failures along the chain of the proof, and cannot do so here: ${because}`,
     `leave out --trials to search for a counterexample${cut ? `, take -r ${most}` : ''}, or ` +
       `count in one execution: ${run} --trials ${trials}`,
   );
