@@ -15,6 +15,8 @@ import type { AlgorithmSubject } from './subject.js';
 /** Put in by the build. */
 declare const ASSETS: { readonly worker: string; readonly style: string };
 
+const TIPPING_POINT = '#tour=tipping-point';
+
 const subject: AlgorithmSubject = JSON.parse(document.getElementById('front')!.textContent!);
 const chainScript = document.getElementById('behind')?.textContent;
 const untouched = document.documentElement.cloneNode(true) as HTMLElement;
@@ -23,9 +25,9 @@ const start = {
   round: 0,
   coin: subject.coin,
 };
-const addressBar = new AddressBar();
+let addressBar = new AddressBar();
 const tools = [
-  ...(chainScript ? [h('a', { href: '#tour=tipping-point' }, 'Why it must fail')] : []),
+  ...(chainScript ? [h('a', { href: TIPPING_POINT, onclick: toChain }, 'Why it must fail')] : []),
   h('button', { type: 'button', onclick: saveCopy }, 'Save this run'),
   themeButton(),
 ];
@@ -37,7 +39,11 @@ let showsChain = false;
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(ASSETS.style);
 document.adoptedStyleSheets = [sheet];
-addressBar.onChange(follow);
+// `onChange` would take the links of the chain's page away from its own address bar.
+window.addEventListener('hashchange', () => {
+  addressBar = new AddressBar();
+  follow();
+});
 follow();
 
 function follow(): void {
@@ -53,14 +59,22 @@ function follow(): void {
   }
 }
 
+function toChain(event: Event): void {
+  event.preventDefault();
+  addressBar.push(TIPPING_POINT);
+  follow();
+}
+
 function showChain(script: string): void {
   if (showsChain) return;
   showsChain = true;
   page.tell('');
   page.element.remove();
+  // The way back loads the page again, which the frame of the playground may not do.
+  const hidden = location.protocol === 'blob:';
   const back = h('a', { href: hashOf(page.place) }, '← Run the algorithm');
   document.body.append(
-    h('nav', { class: 'to-algorithm', 'aria-label': 'Algorithm' }, back),
+    h('nav', { class: 'to-algorithm', 'aria-label': 'Algorithm', hidden }, back),
     h('script', {}, script),
   );
 }

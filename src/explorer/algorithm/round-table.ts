@@ -1,13 +1,13 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { crashRound } from '../../lower-bound/failures/delivery.js';
+import { crashRound, lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { TracedRound } from '../../lower-bound/refute/trace.js';
 import { messageTexts } from '../../present/refute/trace.js';
 import { fill, h } from '../browser/dom.js';
-import { withCrash, withNextInput } from './edits.js';
+import { withCrash, withMessageToggled, withNextInput } from './edits.js';
 
-const HEADS = ['Process', 'Sends', 'Receives', 'State afterwards', 'Decides', 'Change'];
+const HEADS = ['Process', 'Sends', 'Receives', 'State afterwards', 'Decides', 'Reaches', 'Change'];
 
 /** What each process does in one round. A value that the reader opens stays open in the next. */
 export class RoundTable {
@@ -43,6 +43,9 @@ export class RoundTable {
         decides,
       } = steps.find(({ process }) => process === p) ?? {};
       const crash = crashRound(run, p);
+      const receivers = [...run.inputs.keys()].filter(
+        (to) => round < crashRound(run, to) && sends.some(({ peers }) => peers.includes(to)),
+      );
       const cells = [
         messageTexts(sends, this.model.n),
         messageTexts(receives, this.model.n),
@@ -60,6 +63,11 @@ export class RoundTable {
         {},
         h('th', { scope: 'row' }, `p${p}`),
         cells,
+        h(
+          'td',
+          {},
+          receivers.map((to) => this.#delivery(run, { from: p, to, round })),
+        ),
         h('td', {}, this.#change(run, p, round)),
       );
     });
@@ -78,6 +86,22 @@ export class RoundTable {
       h('code', {}, text),
     );
     return details;
+  }
+
+  /** Among many processes this is easier to hit than the message on the board. */
+  #delivery(run: Execution, slot: MessageSlot): HTMLElement {
+    const { from, to } = slot;
+    return h(
+      'button',
+      {
+        type: 'button',
+        id: `reach-${from}-${to}`,
+        'aria-label': `p${from} reaches p${to}`,
+        'aria-pressed': String(!lossAt(run, slot)),
+        onclick: () => this.onEdit(withMessageToggled(run, slot, this.model)),
+      },
+      `p${to}`,
+    );
   }
 
   #change(run: Execution, p: number, round: number): HTMLElement | undefined {

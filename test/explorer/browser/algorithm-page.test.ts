@@ -32,7 +32,7 @@ test('a reader changes a run of a module, finds a failure, and passes it on', as
   await sees('Not possible');
   await click('Find a failure from here');
   await sees('No execution that begins like this up to round 1 fails');
-  await click('Revive p0');
+  await click('p0 reaches p1');
   await click('Find a failure from here');
   await sees("p2 decides 1 because p0's 0 never reached it: p1 crashed in round 2");
   expect(await visit.violations()).toEqual([]);
