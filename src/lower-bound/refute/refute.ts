@@ -94,12 +94,17 @@ export function* refuting(
   if ('kind' in model) return model;
   const found = yield* answered(refuteWithTrials(new Simulator(its, model, recorder), request));
   if (found.kind !== 'refuted' || !request.smallest) return found;
-  const method = request.method?.kind === 'proof' && { method: { kind: 'proof' } as const };
-  const smaller = { ...request, ...method, smallest: false, overview: false };
-  return {
-    ...found,
-    ...(yield* smallestSize(model, (n, f) => refuting(its, { ...smaller, n, f }, recorder))),
+  const judgeSmaller = (n: number, f: number) => {
+    // What the proof finds in a moment must not wait for searches of hundreds of sizes.
+    const isByProof = found.found.method === 'proof' && (request.method !== undefined || n > 4);
+    const method = isByProof && { method: { kind: 'proof' } as const };
+    return refuting(
+      its,
+      { ...request, ...method, n, f, smallest: false, overview: false },
+      recorder,
+    );
   };
+  return { ...found, ...(yield* smallestSize(model, judgeSmaller)) };
 }
 
 function* refuteWithTrials(simulator: Simulator, request: Request): Work<Refutation> {
