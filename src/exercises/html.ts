@@ -38,10 +38,26 @@ export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle
     '<!doctype html>',
     `<html lang="${all[0]!.texts.language}"><head><meta charset="utf-8">`,
     `<title>${title}</title><style>${STYLE(style.paper)}</style></head><body>`,
-    ...all.flatMap((sheet) => sheetLines(sheet, style)),
+    withOneStyle(all.flatMap((sheet) => sheetLines(sheet, style)).join('\n')),
     '</body></html>',
     '',
   ].join('\n');
+}
+
+/**
+ * The style of a picture, a rule on each line, holds for the whole page. A browser would try the
+ * rules of each picture on all others, which takes quadratic time. The last copy of a rule stays.
+ */
+function withOneStyle(body: string): string {
+  const rules = new Set<string>();
+  const rest = body.replace(/<style>(.*?)<\/style>/gs, (_, style: string) => {
+    for (const rule of style.split('\n')) {
+      rules.delete(rule);
+      rules.add(rule);
+    }
+    return '';
+  });
+  return `<style>${[...rules].join('\n')}</style>\n${rest}`;
 }
 
 function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {

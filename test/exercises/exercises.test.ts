@@ -51,3 +51,10 @@ test('a German sheet and its solution have no English sentence', () => {
   for (const isSolved of [false, true])
     expect(markdown(sheet, { ...PAPER, isSolved }, () => '')).not.toMatch(/\b(?:the|is|of|and)\b/);
 });
+
+test('the rules for pictures stand once in the sheets of a class', () => {
+  const sheet = worksheet(chain, 1);
+  const styles = (page: string) => page.match(/<style>.*?<\/style>/gs)!.join('');
+  expect(styles(html(sheet, PAPER))).toContain('stroke');
+  expect(styles(html([sheet, sheet], PAPER))).toBe(styles(html(sheet, PAPER)));
+});
