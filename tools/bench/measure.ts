@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
 /**
@@ -37,7 +37,10 @@ export function measure(
       child.kill('SIGKILL');
     };
     const looking = setInterval(() => {
-      Object.assign(reading, read(child.pid));
+      // A child that has ended is missing from the sums.
+      const { seconds = 0, mebibytes } = read(child.pid);
+      reading.seconds = Math.max(reading.seconds, seconds);
+      if (mebibytes !== undefined) reading.mebibytes = Math.max(reading.mebibytes ?? 0, mebibytes);
       if (reading.seconds > limit) stop();
     }, LOOK_EVERY_MS);
     const timer = setTimeout(stop, 10 * limit * 1000);
@@ -52,6 +55,19 @@ export function measure(
       resolve({ ...reading, output, isTimedOut });
     });
   });
+}
+
+/** For a program that ends too soon to be watched: the mean processor time of 20 runs. */
+export function measureBrief(command: string, args: readonly string[], cwd: string): Measured {
+  const start = secondsOfChildren();
+  const outputs = Array.from({ length: 20 }, () => String(execFileSync(command, args, { cwd })));
+  const seconds = (secondsOfChildren() - start) / outputs.length;
+  return { seconds, mebibytes: undefined, output: outputs[0]!, isTimedOut: false };
+}
+
+function secondsOfChildren(): number {
+  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ')[1]!.split(' ');
+  return (Number(fields[13]) + Number(fields[14])) / TICKS_PER_SECOND;
 }
 
 /** What a process and its children have taken so far; nothing where it is gone. */

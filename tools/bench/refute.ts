@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { type Measured, measure } from './measure.js';
-import { isInstalled, type SpinModel, search } from './spin.js';
+import { fullTree, isInstalled, type SpinModel, search } from './spin.js';
 
 /*
  * How long it takes to find the execution in which an algorithm fails that stops after f rounds,
@@ -26,8 +26,6 @@ interface Column {
 const BITS = 31;
 
 const noTree = () => 1;
-const fullTree = (n: number, rounds: number) =>
-  Array.from({ length: rounds + 1 }, (_, k) => n ** k).reduce((sum, level) => sum + level);
 
 function spin(title: string, model: SpinModel, most = Number.POSITIVE_INFINITY): Column {
   const says = { found: 'errors: 1', proven: 'errors: 0' };

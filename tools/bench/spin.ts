@@ -13,13 +13,17 @@ export interface SpinModel {
   readonly treeSize: (n: number, rounds: number) => number;
 }
 
+export function fullTree(n: number, rounds: number): number {
+  return Array.from({ length: rounds + 1 }, (_, k) => n ** k).reduce((sum, level) => sum + level);
+}
+
 export function isInstalled(): boolean {
   return ['spin', 'gcc'].every((program) => spawnSync(program, ['--version']).error === undefined);
 }
 
 /**
- * Searches all of a model with f = n − 2, or up to a counterexample; what spin and gcc take to make
- * the search is not counted.
+ * Searches all of a model or up to a counterexample; what spin and gcc take to make the search is
+ * not counted.
  */
 export async function search(
   model: SpinModel,
@@ -27,11 +31,12 @@ export async function search(
   rounds: number,
   limit: number,
   mebibytes: number,
+  f = n - 2,
 ): Promise<Measured> {
   const folder = mkdtempSync(join(tmpdir(), 'sameview-bench-'));
   try {
     const size = model.treeSize(n, rounds);
-    const defined = [`-DN=${n}`, `-DF=${n - 2}`, `-DR=${rounds}`, `-DSIZE=${size}`];
+    const defined = [`-DN=${n}`, `-DF=${f}`, `-DR=${rounds}`, `-DSIZE=${size}`];
     const source = fileURLToPath(new URL(`promela/${model.file}`, import.meta.url));
     const quiet = { cwd: folder, stdio: 'ignore' } as const;
     execFileSync('spin', [...defined, '-a', source], quiet);

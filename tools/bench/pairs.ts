@@ -1,0 +1,117 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { eig } from './algorithms/eig-lists.js';
+import { type Measured, measure, measureBrief } from './measure.js';
+import { fullTree, search } from './spin.js';
+
+/*
+ * npm run bench:pairs -- [--runs 3] [--before FOLDER] [ROW...]
+ *
+ * Runs sameview and its peers in turn, so that all meet the same load, and prints medians of
+ * processor time, peak memory, and the ratio within a turn. FOLDER is another built checkout, which
+ * is one more peer. It needs Linux, gcc, spin, and 2 GB in the temporary folder.
+ */
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const [SECONDS, MEBIBYTES] = [900, 8192];
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { runs: { type: 'string', default: '3' }, before: { type: 'string' } },
+});
+const folder = mkdtempSync(join(tmpdir(), 'sameview-bench-'));
+
+/** A program, and what it prints if it has done the work. */
+type Runner = readonly [title: string, says: string, run: () => Promise<Measured> | Measured];
+
+const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
+  eig: () => eigWith(2),
+  'eig-3': () => eigWith(3),
+  floodset: () => sameview('refute floodset -n 100 -f 98 -r 98'.split(' '), 'refuted'),
+  graph: () => sameview('graph -n 7 -f 4 -r 4 --json'.split(' '), '"shortest": 6831'),
+  check() {
+    const [file, peer] = [join(folder, 'chain.ndjson'), join(folder, 'check')];
+    execFileSync('gcc', ['-O2', '-o', peer, join(ROOT, 'tools/bench/check.c')]);
+    execFileSync(process.execPath, [programIn(ROOT), 'generate', '-n', '8', '-f', '6', '-o', file]);
+    return [
+      ...sameview(['check', file], 'accepted'),
+      ['C', 'accepted', () => measure(peer, [file], ROOT, SECONDS)],
+    ];
+  },
+  start: () => [
+    ...sameview(['check', 'scenarios/slides-n3-by-hand/homework.chain'], 'accepted', measureBrief),
+    ['node -e 0', '', () => measureBrief(process.execPath, ['-e', '0'], ROOT)],
+  ],
+};
+
+try {
+  for (const name of positionals.length > 0 ? positionals : Object.keys(ROWS)) {
+    const row = ROWS[name];
+    if (row) await compare(name, row());
+    else if (name === 'calls')
+      console.log(name, (await import('./own-calls.js')).ownCalls(eig, 5, 2));
+    else throw new Error(`the rows are ${Object.keys(ROWS).join(', ')} and calls`);
+  }
+} finally {
+  rmSync(folder, { recursive: true });
+}
+
+function programIn(root: string): string {
+  return join(root, 'bin/sameview.js');
+}
+
+function sameview(
+  words: readonly string[],
+  says: string,
+  how: typeof measure | typeof measureBrief = measure,
+): readonly Runner[] {
+  const roots = { sameview: ROOT, ...(options.before && { before: options.before }) };
+  return Object.entries(roots).map(([title, root]) => [
+    title,
+    says,
+    () => how(process.execPath, [programIn(root), ...words], ROOT, SECONDS),
+  ]);
+}
+
+function eigWith(f: number): readonly Runner[] {
+  const own = ['lists', 'maps'].flatMap((style) =>
+    sameview(
+      `refute tools/bench/algorithms/eig-${style}.ts -n 5 -f ${f} --exhaustive`.split(' '),
+      'proven',
+    ).map(([title, ...rest]): Runner => [`${title}, ${style}`, ...rest]),
+  );
+  const model = { file: 'eig-reduced.pml', compile: ['-DHC4'], treeSize: fullTree };
+  return [...own, ['Spin', 'errors: 0', () => search(model, 5, f + 1, SECONDS, MEBIBYTES, f)]];
+}
+
+async function compare(name: string, runners: readonly Runner[]): Promise<void> {
+  const all = runners.map((): Measured[] => []);
+  for (let turn = 0; turn < Number(options.runs); turn++)
+    for (const [i, [title, says, run]] of runners.entries()) {
+      const measured = await run();
+      if (!measured.output.includes(says)) throw new Error(`${title} failed:\n${measured.output}`);
+      all[i]!.push(measured);
+    }
+  for (const [i, runs] of all.entries()) {
+    const ratio = median(runs.map((it, turn) => all[0]![turn]!.seconds / it.seconds));
+    const mebibytes = median(runs.map((it) => it.mebibytes ?? 0));
+    const figures = [
+      `${median(runs.map((it) => it.seconds)).toPrecision(3)} s`,
+      mebibytes > 0 ? `${Math.round(mebibytes)} MiB` : '',
+      i > 0 ? `the first takes ${ratio.toFixed(2)} times as long` : '',
+    ];
+    console.log(
+      [name, runners[i]![0], ...figures]
+        .map((it) => it.padEnd(16))
+        .join('')
+        .trim(),
+    );
+  }
+}
+
+function median(numbers: readonly number[]): number {
+  return numbers.toSorted((a, b) => a - b)[numbers.length >> 1]!;
+}
