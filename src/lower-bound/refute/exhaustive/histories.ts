@@ -16,14 +16,20 @@ import type { PackedDecision } from './tally.js';
 const [START, END] = [-1, -2];
 const UNSENT = -1;
 
+/** A state that was computed this often is stored. Storing costs about as much as these runs. */
+const MOST_REPLAYS = 4;
+
+/** States of many small objects take longer to copy than to compute, and are never stored. */
+const FEWEST_PARTS_PER_OBJECT = 4;
+
 /** This many messages are kept as objects. */
 const MOST_ENTRIES = 1 << 12;
 
 /**
  * Tables for an algorithm that keeps all that it hears. Its states are large and seldom equal, so
- * they are not compared, copied or stored. A standing is a process's history: its input, and its
- * inbox in each round. Where the state is needed, the process is run again from `init`, with all
- * calls of a real run. So nothing is merged but equal views. @lemma L1
+ * they are not compared. A standing is a process's history: its input, and its inbox in each round.
+ * So nothing is merged but equal views. Where the state is needed, the process is run again with
+ * all calls of a real run: from `init`, or from a copy of a state that is needed often. @lemma L1
  */
 export class Histories extends StepTables {
   /** Tells whether comparing states would pay after all. */
@@ -33,6 +39,8 @@ export class Histories extends StepTables {
   readonly #histories = new Rows(this.#key.length);
   readonly #decisions = new IntList();
   readonly #outboxes = new IntList();
+  /** For the state after sending: how often it was computed, or −1 − its number in `values`. */
+  readonly #stored = new IntList();
   /** The standing after the last round, by decision. */
   readonly #ends: number[] = [];
   readonly #sent = new Int32Array(this.model.n);
@@ -139,6 +147,7 @@ export class Histories extends StepTables {
   #add(decision: PackedDecision): void {
     this.#decisions.push(decision);
     this.#outboxes.push(UNSENT);
+    this.#stored.push(0);
   }
 
   #placeOf(history: number): [process: number, round: number] {
@@ -186,6 +195,19 @@ export class Histories extends StepTables {
       this.#spare[process] = undefined;
       return spare.state;
     }
+    const stored = this.#stored.at(history);
+    if (stored < 0) return this.values.copyOf(-1 - stored);
+    this.#stored.set(history, stored + 1);
+    const { partsRead, objectsRead } = this.values;
+    if (stored < MOST_REPLAYS || partsRead < FEWEST_PARTS_PER_OBJECT * objectsRead)
+      return this.#replaySending(history, process, round, isApart);
+    const state = this.#replaySending(history, process, round, true);
+    const again = this.#replaySending(history, process, round, true);
+    this.#stored.set(history, -1 - this.values.numberOfAnswer(state, again));
+    return state;
+  }
+
+  #replaySending(history: number, process: number, round: number, isApart: boolean): unknown {
     const state = this.#replay(history, process, round - 1, isApart);
     this.recorder.enter('send', process, round);
     for (let to = 0; to < this.model.n; to++)

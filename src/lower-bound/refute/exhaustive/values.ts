@@ -36,7 +36,8 @@ export class Values {
 
   /** Parts and characters of the value that is being numbered. */
   #size = 0;
-  /** How many parts of objects were read so far: a measure of the time spent here. */
+  /** How many objects, and parts of them, were read so far: a measure of the time spent here. */
+  objectsRead = 0;
   partsRead = 0;
 
   /** @param mostParts a value with more parts and characters is refused */
@@ -111,6 +112,7 @@ export class Values {
     const lock = lockOf(object);
     const content = kind.read(object, lock);
     this.#count(content.length);
+    this.objectsRead++;
     this.partsRead += content.length;
     const start = this.#end;
     const end = start + 1 + content.length;

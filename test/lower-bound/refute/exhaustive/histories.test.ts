@@ -1,7 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../../../src/lower-bound/refute/algorithm.js';
 import { eig } from '../../../../src/lower-bound/refute/algorithms/eig.js';
 import { exhaust } from '../../../../src/lower-bound/refute/exhaustive/exhaust.js';
+import { Histories } from '../../../../src/lower-bound/refute/exhaustive/histories.js';
+import { MergedSearch } from '../../../../src/lower-bound/refute/exhaustive/search.js';
 import { CONSENSUS } from '../../../../src/lower-bound/refute/property.js';
 import { Recorder } from '../../../../src/lower-bound/refute/recorder.js';
 import { law } from '../../../law.js';
@@ -12,15 +14,14 @@ import { aDraw, inStyle } from './styles.js';
 const MODEL = { n: 4, f: 2, rounds: 3 };
 const SMALL = { n: 3, f: 1, rounds: 2 };
 
-/** The search as users get it. Only histories call `init` thousands of times. */
+/** The search as users get it, and whether the one by histories has ended it. */
 function searched(algorithm: Algorithm) {
-  let starts = 0;
-  const init: Algorithm['init'] = (...given) => {
-    starts++;
-    return algorithm.init(...given);
-  };
-  const end = exhaust({ ...algorithm, init }, MODEL, CONSENSUS, 1e6, Recorder.sized(MODEL));
-  return { end, isReplayed: starts > 2000 };
+  const spy = vi.spyOn(MergedSearch.prototype, 'run');
+  const end = exhaust(algorithm, MODEL, CONSENSUS, 1e6, Recorder.sized(MODEL));
+  const { tables, states } = spy.mock.contexts.at(-1) as MergedSearch;
+  spy.mockRestore();
+  const isLast = end.kind !== 'unfit' && end.extent.states === states;
+  return { end, isReplayed: isLast && tables instanceof Histories };
 }
 
 test('an algorithm that keeps all that it hears is searched by histories', () => {
@@ -111,4 +112,21 @@ test('a message that changes after it was sent is refused', () => {
     send: ({ fresh }, _, to) => Object.assign(fresh, [`${to}`]),
   };
   expect(() => searchBy('histories', changing, SMALL)).toThrow('changes after it was sent');
+});
+
+test('a stored state keeps the identity of what `send` has put into it', () => {
+  const SENT = { a: 0, b: 0 };
+  const marking: Algorithm<
+    { mark?: object; readonly isKept: boolean; readonly p: number },
+    number
+  > = {
+    name: 'marks its state',
+    rounds: () => 2,
+    init: (p) => ({ p, isKept: true }),
+    send: (state) => Object.assign(state, { mark: SENT }).p,
+    receive: ({ p, mark, isKept }) => ({ p, isKept: isKept && mark === SENT }),
+    decide: ({ isKept }) => (isKept ? 0 : undefined),
+  };
+  const problem = { ...CONSENSUS, properties: ['termination'] } as const;
+  expect(searchBy('histories', marking, SMALL, problem).kind).toBe('through');
 });
