@@ -155,7 +155,7 @@ export class TableRunner {
   }
 }
 
-/** For each round, in increasing order, the processes that crash in it or whose messages it loses. */
+/** For each round, in increasing order, the processes that crash or lose messages in it. */
 function failingByRound(pattern: PackedExecution): readonly (readonly number[])[] {
   const { n, rounds } = pattern.model;
   const failing: number[][] = [];

@@ -40,7 +40,7 @@ export type Exhausted =
 /** Comparing states is in vain if this many parts were read, and nearly all states were new. */
 const IN_VAIN = { parts: 50_000, shareOfNew: 0.9 };
 
-/** Histories are given up if many lead to one state, or if combining them takes most of the time. */
+/** Histories are given up if many lead to one state, or if combining them takes longest. */
 const MOST_REPEATS = 8;
 const MOST_STATES_PER_HISTORY = 100;
 

@@ -15,13 +15,13 @@ const MODEL = { n: 4, f: 2, rounds: 3 };
 const SMALL = { n: 3, f: 1, rounds: 2 };
 
 /** The search as users get it, and whether the one by histories has ended it. */
-function searched(algorithm: Algorithm) {
+function searched(algorithm: Algorithm, model = MODEL) {
   const spy = vi.spyOn(MergedSearch.prototype, 'run');
-  const end = exhaust(algorithm, MODEL, CONSENSUS, 1e6, Recorder.sized(MODEL));
+  const end = exhaust(algorithm, model, CONSENSUS, 1e6, Recorder.sized(model));
   const { tables, states } = spy.mock.contexts.at(-1) as MergedSearch;
   spy.mockRestore();
   const isLast = end.kind !== 'unfit' && end.extent.states === states;
-  return { end, isReplayed: isLast && tables instanceof Histories };
+  return { end, tables, isReplayed: isLast && tables instanceof Histories };
 }
 
 test('an algorithm that keeps all that it hears is searched by histories', () => {
@@ -48,7 +48,7 @@ test('states that merge only in later rounds are compared after all', () => {
     name: 'floods a long vector',
     rounds: () => 3,
     init: (p, _n, _f, input) =>
-      new Array(300)
+      new Array(200)
         .fill(2)
         .with(p, input)
         .with(-1, 2 + p),
@@ -59,9 +59,11 @@ test('states that merge only in later rounds are compared after all', () => {
   };
   const short: typeof vectors = {
     ...vectors,
-    init: (...it) => vectors.init(...it).toSpliced(4, 295),
+    init: (...it) => vectors.init(...it).toSpliced(4, 195),
   };
-  expect(searched(vectors).end).toEqual(searchBy('states', short, MODEL));
+  const model = { ...MODEL, f: 1 };
+  const { end, tables } = searched(vectors, model);
+  expect([end, tables instanceof Histories]).toEqual([searchBy('states', short, model), true]);
 });
 
 law([aDraw], { numRuns: 40 })('with lost messages, both tables give the same verdict', (draw) => {
