@@ -1,5 +1,5 @@
 import { Option } from '@commander-js/extra-typings';
-import { svg } from '../../draw/svg.js';
+import { type SvgOptions, svg } from '../../draw/svg.js';
 import { sourceOf } from '../../lower-bound/refute/reference.js';
 import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
 import { againLine, repetitionOf, runCommand } from '../../present/refute/again.js';
@@ -26,6 +26,7 @@ import {
   roundsOption,
 } from '../options/model.js';
 import { wholeNumber } from '../options/number.js';
+import { themeOption } from '../options/picture.js';
 import { seedOption } from '../options/random.js';
 import type { Declare, Reply } from '../question.js';
 import { Refusal, usageError } from '../refusal.js';
@@ -77,6 +78,7 @@ export const declare: Declare = (command, context, answering) => {
       ]),
     )
     .option('--plot <file>', 'with --trials: draw the failures beside the bound 1/(L+1), as SVG')
+    .addOption(themeOption())
     .addOption(seedOption())
     .option(
       '--limit <count>',
@@ -103,6 +105,7 @@ export const declare: Declare = (command, context, answering) => {
 
 interface RefuteOptions extends ModelOptions, MethodOptions, LimitOptions {
   readonly coin?: number | undefined;
+  readonly theme?: SvgOptions['theme'];
   readonly shrink: number;
   readonly why?: true | undefined;
   readonly watch?: true | undefined;
@@ -163,7 +166,7 @@ async function reply(
   const notes = [`Count again: ${command} --trials ${trials.count} --seed ${trials.seed}`];
   const answer = judgementAnswer(judgement, { ...remarks, notes });
   if (options.plot === undefined) return answer;
-  const document = svg(trialsPlot(algorithm, trials));
+  const document = svg(trialsPlot(algorithm, trials), { theme: options.theme });
   return { ...answer, attachment: { outcome: 'fails', document, form: { output: options.plot } } };
 }
 

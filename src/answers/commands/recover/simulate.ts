@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { svg } from '../../../draw/svg.js';
+import { type SvgOptions, svg } from '../../../draw/svg.js';
 import type { Answer } from '../../../present/answer.js';
 import { comparisonJson, comparisonText } from '../../../present/rollback-recovery/comparison.js';
 import { comparisonPlot } from '../../../present/rollback-recovery/plot.js';
@@ -11,6 +11,7 @@ import type { Context } from '../../context.js';
 import { numberBetween, wholeNumber } from '../../options/number.js';
 import { offering } from '../../options/offered.js';
 import { formatOf, formatOption, outputOption } from '../../options/output.js';
+import { themeOption } from '../../options/picture.js';
 import { perform } from '../../perform.js';
 import type { Declare } from '../../question.js';
 import { usageError } from '../../refusal.js';
@@ -53,14 +54,15 @@ export const declareSimulate: Declare = (recover, context, answering) => {
     .option('--crashes <count>', 'crashes to try', numberBetween(0, MAX_CRASHES), 100)
     .option('--seed <number>', 'seed of the random numbers', wholeNumber, 1)
     .addOption(formatOption(FORMATS))
+    .addOption(themeOption())
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async ({ policy, ...options }) => {
+      answering(async ({ policy, theme, ...options }) => {
         const asked = { ...options, policies: policy };
         return formatOf(FORMATS, options) === 'run'
           ? { outcome: 'holds', documents: { run: () => runOfOne(asked) } }
-          : await compared(context, asked);
+          : await compared(context, asked, { theme });
       }),
     );
 };
@@ -79,7 +81,11 @@ function policies(listed: string): PolicyName[] {
   });
 }
 
-async function compared(context: Context, options: ComparisonOptions): Promise<Answer> {
+async function compared(
+  context: Context,
+  options: ComparisonOptions,
+  look: SvgOptions,
+): Promise<Answer> {
   const { policies, crashes } = options;
   const task = { doing: 'tried', unit: 'crashes', total: policies.length * crashes };
   const results = await perform(context, task, compare(options));
@@ -87,7 +93,7 @@ async function compared(context: Context, options: ComparisonOptions): Promise<A
     outcome: 'holds',
     text: () => comparisonText(results, crashes),
     documents: {
-      svg: () => svg(comparisonPlot(results, crashes)),
+      svg: () => svg(comparisonPlot(results, crashes), look),
       json: () => comparisonJson(results, options),
     },
   };

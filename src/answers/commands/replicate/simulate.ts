@@ -5,6 +5,7 @@ import { BACK_OFFS } from '../../../replication/search/backoff.js';
 import { holdContests } from '../../../replication/search/contests.js';
 import { numberBetween, wholeNumber } from '../../options/number.js';
 import { formatOption, outputOption } from '../../options/output.js';
+import { themeOption } from '../../options/picture.js';
 import { perform } from '../../perform.js';
 import type { Declare } from '../../question.js';
 import { assertLeaders, fillOption, leadersOption, serversOption } from './cluster-options.js';
@@ -37,10 +38,11 @@ export const declareSimulate: Declare = (replicate, context, answering) => {
     )
     .option('--seed <number>', 'seed of the random numbers', wholeNumber, 1)
     .addOption(formatOption(FORMATS))
+    .addOption(themeOption())
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async ({ servers, leaders, fill, ...options }) => {
+      answering(async ({ servers, leaders, fill, theme, ...options }) => {
         assertLeaders(leaders, servers);
         const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
         const { trials, horizon, seed } = options;
@@ -52,7 +54,7 @@ export const declareSimulate: Declare = (replicate, context, answering) => {
           outcome: 'holds',
           text: () => contestsText(results, cluster, horizon),
           data: { cluster, trials, horizon, seed, results: named },
-          documents: { svg: () => svg(contestPlot(results, horizon)) },
+          documents: { svg: () => svg(contestPlot(results, horizon), { theme }) },
         };
       }),
     );
