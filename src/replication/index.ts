@@ -72,7 +72,6 @@ export type {
 } from './story/story.js';
 export { replicationSchema } from './story/story-schema.js';
 export { checkTrace, readTraceHeader, type TraceVerdict } from './trace/check.js';
-export { TraceChecker, type TraceSummary } from './trace/checker.js';
 export type {
   AcceptEvent,
   BallotName,
@@ -95,6 +94,9 @@ export type {
   TruncateEvent,
 } from './trace/event.js';
 export { headerFault } from './trace/header-fault.js';
+export { TraceChecker } from './trace/paxos/checker.js';
+export { TRACE_RULES as REPLICATION_RULES } from './trace/paxos/reasons.js';
 export type { RaftEvent, RaftVoters, TermName } from './trace/raft/event.js';
-export { TRACE_RULES as REPLICATION_RULES, type TraceFault } from './trace/rule.js';
+export type { TraceFault } from './trace/rule.js';
 export { replicationTraceSchema } from './trace/schema.js';
+export type { TraceSummary } from './trace/summary.js';

@@ -4,8 +4,6 @@ import { quote } from '../../words/quote.js';
 import { TRACE_RULES } from './paxos/reasons.js';
 import { RAFT_RULES } from './raft/reasons.js';
 
-export { TRACE_RULES };
-
 export type TraceRule = keyof typeof TRACE_RULES | keyof typeof RAFT_RULES;
 
 export function isRule(code: string): code is TraceRule {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { TraceChecker } from '../../../src/replication/trace/checker.js';
 import type { TraceEvent } from '../../../src/replication/trace/event.js';
+import { TraceChecker } from '../../../src/replication/trace/paxos/checker.js';
 import { law } from '../../law.js';
 import { firstBroken } from '../../oracle/replication-trace.js';
 

@@ -3,7 +3,8 @@ import type { Code } from '../../../src/input/codes.js';
 import type { Position } from '../../../src/input/diagnostic.js';
 import { checkTrace } from '../../../src/replication/trace/check.js';
 import type { TraceEvent, TraceValue } from '../../../src/replication/trace/event.js';
-import { INPUT_FAULTS, TRACE_RULES } from '../../../src/replication/trace/rule.js';
+import { TRACE_RULES } from '../../../src/replication/trace/paxos/reasons.js';
+import { INPUT_FAULTS } from '../../../src/replication/trace/rule.js';
 import { type ByCode, rowsOf } from '../../refusals.js';
 
 /**

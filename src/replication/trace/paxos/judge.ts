@@ -1,9 +1,9 @@
-import { TraceChecker } from '../checker.js';
 import type { TraceEvent, TraceHeader } from '../event.js';
 import { IF_MERGED, type TraceJudge, UNCHECKED_IF_MERGED } from '../judge.js';
 import { asWritten, ByServer, type CheckEvent, type EventOrder } from '../order.js';
 import { fault, type TraceFault } from '../rule.js';
 import { AsReceived } from './as-received.js';
+import { TraceChecker } from './checker.js';
 import { TRACE_RULES } from './reasons.js';
 
 /** Judges a log of Multi-Paxos. `recorder` is told each event that keeps the rules. */

@@ -1,23 +1,21 @@
-import { actsWhileDown, checkCrash } from './crash.js';
+import { actsWhileDown, checkCrash } from '../crash.js';
 import type {
   ReconfigureEvent,
   RecoverEvent,
   ReportedProposal,
   TraceEvent,
   TraceHeader,
-} from './event.js';
-import { votersFault } from './header-fault.js';
-import { checkExecute, checkInstall, checkSnapshot, checkTruncate } from './paxos/execution.js';
-import { checkChosen } from './paxos/learning.js';
-import { checkPrepare, checkPromise, mayKnow } from './paxos/phase-one.js';
-import { checkAccept, checkPropose } from './paxos/phase-two.js';
-import { votersOf } from './paxos/quorum.js';
-import type { ServerRecord } from './paxos/server.js';
-import { beforeFirst, TraceState } from './paxos/state.js';
-import { fault, type TraceFault, unknownServer } from './rule.js';
-import type { TraceSummary } from './summary.js';
-
-export type { TraceSummary };
+} from '../event.js';
+import { votersFault } from '../header-fault.js';
+import { fault, type TraceFault, unknownServer } from '../rule.js';
+import type { TraceSummary } from '../summary.js';
+import { checkExecute, checkInstall, checkSnapshot, checkTruncate } from './execution.js';
+import { checkChosen } from './learning.js';
+import { checkPrepare, checkPromise, mayKnow } from './phase-one.js';
+import { checkAccept, checkPropose } from './phase-two.js';
+import { votersOf } from './quorum.js';
+import type { ServerRecord } from './server.js';
+import { beforeFirst, TraceState } from './state.js';
 
 /** Checks the events of Multi-Paxos one by one. It must not be used after a fault that is final. */
 export class TraceChecker {
