@@ -136,7 +136,7 @@ test('signs in a name stay as they are, and get no note', async () => {
 test.each([
   ['rich text', 'check -', `{\\rtf1\\ansi ${CHAIN}}`, 'save the file as plain text'],
   ['JSON below a comment', 'check -', '// today\n{}', 'delete this comment'],
-  ['a trace as a list', 'replicate trace -', '[\n  {}\n]', 'one object on each line'],
+  ['a list without a header', 'replicate trace -', '[\n  {}\n]', 'a trace begins with'],
 ])('%s is refused with its cause', async (_, command, stdin, cause) => {
   const stdout = expect.stringContaining(cause);
   expect(await sameview(command, { stdin })).toEqual({ exit: 2, stdout, stderr: '' });
