@@ -4,6 +4,7 @@
  * @module sameview/refute
  */
 
+export { CODES, type Code } from '../../input/codes.js';
 export type { MessageSlot } from '../failures/delivery.js';
 export type { Algorithm, Predicate, Received, Summary } from './algorithm.js';
 export { bundled } from './bundled.js';

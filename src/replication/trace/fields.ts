@@ -63,7 +63,7 @@ export const list = (item: Field, description: string): Field => ({
 
 type Fields = Readonly<Record<string, Field>>;
 
-interface Shape {
+export interface FieldShape {
   readonly fields: Fields;
   readonly optional: readonly string[];
   /** Two optional fields that mean nothing without each other. */
@@ -72,7 +72,7 @@ interface Shape {
 }
 
 /** What the events of a protocol have, by their names. */
-export type EventShapes = Readonly<Record<string, Shape & Pick<Field, 'isValid'>>>;
+export type EventShapes = Readonly<Record<string, FieldShape & Pick<Field, 'isValid'>>>;
 
 const NOTE: Field = {
   schema: { description: 'Text for the reader; never looked at.', type: 'string' },
@@ -80,9 +80,11 @@ const NOTE: Field = {
 };
 
 /** Adds the fields that all events have. */
-export function eventShapes<Kind extends string>(own: Readonly<Record<Kind, Shape>>): EventShapes {
+export function eventShapes<Kind extends string>(
+  own: Readonly<Record<Kind, FieldShape>>,
+): EventShapes {
   return Object.fromEntries(
-    Object.entries<Shape>(own).map(([kind, shape]) => {
+    Object.entries<FieldShape>(own).map(([kind, shape]) => {
       const event: Field = { schema: { const: kind }, isValid: (it) => it === kind };
       const fields = { event, ...shape.fields, note: NOTE };
       const optional = [...shape.optional, 'note'];
