@@ -12,7 +12,7 @@ if (!existsSync(join(SITE, 'node_modules')))
   run('npm', 'ci', '--prefix', SITE, '--no-audit', '--no-fund');
 run(join(SITE, 'node_modules/.bin/vitepress'), 'build', SITE);
 run(
-  join(ROOT, 'node_modules/.bin/typedoc'),
+  join(ROOT, 'tools/node_modules/.bin/typedoc'),
   ...['--options', join(ROOT, 'tools/build'), '--out', join(DIST, 'api'), '--logLevel', 'Warn'],
 );
 const playground = readFileSync(join(ROOT, 'dist/playground.html'), 'utf8');

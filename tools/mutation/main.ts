@@ -73,7 +73,7 @@ async function fatesOf(mutants: readonly Mutant[]): Promise<readonly Fate[]> {
   const journal = join(folder, 'fates');
   const options = {
     watch: false,
-    runner: 'test/mutation/runner.ts',
+    runner: 'tools/mutation/runner.ts',
     // All tests must run in one process.
     isolate: false,
     maxWorkers: 1,

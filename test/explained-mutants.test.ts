@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { beginning, EXPLAINED } from './explained.js';
+import { beginning, EXPLAINED } from '../tools/mutation/explained.js';
 
 test('every line whose changes are explained still stands in its file', () => {
   const gone = EXPLAINED.flatMap(({ changes }) =>
