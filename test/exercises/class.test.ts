@@ -77,6 +77,33 @@ test.each([
   expect(finderOf(students)({ name, participant: undefined })).toBe(students[place]);
 });
 
+test.each([
+  ['10003_Kim_Lee', 1],
+  ['homework-lee', 0],
+  ['homework-kim-lee', -1],
+  ['10003-lee', -1],
+  ['jo-lee', -1],
+  ['kim-lee-2', -1],
+  ['jo-lee-2', 2],
+])('the end of %s does not outweigh a name or a number in it', (name, place) => {
+  const students = [
+    { name: 'Al Lee', logins: ['lee@example.org'] },
+    { name: 'Kim Lee', number: '10003' },
+    { name: 'Jo Lee', number: '2' },
+    { name: 'Jo Lee', number: '3' },
+  ].map((it) => ({ ...it, participant: undefined }));
+  expect(finderOf(students)({ name, participant: undefined })).toBe(students[place]);
+});
+
+test('the files of two students with one name say whose they are', async () => {
+  const files = { 'class.csv': 'name,number\nLi Wei,20002\nLi Wei,7' };
+  const options = `${SHEET} --roster class.csv`;
+  const write = `worksheet --seed 7 ${options} --format form --solution --split in`;
+  const { written } = await graded(files, write);
+  expect(Object.keys(written).sort()).toEqual(['in/Li Wei 20002.txt', 'in/Li Wei 7.txt']);
+  expect((await graded({ ...files, ...written }, `grade 7 in ${options}`)).totals).toEqual([2, 2]);
+});
+
 test('two sheets of a class share no exercise, or that is said', () => {
   const chain = textbook({ n: 3, f: 1, rounds: 1 });
   const first = worksheet(chain, 1, { names: ['witness', 'missing', 'continue'] });
