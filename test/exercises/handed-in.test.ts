@@ -5,6 +5,7 @@ import { law } from '../law.js';
 import { type FileTree, graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 const PNG = Buffer.from('\x89PNG\r\n\x1a\n\0', 'latin1');
+const FORM = ONE.replace(/~p\d/g, '~p?');
 const bare = (chain: string) => chain.replace(HEAD, '');
 const html = (text: string) =>
   text.replace(/.*\n/g, (it) => `<p dir="ltr">${it.trim().replaceAll(' ', '&nbsp;')}</p>`);
@@ -38,9 +39,19 @@ test.each<[string, FileTree, (number | null)[]]>([
   ['a picture beside a right text', { 'answer1.chain': ONE, 'answer1.png': PNG }, [1, 0]],
   ['a picture beside a wrong text', { 'answer1.chain': WRONG, 'answer1.png': PNG }, [null, 0]],
   ['a scan', { 'answer1.chain': ONE, 'scan.pdf': '%PDF-1.4' }, [1, null]],
+  ['a copy of the form, filled in', { 'answer1.chain': FORM, 'mine.txt': ONE }, [null, 0]],
+  ['the empty form and a scan', { 'answers.txt': FORM + TWO, 'scan.png': PNG }, [null, 1]],
+  ['a wrong text and any picture', { 'answers.txt': WRONG + TWO, 'logo.png': PNG }, [0, 1]],
+  ['words below a heading', { 'all.txt': `${TWO}Exercise 1:\np2, p1, p0\n` }, [null, 1]],
+  [
+    'a chain in one line',
+    { 'all.txt': `${ONE}# answer2\n${TWO.replaceAll('\n~', ' ~')}` },
+    [1, null],
+  ],
+  ['a last link without a sign', { 'all.txt': ONE + TWO.replace('~p2 ', '') }, [1, null]],
   ['rich text', { 'answer1.chain': `{\\rtf1 ${ONE}}` }, [null, 0]],
   ['words after the chain', { 'answer1.chain': `${ONE}Is this right?\n` }, [null, 0]],
-  ['the form as it was', { 'answer1.chain': ONE.replace(/~p\d/g, '~p?') }, [0, 0]],
+  ['the form as it was', { 'answer1.chain': FORM }, [0, 0]],
   [
     'a comment in another encoding',
     { 'answer1.chain': Buffer.from(`#\x81\n${ONE}`, 'latin1') },

@@ -27,8 +27,11 @@ export async function gradeStudent(
   for (const part of task.parts) {
     const own = all.filter((it) => it.part === part.name);
     const found = own.length === 0 && task.parts.length === 1 ? loose.splice(0) : own;
+    const headed = all.filter((it) => it.headed?.includes(part.name));
     const grade =
-      found.length > 0 ? await gradeOf(preferred(found), part, task) : missing(part, loose);
+      found.length > 0
+        ? await gradeOf(found, loose, part, task)
+        : missing(part, [...loose, ...headed]);
     grades.push(grade);
   }
   const strays = new Set(loose.map((it) => it.file).filter((it) => /\.chain$/i.test(it.name)));
@@ -82,10 +85,12 @@ function preferred(attempts: readonly Attempt[]): readonly Attempt[] {
 }
 
 async function gradeOf(
-  attempts: readonly Attempt[],
+  found: readonly Attempt[],
+  loose: readonly Attempt[],
   part: Part,
   task: StudentTask,
 ): Promise<Grade> {
+  const attempts = preferred(found);
   const answers = attempts.some((it) => it.isAnswer)
     ? attempts.filter((it) => it.isAnswer)
     : attempts;
@@ -95,9 +100,11 @@ async function gradeOf(
   if (fault) return { part, file: file.path, status: 'open', faults: () => [fault] };
   const reading = task.reading();
   const marking = await markingOf(attempt, part, reading, task);
-  // A picture beside a wrong text may be the answer that was meant.
-  const unread = attempts.filter((it) => it.fault && !isNewer(attempt, it));
-  if (marking.status === 'wrong' && unread.length > 0) return twice(part, [attempt, ...unread]);
+  if (marking.status === 'wrong') {
+    const beside = UNFILLED.test(attempt.text) ? loose.filter((it) => it.fault) : [];
+    const rivals = await rivalsOf(attempt, [...found, ...beside], part, task);
+    if (rivals.length > 0) return twice(part, [attempt, ...rivals]);
+  }
   const notes = [
     ...fileNotes(attempt, attempts, part),
     ...attempt.notes,
@@ -110,6 +117,25 @@ async function gradeOf(
     notes: [...new Set(notes)],
     isChosen: attempts.length > 1,
   };
+}
+
+/** A question mark of the form, outside comments: the answer may be in a scan of any name. */
+const UNFILLED = /^[^#\n]*\?/m;
+
+/** What may be meant instead of a wrong answer: a picture, or a right one by another name. */
+async function rivalsOf(
+  wrong: Attempt,
+  all: readonly Attempt[],
+  part: Part,
+  task: StudentTask,
+): Promise<readonly Attempt[]> {
+  const rivals: Attempt[] = [];
+  for (const it of all) {
+    if (it === wrong || isNewer(wrong, it)) continue;
+    const marking = it.isAnswer ? await markingOf(it, part, task.reading(), task) : undefined;
+    if (it.fault || marking?.status === 'right') rivals.push(it);
+  }
+  return rivals;
 }
 
 async function markingOf(

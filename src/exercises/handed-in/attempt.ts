@@ -17,6 +17,8 @@ export interface Attempt {
   readonly fault?: Diagnostic;
   /** True if it has lines of a chain or of a form. */
   readonly isAnswer: boolean;
+  /** The parts that have a heading in its file, whether or not an answer was found below. */
+  readonly headed?: readonly string[];
   /** What was done to read it. */
   readonly notes: readonly string[];
 }
@@ -33,8 +35,10 @@ export async function attemptsIn(
     file.part !== undefined &&
     (sections.length < 2 || sections.every((it) => (it.part ?? file.part) === file.part));
   const isAnswer = sections.length > 0 || whole.text.includes('sameview/chain');
-  if (isOne || sections.length === 0 || reading.isStrict) return [{ ...whole, isAnswer }];
-  return sections.map((it) => ({ ...whole, ...it, bytes: bytesOf(it.text), isAnswer }));
+  const lines = sections.length > 0 ? whole.text.split('\n') : [];
+  const headed = lines.flatMap((it) => names.inHeading(it) ?? []);
+  if (isOne || sections.length === 0 || reading.isStrict) return [{ ...whole, isAnswer, headed }];
+  return sections.map((it) => ({ ...whole, ...it, bytes: bytesOf(it.text), isAnswer, headed }));
 }
 
 async function wholeFile(file: NamedFile, reading: Reading): Promise<Attempt> {

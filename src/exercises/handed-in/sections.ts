@@ -16,7 +16,8 @@ export const FORM_LINE =
 const LINK = /^~|^[^\w#]{0,3}p\d+\s+\d\d/;
 
 /** The lines of a chain, in their order: format, model, first execution, link. */
-const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|#|$)/, LINK];
+const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|[#~]|$)/, LINK];
+const FIRST_EXECUTION = 2;
 
 /** A text with more characters or chains than these is not taken apart. */
 export const LONGEST_TEXT = 1 << 16;
@@ -74,5 +75,16 @@ function chainsIn(lines: readonly string[], names: PartNames): readonly Block[] 
     else blocks.push({ part: heading, from: i, to: i, stage });
     heading = undefined;
   }
-  return blocks.filter((it) => it.to > it.from);
+  return joined(blocks).filter((it) => it.to > it.from);
+}
+
+/** A single execution right below a chain is a link that lacks its sign. */
+function joined(blocks: readonly Block[]): readonly Block[] {
+  const chains: Block[] = [];
+  for (const it of blocks) {
+    const last = chains.at(-1);
+    if (last?.to === it.to - 1 && it.stage === FIRST_EXECUTION) last.to = it.to;
+    else chains.push(it);
+  }
+  return chains;
 }
