@@ -21,8 +21,13 @@ export interface ChainStrip {
 
 /** How to read a strip. */
 export const STRIP_KEY =
-  'A column for each run. Faint: the process proposes 0. Strong: it proposes 1. Thinner: more ' +
-  'of its messages are lost.';
+  'The proposals in each run of the chain, from the first run to the last. Faint: 0. Filled: 1. ' +
+  'Thinner: messages are lost.';
+
+/** Why a whole chain is a proof. */
+export const CONTRADICTION =
+  'Neighbouring runs look the same to a survivor, so all decide 0. But in the last one all ' +
+  'propose 1, so it must decide 1.';
 
 const [LEFT, RIGHT] = [48, 28];
 
@@ -38,7 +43,7 @@ export function stripSvg(strip: ChainStrip, width: number, row: number): string 
 
 /** The strip as a file, below a title. */
 export function stripPoster(strip: ChainStrip, title: string): string {
-  const size = { width: 1000, height: strip.model.n * 40 + 120 };
+  const size = { width: 1000, height: strip.model.n * 40 + 145 };
   const style =
     `svg{${properties('light')};font:15px sans-serif;fill:var(--sv-ink)}` +
     '.voice{stroke:var(--sv-ink)}' +
@@ -51,6 +56,7 @@ export function stripPoster(strip: ChainStrip, title: string): string {
     tag('rect', size),
     caption('name', [20 + LEFT, 28], title),
     tag('g', { transform: 'translate(20 54)' }, ...shapes(strip, 960, 40)),
+    caption('quiet', [20 + LEFT, size.height - 44], CONTRADICTION),
     caption('quiet', [20 + LEFT, size.height - 20], STRIP_KEY),
   );
 }

@@ -44,7 +44,7 @@ export const LARGER: readonly Ride[] = [3, 4].map((f) => ({
   title: `Why ${f} rounds fail with ${f} crashes`,
   task:
     `With ${f} rounds the trick contains the trick: to silence a process, silence its ` +
-    'receivers first. Go some steps, then play the rest.',
+    'receivers first, one at a time. Play it.',
   more: 'Each level of the recursion begins one round later, and takes one more crash.',
   chain: () => textbook({ n: f + 2, f, rounds: f }),
 }));

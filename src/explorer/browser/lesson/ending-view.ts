@@ -1,5 +1,5 @@
 import { handleName } from '../../../draw/board/board.js';
-import { stripPoster } from '../../../draw/board/strip-svg.js';
+import { CONTRADICTION, stripPoster } from '../../../draw/board/strip-svg.js';
 import { chainFile } from '../../lesson/own-chain.js';
 import type { LessonProgress } from '../../lesson/progress.js';
 import { ChainRide } from '../../lesson/ride.js';
@@ -37,6 +37,7 @@ export function endingView(
         { class: 'ending' },
         h('p', {}, summary),
         poster.element,
+        h('p', {}, CONTRADICTION),
         tools,
         note,
         waysOn(steps),
@@ -88,7 +89,7 @@ function waysOn(steps: number): HTMLElement {
     ),
     way(
       'As in the lecture.',
-      'Lemmas, views and notation.',
+      'The textbook’s chain. There a run is an execution, a step a link, a survivor correct.',
       link('proof', 'The proof, link by link'),
     ),
     way(

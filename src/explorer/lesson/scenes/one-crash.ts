@@ -53,8 +53,8 @@ export const noticed: Puzzle = {
   name: 'noticed',
   title: 'Everybody notices',
   task:
-    'Somebody claims one round is enough, even with a crash. Make their algorithm ' +
-    'decide 0 when all propose 1. Tap the value of p0.',
+    'Somebody claims one round is enough, even with a crash. Your plan: reach all 1 while ' +
+    'they still decide 0. First try: tap p0’s value.',
   more:
     'Each picture is a whole run, from the start. A step leads to another run, and orange is ' +
     'what differs. A process notices the step if its own value differs, or what it hears.',
@@ -142,8 +142,8 @@ export const contradiction: Ride = {
   name: 'contradiction',
   title: 'A contradiction',
   task:
-    'Your steps, repeated for p1 and p2, lead to all 1. Drag the decision 0 to the right, ' +
-    'and watch: it never changes.',
+    'Your steps, repeated for p1 and p2, lead to all 1. Drag the slider at the bottom: ' +
+    'it carries the decision 0 along.',
   more:
     'You never asked how the algorithm works. So this chain of runs beats every algorithm that ' +
     'decides after one round and tosses no coins: in one of these runs it breaks a rule.',

@@ -26,8 +26,8 @@ export const thirdRound: Puzzle = {
   name: 'third-round',
   title: 'A third round',
   task:
-    'Three rounds, still two crashes. To hide a lost message of p0, your trick needs p3 ' +
-    'silent from round 2. Take away a message it sends there.',
+    'Three rounds, still two crashes. Before p3 can miss p0 in round 1, it must be ' +
+    'silent in round 2. Remove a message it sends there.',
   more:
     'Each crash hides the news for one round. So f crashes hide it for f rounds, and then it ' +
     'gets out. This shows only that your chain breaks, not that every chain does.',

@@ -14,8 +14,8 @@ export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
   task:
-    'The heart of the proof: two of four may crash. Remove the message from p0 to p3 in round ' +
-    '1, in steps that somebody does not notice.',
+    'The heart of the proof: two of four may crash. Goal: lose p0’s message to p3 in round 1. ' +
+    'What must happen first?',
   more:
     'A message of the last round can go unseen: its receiver has no time to tell anybody. To ' +
     'lose an earlier message, first silence its receiver. It ' +
