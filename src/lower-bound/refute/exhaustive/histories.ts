@@ -6,6 +6,7 @@ import type { Received } from '../algorithm.js';
 import { NotData } from '../message.js';
 import { MessageNumbers } from './message-numbers.js';
 import { RepeatSample } from './repeat-sample.js';
+import { sharedObjects } from './shared-objects.js';
 import { MOST_REPEATED, type Outbox, StepTables } from './step-tables.js';
 import type { PackedDecision } from './tally.js';
 
@@ -21,6 +22,9 @@ const MOST_REPLAYS = 4;
 
 /** States of many small objects take longer to copy than to compute, and are never stored. */
 const FEWEST_PARTS_PER_OBJECT = 4;
+
+/** This many histories take turns when they are asked again. */
+const SIDE_BY_SIDE = 32;
 
 /** This many messages are kept as objects. */
 const MOST_ENTRIES = 1 << 12;
@@ -57,6 +61,10 @@ export class Histories extends StepTables {
   }
 
   begin(process: number, input: Value): number {
+    return this.#standingOf(this.#start(process, input), 0);
+  }
+
+  #start(process: number, input: Value): number {
     this.#key.fill(0).set([START, process, input]);
     return this.#enter(process, 0, 0);
   }
@@ -64,6 +72,8 @@ export class Histories extends StepTables {
   send(history: number, sender: number, round: number): Outbox {
     if (this.#outboxes.at(history) === UNSENT) {
       const state = this.#replay(history, sender, round - 1);
+      for (const it of sharedObjects(state, this.#replay(history, sender, round - 1)))
+        this.values.numberOfAnswer(it, it);
       this.#outboxes.set(history, this.addOutbox(history, this.#sendFrom(state, sender, round)));
       this.#spare[sender] = { history, state };
     }
@@ -71,6 +81,10 @@ export class Histories extends StepTables {
   }
 
   receive(history: number, round: number, inbox: Int32Array, process: number): number {
+    return this.#standingOf(this.#extend(history, round, inbox, process), round);
+  }
+
+  #extend(history: number, round: number, inbox: Int32Array, process: number): number {
     this.#key[0] = history;
     this.#key[2] = 0;
     for (let from = 0; from < inbox.length; from++) this.#key[1 + from] = inbox[from]!;
@@ -99,24 +113,66 @@ export class Histories extends StepTables {
     return this.#messages.copyOf(number);
   }
 
+  /**
+   * A process that runs alone finds in a variable of the module what it has put there. In a real
+   * run others come between its steps. So here histories take turns: once with a process that
+   * hears only 0, and once with another that hears only 1.
+   */
   *isRepeatable(): Work<boolean> {
+    const others = [this.#unanimous(0, 0), this.#unanimous(this.model.n - 1, 1)];
     const step = Math.ceil(this.size / MOST_REPEATED);
-    for (let history = this.size - 1, done = 0; history >= 0; history -= step) {
-      if (++done % 64 === 0) yield 0;
-      if (this.#histories.cell(history, 0) === END) continue;
-      this.recorder.noteStep();
-      const [process, round] = this.#placeOf(history);
-      const state = this.#arrive(history, process, round, false);
-      if (this.decide(state, round, this.#decidedBefore(history)) !== this.decisionOf(history))
-        return false;
-      const outbox = this.#outboxes.at(history);
-      if (outbox !== UNSENT && !this.hasMessages(outbox, this.#sendFrom(state, process, round + 1)))
-        return false;
+    for (let history = this.size - 1; history >= 0; ) {
+      const some: number[] = [];
+      for (; history >= 0 && some.length < SIDE_BY_SIDE; history -= step)
+        if (this.#histories.cell(history, 0) !== END) some.push(history);
+      if (!others.every((other) => this.#repeatInTurns([...some, other]))) return false;
+      yield 0;
     }
     return true;
   }
 
-  /** The standing for the history in `#key`. Its state is made only if it must decide now. */
+  /** The whole history of a process if all propose `input`, and nothing fails. */
+  #unanimous(process: number, input: Value): number {
+    let all = Array.from({ length: this.model.n }, (_, p) => this.#start(p, input));
+    for (let round = 1; round <= this.model.rounds; round++) {
+      const outboxes = all.map((it, p) => this.send(it, p, round));
+      const inboxOf = (p: number) => Int32Array.from(outboxes, (it) => this.messageIn(it, p));
+      all = all.map((it, p) => this.#extend(it, round, inboxOf(p), p));
+    }
+    return all[process]!;
+  }
+
+  #repeatInTurns(histories: readonly number[]): boolean {
+    const runs = histories.map((it) => this.#askAgain(it));
+    // The loop also visits what it adds.
+    for (const run of runs) {
+      const { done, value } = run.next();
+      if (value === false) return false;
+      if (!done) runs.push(run);
+    }
+    return true;
+  }
+
+  /** Runs a history from `init`. After each call it says whether the tables have that answer. */
+  *#askAgain(history: number): Generator<boolean, undefined> {
+    const path: number[] = [];
+    for (let at = history; at !== START; at = this.#histories.cell(at, 0)) path.unshift(at);
+    const process = this.#histories.cell(path[0]!, 1);
+    this.recorder.noteStep();
+    let state = this.#init(process, this.#histories.cell(path[0]!, 2));
+    for (const [round, at] of path.entries()) {
+      if (round > 0) state = this.#receiveIn(state, at, process, round, false);
+      yield true;
+      yield this.decide(state, round, this.#decidedBefore(at)) === this.decisionOf(at);
+      const outbox = this.#outboxes.at(at);
+      if (at !== history) this.#sendUnread(state, process, round + 1);
+      yield at !== history ||
+        outbox === UNSENT ||
+        this.hasMessages(outbox, this.#sendFrom(state, process, round + 1));
+    }
+  }
+
+  /** The number of the history in `#key`. Its state is made only if it must decide now. */
   #enter(process: number, round: number, decided: PackedDecision): number {
     const history = this.#histories.intern(this.#key);
     const isOver = round === this.model.rounds;
@@ -128,7 +184,11 @@ export class Histories extends StepTables {
       if (!isOver && this.sample.wants(round))
         this.sample.add(round, process, this.#numberOfState(history));
     }
-    return isOver ? this.#endWith(this.decisionOf(history)) : history;
+    return history;
+  }
+
+  #standingOf(history: number, round: number): number {
+    return round === this.model.rounds ? this.#endWith(this.decisionOf(history)) : history;
   }
 
   #numberOfState(history: number): number {
@@ -172,16 +232,26 @@ export class Histories extends StepTables {
 
   /** The same before it is asked for its decision, which may change it. */
   #arrive(history: number, process: number, round: number, isApart: boolean): unknown {
-    const { n, f } = this.model;
-    const histories = this.#histories;
     if (round === 0) {
-      this.recorder.enter('init', process, 0);
-      return this.algorithm.init(process, n, f, histories.cell(history, 2));
+      const [input, last] = [this.#histories.cell(history, 2), this.model.n - 1];
+      const state = this.#init(process, input);
+      // As in a real run, the last process overwrites what `init` has left in the module.
+      if (process !== last) this.#init(last, input === 0 ? 1 : 0);
+      return state;
     }
-    const state = this.#afterSending(histories.cell(history, 0), process, round, isApart);
+    const state = this.#afterSending(this.#histories.cell(history, 0), process, round, isApart);
+    return this.#receiveIn(state, history, process, round, isApart);
+  }
+
+  #init(process: number, input: Value): unknown {
+    this.recorder.enter('init', process, 0);
+    return this.algorithm.init(process, this.model.n, this.model.f, input);
+  }
+
+  #receiveIn(state: unknown, history: number, process: number, round: number, isApart: boolean) {
     const inbox: Received<unknown>[] = [];
-    for (let from = 0; from < n; from++) {
-      const message = histories.cell(history, 1 + from);
+    for (let from = 0; from < this.model.n; from++) {
+      const message = this.#histories.cell(history, 1 + from);
       if (message !== 0)
         inbox.push(isApart ? this.#newEntry(message, from) : this.#entry(message, from, round));
     }
@@ -209,10 +279,14 @@ export class Histories extends StepTables {
 
   #replaySending(history: number, process: number, round: number, isApart: boolean): unknown {
     const state = this.#replay(history, process, round - 1, isApart);
+    this.#sendUnread(state, process, round);
+    return state;
+  }
+
+  #sendUnread(state: unknown, process: number, round: number): void {
     this.recorder.enter('send', process, round);
     for (let to = 0; to < this.model.n; to++)
       if (to !== process) this.algorithm.send(state, round, to);
-    return state;
   }
 
   /** The message to each process, in a list that the next call overwrites. See `Mailbox.send`. */

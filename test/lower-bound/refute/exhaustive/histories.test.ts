@@ -132,3 +132,56 @@ test('a stored state keeps the identity of what `send` has put into it', () => {
   const problem = { ...CONSENSUS, properties: ['termination'] } as const;
   expect(searchBy('histories', marking, SMALL, problem).kind).toBe('through');
 });
+
+/** EIG with states of many small objects, which are never stored. */
+const padded: typeof eig = {
+  ...eig,
+  receive: (...given) => ({ ...eig.receive(...given), pad: Array.from({ length: 9 }, () => []) }),
+};
+
+/** Only p1 hears of a 0, in the last round and on one path. Random executions miss this. */
+const isLate = (all: readonly string[]) =>
+  all.filter((it) => it.endsWith('=0')).join() === '/0/2/3=0';
+
+test('an id in a variable of the module is the last one, as in a real run', () => {
+  let me = 0;
+  const confused: typeof eig = {
+    ...padded,
+    init(p, ...rest) {
+      me = p;
+      return eig.init(p, ...rest);
+    },
+    decide: (state) => (isLate(state.all) && me === 3 ? 1 : eig.decide(state)),
+  };
+  expect(searchBy('histories', confused, MODEL).kind).toBe('broken');
+});
+
+test('an algorithm that carries a variable of the module between rounds is not proven', () => {
+  let first: number | undefined;
+  const confused: typeof eig = {
+    ...padded,
+    receive(state, round, inbox) {
+      const next = padded.receive(state, round, inbox);
+      if (round === 1) first = eig.decide(next);
+      return next;
+    },
+    decide: (state) => (isLate(state.all) && first === 0 ? 1 : eig.decide(state)),
+  };
+  expect(searchBy('histories', confused, MODEL).kind).not.toBe('through');
+});
+
+test('an object of the module that only a few states hold and change is noticed', () => {
+  const log: number[] = [];
+  const logging: typeof eig = {
+    ...padded,
+    receive(state, round, inbox) {
+      const next = padded.receive(state, round, inbox);
+      if (round !== 2 || next.all.join() !== '=1,/0=1,/2=1,/0/2=1,/0/3=0') return next;
+      log.push(state.process);
+      return { ...next, notes: new Map([[round, log]]) };
+    },
+  };
+  expect(searchBy('histories', logging, MODEL)).toMatchObject({
+    reason: expect.stringContaining('module'),
+  });
+});
