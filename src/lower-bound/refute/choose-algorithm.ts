@@ -3,6 +3,7 @@ import { list } from '../../words/list.js';
 import { quote } from '../../words/quote.js';
 import { type Algorithm, FUNCTIONS, shapeFault } from './algorithm.js';
 import type { Exports } from './import-module.js';
+import { isCheck } from './invariant.js';
 
 /** An algorithm that a module exports, or why it is not clear which, and what to write. */
 export type Choice =
@@ -12,6 +13,11 @@ export type Choice =
 const WHAT_TO_WRITE =
   `write export default { name: 'mine', ${FUNCTIONS.join(', ')} }, ` +
   'or export these functions one by one';
+
+const CHECKS_BESIDE: Choice = {
+  reason: 'the module exports "checks", but its algorithm has none',
+  hint: 'put them into the algorithm, as in { …, checks }; with checks: [] it runs without them',
+};
 
 /**
  * The export called `name`. Without a name: the default export, the export `algorithm`, the five
@@ -27,7 +33,10 @@ export function chooseAlgorithm(module: Exports, name: string | undefined, path:
   const named =
     typeof main === 'object' ? { name: basename(path).replace(/\.\w+$/, ''), ...main } : main;
   const found = [main, named, algorithms.length === 1 && all[algorithms[0]!]].find(isAlgorithm);
-  if (found !== undefined) return { algorithm: found };
+  if (found !== undefined) {
+    const isBeside = found.checks === undefined && [module['checks']].flat().some(isCheck);
+    return isBeside ? CHECKS_BESIDE : { algorithm: found };
+  }
   const reason =
     algorithms.length === 0
       ? `the module exports no algorithm: ${shapeFault(named)}`

@@ -12,9 +12,9 @@ import type { RoundObserver, Simulator } from './simulator.js';
  * @throws NoAnswer if the list has something else, too
  */
 export function checksOf({ checks, properties = {} }: Algorithm): readonly AlgorithmCheck[] {
-  const isList = typeof checks === 'object' && checks !== null;
-  const all: readonly unknown[] = isCheck(checks) ? [checks] : Object.values(isList ? checks : []);
-  if (!all.some((it) => typeof it === 'function' || 'holds' in Object(it))) return [];
+  if (!looksLikeChecks(checks)) return [];
+  const isList = typeof checks === 'object' && !(checks instanceof Set) && !isCheck(checks);
+  const all: readonly unknown[] = isList ? Object.values(checks) : [checks];
   const taken = new Set(['all', ...DEMANDS, ...Object.keys(properties)]);
   return all.map((check, i) => {
     if (!isCheck(check)) {
@@ -28,7 +28,15 @@ export function checksOf({ checks, properties = {} }: Algorithm): readonly Algor
   });
 }
 
-function isCheck(it: unknown): it is AlgorithmCheck {
+/** True if it holds a function or something like a check, also in a list within a list. */
+function looksLikeChecks(it: unknown, depth = 2): boolean {
+  if (typeof it === 'function' || 'holds' in Object(it)) return true;
+  if (typeof it !== 'object' || it === null || depth === 0) return false;
+  const parts = it instanceof Set ? [...it] : Object.values(it);
+  return parts.some((part) => looksLikeChecks(part, depth - 1));
+}
+
+export function isCheck(it: unknown): it is AlgorithmCheck {
   const { kind, name, holds } = Object(it);
   return (
     ['always', 'sometimes'].includes(kind) &&

@@ -3,6 +3,7 @@ import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
 import { type AlgorithmCheck, always, sometimes } from '../../../src/lower-bound/refute/check.js';
+import { chooseAlgorithm } from '../../../src/lower-bound/refute/choose-algorithm.js';
 import { everyExecution } from '../../../src/lower-bound/refute/every-execution.js';
 import { exhaust } from '../../../src/lower-bound/refute/exhaustive/exhaust.js';
 import { withChecks } from '../../../src/lower-bound/refute/guarded.js';
@@ -110,4 +111,24 @@ test.each<[string, unknown]>([
 ])('a check that %s gives no verdict', (words, check) => {
   const result = refute({ ...withSets, checks: [check as AlgorithmCheck] }, SMALL);
   expect(result.kind === 'faulty' && JSON.stringify(result.fault)).toContain(words);
+});
+
+const never = always(() => false);
+
+test.each<[string, unknown]>([
+  ['a list in the list', [[never]]],
+  ['a set', new Set([never])],
+  ['a function', () => [never]],
+])('checks in %s are refused, not skipped', (_, checks) => {
+  const result = refute({ ...floodset, checks: checks as AlgorithmCheck[] }, SMALL);
+  expect(result).toMatchObject({ fault: { code: 'algorithm.shape' } });
+});
+
+test('checks that are exported beside the algorithm are refused, not skipped', () => {
+  const checks = [never];
+  const choose = (module: Record<string, unknown>) => chooseAlgorithm(module, undefined, './a.ts');
+  expect(choose({ default: floodset, checks })).toHaveProperty('reason');
+  expect(choose({ default: { ...floodset, checks }, checks })).toHaveProperty('algorithm');
+  expect(choose({ ...floodset, checks })).toHaveProperty('algorithm.checks', checks);
+  expect(choose({ default: floodset, checks: [1] })).toHaveProperty('algorithm');
 });
