@@ -28,13 +28,17 @@ function byLoss(run: Execution, move: MessageHandle): Execution {
 /** A crash that loses nothing is a crash in the next round; after the last round it is none. */
 function byCrash({ rounds }: Model, run: Execution, move: MessageHandle): Execution {
   const { process, round } = move;
-  const all = messagesOf(run, process, round);
-  const reaches = all.filter((it) => isSent(run, it) !== (it.to === move.to)).map(({ to }) => to);
-  const crash =
-    reaches.length < all.length
-      ? { process, round, reaches }
-      : { process, round: round + 1, reaches: [] };
-  const crashes = [...run.crashes.filter((it) => it.process !== process), crash];
+  const reaches = messagesOf(run, process, round)
+    .filter((it) => isSent(run, it) !== (it.to === move.to))
+    .map(({ to }) => to);
+  const others = run.crashes.filter((it) => it.process !== process);
+  const next = { ...run, crashes: [...others, { process, round, reaches }] };
+  // Another crash may have lost only the message to this process, which no longer listens.
+  const crashes = next.crashes.map((it) =>
+    messagesOf(next, it.process, it.round).every((sent) => isSent(next, sent))
+      ? { ...it, round: it.round + 1, reaches: [] }
+      : it,
+  );
   return {
     ...run,
     crashes: crashes.filter((it) => it.round <= rounds).sort((a, b) => a.process - b.process),

@@ -149,3 +149,8 @@ test.each(PUZZLES)('on a phone the handles of $name are a finger apart', (puzzle
       expect(distance(layout.spot(one), layout.spot(other))).toBeGreaterThan(40);
   }
 });
+
+test('a crash that loses only a message to a crashed process does not block the hints', () => {
+  const plays = stumble(new LessonProgress(), enough, [21, 33, 0, 31, 0, 94, 93, 92, 0]);
+  expect(plays.at(-1)!.isDone).toBe(true);
+});
