@@ -12,7 +12,7 @@ import type { RoundObserver, Simulator } from './simulator.js';
  * @throws NoAnswer if the list has something else, too
  */
 export function checksOf({ checks, properties = {} }: Algorithm): readonly AlgorithmCheck[] {
-  if (!looksLikeChecks(checks)) return [];
+  if (isHelper(checks) || !looksLikeChecks(checks)) return [];
   const isList = typeof checks === 'object' && !(checks instanceof Set) && !isCheck(checks);
   const all: readonly unknown[] = isList ? Object.values(checks) : [checks];
   const taken = new Set(['all', ...DEMANDS, ...Object.keys(properties)]);
@@ -26,6 +26,11 @@ export function checksOf({ checks, properties = {} }: Algorithm): readonly Algor
     taken.add(name);
     return { kind: check.kind, name, holds: (snapshot) => check.holds(snapshot) };
   });
+}
+
+/** An algorithm may have a method of its own by this name, as in `this.checks(state)`. */
+function isHelper(it: unknown): boolean {
+  return typeof it === 'function' && it.length > 0 && !/always|sometimes/.test(String(it));
 }
 
 /** True if it holds a function or something like a check, also in a list within a list. */

@@ -132,3 +132,8 @@ test('checks that are exported beside the algorithm are refused, not skipped', (
   expect(choose({ ...floodset, checks })).toHaveProperty('algorithm.checks', checks);
   expect(choose({ default: floodset, checks: [1] })).toHaveProperty('algorithm');
 });
+
+test('a method of the algorithm that happens to be called checks is left alone', () => {
+  const checks = (state: unknown) => state !== undefined;
+  expect(refute({ ...floodset, checks: checks as never }, SMALL).kind).toBe('proven');
+});
