@@ -1,4 +1,5 @@
-import { javascript } from '@codemirror/lang-javascript';
+import { StreamLanguage } from '@codemirror/language';
+import { typescript } from '@codemirror/legacy-modes/mode/javascript';
 import type { Extension } from '@codemirror/state';
 import { hoverTooltip } from '@codemirror/view';
 import { Editor } from '../editor/editor.js';
@@ -20,7 +21,7 @@ import { QUESTIONS, STARTS } from './starts.js';
 /** Algorithms are written in JavaScript or TypeScript, all else in formats of ours. */
 function languageIn(name: string): Extension {
   return /\.[cm]?[jt]s$/.test(name)
-    ? javascript({ typescript: true })
+    ? StreamLanguage.define(typescript)
     : [languageOf(name), notationOnHover(name)];
 }
 

@@ -1,4 +1,4 @@
-import { decodeHTML } from 'entities';
+import { decodeHTML } from 'entities/lib/decode.js';
 
 export function isHtml(text: string): boolean {
   return /^\s*<(?:!doctype html|html|body|p|div|pre|span)[\s>]/i.test(text);
