@@ -25,7 +25,7 @@ const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
 const HELP = `
 Examples:
-  sameview replicate story.json --slots --format beamer -o slots.tex
+  sameview replicate explore --break own-value --format story | sameview replicate - --slots
   sameview replicate explore --break own-value --format story | sameview replicate story -
 
 Exit codes: 0 safe, 1 safety is violated, 2 bad input or usage.`;
