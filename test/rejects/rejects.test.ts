@@ -80,6 +80,7 @@ const OTHER_FILES: readonly string[] = [
   'proof',
   'simplices',
   'submission',
+  'answer',
   'view',
   'recovery',
   'replication',

@@ -18,7 +18,7 @@ const folder = emptyFolder();
 describe('replicate tells a story', () => {
   test('as tables of slots: an overlay for each, or one of them', async () => {
     const slots = (options: string) => sameview(`replicate '${SLIDES}' --slots ${options}`);
-    expect((await slots('--format beamer')).stdout.match(/\\only</g)).toHaveLength(5);
+    expect(new Set((await slots('--format beamer')).stdout.match(/\\only<\d+/g)).size).toBe(5);
     expect((await slots('--table 4 --process-names λ,q,r')).stdout).toMatch(/^ {2}λ .*no-op/m);
     expect((await slots('--table 6')).stderr).toContain('there are 5 tables');
   });
