@@ -1,9 +1,8 @@
-import { type Diagnostic, type Invalid, refused } from '../../input/diagnostic.js';
+import type { Diagnostic } from '../../input/diagnostic.js';
 import type { TextSource } from '../../input/input.js';
 import { LONGEST } from '../../input/lines.js';
 import { read, WholeReader } from '../../input/reader.js';
-import type { TraceEvent, TraceHeader } from './event.js';
-import type { RaftHistory } from './raft/history.js';
+import type { TraceHeader } from './event.js';
 import type { HeaderResult, ReadTrace, TraceReader, TraceSettings } from './reader.js';
 import type { TraceRecorder } from './recorder.js';
 import type { TraceSummary } from './summary.js';
@@ -45,52 +44,16 @@ export async function judgeTrace(
   chunks: TextSource,
   settings: TraceSettings,
 ): Promise<TraceVerdict> {
-  return verdictOf(chunks, await newReader(settings, false));
+  return verdictOf(chunks, await newReader(settings));
 }
 
-/** What happened in a trace, up to an event that breaks a rule. */
-export interface RecordedTrace extends Pick<TraceRecorder, 'run' | 'steps'> {
-  readonly kind: 'recorded';
-  readonly verdict: Extract<TraceVerdict, { kind: 'accepted' | 'rejected' }>;
-  /** The event of Multi-Paxos that breaks a rule. */
-  readonly wrong?: TraceEvent;
-  /** A log of Raft tells no messages: it has this, and a run without events. */
-  readonly raft?: RaftHistory;
-}
-
-/**
- * Checks a trace and keeps what happens in it. Without a header that holds, it has no servers, and
- * without events there is nothing to keep.
- */
-export async function recordTrace(
-  chunks: TextSource,
-  settings: TraceSettings = {},
-): Promise<RecordedTrace | Invalid> {
-  const reader = await newReader(settings, true);
-  const verdict = await verdictOf(chunks, reader);
-  if (verdict.kind === 'invalid') return verdict;
-  if (verdict.kind === 'incomplete') return refused(verdict.diagnostic);
-  const { recorder, history, halt } = reader;
-  if (recorder !== undefined) {
-    const wrong = halt && { wrong: halt.event as TraceEvent };
-    return { kind: 'recorded', verdict, run: recorder.run, steps: recorder.steps, ...wrong };
-  }
-  if (history?.state !== undefined) {
-    const names = [...history.state.servers.keys()];
-    const run = { names, run: { events: names.map(() => []), messages: [] } };
-    return { kind: 'recorded', verdict, run, steps: [], raft: history };
-  }
-  if (verdict.kind === 'accepted') throw new Error('a trace was read that has no header');
-  return refused(verdict.diagnostic);
-}
-
-async function newReader(settings: TraceSettings, isRecorded: boolean) {
+export async function newReader(settings: TraceSettings, Recorder?: typeof TraceRecorder) {
   // The schema validator takes long to load, so it is loaded only here.
   const { TraceReader } = await import('./reader.js');
-  return new TraceReader(settings, isRecorded);
+  return new TraceReader(settings, Recorder);
 }
 
-async function verdictOf(chunks: TextSource, reader: TraceReader): Promise<TraceVerdict> {
+export async function verdictOf(chunks: TextSource, reader: TraceReader): Promise<TraceVerdict> {
   const result = await read<ReadTrace>(chunks, () => reader);
   if (result.kind === 'invalid') return result;
   const { judge, passedOver, header } = reader;

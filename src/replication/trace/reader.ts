@@ -28,7 +28,7 @@ import { RaftHistory } from './raft/history.js';
 import { raftJudge } from './raft/judge.js';
 import { type LogRecord, placeIn } from './record.js';
 import { RecordCutter } from './record-cutter.js';
-import { TraceRecorder } from './recorder.js';
+import type { TraceRecorder } from './recorder.js';
 import { isRule } from './rule.js';
 import { headerSchema } from './schema.js';
 
@@ -85,7 +85,7 @@ export class TraceReader implements Reader<ReadTrace> {
 
   constructor(
     readonly settings: TraceSettings,
-    readonly isRecorded: boolean,
+    readonly Recorder?: typeof TraceRecorder,
   ) {
     const wrong = settings.header && headerFault(settings.header);
     if (wrong) this.#refusal = invalid(wrong.code, undefined, wrong.message);
@@ -149,10 +149,10 @@ export class TraceReader implements Reader<ReadTrace> {
     this.#records.use(header.mapping);
     this.#events = eventReader(header, this.passedOver);
     if (header.protocol === 'raft') {
-      if (this.isRecorded) this.history = new RaftHistory();
+      if (this.Recorder) this.history = new RaftHistory();
       this.judge = raftJudge(header, new RaftChecker(header, this.history));
     } else {
-      if (this.isRecorded) this.recorder = new TraceRecorder(header);
+      if (this.Recorder) this.recorder = new this.Recorder(header);
       this.judge = paxosJudge(header, this.recorder);
     }
   }
@@ -162,7 +162,7 @@ export class TraceReader implements Reader<ReadTrace> {
     this.#stray = undefined;
     this.#records.use();
     this.#events = etcdReader(this.passedOver);
-    if (this.isRecorded) this.history = new RaftHistory();
+    if (this.Recorder) this.history = new RaftHistory();
     this.judge = etcdJudge(this.header ?? { protocol: 'raft', servers: [] }, this.history);
   }
 
