@@ -1,3 +1,4 @@
+import { zipSync } from 'fflate';
 import { fileNames } from '../../../exercises/class/student.js';
 import { feedbackMarkdown, feedbackPage } from '../../../exercises/gradebook/feedback.js';
 import type { Gradebook } from '../../../exercises/gradebook/gradebook.js';
@@ -16,7 +17,6 @@ export async function writeFeedback(
     'feedback',
   );
   if (/\.zip$/i.test(target)) {
-    const { zipSync } = await import('fflate');
     const pages = students.map((it, i) => [
       `${names[i]}.html`,
       bytesOf(feedbackPage(assignment, it)),
