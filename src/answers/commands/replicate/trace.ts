@@ -8,7 +8,7 @@ import { changingSteps } from '../../../present/replication/slot-grid.js';
 import { traceAnswer } from '../../../present/replication/trace-answer.js';
 import { traceSlots } from '../../../present/replication/trace-slots.js';
 import { judgeTrace } from '../../../replication/trace/check.js';
-import { type RecordedTrace, recordTrace } from '../../../replication/trace/recorder.js';
+import { type RecordedTrace, recordTrace } from '../../../replication/trace/recorded-trace.js';
 import type { Context } from '../../context.js';
 import { assertDrawable } from '../../drawable.js';
 import { openFile, otherCommand } from '../../input.js';
@@ -24,7 +24,6 @@ With --format or --output it draws what happened, up to an event that breaks a r
 A trace of etcd-io/raft (build tag with_tla) needs no header.
 
 Examples:
-  sameview replicate trace lab.log --header header.json -o logs.svg
   sameview replicate schedules --count 1 --seed 7 --format trace | sameview replicate trace -
 
 Exit codes: 0 the trace keeps all rules, 1 it breaks one, 2 bad input or usage,
