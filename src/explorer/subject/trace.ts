@@ -1,6 +1,6 @@
 import { traceConclusion } from '../../present/replication/trace-conclusion.js';
 import { traceSlots } from '../../present/replication/trace-slots.js';
-import type { RecordedTrace } from '../../replication/trace/recorder.js';
+import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import { sentence } from '../../words/sentence.js';
 import { logFault, refused, type SubjectResult } from './result.js';
 import type { AnnotatedRun } from './subject.js';

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../replication/trace/event.js';
-import type { RecordedTrace } from '../../replication/trace/recorder.js';
+import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import { shortName } from '../../replication/trace/trace-of.js';
 import { PAXOS_WORDS, type SlotHistory, type SlotStep } from './slot-grid.js';
 import type { Learned, SlotState } from './slot-state.js';

@@ -6,7 +6,7 @@ import type {
 } from '../../replication/trace/raft/history.js';
 import type { RaftState } from '../../replication/trace/raft/state.js';
 import { showVoters, voterSets } from '../../replication/trace/raft/voters.js';
-import type { RecordedTrace } from '../../replication/trace/recorder.js';
+import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import { showValue, type TraceValue } from '../../replication/trace/value.js';
 import type { SlotHistory, SlotStep } from './slot-grid.js';
 import type { Learned, SlotState } from './slot-state.js';

@@ -1,4 +1,4 @@
-import type { RecordedTrace } from '../../replication/trace/recorder.js';
+import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import { loggedSlots } from './logged-slots.js';
 import { raftSlots } from './raft-slots.js';
 import type { SlotHistory } from './slot-grid.js';

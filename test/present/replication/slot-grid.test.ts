@@ -21,7 +21,7 @@ import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/sch
 import { playStory } from '../../../src/replication/story/play-story.js';
 import { readStory } from '../../../src/replication/story/read-story.js';
 import type { Story, StoryStep } from '../../../src/replication/story/story.js';
-import { recordTrace } from '../../../src/replication/trace/recorder.js';
+import { recordTrace } from '../../../src/replication/trace/recorded-trace.js';
 import { formatTrace, traceOf } from '../../../src/replication/trace/trace-of.js';
 import { law } from '../../law.js';
 

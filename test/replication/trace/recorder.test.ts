@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { traceSubject } from '../../../src/explorer/subject/trace.js';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
-import { type RecordedTrace, recordTrace } from '../../../src/replication/trace/recorder.js';
+import { type RecordedTrace, recordTrace } from '../../../src/replication/trace/recorded-trace.js';
 import { formatTrace, traceOf } from '../../../src/replication/trace/trace-of.js';
 import { runFault } from '../../../src/run/fault.js';
 import { law } from '../../law.js';
