@@ -100,7 +100,7 @@ const ROWS: readonly Refusal<string | Buffer>[] = [
 
 refusals('a text is refused for', ROWS, judge);
 
-test('a text is its model and its lines, without comments and empty lines', () => {
+test('a text is its model and its lines, with comments apart and no empty lines', () => {
   const text = '# mine\nsameview/chain \t 1 # first\n\n  f=1 kind=a n=30\n \n  000  # a\nb#\n\n';
   const { model, lines, end } = told(text);
   expect(['n', 'f', 'kind', 'speed'].map((key) => model?.word(key))).toEqual([
@@ -115,8 +115,8 @@ test('a text is its model and its lines, without comments and empty lines', () =
     { line: 4, column: 1 },
   ]);
   expect(lines).toEqual([
-    { text: '  000', indent: 2, number: 6 },
-    { text: 'b', indent: 0, number: 7 },
+    { text: '  000', indent: 2, number: 6, comment: ' a' },
+    { text: 'b', indent: 0, number: 7, comment: '' },
   ]);
   expect(end).toEqual({ line: 7, column: 3 });
 });
