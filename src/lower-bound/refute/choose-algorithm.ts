@@ -25,6 +25,19 @@ const CHECKS_BESIDE: Choice = {
  * @param path what the module is called; an algorithm without a name is called after it
  */
 export function chooseAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
+  const choice = findAlgorithm(module, name, path);
+  const hasNoChecks = 'algorithm' in choice && choice.algorithm.checks === undefined;
+  return hasNoChecks && exportsChecks(module) ? CHECKS_BESIDE : choice;
+}
+
+function exportsChecks(module: Exports): boolean {
+  // Unless the default export is an algorithm itself, it holds the exports of CommonJS.
+  const { init, checks } = Object(module['default']);
+  const beside: unknown = module['checks'] ?? (init === undefined ? checks : undefined);
+  return [beside, ...Object.values(Object(beside))].some(isCheck);
+}
+
+function findAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
   // What a CommonJS module exports is all in its default export.
   const all: Exports = { ...(Object(module['default']) as Exports), ...module };
   const algorithms = Object.keys(all).filter((it) => isAlgorithm(all[it]));
@@ -33,10 +46,7 @@ export function chooseAlgorithm(module: Exports, name: string | undefined, path:
   const named =
     typeof main === 'object' ? { name: basename(path).replace(/\.\w+$/, ''), ...main } : main;
   const found = [main, named, algorithms.length === 1 && all[algorithms[0]!]].find(isAlgorithm);
-  if (found !== undefined) {
-    const isBeside = found.checks === undefined && [module['checks']].flat().some(isCheck);
-    return isBeside ? CHECKS_BESIDE : { algorithm: found };
-  }
+  if (found !== undefined) return { algorithm: found };
   const reason =
     algorithms.length === 0
       ? `the module exports no algorithm: ${shapeFault(named)}`

@@ -133,6 +133,16 @@ test('checks that are exported beside the algorithm are refused, not skipped', (
   expect(choose({ default: floodset, checks: [1] })).toHaveProperty('algorithm');
 });
 
+test.each<[string, Record<string, unknown>, string]>([
+  ['beside it', { mine: floodset, checks: [never] }, 'reason'],
+  ['beside it, by name', { mine: floodset, checks: { never } }, 'reason'],
+  ['beside it in CommonJS', { default: { mine: floodset, checks: [never] } }, 'reason'],
+  ['that it declines', { mine: { ...floodset, checks: [] }, checks: [never] }, 'algorithm'],
+  ['of another one', { mine: floodset, default: { ...floodset, checks: [never] } }, 'algorithm'],
+])('so it is for an algorithm that is chosen by name: checks %s', (_, module, field) => {
+  expect(chooseAlgorithm(module, 'mine', './a.ts')).toHaveProperty(field);
+});
+
 test('a method of the algorithm that happens to be called checks is left alone', () => {
   const checks = (state: unknown) => state !== undefined;
   expect(refute({ ...floodset, checks: checks as never }, SMALL).kind).toBe('proven');
