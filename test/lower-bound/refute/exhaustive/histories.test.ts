@@ -170,15 +170,20 @@ test('an algorithm that carries a variable of the module between rounds is not p
   expect(searchBy('histories', confused, MODEL).kind).not.toBe('through');
 });
 
-test('an object of the module that only a few states hold and change is noticed', () => {
-  const log: number[] = [];
+test.each<[string, (log: Set<number>) => object]>([
+  ['an object', (log) => log],
+  ['a part of a frozen object', (log) => Object.freeze({ logs: Object.freeze([log]) })],
+  ['a frozen set', Object.freeze],
+])('%s of the module that only a few states hold and change is noticed', (_, holding) => {
+  const log = new Set<number>();
+  const held = holding(log);
   const logging: typeof eig = {
     ...padded,
     receive(state, round, inbox) {
       const next = padded.receive(state, round, inbox);
       if (round !== 2 || next.all.join() !== '=1,/0=1,/2=1,/0/2=1,/0/3=0') return next;
-      log.push(state.process);
-      return { ...next, notes: new Map([[round, log]]) };
+      log.add(log.size);
+      return { ...next, notes: new Map([[round, held]]) };
     },
   };
   expect(searchBy('histories', logging, MODEL)).toMatchObject({
