@@ -100,7 +100,7 @@ export const CODES = {
   'run.cycle':
     'messages are received before they are sent: processes wait for each other in a circle',
   'log.execution': 'a log has several executions, or does not have the chosen one',
-  'log.expression': 'an expression at the beginning of a log is wrong, or lacks a group',
+  'log.expression': 'an expression for reading a log is wrong, lacks a group, or hangs',
   'log.layout': 'two layouts explain a log equally well',
   'log.no-event': 'the log has no event with a host and a vector clock',
   'log.clock': 'a vector clock cannot be read, or lacks its own host',

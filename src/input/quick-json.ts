@@ -5,14 +5,16 @@ const [QUOTE, BACKSLASH, COLON] = [0x22, 0x5c, 0x3a];
 /**
  * Parses JSON with the engine's own parser. That is quick, but it knows no places, and accepts a
  * key that is given twice. So this returns undefined wherever something is, or may be, wrong, and
- * for more than `limit` bytes: `parseLocated` then says more.
+ * for more than `limit` bytes: `parseLocated` then says more. A caller that has counted the
+ * `colons` outside of strings saves two passes over the bytes.
  */
-export function parseQuickly(bytes: Uint8Array, limit: number): unknown {
+export function parseQuickly(bytes: Uint8Array, limit: number, colons?: number): unknown {
   const text = bytes.length > limit ? undefined : textOf(bytes);
   if (text === undefined) return undefined;
   try {
     const value: unknown = JSON.parse(text);
-    return hasKeyTwice(bytes, keysIn(value)) ? undefined : value;
+    const keys = keysIn(value);
+    return keys !== colons && hasKeyTwice(bytes, keys) ? undefined : value;
   } catch {
     return undefined;
   }

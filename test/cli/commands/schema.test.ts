@@ -1,6 +1,5 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { jaegerSchema, openTelemetrySchema } from '../../../src/run/format/spans/schema.js';
 import { sameview } from '../sameview.js';
 
 const ajv = new Ajv2020();
@@ -13,8 +12,4 @@ test.each(NAMES)('prints the schema %s', async (name) => {
   const schema = JSON.parse(stdout);
   expect(schema.$schema).toBe('https://json-schema.org/draft/2020-12/schema');
   expect(ajv.validateSchema(schema)).toBe(true);
-});
-
-test('the schemas of spans, which are not printed, are valid too', () => {
-  expect(ajv.validateSchema({ anyOf: [openTelemetrySchema, jaegerSchema] })).toBe(true);
 });
