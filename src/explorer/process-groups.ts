@@ -1,5 +1,5 @@
 import type { ProcessComparison } from '../kernel/chain/standing.js';
-import { faultyWords } from '../lower-bound/chain/faulty.js';
+import { faultyWords } from '../lower-bound/chain/explain-standing.js';
 import type { Comparison } from '../lower-bound/link/comparison.js';
 
 /** Processes with the same role in a link, and in words what they have in common. */

@@ -7,13 +7,12 @@ import { ProofChecker } from '../kernel/proof/checker.js';
 import { judgeChain } from '../lower-bound/chain/chain-judge.js';
 import { explainFaults } from '../lower-bound/chain/explain-fault.js';
 import { linkName } from '../lower-bound/chain/explain-rejection.js';
-import { explainVerdict } from '../lower-bound/proof/explain-verdict.js';
+import { explainVerdict } from '../lower-bound/proof/explain.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
 import { readRun } from '../run/format/read.js';
 import { countedFrom } from '../words/process-names.js';
 import { repeat } from '../work.js';
 import { lineOf } from './chain-text.js';
-import type { EditedFormat } from './edited-format.js';
 import { inSteps, pieces } from './in-steps.js';
 
 const DIAGNOSES = { chain: ofChain, proof: ofProof, run: ofRun } as const;
@@ -88,3 +87,19 @@ export function marked(
     message: hint === undefined ? message : `${message}\n${hint}`,
   };
 }
+
+/** The formats that the server knows. The endings of files are called the same. */
+const FORMATS = ['chain', 'proof', 'run'] as const;
+
+export type EditedFormat = (typeof FORMATS)[number];
+
+/** The format that a text names in its first line, else that of the file's ending. */
+export function formatOf(document: TextDocument): EditedFormat {
+  const start = document.getText({ start: START, end: { line: MOST_COMMENTS, character: 0 } });
+  const [, named] = /^(?:\s*#.*\n)*\s*sameview\/(\w+)/.exec(start) ?? [];
+  const [ending] = /[^.]*$/.exec(document.uri)!;
+  return FORMATS.find((it) => it === named) ?? FORMATS.find((it) => it === ending) ?? 'chain';
+}
+
+const START = { line: 0, character: 0 };
+const MOST_COMMENTS = 100;

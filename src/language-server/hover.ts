@@ -1,18 +1,22 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
-import { knownInputs } from '../present/chain/known-inputs.js';
-import { processView, renderProcessView } from '../present/chain/process-view.js';
-import { similarityWords } from '../present/chain/similarity.js';
-import { renderStandings } from '../present/chain/standings.js';
+import { knownInputs, processView, renderProcessView } from '../present/chain/process-view.js';
+import { renderStandings, similarityWords } from '../present/chain/similarity.js';
 import { EXTENT_WORDS, rollbackWords, verdictWords } from '../present/rollback-recovery/words.js';
 import { PLAIN } from '../present/style.js';
 import { withCrashes } from '../rollback-recovery/crash.js';
 import { recover } from '../rollback-recovery/recovery.js';
 import { readRun } from '../run/format/read.js';
 import { countedFrom } from '../words/process-names.js';
-import type { TextModel } from './chain-text.js';
-import { type ExecutionLine, executionIn, linkTo, modelIn, witnessIn } from './chain-text.js';
-import { formatOf } from './edited-format.js';
+import {
+  type ExecutionLine,
+  executionIn,
+  linkTo,
+  modelIn,
+  type TextModel,
+  witnessIn,
+} from './chain-text.js';
+import { formatOf } from './diagnose.js';
 import { inSteps, pieces } from './in-steps.js';
 
 /** What is known about a place of a text; null if nothing is. */

@@ -75,20 +75,20 @@ export {
   type MergeResult,
   merge,
 } from './chain/shard/merge.js';
-export type { Range as ShardRange } from './chain/shard/ranges.js';
 export {
   type ReadShard,
   type ReadShardResult,
   readShardResult,
 } from './chain/shard/read.js';
+export { shardSchema } from './chain/shard/schema.js';
 export type {
   Generated,
   Origin as ShardOrigin,
+  Range as ShardRange,
   ShardOutcome,
   ShardResult,
   Similar,
-} from './chain/shard/result.js';
-export { shardSchema } from './chain/shard/schema.js';
+} from './chain/shard/shard.js';
 export { type Shard, type Stretch, stretchOf } from './chain/shard/shard.js';
 export { StretchCheck } from './chain/shard/stretch-check.js';
 export {
@@ -113,13 +113,11 @@ export { expand } from './proof/expand.js';
 export { readProof } from './proof/format/read.js';
 export type { ProofResult, ReadProof } from './proof/format/result.js';
 export { proofSchema } from './proof/format/schema.js';
-export { writeProof } from './proof/format/write.js';
-export { writeProofJson } from './proof/format/write-json.js';
+export { writeProof, writeProofJson } from './proof/format/write.js';
 export { textbookProof } from './proof/textbook.js';
 export { subdivision } from './set-agreement/subdivision.js';
 export type { Deliveries } from './similarity-graph/deliveries.js';
 export type { ExecutionTree, Level } from './similarity-graph/execution-tree.js';
-export type { Extent } from './similarity-graph/extent.js';
 export type { OutlineOptions } from './similarity-graph/outline.js';
 export {
   type Outline as GraphOutline,
@@ -127,6 +125,7 @@ export {
   type OutlineNode,
   outline as graphOutline,
 } from './similarity-graph/outline.js';
+export type { Extent } from './similarity-graph/quotient/counts.js';
 export type { Rule } from './similarity-graph/rule.js';
 export { ruleOf } from './similarity-graph/rule.js';
 export {

@@ -12,7 +12,7 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`check` of a proof': ['kernel/proof/checker.ts', 'lower-bound/proof/format/read.ts'],
   '`check` of simplices': [
     'kernel/set-agreement/checker.ts',
-    'lower-bound/set-agreement/format/read.ts',
+    'lower-bound/set-agreement/format.ts',
   ],
   '`check` of windows': ['lower-bound/lying/format.ts'],
   '`merge`': ['lower-bound/chain/shard/merge.ts', 'lower-bound/chain/shard/read.ts'],

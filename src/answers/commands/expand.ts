@@ -11,8 +11,7 @@ import { formatOf, formatOption, outputOption } from '../options/output.js';
 import type { Declare } from '../question.js';
 import { Refusal } from '../refusal.js';
 import { chainText } from './chain/chain-text.js';
-import { checkProof } from './proof/check-proof.js';
-import { type ProofModelOptions, proofModel } from './proof/proof-model.js';
+import { checkProof, type ProofModelOptions, proofModel } from './proof/check-proof.js';
 
 const FORMATS = ['chain', 'json', 'ndjson'] as const;
 

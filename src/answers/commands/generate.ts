@@ -1,14 +1,31 @@
 import { Option } from '@commander-js/extra-typings';
-import { STRATEGIES, STRATEGY_NAMES } from '../../lower-bound/chain/strategy.js';
+import { bytesOf } from '../../input/utf8.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import { chainFromSteps } from '../../lower-bound/chain/changes-between.js';
+import { isProvenInCoq } from '../../lower-bound/chain/format/coq.js';
+import { notBuilt, STRATEGIES, STRATEGY_NAMES } from '../../lower-bound/chain/strategy.js';
+import { isBinaryCrashModel, modelWords } from '../../lower-bound/chain/variant.js';
+import { FAILURES, failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { readProof } from '../../lower-bound/proof/format/read.js';
+import { writeProofJson } from '../../lower-bound/proof/format/write.js';
+import { textbookProof } from '../../lower-bound/proof/textbook.js';
+import {
+  canBeRenamed,
+  MOST_PROCESSES,
+  shortest,
+} from '../../lower-bound/similarity-graph/survey.js';
 import type { Content } from '../../present/answer.js';
+import { grouped } from '../../words/grouped.js';
+import { LimitReached } from '../../work.js';
 import type { Context } from '../context.js';
 import { assertBuilt, withExecutions } from '../options/chain.js';
-import type { OrLying } from '../options/model.js';
 import {
   agreementOption,
   failuresOrLyingOption,
   faultyOption,
   modelOf,
+  type OrLying,
   processesOption,
   roundsOption,
   valuesOption,
@@ -16,12 +33,11 @@ import {
 } from '../options/model.js';
 import { formatOf, formatOption, outputOption } from '../options/output.js';
 import { shardOption } from '../options/shard.js';
+import { performWithin } from '../perform.js';
 import type { Declare } from '../question.js';
+import { Refusal, usageError } from '../refusal.js';
 import { chainText } from './chain/chain-text.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
-import { proofText } from './generate/proof-text.js';
-import { refusePart } from './generate/refuse-part.js';
-import { shortestChain } from './generate/shortest-chain.js';
 
 const HELP = `
 A proof stands for the whole chain in a few lines: "sameview expand" writes the chain.
@@ -83,4 +99,78 @@ async function generate(context: Context, given: OrLying<GenerateOptions>): Prom
     strategy === 'shortest' ? await shortestChain(context, model) : STRATEGIES[strategy](model);
   if (format === 'coq') refusePart(model, options);
   return chainText(chain, { ...options, format });
+}
+
+/** This many states take some gigabytes. */
+const LIMIT = 40_000_000;
+
+/** A shortest chain of a model that has one. @throws Refusal if the search takes too much memory */
+async function shortestChain(context: Context, model: Model): Promise<Chain> {
+  if (model.n > MOST_PROCESSES) throw tooLarge(model, `n is above ${MOST_PROCESSES}`);
+  const search = shortest(model, { isRenamed: canBeRenamed(model), limit: LIMIT });
+  const steps = await performWithin(context, { doing: 'searching' }, search);
+  if (steps instanceof LimitReached) throw tooLarge(model, `above ${grouped(LIMIT)} states`);
+  if (steps === undefined) throw new Error('no chain in a model in which the bound can be proven');
+  return chainFromSteps(model, steps);
+}
+
+function tooLarge(model: Model, why: string): Refusal {
+  return new Refusal({
+    code: 'chain.too-large',
+    at: undefined,
+    message: `too many executions to search for a shortest chain for ${modelWords(model)}: ${why}`,
+    hint: notBuilt('textbook', model)
+      ? 'take fewer processes or rounds'
+      : '--strategy textbook writes a chain of any length at once',
+  });
+}
+
+/** The textbook's proof of the bound. @throws Refusal for options that only a chain has */
+async function proofText(
+  model: Model,
+  format: 'proof' | 'proof-json',
+  options: GenerateOptions,
+): Promise<string> {
+  refuseChainOptions(model, options);
+  const text = textbookProof(model);
+  return format === 'proof' ? text : jsonOf(text, model);
+}
+
+async function jsonOf(text: string, model: Model): Promise<string> {
+  const read = await readProof([bytesOf(text)]);
+  if (read.kind === 'invalid') throw new Error(read.diagnostic.message);
+  return writeProofJson(read.written, model);
+}
+
+function refuseChainOptions(model: Model, { strategy, from, count, shard }: GenerateOptions): void {
+  if (!isBinaryCrashModel(model))
+    throw usageError(
+      'a proof is about crashes and the inputs 0 and 1',
+      'write its chain, or leave out --failures and --values',
+    );
+  if (strategy !== 'textbook')
+    throw usageError(
+      `--strategy ${strategy} is for chains: only the textbook's proof can be written`,
+    );
+  if ((from ?? count ?? shard) !== undefined)
+    throw usageError(
+      'a proof has no executions: --from, --count and --shard are for chains',
+      '"sameview expand" writes a part of the chain that a proof stands for',
+    );
+}
+
+/** The kinds of failures that formal/Model.v does not have. */
+const UNPROVEN = FAILURES.filter((failures) => failuresOf({ failures }).coq === undefined);
+
+/** @throws Refusal if Coq could not prove the theorem from what the options ask for */
+function refusePart(model: Model, { from, count, shard }: GenerateOptions): void {
+  if (!isProvenInCoq(model))
+    throw usageError(
+      'the theorem in Coq is about crashes, omissions, and the inputs 0 and 1',
+      `leave out --values and --failures ${UNPROVEN.join(' or ')}, or choose another format`,
+    );
+  if ((from ?? count ?? shard) !== undefined)
+    throw usageError(
+      'the theorem in Coq needs the whole chain: leave out --from, --count and --shard',
+    );
 }

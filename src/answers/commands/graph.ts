@@ -1,14 +1,27 @@
 import { Option } from '@commander-js/extra-typings';
-import { MOST_PROCESSES } from '../../lower-bound/similarity-graph/survey.js';
+import type { Model } from '../../kernel/model/model.js';
+import { isBinaryCrashModel } from '../../lower-bound/chain/variant.js';
+import {
+  canBeRenamed,
+  estimate,
+  MOST_PROCESSES,
+  MOST_RENAMED,
+  type Survey,
+  sizesOf,
+  survey,
+} from '../../lower-bound/similarity-graph/survey.js';
 import type { Answer } from '../../present/answer.js';
+import { graphJson, graphText, sizesJson, sizesText } from '../../present/similarity-graph.js';
+import type { Style } from '../../present/style.js';
 import { grouped } from '../../words/grouped.js';
+import { LimitReached } from '../../work.js';
 import type { Context } from '../context.js';
-import { modelOf, withModel } from '../options/model.js';
+import { modelArguments, modelOf, withModel } from '../options/model.js';
 import { wholeNumber } from '../options/number.js';
 import { jsonOption, outputOption } from '../options/output.js';
+import { performWithin } from '../perform.js';
 import type { Declare } from '../question.js';
 import { usageError } from '../refusal.js';
-import { figures } from './graph/figures.js';
 import { EXPORTS, type GraphOptions, LIMITS, limitOf } from './graph/options.js';
 
 const EXAMPLES = `
@@ -65,4 +78,57 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
   if (options.export === undefined) return figures(context, model, options);
   const { graphExport } = await import('./graph/graph-export.js');
   return graphExport(context, model, options.export, options);
+}
+
+/** The figures of a similarity graph; beyond the limit only those that need no search. */
+export async function figures(
+  context: Context,
+  model: Model,
+  options: GraphOptions,
+): Promise<Answer> {
+  const { eccentricity = false } = options;
+  const limit = limitOf(options);
+  const isRenamed = isRenamedIn(model, options);
+  await announceSize(context, model, isRenamed);
+  const search = survey(model, { isRenamed, eccentricity, limit });
+  const found = await performWithin(context, { doing: 'searching' }, search);
+  if (!(found instanceof LimitReached))
+    return {
+      outcome: 'holds',
+      text: ({ style }) => textOf(found, style),
+      documents: { json: () => graphJson(found) },
+    };
+  const sizes = sizesOf(model);
+  return {
+    outcome: 'incomplete',
+    text: () => sizesText(sizes),
+    documents: { json: () => sizesJson(model, sizes) },
+  };
+}
+
+/** Whether executions that are renamings of each other are searched once. */
+function isRenamedIn(model: Model, { symmetry }: GraphOptions): boolean {
+  const isPossible = canBeRenamed(model);
+  if (symmetry !== true || isPossible) return symmetry ?? isPossible;
+  throw usageError(
+    isBinaryCrashModel(model)
+      ? `--symmetry: more than ${MOST_RENAMED} processes have too many renamings`
+      : '--symmetry is for crashes and the inputs 0 and 1',
+  );
+}
+
+/** Says how much memory a long search takes. */
+async function announceSize(context: Context, model: Model, isRenamed: boolean): Promise<void> {
+  const { states, bytes } = estimate(model, isRenamed);
+  if (states < 200_000 || !(states <= Number.MAX_SAFE_INTEGER)) return;
+  const size = bytes < 1e9 ? `${Math.ceil(bytes / 1e6)} MB` : `${(bytes / 1e9).toPrecision(2)} GB`;
+  await context.note(`about ${grouped(Math.ceil(states))} states, about ${size} of memory\n`);
+}
+
+/** The figures; where consensus can be solved, also how to get the algorithm. */
+function textOf(found: Survey, style: Style): string {
+  const text = graphText(found, style);
+  if (found.shortest !== undefined) return text;
+  const command = `sameview graph ${modelArguments(found.model)} --export algorithm`;
+  return `${text}"${command}" writes that algorithm.\n`;
 }

@@ -1,13 +1,22 @@
-import { dirname } from 'node:path';
-import type { MergeResult } from '../../lower-bound/chain/shard/merge.js';
-import type { Answer } from '../../present/answer.js';
+import { dirname, join } from 'node:path';
+import type { Claim } from '../../kernel/chain/verdict.js';
+import type { FiledShard } from '../../lower-bound/chain/shard/inconsistent-shard.js';
+import { type Incomplete, type MergeResult, merge } from '../../lower-bound/chain/shard/merge.js';
+import { formatRanges, type Range } from '../../lower-bound/chain/shard/shard.js';
+import type { Answer, Pieces } from '../../present/answer.js';
 import { checkAnswer } from '../../present/chain/check-answer.js';
 import type { CheckResult } from '../../present/chain/check-result.js';
+import { renderDiagnostic } from '../../present/diagnostic.js';
+import type { AsyncWork } from '../../work.js';
+import type { Context } from '../context.js';
+import { type Files, reasonOf, unreadable } from '../files.js';
+import { openFile } from '../input.js';
 import { claimOption } from '../options/claim.js';
+import { modelArguments } from '../options/model.js';
+import { perform } from '../perform.js';
 import type { Declare } from '../question.js';
 import { reporterOption } from '../reporters/report.js';
-import { missingHint, missingList } from './merge/missing.js';
-import { mergeFiles } from './merge/results.js';
+import { readResultFile } from './merge/read-result.js';
 
 const EXAMPLE = `
 Examples:
@@ -69,4 +78,86 @@ function resultOf(merged: MergeResult, paths: readonly string[]): CheckResult {
       return { kind: 'rejected', file, diagnostic, model, rejected: undefined, links: 0 };
     }
   }
+}
+
+interface MergeOptions {
+  readonly claim: Claim | undefined;
+  /** Whether a damaged result counts as missing. A person is told of it. */
+  readonly passesOver: boolean | undefined;
+}
+
+/** Reads the results of shards from files and folders, and merges them. */
+async function mergeFiles(
+  context: Context,
+  paths: readonly string[],
+  { claim, passesOver = false }: MergeOptions,
+): Promise<MergeResult> {
+  const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();
+  const task = { doing: 'read', unit: 'results', total: files.length };
+  const read = await perform(context, task, readAll(context, files, passesOver));
+  return read.kind === 'read' ? merge(read.shards, claim) : read;
+}
+
+/** The results in a folder are its files *.json. */
+async function resultsIn(files: Files, path: string): Promise<readonly string[]> {
+  try {
+    if (path === '-' || (await files.status(path)).kind !== 'folder') return [path];
+    const names = (await files.list(path)).map((it) => it.name);
+    return names.filter((name) => /^[^.].*\.json$/.test(name)).map((name) => join(path, name));
+  } catch (error) {
+    throw unreadable(path, reasonOf(error));
+  }
+}
+
+type ReadShards =
+  | { readonly kind: 'read'; readonly shards: readonly FiledShard[] }
+  | Extract<MergeResult, { readonly kind: 'invalid' }>;
+
+/** Reads results, and tells how many are read. An invalid one ends it, or is passed over. */
+async function* readAll(
+  context: Context,
+  files: readonly string[],
+  passesOver: boolean,
+): AsyncWork<ReadShards> {
+  const shards: FiledShard[] = [];
+  for (const file of files) {
+    const read = await readResultFile(await openFile(context, file));
+    if (read.kind === 'read') shards.push({ file, result: read.result, at: read.at });
+    else if (!passesOver) return { kind: 'invalid', file, diagnostic: read.diagnostic };
+    else await context.note((style) => `${renderDiagnostic(read.diagnostic, file, style)}\n`);
+    yield shards.length;
+  }
+  return { kind: 'read', shards };
+}
+
+/** The numbers of the missing shards, one a line. */
+function missingList({ missing }: Incomplete): Pieces {
+  return { task: { doing: 'listed', unit: 'shards' }, pieces: linesOf(missing) };
+}
+
+function* linesOf(ranges: readonly Range[]): Generator<string> {
+  for (const { first, last } of ranges)
+    for (let number = first; number <= last; number++) yield `${number}\n`;
+}
+
+/** More ranges than this make the hint too long. */
+const MOST_RANGES = 20;
+
+/** How to check the missing shards: one by one, or as a job array. */
+function missingHint({ missing, like }: Incomplete, paths: readonly string[]): string {
+  const [path, ...others] = paths;
+  const list = `sameview merge --missing ${others.length === 0 ? path : '…'}`;
+  return (
+    `${checkWords(like)}; "${list}" lists them, and a job array takes ` +
+    `--array=${formatRanges(missing, MOST_RANGES)}`
+  );
+}
+
+/** The command that checks one of them, if the shards are of a generated chain. */
+function checkWords({ model, shard, generated }: Incomplete['like']): string {
+  if (generated === undefined) return 'check them';
+  const { strategy } = generated;
+  const built = strategy === 'textbook' ? '' : ` --strategy ${strategy}`;
+  const command = `check ${modelArguments(model)}${built} --shard I/${shard.of}`;
+  return `for each I: sameview ${command} --resume --result …`;
 }

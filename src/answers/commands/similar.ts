@@ -1,8 +1,7 @@
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Answer } from '../../present/answer.js';
-import { similarityWords } from '../../present/chain/similarity.js';
-import { renderStandings } from '../../present/chain/standings.js';
+import { renderStandings, similarityWords } from '../../present/chain/similarity.js';
 import { count } from '../../words/count.js';
 import { countedFrom } from '../../words/process-names.js';
 import { executionArgument } from '../options/execution.js';

@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { Answer } from '../../present/answer.js';
-import { knownInputs } from '../../present/chain/known-inputs.js';
 import {
+  knownInputs,
   type ProcessView,
   processView,
   renderProcessView,

@@ -3,7 +3,7 @@ import type { Execution, ExecutionFault } from '../../kernel/model/execution.js'
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
-import { unexpected } from '../../lower-bound/chain/format/unexpected.js';
+import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import { type Notation, parseExecution } from '../../lower-bound/chain/notation.js';
 import { asMeant } from '../../words/lookalike.js';
 import { Refusal } from '../refusal.js';

@@ -12,7 +12,7 @@ import {
   explainExecutionFault,
   explainModelFault,
 } from '../../lower-bound/chain/explain-execution.js';
-import { unexpected } from '../../lower-bound/chain/format/unexpected.js';
+import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import { parseExecution } from '../../lower-bound/chain/notation.js';
 import { en } from '../texts/en.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';

@@ -1,5 +1,8 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
-import type { Change } from './derivation.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Chain, Step } from './chain.js';
+import type { Change, Lemma, Link } from './derivation.js';
+import { lemmaName } from './name.js';
 
 /**
  * What has to change for one execution to become the other: inputs first, then crashes, each by
@@ -43,4 +46,29 @@ function omissionsBetween(from: readonly Omission[], to: readonly Omission[]): r
 
 function isSame(one: Crash | undefined, other: Crash | undefined): boolean {
   return one?.round === other?.round && String(one?.reaches) === String(other?.reaches);
+}
+
+/**
+ * The chain of these executions, of which there are at least two and each but the first has a
+ * witness: one lemma, whose parts are the links.
+ */
+export function chainFromSteps(model: Model, steps: readonly Step[]): Chain {
+  const [first, ...rest] = steps;
+  if (first === undefined || rest.length === 0) throw new RangeError('a chain has a link');
+  const start = first.execution;
+  const links = rest.map((step, i) => linkTo(step, steps[i]!));
+  const derivation: Lemma = {
+    kind: 'lemma',
+    title: 'α^0 to α^n',
+    length: BigInt(links.length),
+    effect: changesBetween(start, rest[rest.length - 1]!.execution),
+    until: (i) => changesBetween(start, steps[i]!.execution),
+    parts: () => links,
+  };
+  return { model, start, derivation, name: lemmaName };
+}
+
+function linkTo({ execution, witness }: Step, before: Step): Link {
+  if (witness === undefined) throw new RangeError('a link has a witness');
+  return { kind: 'link', changes: changesBetween(before.execution, execution), witness };
 }

@@ -1,4 +1,4 @@
-import type { Crash, Value } from '../../kernel/model/execution.js';
+import type { Crash, Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain, Place } from './chain.js';
 import { type Change, type Lemma, type Link, length, type Parts, reverse } from './derivation.js';
@@ -162,4 +162,34 @@ function linkOf(removal: Removal, rounds: number): Link {
 function crashOf({ p, round, others, left }: Removal, rounds: number): Crash | undefined {
   if (left < others.length) return { process: p, round, reaches: others.slice(0, left) };
   return round === rounds ? undefined : { process: p, round: round + 1, reaches: [] };
+}
+
+/**
+ * Rewrites an execution so that no two processes crash in the same round, where that is possible:
+ * to all other processes, a crash in round k that reaches none is one in round k−1 that reaches
+ * all. In the textbook's chain it is always possible: when a process is silenced in round k or
+ * later, the others failed in earlier rounds, except at most one that failed in round k and no
+ * longer sends.
+ */
+export function onePerRound(execution: Execution): Execution {
+  const { inputs, crashes } = execution;
+  const latest = crashes.reduce((round, crash) => Math.max(round, crash.round), 0);
+  let [told, isTold] = [crashes, false];
+  for (let round = latest; round > 1; round--) {
+    const here = told.filter((crash) => crash.round === round);
+    if (here.length < 2) continue;
+    const staying = here.find(({ reaches }) => reaches.length > 0) ?? here.at(-1);
+    const earlier = (crash: Crash): Crash => ({
+      ...crash,
+      round: round - 1,
+      reaches: [...inputs.keys()].filter((q) => q !== crash.process),
+    });
+    told = told.map((crash) =>
+      crash.round === round && crash !== staying && crash.reaches.length === 0
+        ? earlier(crash)
+        : crash,
+    );
+    isTold = true;
+  }
+  return isTold ? { ...execution, crashes: told } : execution;
 }

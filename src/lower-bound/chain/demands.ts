@@ -2,8 +2,8 @@ import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import { count, plural } from '../../words/count.js';
-import { briefExecution } from './brief-execution.js';
 import type { Explanation } from './explain-execution.js';
+import { briefExecution } from './notation.js';
 import { normalizeModel } from './variant.js';
 
 /**

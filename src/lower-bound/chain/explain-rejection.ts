@@ -4,9 +4,9 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { list } from '../../words/list.js';
 import { range } from '../../words/range.js';
-import { briefExecution } from './brief-execution.js';
 import { type Explanation, explainExecution } from './explain-execution.js';
 import { explainStanding, sideName, standingWords } from './explain-standing.js';
+import { briefExecution } from './notation.js';
 
 /** The reasons of this many processes are shown. */
 const MOST_SHOWN = 6;

@@ -1,8 +1,7 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import type { Failures, Model, OmissionKind } from '../../kernel/model/model.js';
 import { count } from '../../words/count.js';
-import { crashChain } from '../chain/crash-chain.js';
-import { onePerRound } from '../chain/one-per-round.js';
+import { crashChain, onePerRound } from '../chain/crash-chain.js';
 import {
   CRASHES,
   CRASHES_IN_SET_AGREEMENT,
@@ -10,10 +9,9 @@ import {
   OMISSIONS_IN_SET_AGREEMENT,
   ONE_CRASH_IN_SET_AGREEMENT,
 } from './bounds.js';
-import { executionOf } from './execution-of.js';
 import type { FailureKind } from './failure-kind.js';
 import { MESSAGE_LOSS } from './message-loss.js';
-import { roundOutcomes } from './round-outcomes.js';
+import { executionOf, roundOutcomes } from './round-outcomes.js';
 
 /**
  * All kinds of failures: those of processes from the mildest to the harshest, then that of the

@@ -1,14 +1,31 @@
+import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import type { Proof, ProofLemma } from '../../kernel/proof/proof.js';
-import type { Case, ProofFault } from '../../kernel/proof/verdict.js';
+import type { Case, ProofFault, ProofVerdict } from '../../kernel/proof/verdict.js';
 import { count, plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
 import { range } from '../../words/range.js';
 import type { Explanation } from '../chain/explain-execution.js';
+import type { ReadProof } from './format/result.js';
 import { failures } from './format/write.js';
 
+/** Why a proof was not accepted in a model, at the place in its file. */
+export function explainVerdict(
+  { written, proof, at }: ReadProof,
+  model: Model,
+  verdict: Exclude<ProofVerdict, { readonly kind: 'accepted' }>,
+): Diagnostic {
+  if (verdict.kind === 'too-long') {
+    const message = `${nameOf(verdict.case)}: here the check had taken too many steps`;
+    return { code: 'proof.too-large', at: undefined, message, hint: 'take a smaller n or f' };
+  }
+  const { fault } = verdict;
+  const path = pathTo(proof, fault.part);
+  return { code: fault.code, at: at(path), ...explainFault(fault, written, path, model) };
+}
+
 /** The path to a part of a proof; without a part, to the theorem. */
-export function pathTo(proof: object, part: object | undefined): Path {
+function pathTo(proof: object, part: object | undefined): Path {
   return part === undefined ? ['theorem'] : (find(proof, part, []) ?? []);
 }
 
@@ -46,7 +63,7 @@ function contextAt(proof: Proof<string>, path: Path): Context {
 }
 
 /** Why a proof was rejected. `proof` is as written, and `path` leads to the fault in it. */
-export function explainFault(
+function explainFault(
   fault: ProofFault,
   proof: Proof<string>,
   path: Path,
@@ -59,7 +76,7 @@ export function explainFault(
 }
 
 /** `silence from round k=3, with 5 alive`. */
-export function nameOf({ lemma, round, alive, numbers }: Case): string {
+function nameOf({ lemma, round, alive, numbers }: Case): string {
   if (lemma === undefined) return 'the theorem';
   const given = lemma.numbers.map((name, i) => `, ${name}=${numbers[i]}`).join('');
   return `${lemma.name} from round ${lemma.round}=${round}${given}, with ${alive} alive`;

@@ -1,7 +1,6 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { SetAgreementModel } from '../../kernel/set-agreement/model.js';
 import { failuresOf } from '../failures/failure-kinds.js';
-import { setAgreementModelText } from './model-text.js';
 
 /**
  * Why there are no simplices that prove that k-set agreement takes more than this model's rounds;
@@ -24,4 +23,11 @@ export function notProvable(model: SetAgreementModel): Diagnostic | undefined {
       `${bound.reason(model)}`,
     hint,
   };
+}
+
+/** A model as in a file: `n=5 f=2 rounds=1 agreement=2`, and `failures` if not crashes. */
+export function setAgreementModelText(model: SetAgreementModel): string {
+  const { n, f, rounds, agreement, failures = 'crash' } = model;
+  const sizes = `n=${n} f=${f} rounds=${rounds} agreement=${agreement}`;
+  return failures === 'crash' ? sizes : `${sizes} failures=${failures}`;
 }

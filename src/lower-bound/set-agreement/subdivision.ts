@@ -1,4 +1,5 @@
 import { membersOf } from '../../collections/bits.js';
+import type { Crash, Execution } from '../../kernel/model/execution.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { executionModel, type SetAgreementModel } from '../../kernel/set-agreement/model.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
@@ -8,7 +9,6 @@ import { LimitReached, type Work } from '../../work.js';
 import { length } from '../chain/derivation.js';
 import { textbook } from '../chain/textbook.js';
 import { coarsenChain, type Staircase } from './coarsen-chain.js';
-import { merge } from './merge.js';
 
 /**
  * The sizes up to which simplices are generated: a set of processes is one word; the other two
@@ -195,4 +195,27 @@ class Triangulation {
     if (fit === 0) throw new Error('executions of a simplex without a witness');
     return fit & -fit;
   }
+}
+
+/**
+ * Merges executions with inputs 0 and 1 into one: a message is lost if it is lost in any of them,
+ * and a process proposes the number of executions in which it proposes 1. A process that is correct
+ * in two executions, and cannot tell them apart, still cannot after both are merged with the same
+ * others: it hears less, and nothing new differs (docs/explanation/k-set.md).
+ */
+export function merge(executions: readonly Execution[]): Execution {
+  const [first] = executions;
+  if (first === undefined) throw new RangeError('nothing to merge');
+  const inputs = first.inputs.map((_, p) => executions.reduce((sum, it) => sum + it.inputs[p]!, 0));
+  const crashes = new Map<number, Crash>();
+  for (const crash of executions.flatMap((it) => it.crashes))
+    crashes.set(crash.process, both(crashes.get(crash.process), crash));
+  return { inputs, crashes: [...crashes.values()].sort((a, b) => a.process - b.process) };
+}
+
+/** The crash in which a message is lost where it is in either. */
+function both(one: Crash | undefined, other: Crash): Crash {
+  if (one === undefined || other.round < one.round) return other;
+  if (one.round < other.round) return one;
+  return { ...one, reaches: one.reaches.filter((q) => other.reaches.includes(q)) };
 }

@@ -5,9 +5,8 @@ import { LimitReached, scaleProgress, type Work } from '../../work.js';
 import type { Step } from '../chain/chain.js';
 import { isBinaryCrashModel } from '../chain/variant.js';
 import { failuresOf } from '../failures/failure-kinds.js';
-import type { Extent } from './extent.js';
 import { estimateListed, shortestListed, surveyListed } from './listed.js';
-import { estimate as estimatePseudospheres } from './pseudospheres/estimate.js';
+import { estimate as estimatePseudospheres } from './pseudospheres/pseudospheres.js';
 import { shortestByPseudospheres, surveyPseudospheres } from './pseudospheres/survey.js';
 import {
   componentCount,
@@ -16,7 +15,13 @@ import {
   joinedStates,
   unjoinedComponents,
 } from './quotient/components.js';
-import { executionCount, facetCount, stateCounts, viewCount } from './quotient/counts.js';
+import {
+  type Extent,
+  executionCount,
+  facetCount,
+  stateCounts,
+  viewCount,
+} from './quotient/counts.js';
 import { factorial } from './quotient/renamings.js';
 import { QuotientSearch } from './quotient/search.js';
 import { shortestChain } from './quotient/shortest.js';

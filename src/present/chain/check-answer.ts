@@ -4,8 +4,7 @@ import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { heard } from '../../kernel/model/view.js';
-import { briefExecution } from '../../lower-bound/chain/brief-execution.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { count, plural } from '../../words/count.js';
 import { exactNumber } from '../../words/json.js';
@@ -15,10 +14,9 @@ import { renderDiagnostic } from '../diagnostic.js';
 import { simplicesConclusion, simplicesData } from '../set-agreement/conclusion.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { chanceData } from './chance.js';
 import type { AllFaults, CheckResult, ProvenChain, RejectedFile } from './check-result.js';
-import { conclusion } from './conclusion.js';
-import { renderStandings } from './standings.js';
+import { chanceData, conclusion } from './conclusion.js';
+import { renderStandings } from './similarity.js';
 
 /** The result of checking a chain, a proof or simplices. */
 export function checkAnswer(result: CheckResult): Answer {

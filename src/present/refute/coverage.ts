@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import { briefExecution } from '../../lower-bound/chain/brief-execution.js';
+import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { Reachability } from '../../lower-bound/refute/check.js';
 import { propertyName } from '../../lower-bound/refute/explanation.js';
 import type { DecisionRounds, ProvenOverview } from '../../lower-bound/refute/overview.js';

@@ -1,11 +1,10 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { briefExecution } from '../../lower-bound/chain/brief-execution.js';
-import { omittingWords } from '../../lower-bound/chain/faulty.js';
+import { omittingWords } from '../../lower-bound/chain/explain-standing.js';
+import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { isFault } from '../../lower-bound/failures/omissions.js';
-import type { Outcome } from '../../lower-bound/refute/outcome.js';
-import { describeDecision } from '../../lower-bound/refute/outcome.js';
+import { describeDecision, type Outcome } from '../../lower-bound/refute/outcome.js';
 import { correct, involved, type Violation } from '../../lower-bound/refute/property.js';
 import { count } from '../../words/count.js';
 import { outcomePicture } from '../pictures/outcome-picture.js';

@@ -1,6 +1,6 @@
 import type { Figure, Item } from '../../draw/figure.js';
 import { line, text } from '../../draw/items.js';
-import { briefExecution } from '../../lower-bound/chain/brief-execution.js';
+import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { ChainTrials, Trials } from '../../lower-bound/refute/trials.js';
 import { groupedCount } from '../../words/count.js';
 import { grouped } from '../../words/grouped.js';

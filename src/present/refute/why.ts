@@ -1,5 +1,4 @@
-import { briefExecution } from '../../lower-bound/chain/brief-execution.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import { explainRefutation } from '../../lower-bound/refute/explanation.js';
 import type { Outcome } from '../../lower-bound/refute/outcome.js';

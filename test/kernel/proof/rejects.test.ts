@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Code } from '../../../src/input/codes.js';
-import { writeProofJson } from '../../../src/lower-bound/proof/format/write-json.js';
+import { writeProofJson } from '../../../src/lower-bound/proof/format/write.js';
 import { sameview } from '../../cli/sameview.js';
 import { proofOf } from '../../lower-bound/proof/read.js';
 import { codesWithoutRow } from '../../refusals.js';

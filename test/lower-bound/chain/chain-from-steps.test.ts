@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { at } from '../../../src/lower-bound/chain/chain.js';
-import { chainFromSteps } from '../../../src/lower-bound/chain/chain-from-steps.js';
+import { chainFromSteps } from '../../../src/lower-bound/chain/changes-between.js';
 import { length, type Reversal, reverse } from '../../../src/lower-bound/chain/derivation.js';
 import { STRATEGIES } from '../../../src/lower-bound/chain/strategy.js';
 import { x } from '../../notation.js';

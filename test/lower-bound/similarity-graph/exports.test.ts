@@ -7,9 +7,11 @@ import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
 import { CONSENSUS } from '../../../src/lower-bound/refute/property.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
 import { algorithmModule } from '../../../src/lower-bound/similarity-graph/export/algorithm.js';
-import { csv } from '../../../src/lower-bound/similarity-graph/export/csv.js';
-import { dot } from '../../../src/lower-bound/similarity-graph/export/dot.js';
-import { graphml } from '../../../src/lower-bound/similarity-graph/export/graphml.js';
+import {
+  csv,
+  dot,
+  graphml,
+} from '../../../src/lower-bound/similarity-graph/export/outline-formats.js';
 import { outline } from '../../../src/lower-bound/similarity-graph/outline.js';
 import { ruleOf } from '../../../src/lower-bound/similarity-graph/rule.js';
 import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';

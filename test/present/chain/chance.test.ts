@@ -5,7 +5,7 @@ import {
   distancesFrom,
   similarityGraph,
 } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
-import { chanceData, chanceWords, shortestData } from '../../../src/present/chain/chance.js';
+import { chanceData, chanceWords, shortestData } from '../../../src/present/chain/conclusion.js';
 import { runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';
 

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { knownInputs } from '../../../src/present/chain/known-inputs.js';
-import { processView } from '../../../src/present/chain/process-view.js';
+import { knownInputs, processView } from '../../../src/present/chain/process-view.js';
 import { runToEnd } from '../../../src/work.js';
 import { anExecution, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';

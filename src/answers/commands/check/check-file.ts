@@ -1,14 +1,12 @@
 import { type FaultyChain, judgeChain } from '../../../lower-bound/chain/chain-judge.js';
 import type { ChainDemands } from '../../../lower-bound/chain/demands.js';
 import { explainFaults } from '../../../lower-bound/chain/explain-fault.js';
-import type { ShardOutcome } from '../../../lower-bound/chain/shard/result.js';
-import { type Shard, WHOLE } from '../../../lower-bound/chain/shard/shard.js';
+import { type Shard, type ShardOutcome, WHOLE } from '../../../lower-bound/chain/shard/shard.js';
 import type { CheckResult, RejectedFile } from '../../../present/chain/check-result.js';
 import type { Context } from '../../context.js';
 import { openFile, otherCommand, readFrom } from '../../input.js';
 import { demandsFrom } from '../../options/demands.js';
-import type { OrLying } from '../../options/model.js';
-import { withoutLying } from '../../options/model.js';
+import { type OrLying, withoutLying } from '../../options/model.js';
 import { usageError } from '../../refusal.js';
 import { version } from '../../version.js';
 import { type CheckOptions, demandedOf } from './options.js';

@@ -3,16 +3,18 @@ import type { Chain } from '../../../lower-bound/chain/chain.js';
 import { length } from '../../../lower-bound/chain/derivation.js';
 import { explainRejection } from '../../../lower-bound/chain/explain-rejection.js';
 import { formatResult } from '../../../lower-bound/chain/shard/format-result.js';
+import { isOfChain } from '../../../lower-bound/chain/shard/inconsistent-shard.js';
 import { claimOf } from '../../../lower-bound/chain/shard/merge.js';
-import { isOfChain } from '../../../lower-bound/chain/shard/of-chain.js';
 import type { ReadShard } from '../../../lower-bound/chain/shard/read.js';
 import {
   type Origin,
   type ShardOutcome,
   type Similar,
+  type Stretch,
+  stretchOf,
   titleOf,
-} from '../../../lower-bound/chain/shard/result.js';
-import { type Stretch, stretchOf, WHOLE } from '../../../lower-bound/chain/shard/shard.js';
+  WHOLE,
+} from '../../../lower-bound/chain/shard/shard.js';
 import { StretchCheck } from '../../../lower-bound/chain/shard/stretch-check.js';
 import type { CheckResult, ProvenChain } from '../../../present/chain/check-result.js';
 import { renderDiagnostic } from '../../../present/diagnostic.js';
@@ -22,8 +24,7 @@ import type { Context } from '../../context.js';
 import type { ResultFile } from '../../files.js';
 import { openFile } from '../../input.js';
 import { chainFor } from '../../options/chain.js';
-import type { OrLying } from '../../options/model.js';
-import { modelOf, withoutLying } from '../../options/model.js';
+import { modelOf, type OrLying, withoutLying } from '../../options/model.js';
 import { perform } from '../../perform.js';
 import { Refusal, usageError } from '../../refusal.js';
 import { version } from '../../version.js';

@@ -2,8 +2,7 @@ import type { Claim } from '../../../kernel/chain/verdict.js';
 import { readProof } from '../../../lower-bound/proof/format/read.js';
 import type { CheckResult } from '../../../present/chain/check-result.js';
 import type { Context } from '../../context.js';
-import { checkProof } from '../proof/check-proof.js';
-import { type ProofModelOptions, proofModel } from '../proof/proof-model.js';
+import { checkProof, type ProofModelOptions, proofModel } from '../proof/check-proof.js';
 
 /** Reads a proof and checks it in the model of the options, else in its own. */
 export async function checkProofFile(

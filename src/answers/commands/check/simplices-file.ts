@@ -2,8 +2,7 @@ import type { Diagnostic, Position } from '../../../input/diagnostic.js';
 import { SimplicesChecker } from '../../../kernel/set-agreement/checker.js';
 import type { ReadResult } from '../../../lower-bound/chain/format/result.js';
 import { explainSimplicesFault } from '../../../lower-bound/set-agreement/explain.js';
-import { readSimplices } from '../../../lower-bound/set-agreement/format/read.js';
-import type { SimplexSink } from '../../../lower-bound/set-agreement/format/text.js';
+import { readSimplices, type SimplexSink } from '../../../lower-bound/set-agreement/format.js';
 import type { CheckResult } from '../../../present/chain/check-result.js';
 import { grouped } from '../../../words/grouped.js';
 

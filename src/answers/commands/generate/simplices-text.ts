@@ -4,7 +4,7 @@ import {
 } from '../../../kernel/set-agreement/model.js';
 import type { Simplex } from '../../../kernel/set-agreement/verdict.js';
 import { explainSetAgreementModelFault } from '../../../lower-bound/set-agreement/explain.js';
-import { simplexLine, simplicesHead } from '../../../lower-bound/set-agreement/format/write.js';
+import { simplexLine, simplicesHead } from '../../../lower-bound/set-agreement/format.js';
 import { notProvable } from '../../../lower-bound/set-agreement/provable.js';
 import { subdivision } from '../../../lower-bound/set-agreement/subdivision.js';
 import type { Pieces } from '../../../present/answer.js';

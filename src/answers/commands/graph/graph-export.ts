@@ -1,10 +1,8 @@
 import type { Model } from '../../../kernel/model/model.js';
 import { modelWords } from '../../../lower-bound/chain/variant.js';
 import { algorithmModule } from '../../../lower-bound/similarity-graph/export/algorithm.js';
-import { csv } from '../../../lower-bound/similarity-graph/export/csv.js';
 import { dimacs } from '../../../lower-bound/similarity-graph/export/dimacs.js';
-import { dot } from '../../../lower-bound/similarity-graph/export/dot.js';
-import { graphml } from '../../../lower-bound/similarity-graph/export/graphml.js';
+import { csv, dot, graphml } from '../../../lower-bound/similarity-graph/export/outline-formats.js';
 import { notationOf, outline } from '../../../lower-bound/similarity-graph/outline.js';
 import { ruleOf } from '../../../lower-bound/similarity-graph/rule.js';
 import {

@@ -2,12 +2,14 @@ import type { Claim } from '../../../kernel/chain/verdict.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { ProofChecker } from '../../../kernel/proof/checker.js';
 import type { ProofAccepted, ProofVerdict } from '../../../kernel/proof/verdict.js';
-import { explainVerdict } from '../../../lower-bound/proof/explain-verdict.js';
+import { explainVerdict } from '../../../lower-bound/proof/explain.js';
 import type { ReadProof } from '../../../lower-bound/proof/format/result.js';
 import type { CheckResult } from '../../../present/chain/check-result.js';
 import { repeat } from '../../../work.js';
 import type { Context } from '../../context.js';
+import { modelOf } from '../../options/model.js';
 import { perform } from '../../perform.js';
+import { Refusal } from '../../refusal.js';
 
 /** The results that a proof can have. */
 export type CheckedProof =
@@ -42,4 +44,29 @@ function resultOf(
   return verdict.kind === 'too-long'
     ? { kind: 'incomplete', file, diagnostic }
     : { kind: 'rejected', file, diagnostic, model, rejected: undefined, links: 0 };
+}
+
+/** The options that choose the model in which a proof is checked. */
+export interface ProofModelOptions {
+  readonly processes?: number | undefined;
+  readonly faulty?: number | undefined;
+  readonly rounds?: number | undefined;
+}
+
+/** The model from the options, else the one that the proof names. @throws Refusal without either */
+export function proofModel(
+  written: Model | undefined,
+  { processes, faulty, rounds }: ProofModelOptions,
+  source: string,
+): Model {
+  const [n, f] = [processes ?? written?.n, faulty ?? written?.f];
+  if (n === undefined || f === undefined) {
+    const message = 'the proof names no model: it holds for every n and f that its lemmas allow';
+    const hint = 'choose one, as in -n 7 -f 5';
+    throw new Refusal({ code: 'proof.no-model', at: undefined, message, hint }, source);
+  }
+  // The rounds of the proof belong to its own n and f.
+  const isAsWritten = processes === undefined && faulty === undefined;
+  const own = isAsWritten ? written?.rounds : undefined;
+  return modelOf({ processes: n, faulty: f, rounds: rounds ?? own });
 }

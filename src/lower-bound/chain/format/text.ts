@@ -13,8 +13,7 @@ import { type Failures, type Model, modelFault } from '../../../kernel/model/mod
 import { explainExecution, explainModelFault } from '../explain-execution.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
 import type { ChainSink, ReadResult } from './result.js';
-import { syntaxHintAt } from './syntax-hint.js';
-import { unexpected } from './unexpected.js';
+import { syntaxHintAt, unexpected } from './syntax-hint.js';
 
 /** An end before the last line. */
 type Stop = Exclude<ReadResult, { readonly kind: 'complete' }>;

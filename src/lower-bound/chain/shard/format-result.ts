@@ -2,8 +2,7 @@ import { createHash } from 'node:crypto';
 import { jsonDocument } from '../../../words/json.js';
 import { formatExecution } from '../notation.js';
 import { normalizeModel } from '../variant.js';
-import type { ShardOutcome, ShardResult } from './result.js';
-import { formatShard } from './shard.js';
+import { formatShard, type ShardOutcome, type ShardResult } from './shard.js';
 
 /**
  * A result as the text of its file. Counts are strings, since JSON's readers may not know numbers

@@ -2,15 +2,18 @@ import type { Diagnostic } from '../../../input/diagnostic.js';
 import type { Accepted, Claim } from '../../../kernel/chain/verdict.js';
 import { type Execution, isUnanimous } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { briefExecution } from '../brief-execution.js';
 import { explainClaimFault } from '../explain-rejection.js';
-import { formatExecution } from '../notation.js';
+import { briefExecution, formatExecution } from '../notation.js';
 import { notProvable } from '../provable.js';
-import { type FiledShard, findInconsistentShard } from './inconsistent-shard.js';
-import { notOfChain } from './of-chain.js';
-import { formatRanges, type Range, rangesWithout } from './ranges.js';
-import type { Origin, Similar } from './result.js';
-import { formatShard } from './shard.js';
+import { type FiledShard, findInconsistentShard, notOfChain } from './inconsistent-shard.js';
+import {
+  formatRanges,
+  formatShard,
+  type Origin,
+  type Range,
+  rangesWithout,
+  type Similar,
+} from './shard.js';
 
 /** What a chain proves whose length may be any number. */
 export interface AcceptedLong extends Omit<Accepted, 'links'> {

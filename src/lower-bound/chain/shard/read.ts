@@ -15,9 +15,8 @@ import { PackedExecution } from '../../../kernel/model/packed-execution.js';
 import { explainExecutionFault, explainModelFault } from '../explain-execution.js';
 import { parseExecution } from '../notation.js';
 import { digestOf } from './format-result.js';
-import type { Generated, ShardOutcome, ShardResult } from './result.js';
 import { shardSchema } from './schema.js';
-import { parseShard } from './shard.js';
+import { type Generated, parseShard, type ShardOutcome, type ShardResult } from './shard.js';
 
 /** The result of a shard that was read. It agrees with itself. */
 export interface ReadShard {

@@ -1,3 +1,7 @@
+import type { Execution } from '../../../kernel/model/execution.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { modelWords } from '../variant.js';
+
 /** Part number `index` (from 1) of a chain that is cut into `of` parts. */
 export interface Shard {
   readonly index: bigint;
@@ -35,4 +39,75 @@ export function formatShard({ index, of }: Shard): string {
  */
 export function stretchOf({ index, of }: Shard, links: bigint): Stretch {
   return { from: ((index - 1n) * links) / of, to: (index * links) / of };
+}
+
+/**
+ * What came of checking one shard, to be merged with the others. It says all that a merge needs, so
+ * that the shard itself can be forgotten: that its two ends are similar, by so many links.
+ */
+export interface ShardResult extends Origin {
+  readonly outcome: ShardOutcome;
+}
+
+/** What was checked, and by whom. */
+export interface Origin {
+  /** The version of sameview that checked it. */
+  readonly tool: string;
+  readonly model: Model;
+  readonly shard: Shard;
+  /**
+   * Which chain of sameview's own it is a stretch of; undefined where the shard came from a file.
+   */
+  readonly generated: Generated | undefined;
+}
+
+export interface Generated extends Stretch {
+  readonly strategy: string;
+}
+
+/** `partial`: so far, with more to come. */
+export type ShardOutcome = Similar | Refused;
+
+export interface Similar {
+  readonly kind: 'complete' | 'partial';
+  readonly links: bigint;
+  readonly start: Execution;
+  readonly end: Execution;
+}
+
+/** Why the shard is no chain. */
+interface Refused {
+  readonly kind: 'rejected';
+  readonly fault: { readonly code: string; readonly message: string };
+}
+
+/** What was checked, in words. */
+export function titleOf({ model, shard, generated }: Origin): string {
+  const chain = generated ? `the ${generated.strategy} chain` : 'a chain from files';
+  return `shard ${formatShard(shard)} of ${chain} for ${modelWords(model)}`;
+}
+
+/** The numbers from `first` to `last`, both included. */
+export interface Range {
+  readonly first: bigint;
+  readonly last: bigint;
+}
+
+/** The numbers from 1 to `last` that are not among `present`, which are in increasing order. */
+export function rangesWithout(present: readonly bigint[], last: bigint): readonly Range[] {
+  const ranges: Range[] = [];
+  let next = 1n;
+  for (const number of [...present, last + 1n]) {
+    if (number > next) ranges.push({ first: next, last: number - 1n });
+    next = number + 1n;
+  }
+  return ranges;
+}
+
+/** `3,7-9`, as job arrays are told; of more than `most` ranges only the first. */
+export function formatRanges(ranges: readonly Range[], most = Number.POSITIVE_INFINITY): string {
+  const shown = ranges
+    .slice(0, most)
+    .map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`));
+  return [...shown, ...(ranges.length > most ? ['…'] : [])].join(',');
 }

@@ -1,8 +1,7 @@
 import { Checker } from '../../../kernel/chain/checker.js';
 import type { Rejected } from '../../../kernel/chain/verdict.js';
 import { type Chain, Walk } from '../chain.js';
-import type { Similar } from './result.js';
-import type { Stretch } from './shard.js';
+import type { Similar, Stretch } from './shard.js';
 
 /**
  * Generates a stretch of a chain and checks it as it comes, in memory that does not grow with it.

@@ -1,12 +1,11 @@
 import type { Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import type { IterableChain } from '../chain.js';
-import { iterable } from '../chain.js';
+import { type IterableChain, iterable } from '../chain.js';
 import type { Change, Lemma, Link } from '../derivation.js';
 import { lemmaName } from '../name.js';
 import { notProvable, unbuilt } from '../provable.js';
-import { bestSplit } from './best-split.js';
 import { Recursion } from './recursion.js';
+import { bestSplit } from './split.js';
 
 /**
  * A chain from α^0 to α^n that is much shorter than the textbook's, for any n, f and rounds ≤

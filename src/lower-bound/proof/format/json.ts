@@ -4,10 +4,10 @@ import type { Located } from '../../../input/located.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
 import type { Proof, Sum } from '../../../kernel/proof/proof.js';
 import { quote } from '../../../words/quote.js';
-import { attempt, Unexpected, WORDS } from './cursor.js';
 import { parseSum } from './parse.js';
 import { modelDiagnostic, type ProofResult, resolved } from './result.js';
 import { proofSchema } from './schema.js';
+import { attempt, Unexpected, WORDS } from './tokens.js';
 
 const readDocument = documentReader('proof', proofSchema);
 

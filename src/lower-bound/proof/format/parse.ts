@@ -15,9 +15,8 @@ import type {
   Statement,
   Sum,
 } from '../../../kernel/proof/proof.js';
-import { attempt, Cursor, Unexpected } from './cursor.js';
 import { Places } from './places.js';
-import { type Line, tokenize } from './tokens.js';
+import { attempt, Cursor, type Line, tokenize, Unexpected } from './tokens.js';
 
 /** The most blocks inside each other. */
 const MAX_NESTING = 20;

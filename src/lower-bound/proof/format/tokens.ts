@@ -1,4 +1,11 @@
-import { type Invalid, invalid } from '../../../input/diagnostic.js';
+import {
+  type Diagnostic,
+  diagnosticOf,
+  type Invalid,
+  invalid,
+  type Position,
+  refused,
+} from '../../../input/diagnostic.js';
 import type { TextLine } from '../../../input/text-line.js';
 import { quote } from '../../../words/quote.js';
 
@@ -67,4 +74,122 @@ function strange(text: string, from: number, line: number): Invalid {
     { line, column: start + 1 },
     `${quote(character)} has no meaning in a proof`,
   );
+}
+
+/** The words of the language. They cannot be names. */
+export const WORDS = new Set(
+  (
+    'all and be but do each else fails first for from highest if in is lemma let lowest nobody ' +
+    'nothing of other others proposes reaches remove restore round silent the theorem to undo ' +
+    'witness'
+  ).split(' '),
+);
+
+/** No number in a proof has more digits. */
+const MAX_DIGITS = 9;
+
+/** Ends the recursion of a parser. It never leaves `attempt`. */
+export class Unexpected extends Error {
+  constructor(readonly diagnostic: Diagnostic) {
+    super(diagnostic.message);
+  }
+}
+
+/** What a parser returns, or what it found wrong. */
+export function attempt<T>(parse: () => T): T | Invalid {
+  try {
+    return parse();
+  } catch (error) {
+    if (error instanceof Unexpected) return refused(error.diagnostic);
+    throw error;
+  }
+}
+
+/** Goes through one line word by word. */
+export class Cursor {
+  #next = 0;
+
+  constructor(readonly line: Line) {}
+
+  /** The place where the line begins. */
+  get start(): Position {
+    return { line: this.line.number, column: this.line.indent + 1 };
+  }
+
+  /** The place of the next word, or the end of the line. */
+  get here(): Position {
+    return { line: this.line.number, column: this.#token?.column ?? this.line.end };
+  }
+
+  is(text: string): boolean {
+    return this.#token?.text === text;
+  }
+
+  /** Whether a name and an opening parenthesis come next. */
+  get isCall(): boolean {
+    return this.#token?.kind === 'word' && this.line.tokens[this.#next + 1]?.text === '(';
+  }
+
+  /** Whether a sum may begin here. */
+  get isSum(): boolean {
+    return (
+      this.#token?.kind === 'number' ||
+      this.is('-') ||
+      (this.#token?.kind === 'word' && !WORDS.has(this.#token.text))
+    );
+  }
+
+  skip(text: string): boolean {
+    const found = this.is(text);
+    if (found) this.#next++;
+    return found;
+  }
+
+  word(text: string, expected = `"${text}"`): void {
+    if (!this.skip(text)) throw this.unexpected(expected);
+  }
+
+  words(text: string): void {
+    for (const word of text.split(' ')) this.word(word, `"${text}"`);
+  }
+
+  sign(text: string, expected = `"${text}"`): void {
+    this.word(text, expected);
+  }
+
+  name(expected: string): string {
+    const token = this.#token;
+    if (token?.kind !== 'word') throw this.unexpected(expected);
+    if (WORDS.has(token.text))
+      throw this.unexpected(
+        expected,
+        `"${token.text}" is a word of the language: choose another name`,
+      );
+    this.#next++;
+    return token.text;
+  }
+
+  /** A number, if one comes next. */
+  digits(): number | undefined {
+    const token = this.#token;
+    if (token?.kind !== 'number') return undefined;
+    if (token.text.length > MAX_DIGITS) throw this.unexpected('a smaller number');
+    this.#next++;
+    return Number(token.text);
+  }
+
+  mustEnd(): void {
+    if (this.#token) throw this.unexpected('the end of the line');
+  }
+
+  unexpected(expected: string, hint?: string): Unexpected {
+    const found = this.#token === undefined ? 'the end of the line' : quote(this.#token.text);
+    return new Unexpected(
+      diagnosticOf('format.syntax', this.here, `expected ${expected}, found ${found}`, hint),
+    );
+  }
+
+  get #token(): Token | undefined {
+    return this.line.tokens[this.#next];
+  }
 }

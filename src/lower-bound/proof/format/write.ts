@@ -10,6 +10,17 @@ import type {
   Sum,
 } from '../../../kernel/proof/proof.js';
 
+/** A proof in JSON. */
+export function writeProofJson(proof: Proof<string>, model?: Model): string {
+  const { lemmas, theorem } = proof;
+  const value = { format: 'sameview/proof', version: 1, model, lemmas, theorem };
+  return `${JSON.stringify(value, (_, part) => (isSum(part) ? sum(part) : part), 2)}\n`;
+}
+
+function isSum(part: unknown): part is Sum<string> {
+  return 'constant' in Object(part);
+}
+
 /** A proof as text. Without a model it is for any model. */
 export function writeProof(proof: Proof<string>, model?: Model): string {
   const head = model === undefined ? '' : `n=${model.n} f=${model.f} rounds=${model.rounds}\n`;

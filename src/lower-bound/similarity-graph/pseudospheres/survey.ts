@@ -3,11 +3,9 @@ import { UnionFind } from '../../../collections/union-find.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { LimitReached, scaleProgress, type Work } from '../../../work.js';
 import type { Step } from '../../chain/chain.js';
-import type { Extent } from '../extent.js';
-import { estimate } from './estimate.js';
-import { type Pseudospheres, pseudospheresOf } from './pseudospheres.js';
-import { PseudosphereSearch } from './search.js';
-import { shortestChain } from './shortest.js';
+import type { Extent } from '../quotient/counts.js';
+import { estimate, type Pseudospheres, pseudospheresOf } from './pseudospheres.js';
+import { PseudosphereSearch, shortestChain } from './search.js';
 
 /** What the pseudospheres tell of the similarity graph of a model that has rounds. */
 export interface PseudosphereSurvey extends Figures {

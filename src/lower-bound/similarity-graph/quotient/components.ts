@@ -2,13 +2,11 @@ import { RowPlaces } from '../../../collections/sparse-rows.js';
 import { UnionFind } from '../../../collections/union-find.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { Work } from '../../../work.js';
-import type { Extent } from '../extent.js';
-import { followings, stateCounts, sum } from './counts.js';
+import { type Extent, followings, stateCounts, sum } from './counts.js';
 import type { QuotientLevel } from './level.js';
 import { carried, type StateWithRoots, stabilizer } from './naming.js';
-import { factorial } from './renamings.js';
+import { factorial, Subgroup } from './renamings.js';
 import type { States } from './states.js';
-import { Subgroup } from './subgroup.js';
 
 /** How many states are joined or counted in one step. */
 const PIECE = 1 << 14;

@@ -69,3 +69,9 @@ export function executionCount({ n, f, rounds, values = 2 }: Model): bigint {
 export function sum(numbers: readonly bigint[]): bigint {
   return numbers.reduce((total, number) => total + number, 0n);
 }
+
+/** How many facets and views there are in a part of the similarity graph. */
+export interface Extent {
+  readonly facets: bigint;
+  readonly views: bigint;
+}

@@ -1,7 +1,7 @@
 import { membersOf } from '../../../collections/bits.js';
 import type { Work } from '../../../work.js';
 import { type Group, type Groups, TRIVIAL } from './group.js';
-import { Renamings } from './renamings.js';
+import { Renamings, Subgroup } from './renamings.js';
 import { placeIn, type RoundCodes } from './round-codes.js';
 
 /**
@@ -138,5 +138,39 @@ function inversesOf(group: Group): Int32Array {
   return group.elements().map((element) => {
     for (let i = 0; i < size; i++) inverse[renamings.images[element * size + i]!] = i;
     return renamings.numberOf(inverse);
+  });
+}
+
+/** Renamings that leave a code alone, by number. */
+export interface CodeSymmetries {
+  readonly all: readonly number[];
+  /** A few that generate all of them. */
+  readonly generators: readonly number[];
+  /** The same for those that move none of the survivors. */
+  readonly ofCrashed: readonly number[];
+}
+
+/** @param elements the renamings of a group */
+export function symmetriesOf(
+  codes: RoundCodes,
+  elements: Int32Array,
+  code: number,
+): CodeSymmetries {
+  const { size } = codes;
+  const { images } = Renamings.of(size);
+  codes.hold(code);
+  const all = [...elements.filter((it) => codes.turned(images, it * size) === code)];
+  const survivors = membersOf(codes.decode(code).survivors);
+  const fixing = all.filter((it) => survivors.every((p) => images[it * size + p] === p));
+  return { all, generators: generatorsOf(size, all), ofCrashed: generatorsOf(size, fixing) };
+}
+
+function generatorsOf(size: number, elements: readonly number[]): readonly number[] {
+  const group = new Subgroup(size);
+  const { images } = Renamings.of(size);
+  return elements.filter((it) => {
+    const { order } = group;
+    if (order < elements.length) group.add([...images.subarray(it * size, (it + 1) * size)]);
+    return group.order > order;
   });
 }

@@ -4,10 +4,9 @@ import { Rows } from '../../../collections/rows.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { LimitReached, runToEnd, scaleProgress, type Work } from '../../../work.js';
-import { type CodeSymmetries, symmetriesOf } from './code-symmetries.js';
 import { Groups, TRIVIAL } from './group.js';
 import { Forgetting, type QuotientLevel } from './level.js';
-import { Orbits } from './orbits.js';
+import { type CodeSymmetries, Orbits, symmetriesOf } from './orbits.js';
 import { Renamings } from './renamings.js';
 import { placeIn, RoundCodes } from './round-codes.js';
 

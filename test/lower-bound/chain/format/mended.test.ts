@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { unexpected } from '../../../../src/lower-bound/chain/format/unexpected.js';
+import { unexpected } from '../../../../src/lower-bound/chain/format/syntax-hint.js';
 import { formatExecution, parseExecution } from '../../../../src/lower-bound/chain/notation.js';
 import { anExecution } from '../../../arbitraries.js';
 import { law } from '../../../law.js';

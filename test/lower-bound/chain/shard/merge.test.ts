@@ -4,7 +4,7 @@ import type { Model } from '../../../../src/kernel/model/model.js';
 import { formatResult } from '../../../../src/lower-bound/chain/shard/format-result.js';
 import { merge } from '../../../../src/lower-bound/chain/shard/merge.js';
 import { readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
-import type { ShardResult } from '../../../../src/lower-bound/chain/shard/result.js';
+import type { ShardResult } from '../../../../src/lower-bound/chain/shard/shard.js';
 import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
 import { normalizeModel } from '../../../../src/lower-bound/chain/variant.js';
 import { check } from '../../../kernel/chain/judged.js';

@@ -4,7 +4,7 @@ import type { Claim } from '../../../../src/kernel/chain/verdict.js';
 import { formatResult } from '../../../../src/lower-bound/chain/shard/format-result.js';
 import { merge } from '../../../../src/lower-bound/chain/shard/merge.js';
 import { readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
-import type { ShardResult } from '../../../../src/lower-bound/chain/shard/result.js';
+import type { ShardResult } from '../../../../src/lower-bound/chain/shard/shard.js';
 import { byCode, codesWithoutRow, found, placeOf, refusals } from '../../../refusals.js';
 import { type Fields, fieldsOf, filed, forged, resultsOf, TOOL } from './results.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { estimate } from '../../../../src/lower-bound/similarity-graph/pseudospheres/estimate.js';
+import { estimate } from '../../../../src/lower-bound/similarity-graph/pseudospheres/pseudospheres.js';
 import { survey } from '../../../../src/lower-bound/similarity-graph/survey.js';
 import { runToEnd } from '../../../../src/work.js';
 import { PROCESS_FAILURES } from '../../../process-failures.js';

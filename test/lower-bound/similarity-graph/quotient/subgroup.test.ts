@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { Subgroup } from '../../../../src/lower-bound/similarity-graph/quotient/subgroup.js';
+import { Subgroup } from '../../../../src/lower-bound/similarity-graph/quotient/renamings.js';
 import { law } from '../../../law.js';
 
 const someRenamings = fc

@@ -1,14 +1,14 @@
-import type { Model } from '../../kernel/model/model.js';
-import { length } from '../../lower-bound/chain/derivation.js';
-import { notBuilt } from '../../lower-bound/chain/strategy.js';
-import { textbook } from '../../lower-bound/chain/textbook.js';
-import type { Sizes, Survey } from '../../lower-bound/similarity-graph/survey.js';
-import { count, groupedCount } from '../../words/count.js';
-import { grouped } from '../../words/grouped.js';
-import { shortestWords } from '../chain/chance.js';
-import { consensus, crashes } from '../chain/conclusion.js';
-import type { Style } from '../style.js';
-import { columns } from '../table.js';
+import type { Model } from '../kernel/model/model.js';
+import { length } from '../lower-bound/chain/derivation.js';
+import { notBuilt } from '../lower-bound/chain/strategy.js';
+import { textbook } from '../lower-bound/chain/textbook.js';
+import type { Sizes, Survey } from '../lower-bound/similarity-graph/survey.js';
+import { count, groupedCount } from '../words/count.js';
+import { grouped } from '../words/grouped.js';
+import { exactNumber, jsonDocument } from '../words/json.js';
+import { consensus, crashes, shortestData, shortestWords } from './chain/conclusion.js';
+import type { Style } from './style.js';
+import { columns } from './table.js';
 
 /** A figure with its name and its meaning. */
 type Row = readonly [name: string, figure: string, meaning: string];
@@ -78,4 +78,42 @@ function verdict({ model, shortest }: Survey): string {
     ? `disconnected: ${consensus(model)} can be solved ${where}: decide by the component of ` +
         'what you see.'
     : `connected: α^0 ≈ α^n, so no algorithm solves ${consensus(model)} ${where}.`;
+}
+
+export function graphJson({
+  model,
+  isRenamed,
+  executions,
+  facets,
+  views,
+  components,
+  own,
+  shortest,
+  eccentricity,
+  kept,
+}: Survey): string {
+  return jsonDocument({
+    verdict: shortest === undefined ? 'disconnected' : 'connected',
+    model,
+    ...(executions === undefined ? {} : { executions: exactNumber(executions) }),
+    facets: exactNumber(facets),
+    views: exactNumber(views),
+    components: exactNumber(components),
+    component: { facets: exactNumber(own.facets), views: exactNumber(own.views) },
+    shortest: shortest ?? null,
+    ...(shortest === undefined ? {} : shortestData(model, shortest)),
+    ...(eccentricity === undefined ? {} : { eccentricity }),
+    symmetry: isRenamed ? 'renaming' : 'none',
+    kept,
+  });
+}
+
+/** What is known without any work, if anything. */
+export function sizesJson(model: Model, sizes: Sizes | undefined): string {
+  const known = sizes && {
+    executions: exactNumber(sizes.executions),
+    facets: exactNumber(sizes.facets),
+    views: exactNumber(sizes.views),
+  };
+  return jsonDocument({ verdict: 'incomplete', model, ...known });
 }

@@ -1,17 +1,38 @@
-import { type Diagnostic, invalid, type Position, refused } from '../../../input/diagnostic.js';
-import type { ModelGrammar, ModelLine } from '../../../input/model-line.js';
-import type { TextLine } from '../../../input/text-line.js';
-import type { Meant, TextGrammar } from '../../../input/text-reader.js';
-import type { Failures, Path } from '../../../kernel/model/model.js';
+import { type Diagnostic, invalid, type Position, refused } from '../../input/diagnostic.js';
+import { firstLine } from '../../input/format.js';
+import type { Chunks } from '../../input/input.js';
+import type { ModelGrammar, ModelLine } from '../../input/model-line.js';
+import { read } from '../../input/reader.js';
+import type { TextLine } from '../../input/text-line.js';
+import { type Meant, type TextGrammar, TextReader } from '../../input/text-reader.js';
+import type { Failures, Path } from '../../kernel/model/model.js';
 import {
   type SetAgreementModel,
   setAgreementModelFault,
-} from '../../../kernel/set-agreement/model.js';
-import type { Simplex } from '../../../kernel/set-agreement/verdict.js';
-import type { ReadResult } from '../../chain/format/result.js';
-import { unexpected } from '../../chain/format/unexpected.js';
-import { type NotationFault, parseExecution } from '../../chain/notation.js';
-import { explainSetAgreementModelFault, explainSimplicesFault } from '../explain.js';
+} from '../../kernel/set-agreement/model.js';
+import type { Simplex } from '../../kernel/set-agreement/verdict.js';
+import type { ReadResult } from '../chain/format/result.js';
+import { unexpected } from '../chain/format/syntax-hint.js';
+import { formatExecution, type NotationFault, parseExecution } from '../chain/notation.js';
+import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
+import { setAgreementModelText } from './provable.js';
+
+/** Reads simplices from bytes as they arrive. */
+export function readSimplices(chunks: Chunks, sink: SimplexSink): Promise<ReadResult> {
+  return read<ReadResult>(
+    chunks,
+    ({ reading }) => new TextReader(new SimplicesGrammar(sink), undefined, reading),
+  );
+}
+
+/** The lines before the first simplex. */
+export function simplicesHead(model: SetAgreementModel): string {
+  return `${firstLine('simplices')}\n${setAgreementModelText(model)}\n\n`;
+}
+
+export function simplexLine({ execution, processes }: Simplex): string {
+  return `${processes.map((p) => `p${p}`).join()} ${formatExecution(execution)}\n`;
+}
 
 /** Receives simplices while they are read. */
 export interface SimplexSink {
