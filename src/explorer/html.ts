@@ -35,26 +35,19 @@ export function explorerPage(
   const [script, behind] = front ? [escapedScript(front.script), own] : [own, ''];
   const editor = subject && isEditable(subject) ? escapedScript(assets.editor) : '';
   const style = [colours(), assets.style.trim()].join('\n');
-  return [
-    '<!DOCTYPE html>',
-    '<html lang="en">',
-    '<head>',
-    ...head([script, editor, behind].filter(Boolean), style),
-    '</head>',
-    '<body>',
+  const allowed = [`script-src ${named(script, editor, behind)}`, `style-src ${named(style)}`];
+  return htmlPage('sameview', allowed, style, [
     `<noscript>${WITHOUT_SCRIPTS}</noscript>`,
     ...inert('application/json', 'subject', subject && embedded(subject)),
     ...inert('application/json', 'front', front && embedded(front.data)),
     ...inert('text/plain', 'editor', editor),
     ...inert('text/plain', 'behind', behind),
     `<script>${script}</script>`,
-    '</body>',
-    '</html>',
-    '',
-  ].join('\n');
+  ]);
 }
 
-function inert(type: string, id: string, text: string | undefined): readonly string[] {
+/** An element that holds a text, which the browser neither shows nor runs. */
+export function inert(type: string, id: string, text: string | undefined): readonly string[] {
   return text ? [`<script type="${type}" id="${id}">${text}</script>`] : [];
 }
 
@@ -67,33 +60,44 @@ const WITHOUT_SCRIPTS =
   'This page draws its pictures by a script that is part of it; it needs no network. Allow ' +
   'scripts to see them.';
 
-function head(scripts: readonly string[], style: string): readonly string[] {
-  return [
-    '<meta charset="utf-8">',
-    `<meta http-equiv="Content-Security-Policy" content="${policy(scripts, style)}">`,
-    '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    '<meta name="color-scheme" content="light dark">',
-    '<link rel="icon" href="data:,">',
-    '<title>sameview</title>',
-    `<style>${style}</style>`,
-  ];
-}
-
-function policy(scripts: readonly string[], style: string): string {
-  return [
+/** A document that can send no request. `allowed` are further rules of its security policy. */
+export function htmlPage(
+  title: string,
+  allowed: readonly string[],
+  style: string,
+  body: readonly string[],
+): string {
+  const policy = [
     "default-src 'none'",
-    `script-src ${scripts.map((it) => `'${fingerprint(it)}'`).join(' ')}`,
-    `style-src '${fingerprint(style)}'`,
+    ...allowed,
     'img-src data: blob:',
     'worker-src blob:',
     "base-uri 'none'",
     "form-action 'none'",
-  ].join('; ');
+  ];
+  return `<!DOCTYPE html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<link rel="icon" href="data:,">
+<title>${title}</title>
+<style>${style}</style>
+</head>
+<body>
+${body.join('\n')}
+</body>
+</html>
+`;
 }
 
-/** What names a script or style sheet in a security policy. */
-export function fingerprint(text: string): string {
-  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
+/** The fingerprints by which a security policy names these scripts or style sheets. */
+export function named(...texts: readonly string[]): string {
+  const fingerprint = (it: string) =>
+    `'sha256-${createHash('sha256').update(it).digest('base64')}'`;
+  return texts.filter(Boolean).map(fingerprint).join(' ');
 }
 
 /** JSON that cannot end the element around it. */

@@ -1,11 +1,31 @@
+import type { Execution } from '../kernel/model/execution.js';
 import { watchBuiltIns } from '../lower-bound/refute/built-ins.js';
+import type { Call } from '../lower-bound/refute/fault.js';
 import { judge } from '../lower-bound/refute/judge.js';
+import type { SearchProgress } from '../lower-bound/refute/limits.js';
 import { loadAlgorithm } from '../lower-bound/refute/load.js';
+import type { CurrentCall } from '../lower-bound/refute/recorder.js';
 import { Recorder } from '../lower-bound/refute/recorder.js';
+import type { Task, TaskResult } from '../lower-bound/refute/task.js';
 import { largestModel } from '../lower-bound/refute/task.js';
-import type { AlgorithmInput, AlgorithmMessage } from './algorithm-message.js';
 import { place } from './node/place.js';
-import { TellingRecorder } from './telling-recorder.js';
+
+/** What the worker of an algorithm is told, with all files that the module may import. */
+export interface AlgorithmInput {
+  readonly task: Task;
+  readonly files: Map<string, Uint8Array>;
+}
+
+/** What it says. `started`: our own code is there; `begun`: it does something new. */
+export type AlgorithmMessage =
+  | { readonly kind: 'started' }
+  | {
+      readonly kind: 'begun';
+      readonly begun: SearchProgress;
+      readonly current: CurrentCall | undefined;
+    }
+  | { readonly kind: 'printed'; readonly text: string }
+  | { readonly kind: 'answer'; readonly answer: TaskResult };
 
 /** Judges one algorithm in this worker, and says what came of it. */
 export async function serveAlgorithm({ task, files }: AlgorithmInput): Promise<void> {
@@ -22,4 +42,52 @@ export async function serveAlgorithm({ task, files }: AlgorithmInput): Promise<v
     say({ kind: 'begun', begun, current }),
   );
   say({ kind: 'answer', answer: judge(loaded, task.job, recorder, changedBuiltIn) });
+}
+
+/** So many of the first calls are told one by one: most loops are in one of them. */
+const FIRST = 2000;
+
+/** Milliseconds between two words about what comes later. */
+const INTERVAL = 50;
+
+type Tell = (begun: SearchProgress, current: CurrentCall | undefined) => void;
+
+/**
+ * Tells another thread what the simulator does. A page has no memory that both could read, and a
+ * message costs as much as many calls, so that later ones are not told one by one.
+ */
+class TellingRecorder extends Recorder {
+  #told = 0;
+  #last = 0;
+
+  constructor(
+    cells: Int32Array,
+    readonly tell: Tell,
+  ) {
+    super(cells);
+  }
+
+  override begin(execution: Execution): void {
+    super.begin(execution);
+    this.#tellNowAndThen();
+  }
+
+  override beginState(): void {
+    super.beginState();
+    this.#tellNowAndThen();
+  }
+
+  override enter(called: Call['function'], process: number, round: number): void {
+    super.enter(called, process, round);
+    if (this.#told >= FIRST) return;
+    this.#told++;
+    this.tell(this.begun, this.current);
+  }
+
+  #tellNowAndThen(): void {
+    const now = performance.now();
+    if (this.#told < FIRST || now - this.#last < INTERVAL) return;
+    this.#last = now;
+    this.tell(this.begun, undefined);
+  }
 }

@@ -1,6 +1,5 @@
 import { h, set } from '../explorer/browser/dom.js';
 import { FAILURES } from '../lower-bound/failures/failure-kinds.js';
-import { optionIn, withOption } from './line-options.js';
 
 const NUMBERS = [
   { option: '-n', name: 'Processes n' },
@@ -44,4 +43,20 @@ export class OptionFields {
     );
     return h('label', {}, name, input);
   }
+}
+
+/** The value of an option in a command line; undefined where it does not stand there. */
+function optionIn(line: string, option: string): string | undefined {
+  return patternOf(option).exec(line)?.[1];
+}
+
+/** The line with another value for an option; an empty value takes the option away. */
+function withOption(line: string, option: string, value: string): string {
+  const its = value === '' ? '' : ` ${option} ${value}`;
+  const pattern = patternOf(option);
+  return pattern.test(line) ? line.replace(pattern, its) : `${line}${its}`;
+}
+
+function patternOf(option: string): RegExp {
+  return new RegExp(`\\s+${option}\\s+(\\S+)`);
 }

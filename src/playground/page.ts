@@ -1,5 +1,6 @@
 import { unpackText } from '../editor/packed-text.js';
 import { h } from '../explorer/browser/dom.js';
+import { embeddedText } from '../explorer/browser/embedded.js';
 import { Playground } from './playground.js';
 import type { Example } from './session.js';
 
@@ -8,9 +9,5 @@ import type { Example } from './session.js';
  * browser does not run.
  */
 
-function contentOf(id: string): string {
-  return document.getElementById(id)?.textContent ?? '';
-}
-
-const examples = JSON.parse(unpackText(contentOf('examples')) ?? '[]') as readonly Example[];
-document.body.append(new Playground(contentOf('program'), examples).element, h('div'));
+const examples = JSON.parse(unpackText(embeddedText('examples')) ?? '[]') as readonly Example[];
+document.body.append(new Playground(examples).element, h('div'));

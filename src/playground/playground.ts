@@ -1,10 +1,7 @@
-import { StreamLanguage } from '@codemirror/language';
 import { typescript } from '@codemirror/legacy-modes/mode/javascript';
 import type { Extension } from '@codemirror/state';
-import { hoverTooltip } from '@codemirror/view';
-import { Editor } from '../editor/editor.js';
-import { languageOf } from '../editor/language.js';
 import { fill, h, set } from '../explorer/browser/dom.js';
+import { editorParts } from '../explorer/browser/embedded.js';
 import { themeButton } from '../explorer/browser/theme.js';
 import { commandLineFault, commandsOf } from '../scenario/command-line.js';
 import { drawingOf, exploringOf } from './drawing.js';
@@ -12,21 +9,23 @@ import { exampleChoice } from './example-choice.js';
 import { ExplorerDialog } from './explorer-dialog.js';
 import { notationWords } from './notation-words.js';
 import { OptionFields } from './option-fields.js';
-import { LONGEST, Program, type RunningProgram } from './program.js';
-import type { FileRemark, ProgramInput } from './program-message.js';
+import type { FileRemark, ProgramInput } from './program.js';
+import { LONGEST, Program } from './program.js';
 import { ResultPanel } from './result-panel.js';
 import { type Example, formatSession, parseSession, type Session } from './session.js';
 import { QUESTIONS, STARTS } from './starts.js';
 
+const { Editor, languageOf, codeMirror } = editorParts();
+
 /** Algorithms are written in JavaScript or TypeScript, all else in formats of ours. */
 function languageIn(name: string): Extension {
   return /\.[cm]?[jt]s$/.test(name)
-    ? StreamLanguage.define(typescript)
+    ? codeMirror.StreamLanguage.define(typescript)
     : [languageOf(name), notationOnHover(name)];
 }
 
 function notationOnHover(name: string): Extension {
-  return hoverTooltip(({ state }, pos) => {
+  return codeMirror.hoverTooltip(({ state }, pos) => {
     const { text, from } = state.doc.lineAt(pos);
     const words = notationWords(name, text, pos - from);
     return words
@@ -43,7 +42,7 @@ const FOLDER = '/playground/here';
 
 /** The page: a command line and its files, and what the program says about them. */
 export class Playground {
-  readonly #program: Program;
+  readonly #program = new Program();
   readonly #result = new ResultPanel();
   readonly #explorer = new ExplorerDialog();
   readonly #editor = new Editor((text) => this.#edit(text), languageIn);
@@ -75,8 +74,7 @@ export class Playground {
   #timer: number | undefined;
   #turn = 0;
 
-  constructor(program: string, examples: readonly Example[]) {
-    this.#program = new Program(program);
+  constructor(examples: readonly Example[]) {
     this.#examples = new Map(examples.map((it) => [it.name, it]));
     this.#tabs = [...STARTS.map(({ tab }) => tab), 'Any n and f'].map((name, i) =>
       h('button', { type: 'button', onclick: () => this.#startTab(i) }, name),
@@ -224,7 +222,7 @@ export class Playground {
       return;
     }
     const run = this.#program.begin();
-    const output = await run.perform(this.#input(commands));
+    const output = await run(this.#input(commands));
     if (turn !== this.#turn) return;
     if (output === undefined) {
       this.#result.showStopped(LONGEST);
@@ -232,15 +230,8 @@ export class Playground {
     }
     this.#result.show(output, commands.at(-1)?.[0]);
     this.#remark(output.remarks ?? []);
-    await this.#draw(run, drawingOf(commands, output.again, this.#result.width), turn);
-  }
-
-  async #draw(
-    run: RunningProgram,
-    drawing: ProgramInput['commands'] | undefined,
-    turn: number,
-  ): Promise<void> {
-    const drawn = drawing && (await run.perform(this.#input(drawing)));
+    const drawing = drawingOf(commands, output.again, this.#result.width);
+    const drawn = drawing && (await run(this.#input(drawing)));
     if (turn !== this.#turn) return;
     this.#result.draw(drawn?.stdout.startsWith('<svg') ? drawn.stdout : undefined);
   }
@@ -269,7 +260,7 @@ export class Playground {
     else if (page) this.#result.show(page);
   }
 
-  #input(commands: ProgramInput['commands']): Omit<ProgramInput, 'script'> {
+  #input(commands: ProgramInput['commands']): ProgramInput {
     const files = Object.entries(this.#session.files).map(
       ([name, content]) =>
         [

@@ -1,5 +1,35 @@
-import type { ProgramInput, ProgramOutput } from './program-message.js';
-import { ROLE } from './role.js';
+import type { Remark } from '../editor/editor.js';
+import { embeddedText } from '../explorer/browser/embedded.js';
+
+/** A pipeline of the command line: the words of each command, and the files that it finds. */
+export interface ProgramInput {
+  readonly commands: readonly (readonly string[])[];
+  readonly files: readonly (readonly [path: string, content: string | Uint8Array])[];
+  readonly folder: string;
+}
+
+/** The scripts that a worker gets from the page. */
+export interface ProgramScripts {
+  /** Its own, with which it starts others. */
+  readonly script: string;
+  /** That of the editor, for the pages that it writes. */
+  readonly editor: string;
+}
+
+/** What it wrote, and the exit code of its last command. */
+export interface ProgramOutput {
+  readonly exit: number;
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly remarks?: readonly FileRemark[];
+  /** The command line that runs a counterexample again. */
+  readonly again?: string;
+}
+
+/** A diagnostic or a note about a place in a file. */
+export interface FileRemark extends Remark {
+  readonly file: string;
+}
 
 /** Seconds after which a command is ended. */
 export const LONGEST = 30;
@@ -9,54 +39,44 @@ export const LONGEST = 30;
  * it takes longer to start one than to check a chain.
  */
 export class Program {
-  readonly #address: string;
-  #ready: Worker;
+  readonly #scripts: ProgramScripts = {
+    script: embeddedText('program'),
+    editor: embeddedText('editor'),
+  };
+  readonly #address = URL.createObjectURL(
+    new Blob([this.#scripts.script], { type: 'text/javascript' }),
+  );
+  #ready = new Worker(this.#address);
   #running: Worker | undefined;
 
-  constructor(readonly script: string) {
-    this.#address = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
-    this.#ready = this.#start();
-  }
-
-  /** Ends what runs still, and begins anew. */
-  begin(): RunningProgram {
+  /** Ends what still runs. The result runs command lines in a new worker, one after the other. */
+  begin(): (input: ProgramInput) => Promise<ProgramOutput | undefined> {
+    const worker = this.#ready;
     this.#running?.terminate();
-    this.#running = this.#ready;
-    this.#ready = this.#start();
-    return new RunningProgram(this.#running, this.script);
+    this.#running = worker;
+    this.#ready = new Worker(this.#address);
+    return (input) => this.#perform(worker, input);
   }
 
   /** Runs a command line without ending the one that runs. */
-  aside(input: Omit<ProgramInput, 'script'>): Promise<ProgramOutput | undefined> {
-    const worker = this.#start();
-    return new RunningProgram(worker, this.script).perform(input).finally(() => worker.terminate());
+  aside(input: ProgramInput): Promise<ProgramOutput | undefined> {
+    const worker = new Worker(this.#address);
+    return this.#perform(worker, input).finally(() => worker.terminate());
   }
-
-  #start(): Worker {
-    return new Worker(this.#address, { name: ROLE.program });
-  }
-}
-
-/** Command lines that follow each other, with the same files. */
-export class RunningProgram {
-  constructor(
-    readonly worker: Worker,
-    readonly script: string,
-  ) {}
 
   /** What a command line prints; undefined if its time is over. */
-  perform(input: Omit<ProgramInput, 'script'>): Promise<ProgramOutput | undefined> {
+  #perform(worker: Worker, input: ProgramInput): Promise<ProgramOutput | undefined> {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
-        this.worker.terminate();
+        worker.terminate();
         resolve(undefined);
       }, LONGEST * 1000);
-      this.worker.onerror = ({ message }) => reject(new Error(message));
-      this.worker.onmessage = ({ data }: MessageEvent<ProgramOutput>) => {
+      worker.onerror = ({ message }) => reject(new Error(message));
+      worker.onmessage = ({ data }: MessageEvent<ProgramOutput>) => {
         clearTimeout(timer);
         resolve(data);
       };
-      this.worker.postMessage({ ...input, script: this.script });
+      worker.postMessage({ ...input, ...this.#scripts });
     });
   }
 }

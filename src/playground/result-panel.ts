@@ -1,6 +1,6 @@
 import { properties } from '../draw/svg-style.js';
 import { fill, h, set } from '../explorer/browser/dom.js';
-import type { ProgramOutput } from './program-message.js';
+import type { ProgramOutput } from './program.js';
 
 /** What a command says by the exit codes 0 and 1. The others judge nothing. */
 const JUDGEMENTS: Readonly<Record<string, readonly [good: string, bad: string]>> = {

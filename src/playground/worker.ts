@@ -1,12 +1,59 @@
+import type { Captured, QuietHost } from '../answers/capture.js';
+import { capture } from '../answers/capture.js';
+import { EXIT } from '../answers/exit.js';
+import { MemoryFiles } from '../answers/memory-files.js';
+import type { PageAssets } from '../explorer/html.js';
 import { serveAlgorithm } from './algorithm-worker.js';
-import { serveProgram } from './program-worker.js';
-import { ROLE } from './role.js';
+import { place } from './node/place.js';
+import type { FileRemark, ProgramInput, ProgramOutput, ProgramScripts } from './program.js';
 
-/*
- * The script of every worker of the playground. Its name says what it is for.
- */
+/* The script of every worker of the playground: it judges an algorithm, or answers a pipeline. */
 
 self.onmessage = async ({ data }: MessageEvent) => {
-  if (self.name === ROLE.algorithm) await serveAlgorithm(data);
+  if ('task' in data) await serveAlgorithm(data);
   else self.postMessage(await serveProgram(data));
 };
+
+/** Put in by the build. */
+declare const PAGE_ASSETS: Omit<PageAssets, 'editor'>;
+
+const nothing = async (): Promise<void> => undefined;
+
+/** Answers a pipeline, with files in memory. The page stops it by ending the worker. */
+async function serveProgram(input: ProgramInput & ProgramScripts): Promise<ProgramOutput> {
+  const files = new MemoryFiles(input.files, input.folder, true);
+  Object.assign(place, { files: files.contents, script: input.script });
+  const host: QuietHost = {
+    files,
+    signal: new AbortController().signal,
+    progress: () => ({ at: nothing, end: nothing }),
+    holdInterrupts: () => nothing,
+    pageAssets: async () => ({ ...PAGE_ASSETS, editor: input.editor }),
+  };
+  try {
+    const result = await capture(input.commands, () => host);
+    const { exit, stdout, stderr } = result;
+    const again = input.commands.at(-1)?.[0] === 'refute' && result.data?.['again'];
+    return {
+      exit,
+      stdout,
+      stderr,
+      remarks: remarksOf(result),
+      ...(typeof again === 'string' && { again }),
+    };
+  } catch (error) {
+    return { exit: EXIT.bug, stdout: '', stderr: `${String(error)}\n` };
+  }
+}
+
+function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {
+  const faults = findings.flatMap((it) => {
+    if (!('diagnostic' in it)) return [];
+    const { code, at, message, hint } = it.diagnostic;
+    const words = `${code}: ${message}${hint === undefined ? '' : `\nhint: ${hint}`}`;
+    return at === undefined ? [] : [{ source: it.source, at, message: words }];
+  });
+  return [...notes.map((it) => ({ ...it, message: `note: ${it.message}` })), ...faults].map(
+    ({ source, at, message }) => ({ file: source.replace(/^\.\//, ''), ...at, message }),
+  );
+}

@@ -19,12 +19,12 @@ import { licensesIn } from './licenses.js';
  */
 const IN_BROWSER: Readonly<Record<string, string>> = {
   'node:crypto': 'crypto.ts',
-  'node:events': 'events.ts',
-  'node:fs': 'fs.ts',
+  'node:events': 'commander.ts',
+  'node:fs': 'place.ts',
   'node:module': 'module.ts',
   'node:path': 'path.ts',
   'node:path/posix': 'path.ts',
-  'node:process': 'process.ts',
+  'node:process': 'commander.ts',
   'node:util': 'values.ts',
   './import-module.js': 'import-module.ts',
   './own-process.js': 'own-process.ts',
@@ -120,7 +120,7 @@ const [program, page, style] = await Promise.all([
         'sameview/package.json': { version },
         '#build': JSON.parse(readFileSync('dist/build.json', 'utf8')),
       }),
-      PAGE_ASSETS: JSON.stringify(explorer),
+      PAGE_ASSETS: JSON.stringify({ ...explorer, editor: undefined }),
     },
     plugins: [standIns],
   }),
@@ -130,13 +130,7 @@ const [program, page, style] = await Promise.all([
 
 writeFileSync(
   'dist/playground.html',
-  playgroundPage({
-    program,
-    page,
-    style,
-    explorer: [explorer.script, explorer.steps, explorer.editor, explorer.algorithm],
-    examples: examples(),
-  }),
+  playgroundPage({ program, page, style, explorer, examples: examples() }),
 );
 writeFileSync('dist/licenses-of-pages.txt', licensesIn(bundles));
 

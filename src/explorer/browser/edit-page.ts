@@ -4,7 +4,7 @@ import type { GeneratedChain, GivenChain } from '../subject/subject.js';
 import { AddressBar } from './address-bar.js';
 import { ChainPage } from './chain-page.js';
 import { fill, h, set } from './dom.js';
-import type { EditorParts } from './editor-script.js';
+import { editorParts } from './embedded.js';
 import { modeLink } from './header.js';
 import type { Mode } from './mode-switch.js';
 
@@ -115,11 +115,4 @@ function remarkIn({ verdict }: GivenChain): Remark | undefined {
   if (verdict.kind === 'accepted') return undefined;
   const [, line, column] = /:(\d+):(\d+)$/.exec(verdict.place) ?? [];
   return remarkOf({ ...verdict, at: { line: Number(line ?? 1), column: Number(column ?? 1) } });
-}
-
-/** Runs the script, which the page holds as a text. */
-function editorParts(): EditorParts {
-  const text = document.getElementById('editor')?.textContent ?? '';
-  document.head.append(h('script', {}, text));
-  return (globalThis as unknown as { readonly sameviewEditor: EditorParts }).sameviewEditor;
 }

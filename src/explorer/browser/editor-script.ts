@@ -1,3 +1,5 @@
+import { StreamLanguage } from '@codemirror/language';
+import { hoverTooltip } from '@codemirror/view';
 import { Editor } from '../../editor/editor.js';
 import { languageOf } from '../../editor/language.js';
 import { packText, unpackText } from '../../editor/packed-text.js';
@@ -6,10 +8,19 @@ import { givenChainSubject } from '../subject/given-chain.js';
 
 /*
  * A script of its own, which the page runs only when the user edits the chain: it is larger than
- * all the rest.
+ * all the rest. The playground runs it, too, so that it holds CodeMirror only once.
  */
 
-const parts = { Editor, languageOf, packText, unpackText, editableText, givenChainSubject };
+const codeMirror = { StreamLanguage, hoverTooltip };
+const parts = {
+  codeMirror,
+  Editor,
+  languageOf,
+  packText,
+  unpackText,
+  editableText,
+  givenChainSubject,
+};
 
 export type EditorParts = typeof parts;
 

@@ -2,8 +2,7 @@ import { dirname, isAbsolute, join, resolve } from 'pathe';
 import { transform } from 'sucrase';
 import { readableText } from '../../input/utf8.js';
 import * as refute from '../../lower-bound/refute/index.js';
-import { existsSync } from './fs.js';
-import { place } from './place.js';
+import { existsSync, place } from './place.js';
 
 type Exports = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,4 @@
-import equal from 'fast-deep-equal';
-
+export { default as isDeepStrictEqual } from 'fast-deep-equal';
 export { type InspectOptions, inspect } from 'node-inspect-extracted';
 
 const proxies = new WeakSet();
@@ -27,7 +26,3 @@ export const types = {
   isProxy: (value: object): boolean => proxies.has(value),
   isPromise: (value: unknown): boolean => value instanceof Promise,
 };
-
-export function isDeepStrictEqual(a: unknown, b: unknown): boolean {
-  return equal(a, b);
-}

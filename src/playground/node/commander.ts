@@ -18,3 +18,6 @@ export class EventEmitter {
     return this.#heard.get(event)?.length ?? 0;
   }
 }
+
+/** What commander reads of its process. */
+export const [env, stdout, stderr] = [{}, {}, {}];

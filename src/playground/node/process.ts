@@ -1,2 +1,0 @@
-/** What commander reads of its process. */
-export const [env, stdout, stderr] = [{}, {}, {}];
