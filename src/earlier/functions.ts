@@ -19,7 +19,7 @@ import type { Refutation } from '../lower-bound/refute/refutation.js';
 import * as refuting from '../lower-bound/refute/refute.js';
 import type { Replay, ReplaySetting } from '../lower-bound/refute/replay.js';
 import type { Instance } from '../replication/protocol/instance.js';
-import * as replaying from '../replication/protocol/replay.js';
+import * as replaying from '../replication/protocol/run-recorder.js';
 import * as stepping from '../replication/protocol/step.js';
 import * as contests from '../replication/search/backoff.js';
 import * as duels from '../replication/search/duel.js';

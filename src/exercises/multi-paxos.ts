@@ -1,8 +1,8 @@
 import type { Random } from '../random.js';
 import { shortValue } from '../replication/protocol/command.js';
 import type { Vote } from '../replication/protocol/message.js';
-import { campaign, receivePromise } from '../replication/protocol/proposer.js';
 import { newServer } from '../replication/protocol/server.js';
+import { react } from '../replication/protocol/step.js';
 import { type Exercise, type MakeExercise, sizeFor } from './exercise.js';
 import { answersOf } from './question.js';
 import type { SheetTexts } from './texts/en.js';
@@ -29,10 +29,12 @@ function proposalsFor(ballots: Ballots, texts: SheetTexts): Exercise {
   );
   const cluster = { servers: 5, leaders: 5, slots, fill: 'no-op', broken: undefined } as const;
   const [own, ...others] = reports;
-  let leader = campaign({ ...newServer(0), votes: own!, used: 9, promised: 9 }, cluster);
+  const start = { ...newServer(0), votes: own!, used: 9, promised: 9 };
+  let leader = react(cluster, start, { kind: 'campaign', server: 0 });
   const { promised: ballot } = leader.server;
   const proposed = others.flatMap((votes, i) => {
-    leader = receivePromise(leader.server, i + 1, ballot, votes, cluster);
+    const message = { from: i + 1, to: 0, kind: 'promise', ballot, votes } as const;
+    leader = react(cluster, leader.server, { kind: 'deliver', message });
     return leader.events.flatMap((event) => (event.kind === 'propose' ? [event] : []));
   });
   const { title, task, question } = texts.proposals;

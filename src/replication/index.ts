@@ -11,8 +11,8 @@ export {
   /** @deprecated Now called runToEnd. */ runToEnd as finish,
   type Work,
 } from '../work.js';
-export { type Ballot, nextBallot, ownerOf } from './protocol/ballot.js';
-export { type Cluster, quorum } from './protocol/cluster.js';
+export { type Ballot, type Cluster, nextBallot, ownerOf, quorum } from './protocol/cluster.js';
+export type { Machine } from './protocol/command.js';
 export {
   type Command,
   formatValue,
@@ -20,12 +20,11 @@ export {
   parseValue,
   type SlotValue,
 } from './protocol/command.js';
-export type { PaxosEvent, ProposalReason } from './protocol/event.js';
 export { type Instance, startOf, usualInstance } from './protocol/instance.js';
-export type { Machine } from './protocol/machine.js';
 export type { PaxosMessage as ServerMessage, Slots, Vote } from './protocol/message.js';
-export { replay as replayActions } from './protocol/replay.js';
+export type { PaxosEvent, ProposalReason } from './protocol/reaction.js';
 export { BREAKABLE_RULES, type BreakableRule } from './protocol/rule.js';
+export { replay as replayActions } from './protocol/run-recorder.js';
 export type { Leading, PendingProposal, PerSlot } from './protocol/server.js';
 export { newServer, type Server } from './protocol/server.js';
 export {
@@ -82,10 +81,13 @@ export type {
   PrepareEvent,
   PromiseEvent,
   ProposeEvent,
+  RaftEvent,
+  RaftVoters,
   ReconfigureEvent,
   RecoverEvent,
   ReportedProposal,
   SnapshotEvent,
+  TermName,
   TraceEvent,
   TraceHeader,
   TraceMapping,
@@ -94,9 +96,8 @@ export type {
   TruncateEvent,
 } from './trace/event.js';
 export { headerFault } from './trace/header-fault.js';
+export type { TraceSummary } from './trace/judge.js';
 export { TraceChecker } from './trace/paxos/checker.js';
 export { TRACE_RULES as REPLICATION_RULES } from './trace/paxos/reasons.js';
-export type { RaftEvent, RaftVoters, TermName } from './trace/raft/event.js';
 export type { TraceFault } from './trace/rule.js';
 export { replicationTraceSchema } from './trace/schema.js';
-export type { TraceSummary } from './trace/summary.js';

@@ -1,4 +1,4 @@
-import { traceConclusion } from '../../present/replication/trace-conclusion.js';
+import { traceConclusion } from '../../present/replication/trace-answer.js';
 import { traceSlots } from '../../present/replication/trace-slots.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import { sentence } from '../../words/sentence.js';

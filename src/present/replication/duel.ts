@@ -1,5 +1,5 @@
 import type { Picture } from '../../draw/picture.js';
-import { replay } from '../../replication/protocol/replay.js';
+import { replay } from '../../replication/protocol/run-recorder.js';
 import type { Lasso } from '../../replication/search/duel.js';
 import type { Run } from '../../run/run.js';
 import { renderPicture } from '../pictures/render.js';

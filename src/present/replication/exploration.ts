@@ -1,16 +1,17 @@
 import type { Picture } from '../../draw/picture.js';
 import { type Instance, startOf } from '../../replication/protocol/instance.js';
-import { replay } from '../../replication/protocol/replay.js';
 import { BREAKABLE_RULES } from '../../replication/protocol/rule.js';
+import { replay } from '../../replication/protocol/run-recorder.js';
+import type { Action } from '../../replication/protocol/step.js';
 import type { Exploration } from '../../replication/search/explore.js';
+import type { Liveness } from '../../replication/search/stable-leader.js';
 import type { Run } from '../../run/run.js';
 import { count } from '../../words/count.js';
 import { grouped } from '../../words/grouped.js';
 import { renderPicture } from '../pictures/render.js';
 import type { Style } from '../style.js';
-import { actionList } from './action-list.js';
 import { fitsText, received, runPicture } from './picture.js';
-import { instanceWords, SAFETY_WORDS, violationWords } from './words.js';
+import { instanceWords, SAFETY_WORDS, transitionWords, violationWords } from './words.js';
 
 /** An exploration that has found a state in which safety is violated. */
 export type Violated = Exploration & {
@@ -39,7 +40,7 @@ export function counterexamplePicture(exploration: Violated): Picture {
 }
 
 /** Which instance is explored, and which rule its servers break. */
-export function instanceText(instance: Instance): string {
+function instanceText(instance: Instance): string {
   const { broken } = instance.cluster;
   const rule =
     broken === undefined
@@ -73,4 +74,40 @@ function conclusion({ outcome, states, transitions, depth }: Exploration, style:
     `${style.good('safe')}: ${visited}, none further than ${distance} from the start: these ` +
     `are all.\nIn each, ${SAFETY_WORDS}.\n`
   );
+}
+
+/** Whether a stable leader decides under every fair schedule; if not, a run that shows it. */
+export function livenessText(liveness: Liveness, style: Style): string {
+  const { instance, outcome, states, stable, ends } = liveness;
+  const head = instanceText(instance);
+  if (outcome.kind === 'violated')
+    return (
+      `${head}${style.bad('not even safe')}: a state can be reached in which safety is ` +
+      'violated.\n'
+    );
+  if (outcome.kind === 'limit')
+    return `${head}${style.warning('incomplete')}: there are more states than the limit allows.\n`;
+  const found =
+    `Of ${grouped(states)} states, a leader is stable in ${grouped(stable)}: it has the last ` +
+    'ballot, and nobody crashes any more.\n';
+  if (outcome.kind === 'decides')
+    return (
+      `${head}${found}${style.good('live')}: no delivery leads back to an earlier state, so ` +
+      `every fair schedule reaches one of the ${grouped(ends)} states where\nnothing is left to ` +
+      'deliver; in all of them, everything that was proposed is chosen, and every server has ' +
+      'executed it.\n'
+    );
+  const problem =
+    outcome.kind === 'stuck'
+      ? `${style.bad('stuck')}: nothing is left to deliver, and not everything is decided:`
+      : `${style.bad('not live')}: deliveries can repeat for ever from the state after this:`;
+  return `${head}${found}${problem}\n${actionList(instance, outcome.actions)}`;
+}
+
+/** Actions from the start of an instance, and what comes of each, numbered from 1. */
+function actionList(instance: Instance, actions: readonly Action[]): string {
+  const { steps } = replay(instance.cluster, startOf(instance), actions);
+  return steps
+    .map((step, i) => `  ${String(i + 1).padStart(2)}  ${transitionWords(actions[i]!, step)}\n`)
+    .join('');
 }

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Exploration } from '../../replication/search/explore.js';
-import type { ScheduleTotals } from '../../replication/search/schedules.js';
+import type { ScheduleTotals } from '../../replication/search/schedule.js';
 import type { Liveness } from '../../replication/search/stable-leader.js';
 import type { StoryOutcome } from '../../replication/story/story.js';
 import { grouped } from '../../words/grouped.js';

@@ -1,7 +1,6 @@
 import { shortValue } from '../../replication/protocol/command.js';
-import type { PaxosEvent } from '../../replication/protocol/event.js';
 import type { PaxosMessage, Vote } from '../../replication/protocol/message.js';
-
+import type { PaxosEvent } from '../../replication/protocol/reaction.js';
 import type { Server } from '../../replication/protocol/server.js';
 import type { Story, StoryEvent, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../words/count.js';

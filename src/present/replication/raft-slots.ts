@@ -1,4 +1,4 @@
-import type { RaftEvent } from '../../replication/trace/raft/event.js';
+import { type RaftEvent, showValue, type TraceValue } from '../../replication/trace/event.js';
 import type {
   RaftHistory,
   RaftMoment,
@@ -7,9 +7,7 @@ import type {
 import type { RaftState } from '../../replication/trace/raft/state.js';
 import { showVoters, voterSets } from '../../replication/trace/raft/voters.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
-import { showValue, type TraceValue } from '../../replication/trace/value.js';
-import type { SlotHistory, SlotStep } from './slot-grid.js';
-import type { Learned, SlotState } from './slot-state.js';
+import type { Learned, SlotHistory, SlotState, SlotStep } from './slot-grid.js';
 
 const WORDS = {
   slot: 'index',

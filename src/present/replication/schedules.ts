@@ -1,4 +1,4 @@
-import type { ScheduleTotals } from '../../replication/search/schedules.js';
+import type { ScheduleTotals } from '../../replication/search/schedule.js';
 import { grouped } from '../../words/grouped.js';
 import type { Style } from '../style.js';
 import { violationWords } from './words.js';

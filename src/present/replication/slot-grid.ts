@@ -1,6 +1,5 @@
 import type { SlotCell, SlotTable, SlotTables, SlotWords } from '../../draw/slots/slot-tables.js';
 import type { Slots } from '../../replication/protocol/message.js';
-import type { Learned, SlotState } from './slot-state.js';
 
 /** How the logs of servers change. The first step says what they hold at the start. */
 export interface SlotHistory {
@@ -21,6 +20,23 @@ export interface SlotStep {
   readonly broken?:
     | readonly { readonly server: number; readonly slot?: number | undefined }[]
     | undefined;
+}
+
+/** What a server knows of a slot, with the short name of the command. */
+export type SlotState =
+  | { readonly kind: 'unknown' }
+  | { readonly kind: 'accepted'; readonly value: string; readonly ballot: string }
+  | {
+      readonly kind: 'chosen' | 'executed';
+      readonly value: string;
+      readonly ballot?: string | undefined;
+    };
+
+/** From now on a server knows this of a slot. */
+export interface Learned {
+  readonly server: number;
+  readonly slot: number;
+  readonly state: SlotState;
 }
 
 export const PAXOS_WORDS: SlotWords = {

@@ -1,8 +1,15 @@
-import type { Server } from '../../replication/protocol/server.js';
+import { shortValue } from '../../replication/protocol/command.js';
+import type { PaxosEvent } from '../../replication/protocol/reaction.js';
+import { atSlot, type Server } from '../../replication/protocol/server.js';
 import type { SafetyViolation } from '../../replication/protocol/violation.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
-import { PAXOS_WORDS, type SlotHistory, type SlotStep } from './slot-grid.js';
-import { type Learned, learnedIn, slotState } from './slot-state.js';
+import {
+  type Learned,
+  PAXOS_WORDS,
+  type SlotHistory,
+  type SlotState,
+  type SlotStep,
+} from './slot-grid.js';
 import { storyEventWords, violationWords } from './words.js';
 
 /** The slots of a story after each of its events. */
@@ -52,4 +59,28 @@ export function standingWords({ isUp, promised, leading }: Server): string {
   const promise = `promised ${promised || 'nothing'}`;
   if (!isUp) return `down, ${promise}`;
   return leading === undefined ? promise : `leads with ${leading.ballot}`;
+}
+
+/** A server that has learned what is chosen does not need its own vote any more. */
+export function slotState({ chosen, votes, machine }: Server, slot: number): SlotState {
+  const known = atSlot(chosen, slot);
+  if (known !== undefined) {
+    const kind = slot <= machine.executed ? 'executed' : 'chosen';
+    return { kind, value: shortValue(known.value) };
+  }
+  const vote = atSlot(votes, slot);
+  if (vote === undefined) return { kind: 'unknown' };
+  return { kind: 'accepted', value: shortValue(vote.value), ballot: String(vote.ballot) };
+}
+
+/** What an event changes in the slots of its server, which is `after` afterwards. */
+export function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
+  if (!('slot' in event) || event.kind === 'propose') return [];
+  const { server, slot, value } = event;
+  if (event.kind === 'accept') {
+    const state = slotState(after, slot);
+    return state.kind === 'accepted' ? [{ server, slot, state }] : [];
+  }
+  const kind = event.kind === 'chosen' ? 'chosen' : 'executed';
+  return [{ server, slot, state: { kind, value: shortValue(value) } }];
 }

@@ -1,12 +1,11 @@
 import { shortValue } from '../../replication/protocol/command.js';
-import type { PaxosEvent, ProposalReason } from '../../replication/protocol/event.js';
+import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reaction.js';
 import type { Server } from '../../replication/protocol/server.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
 import type { SlotHistory, SlotStep } from './slot-grid.js';
-import { learnedIn } from './slot-state.js';
-import { standingWords, storyHistory } from './story-slots.js';
+import { learnedIn, standingWords, storyHistory } from './story-slots.js';
 import { ranges, slotsWords } from './words.js';
 
 /**

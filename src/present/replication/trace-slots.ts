@@ -1,11 +1,85 @@
+import type { TraceEvent } from '../../replication/trace/event.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
-import { loggedSlots } from './logged-slots.js';
+import { shortName } from '../../replication/trace/trace-of.js';
 import { raftSlots } from './raft-slots.js';
-import type { SlotHistory } from './slot-grid.js';
+import {
+  type Learned,
+  PAXOS_WORDS,
+  type SlotHistory,
+  type SlotState,
+  type SlotStep,
+} from './slot-grid.js';
+import { traceEventWords } from './words.js';
 
 /** How the logs of the servers change in a trace of either protocol. */
 export function traceSlots(trace: RecordedTrace): SlotHistory {
   return trace.raft
     ? raftSlots(trace.raft, trace.verdict, 'A log of Raft')
     : loggedSlots(trace, 'A log of Multi-Paxos');
+}
+
+/** The slots after each event of a log of Multi-Paxos, and after the one that breaks a rule. */
+export function loggedSlots({ run, steps, wrong }: RecordedTrace, title: string): SlotHistory {
+  const { names } = run;
+  const logs = new LoggedServers(names.length);
+  const events = [...steps.map(({ event }) => event), ...(wrong ? [wrong] : [])];
+  const later = events.map((event): SlotStep => {
+    const words = traceEventWords(event);
+    const server = 'server' in event ? names.indexOf(event.server) : -1;
+    if (server < 0) return { words };
+    const broken =
+      event === wrong ? [{ server, slot: 'slot' in event ? event.slot : undefined }] : undefined;
+    return { words, broken, ...logs.take(server, event) };
+  });
+  return { title, names, words: PAXOS_WORDS, steps: [{ words: 'Before', learned: [] }, ...later] };
+}
+
+class LoggedServers {
+  /** The names of the chosen commands, by their slots: all, and those that each server knows. */
+  readonly #chosen = new Map<number, string>();
+  readonly #known: readonly Map<number, SlotState['kind']>[];
+  #standings: readonly string[];
+
+  constructor(servers: number) {
+    this.#known = Array.from({ length: servers }, () => new Map());
+    this.#standings = this.#known.map(() => '');
+  }
+
+  take(server: number, event: TraceEvent): Pick<SlotStep, 'learned' | 'standings'> {
+    const learned = this.#learned(server, event);
+    const standing = standingAfter(event);
+    if (standing === undefined) return { learned };
+    this.#standings = this.#standings.with(server, standing);
+    return { learned, standings: this.#standings };
+  }
+
+  #learned(server: number, event: TraceEvent): readonly Learned[] {
+    const known = this.#known[server]!;
+    const isExecuted = (slot: number) => known.get(slot) === 'executed';
+    const knows = (slot: number, kind: 'chosen' | 'executed'): Learned => {
+      known.set(slot, kind);
+      return { server, slot, state: { kind, value: this.#chosen.get(slot)! } };
+    };
+    const found: Learned[] = [];
+    if (event.event === 'accept' && !known.has(event.slot)) {
+      const [value, ballot] = [shortName(event.value), String(event.ballot)];
+      found.push({ server, slot: event.slot, state: { kind: 'accepted', value, ballot } });
+    } else if (event.event === 'chosen' || event.event === 'execute') {
+      this.#chosen.set(event.slot, shortName(event.value));
+      const isDone = event.event === 'execute' || isExecuted(event.slot);
+      found.push(knows(event.slot, isDone ? 'executed' : 'chosen'));
+    } else if (event.event === 'install')
+      for (let slot = event.slot; this.#chosen.has(slot) && !isExecuted(slot); slot--)
+        found.push(knows(slot, 'executed'));
+    else if (event.event === 'recover' && event.executed !== undefined)
+      for (let slot = event.executed + 1; isExecuted(slot); slot++)
+        found.push(knows(slot, 'chosen'));
+    return found;
+  }
+}
+
+function standingAfter(event: TraceEvent): string | undefined {
+  if (event.event === 'promise') return `promised ${event.ballot}`;
+  if (event.event === 'crash') return 'down';
+  return event.event === 'recover' ? 'up again' : undefined;
 }

@@ -1,15 +1,14 @@
 import { formatValue, type SlotValue, shortValue } from '../../replication/protocol/command.js';
-import type { PaxosEvent, ProposalReason } from '../../replication/protocol/event.js';
 import type { Instance } from '../../replication/protocol/instance.js';
-import type { Slots, Vote } from '../../replication/protocol/message.js';
-import { messageLabel } from '../../replication/protocol/message.js';
+import { messageLabel, type Slots, type Vote } from '../../replication/protocol/message.js';
+import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reaction.js';
 import type { Action, Transition } from '../../replication/protocol/step.js';
 import type { SafetyViolation } from '../../replication/protocol/violation.js';
 import type { StoryEvent } from '../../replication/story/story.js';
+import { showValue, type TraceEvent, type TraceValue } from '../../replication/trace/event.js';
 import { shortName, traceEventOf } from '../../replication/trace/trace-of.js';
 import { count, plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
-import { eventWords } from './trace-event.js';
 
 /** Slots in increasing order, as in `1–10, 13 and 15`. */
 export function ranges(slots: readonly number[]): string {
@@ -143,4 +142,40 @@ export function instanceWords({ cluster, ballots, crashes, commands }: Instance)
     crashes === 0 ? 'nobody crashes' : `at most ${count(crashes, 'restart')} after a crash`,
   ];
   return `${parts.join('; ')}; messages may be late, lost, duplicated and reordered`;
+}
+
+/** An event of a trace in a few words. */
+export function traceEventWords(event: TraceEvent): string {
+  return ('server' in event ? `${event.server} ` : '') + eventWords(event, showValue);
+}
+
+/** The same without its server. */
+function eventWords(event: TraceEvent, name: (value: TraceValue) => string): string {
+  const slot = 'slot' in event ? ` slot ${event.slot}` : '';
+  switch (event.event) {
+    case 'prepare':
+      return `begins ballot ${event.ballot}`;
+    case 'promise':
+      return `promises ballot ${event.ballot}`;
+    case 'propose':
+      return `proposes ${name(event.value)} for${slot}`;
+    case 'accept':
+      return `accepts ${name(event.value)} for${slot}`;
+    case 'chosen':
+      return `learns that ${name(event.value)} is chosen for${slot}`;
+    case 'execute':
+      return `executes${slot}`;
+    case 'crash':
+      return 'crashes';
+    case 'recover':
+      return 'recovers';
+    case 'install':
+      return `installs a snapshot up to${slot}`;
+    case 'snapshot':
+      return `keeps a snapshot up to${slot}`;
+    case 'reconfigure':
+      return `other servers vote from${slot} on`;
+    case 'truncate':
+      return `the trace says no more about slots up to ${event.slot}`;
+  }
 }

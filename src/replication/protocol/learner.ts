@@ -1,7 +1,5 @@
-import type { Ballot } from './ballot.js';
-import type { Cluster } from './cluster.js';
-import { type SlotValue, shortValue } from './command.js';
-import { execute, isAnswered } from './machine.js';
+import type { Ballot, Cluster } from './cluster.js';
+import { execute, isAnswered, type SlotValue, shortValue } from './command.js';
 import { andThen, type Reaction, reactionOf } from './reaction.js';
 import { atSlot, type Server, withoutSlot, withSlot } from './server.js';
 

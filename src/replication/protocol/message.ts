@@ -1,4 +1,4 @@
-import type { Ballot } from './ballot.js';
+import type { Ballot } from './cluster.js';
 import { type SlotValue, shortValue } from './command.js';
 
 /** The slots that a phase-1 message is about: the listed ones, and all from `onward` on. */

@@ -1,12 +1,15 @@
 import { withVote } from './acceptor.js';
-import { type Ballot, nextBallot } from './ballot.js';
-import { type Cluster, quorum } from './cluster.js';
-import { type Command, type SlotValue, sameValue } from './command.js';
-import type { ProposalReason } from './event.js';
+import { type Ballot, type Cluster, nextBallot, quorum } from './cluster.js';
+import { type Command, isAnswered, type SlotValue, sameValue } from './command.js';
 import { learn } from './learner.js';
-import { isAnswered } from './machine.js';
 import { isAsked, type PaxosMessage, type Vote } from './message.js';
-import { andThen, type Reaction, reactionOf, withMessages } from './reaction.js';
+import {
+  andThen,
+  type ProposalReason,
+  type Reaction,
+  reactionOf,
+  withMessages,
+} from './reaction.js';
 import {
   atSlot,
   type Leading,

@@ -1,7 +1,5 @@
-import type { Ballot } from './ballot.js';
-import type { Cluster } from './cluster.js';
-import type { Command, SlotValue } from './command.js';
-import { EMPTY_MACHINE, type Machine } from './machine.js';
+import type { Ballot, Cluster } from './cluster.js';
+import { type Command, EMPTY_MACHINE, type Machine, type SlotValue } from './command.js';
 import type { Slots, Vote } from './message.js';
 
 /** Items for some slots, in the order of the slots. */

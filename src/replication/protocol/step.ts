@@ -1,6 +1,5 @@
 import { accept, promise } from './acceptor.js';
-import type { Ballot } from './ballot.js';
-import type { Cluster } from './cluster.js';
+import type { Ballot, Cluster } from './cluster.js';
 import type { Command, SlotValue } from './command.js';
 import { learn } from './learner.js';
 import type { PaxosMessage } from './message.js';

@@ -1,4 +1,5 @@
 import { Random } from '../../random.js';
+import type { Work } from '../../work.js';
 import type { Cluster } from '../protocol/cluster.js';
 import { commandsOf } from '../protocol/command.js';
 import { newServer, type Server } from '../protocol/server.js';
@@ -126,4 +127,43 @@ class LeaderContest {
   #next(): PlannedAction | undefined {
     return this.#due.shift();
   }
+}
+
+/** All contests of one way to try again. */
+export interface Contests {
+  readonly backOff: BackOff;
+  readonly contests: readonly Contest[];
+}
+
+export interface ContestsOptions {
+  /** How many contests there are of each way to try again. */
+  readonly trials: number;
+  /** In message delays: a contest without a decision ends then. */
+  readonly horizon: number;
+  readonly seed: number;
+}
+
+/** Holds the same contests under every way to try again. Yields how many were held. */
+export function* holdContests(
+  cluster: Cluster,
+  { trials, horizon, seed }: ContestsOptions,
+): Work<readonly Contests[]> {
+  const all: Contests[] = [];
+  for (const backOff of BACK_OFFS) {
+    const contests: Contest[] = [];
+    for (let i = 0; i < trials; i++) {
+      contests.push(contest({ cluster, backOff, seed: seed + i, horizon }));
+      yield all.length * trials + contests.length;
+    }
+    all.push({ backOff, contests });
+  }
+  return all;
+}
+
+/** The share of contests that were decided by a time. */
+export function decidedBy(contests: readonly Contest[], time: number): number {
+  return (
+    contests.filter(({ decided }) => decided !== undefined && decided <= time).length /
+    contests.length
+  );
 }

@@ -1,6 +1,5 @@
 import type { Work } from '../../work.js';
-import type { Ballot } from '../protocol/ballot.js';
-import type { Cluster } from '../protocol/cluster.js';
+import type { Ballot, Cluster } from '../protocol/cluster.js';
 import { commandsOf } from '../protocol/command.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import { newServer, type Server } from '../protocol/server.js';

@@ -2,7 +2,6 @@ import { scaleProgress, type Work } from '../../work.js';
 import type { Instance } from '../protocol/instance.js';
 import { lastSlot, type Server } from '../protocol/server.js';
 import type { Action } from '../protocol/step.js';
-import { onCycle } from './cycle.js';
 import { type ExploreOptions, visit } from './explore.js';
 import type { StateGraph } from './state-graph.js';
 
@@ -86,4 +85,43 @@ function isDone(servers: readonly Server[], instance: Instance): boolean {
   const last = lastSlot(leader?.chosen ?? []);
   const isIdle = leader?.leading?.phase === 2 && leader.leading.proposals.length === 0;
   return isIdle && last > 0 && servers.every(({ machine }) => machine.executed === last);
+}
+
+/** A graph on the numbers from 0 up to, but not including, `size`; only those `inside` count. */
+export interface Digraph {
+  readonly size: number;
+  readonly inside: (node: number) => boolean;
+  readonly after: (node: number) => readonly number[];
+}
+
+/**
+ * A node on a cycle, or behind one; undefined where there is no cycle. Nodes are taken away to
+ * which no arrow leads any more; what is left is it.
+ */
+export function* onCycle(graph: Digraph): Work<number | undefined> {
+  const arriving = yield* countArrows(graph);
+  const free = [...arriving.keys()].filter((node) => arriving[node] === 0);
+  for (let taken = 1; free.length > 0; taken++) {
+    if (taken % STRETCH === 0) yield 0.5 + (0.5 * taken) / graph.size;
+    for (const next of targets(graph, free.pop()!)) {
+      arriving[next]!--;
+      if (arriving[next] === 0) free.push(next);
+    }
+  }
+  const left = arriving.findIndex((count) => count > 0);
+  return left < 0 ? undefined : left;
+}
+
+/** How many arrows lead to each node. */
+function* countArrows(graph: Digraph): Work<Int32Array> {
+  const arriving = new Int32Array(graph.size);
+  for (let node = 0; node < graph.size; node++) {
+    if (node % STRETCH === 0) yield (0.5 * node) / graph.size;
+    for (const next of targets(graph, node)) arriving[next]!++;
+  }
+  return arriving;
+}
+
+function targets({ inside, after }: Digraph, node: number): readonly number[] {
+  return inside(node) ? after(node).filter(inside) : [];
 }

@@ -6,16 +6,17 @@ import type { Path } from '../../kernel/model/model.js';
 import { grouped } from '../../words/grouped.js';
 import { quote } from '../../words/quote.js';
 import { range } from '../../words/range.js';
-import { type Ballot, ownerOf } from '../protocol/ballot.js';
-import type { Cluster } from '../protocol/cluster.js';
+import { type Ballot, type Cluster, ownerOf } from '../protocol/cluster.js';
 import {
   type Command,
+  EMPTY_MACHINE,
+  execute,
   formatValue,
+  type Machine,
   parseValue,
   type SlotValue,
   shortValue,
 } from '../protocol/command.js';
-import { EMPTY_MACHINE, execute, type Machine } from '../protocol/machine.js';
 import type { BreakableRule } from '../protocol/rule.js';
 import { atSlot, newServer, type Server } from '../protocol/server.js';
 import { MOST_EVENTS } from './play-story.js';

@@ -1,5 +1,4 @@
-import type { Ballot } from '../protocol/ballot.js';
-import type { Cluster } from '../protocol/cluster.js';
+import type { Ballot, Cluster } from '../protocol/cluster.js';
 import type { Command, SlotValue } from '../protocol/command.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import type { Server } from '../protocol/server.js';

@@ -1,4 +1,4 @@
-import { type Ballot, ownerOf } from '../protocol/ballot.js';
+import { type Ballot, ownerOf } from '../protocol/cluster.js';
 
 /** A server in one slot: the highest ballot that it has promised, and its last vote. */
 export interface Acceptor {

@@ -3,9 +3,9 @@ import type { TextSource } from '../../input/input.js';
 import { LONGEST } from '../../input/lines.js';
 import { read, WholeReader } from '../../input/reader.js';
 import type { TraceHeader } from './event.js';
+import type { TraceSummary } from './judge.js';
 import type { HeaderResult, ReadTrace, TraceReader, TraceSettings } from './reader.js';
 import type { TraceRecorder } from './recorder.js';
-import type { TraceSummary } from './summary.js';
 
 /**
  * The result of checking a trace. `summary` is about the events before the one that breaks a rule.

@@ -1,7 +1,4 @@
-import type { RaftEvent, RaftVoters, TermName } from './raft/event.js';
-import type { TraceValue } from './value.js';
-
-export type { ClientRequest, TraceValue } from './value.js';
+import { quote } from '../../words/quote.js';
 
 /** A ballot as a trace writes it: `7`, or `5.p1` for round 5 of server p1. */
 export type BallotName = string | number;
@@ -184,4 +181,65 @@ export interface TraceHeader extends TraceVoting {
   /** 1 where left out. */
   readonly firstSlot?: number;
   readonly mapping?: TraceMapping;
+}
+
+/** A term as a trace writes it: `7`, or `5.n1` where each term belongs to one server. */
+export type TermName = string | number;
+
+/** The servers that vote, or two such lists during joint consensus. */
+export type RaftVoters = readonly string[] | readonly (readonly string[])[];
+
+/**
+ * What a server of Raft does. Indexes count from 1. `currentTerm` is the term that the server is
+ * in; `lastIndex` and `lastTerm` are those of the request for a vote.
+ */
+export type RaftEvent = { readonly server: string } & (
+  | {
+      readonly event: 'vote';
+      readonly term: TermName;
+      readonly candidate: string;
+      readonly lastIndex?: number;
+      readonly lastTerm?: TermName;
+    }
+  | { readonly event: 'lead'; readonly term: TermName }
+  | {
+      readonly event: 'append';
+      readonly index: number;
+      readonly term: TermName;
+      readonly value?: TraceValue;
+      readonly voters?: RaftVoters;
+      readonly currentTerm?: TermName;
+    }
+  | { readonly event: 'remove'; readonly index: number; readonly currentTerm?: TermName }
+  | { readonly event: 'commit'; readonly index: number }
+  | { readonly event: 'execute'; readonly index: number; readonly value?: TraceValue }
+  | { readonly event: 'crash' }
+  | { readonly event: 'recover'; readonly executed?: number }
+  | { readonly event: 'snapshot'; readonly index: number }
+  | { readonly event: 'install'; readonly index: number; readonly term?: TermName }
+  | { readonly event: 'reconfigure'; readonly voters: RaftVoters }
+);
+
+export type RaftEventOf<Kind> = Extract<RaftEvent, { readonly event: Kind }>;
+
+/** A request of a client. Client and sequence number identify it. */
+export interface ClientRequest {
+  readonly client: string;
+  readonly sequence: number;
+  readonly command: string;
+}
+
+/** The value of a slot: a command, a request of a client, or a no-op (null). */
+export type TraceValue = string | null | ClientRequest;
+
+export function sameTraceValue(a: TraceValue, b: TraceValue): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  return a.client === b.client && a.sequence === b.sequence && a.command === b.command;
+}
+
+export function showValue(value: TraceValue): string {
+  if (value === null) return 'a no-op';
+  if (typeof value === 'string') return quote(value);
+  return `${quote(value.command)} (request ${value.sequence} of ${quote(value.client)})`;
 }

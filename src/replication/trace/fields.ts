@@ -1,4 +1,4 @@
-import type { ClientRequest } from './value.js';
+import type { ClientRequest } from './event.js';
 
 /** A field of an event: its JSON Schema, and the same as a function, which is much faster. */
 export interface Field {

@@ -1,5 +1,5 @@
 import { grouped } from '../../words/grouped.js';
-import type { LogRecord } from './record.js';
+import type { LogRecord } from './record-cutter.js';
 import { fault, type TraceFault, unknownServer } from './rule.js';
 
 /** An event, and where the log tells it. */

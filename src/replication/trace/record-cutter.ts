@@ -4,11 +4,30 @@ import { LONGEST, tooLong } from '../../input/lines.js';
 import { locateJson } from '../../input/located.js';
 import { parseQuickly } from '../../input/quick-json.js';
 import { bytesOf, readableText } from '../../input/utf8.js';
+import type { Path } from '../../kernel/model/model.js';
 import { type CleanLine, cleanLine } from '../../run/format/clean-line.js';
 import type { TraceMapping } from './event.js';
-import { ObjectScanner } from './json-scanner.js';
 import type { PassedLines } from './passed-lines.js';
-import type { LogRecord } from './record.js';
+
+/** An object of JSON in a log, or a line of text that an expression matches. */
+export interface LogRecord {
+  readonly value: object;
+  readonly line: number;
+  readonly column: number;
+  readonly text: string;
+  /** The expression whose groups are the fields of `value`. */
+  readonly parser: RegExp | undefined;
+}
+
+/** Where a field of a record stands. Few places are ever needed, so the text is parsed again. */
+export function placeIn({ line, column, text, parser }: LogRecord, path: Path): Position {
+  if (parser !== undefined) {
+    const group = new RegExp(parser, 'd').exec(text)?.indices?.groups?.[String(path[0])];
+    return { line, column: column + (group?.[0] ?? 0) };
+  }
+  const json = locateJson(bytesOf(text), { line, column });
+  return json.kind === 'value' ? json.at(path) : { line, column };
+}
 
 /** An object whose end has not come. Once it `isCut`, only plain text may follow. */
 interface OpenObject {
@@ -178,4 +197,47 @@ function notJson({ text, at }: Pick<OpenObject, 'text' | 'at'>): Invalid {
   return json.kind === 'invalid'
     ? json
     : invalid('format.syntax', at, 'expected an object of JSON');
+}
+
+const [QUOTE, BACKSLASH, OPEN, CLOSE] = [0x22, 0x5c, 0x7b, 0x7d];
+
+/** Numbers, `true`, `false`, `null` and punctuation have only these characters. */
+const OUTSIDE_OF_STRINGS = '":,}[]0123456789+-.Eaeflnrstu';
+
+/** Finds where an object of JSON ends, line by line. It does not check the object. */
+class ObjectScanner {
+  #depth = 0;
+  /** The last sign outside of strings. An object cannot begin right after a value. */
+  #last = ':';
+
+  /**
+   * The offset after the object. Otherwise `open`: it goes on in the next line; `cut`: the line
+   * ends inside a string; `damaged`: this is not JSON.
+   */
+  scan(text: string, from: number): number | 'open' | 'cut' | 'damaged' {
+    for (let i = from; i < text.length; i++) {
+      const code = text.charCodeAt(i);
+      if (!this.#mayCome(text[i]!)) return 'damaged';
+      if (code === QUOTE) i = closingQuote(text, i);
+      else if (code === OPEN) this.#depth++;
+      else if (code === CLOSE) this.#depth--;
+      if (i >= text.length) return 'cut';
+      if (this.#depth === 0) return i + 1;
+    }
+    return 'open';
+  }
+
+  #mayCome(sign: string): boolean {
+    if (sign === ' ' || sign === '\t') return true;
+    const isAllowed = sign === '{' ? ':[,'.includes(this.#last) : OUTSIDE_OF_STRINGS.includes(sign);
+    this.#last = sign;
+    return isAllowed;
+  }
+}
+
+function closingQuote(text: string, opening: number): number {
+  let i = opening + 1;
+  while (i < text.length && text.charCodeAt(i) !== QUOTE)
+    i += text.charCodeAt(i) === BACKSLASH ? 2 : 1;
+  return i;
 }

@@ -1,8 +1,7 @@
 import type { Cluster } from '../protocol/cluster.js';
 import { formatValue, type SlotValue } from '../protocol/command.js';
-import type { PaxosEvent } from '../protocol/event.js';
 import { isAsked, type Vote } from '../protocol/message.js';
-
+import type { PaxosEvent } from '../protocol/reaction.js';
 import { type PerSlot, withSlot } from '../protocol/server.js';
 import type { TraceEvent, TraceHeader, TraceValue } from './event.js';
 

@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { slotFrames } from '../../../src/draw/slots/slot-figure.js';
 import { render } from '../../../src/present/pictures/render.js';
-import { loggedSlots } from '../../../src/present/replication/logged-slots.js';
 import {
   changingSteps,
   PAXOS_WORDS,
@@ -11,9 +10,13 @@ import {
   type SlotStep,
   slotTables,
 } from '../../../src/present/replication/slot-grid.js';
-import { slotState } from '../../../src/present/replication/slot-state.js';
-import { slotsByEvent, standingWords } from '../../../src/present/replication/story-slots.js';
+import {
+  slotState,
+  slotsByEvent,
+  standingWords,
+} from '../../../src/present/replication/story-slots.js';
 import { slotsByStage } from '../../../src/present/replication/story-stages.js';
+import { loggedSlots } from '../../../src/present/replication/trace-slots.js';
 import { Random } from '../../../src/random.js';
 import { commandsOf } from '../../../src/replication/protocol/command.js';
 import { newServer, type Server } from '../../../src/replication/protocol/server.js';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
-import { onCycle } from '../../../src/replication/search/cycle.js';
+import { onCycle } from '../../../src/replication/search/stable-leader.js';
 import { runToEnd } from '../../../src/work.js';
 import { law } from '../../law.js';
 

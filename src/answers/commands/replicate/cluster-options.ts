@@ -1,6 +1,7 @@
-import { Option } from '@commander-js/extra-typings';
+import { type Command, Option } from '@commander-js/extra-typings';
+import { type Instance, usualInstance } from '../../../replication/protocol/instance.js';
 import { BREAKABLE_RULES, type BreakableRule } from '../../../replication/protocol/rule.js';
-import { numberBetween } from '../../options/number.js';
+import { numberBetween, wholeNumber } from '../../options/number.js';
 import { usageError } from '../../refusal.js';
 
 export function serversOption(least: number, most: number) {
@@ -31,4 +32,60 @@ export function breakOption() {
 /** Throws Refusal where more servers may lead than there are. */
 export function assertLeaders(leaders: number, servers: number): void {
   if (leaders > servers) throw usageError(`${leaders} of ${servers} servers cannot lead`);
+}
+
+const MAX_SERVERS = 7;
+
+/** A subcommand that visits all states of a small instance. */
+export function instanceCommand(replicate: Command, name: string) {
+  return replicate
+    .command(name)
+    .addOption(breakOption())
+    .addOption(serversOption(1, MAX_SERVERS))
+    .addOption(leadersOption(1, MAX_SERVERS))
+    .option('--slots <count>', 'propose nothing beyond this slot', numberBetween(1, 99))
+    .option('--ballots <count>', 'nobody tries to lead with a higher ballot', numberBetween(1, 99))
+    .option('--crashes <count>', 'how many crashes there are at most', wholeNumber)
+    .option(
+      '--commands <count>',
+      'how many commands each leader has to propose (default: as many as slots)',
+      numberBetween(1, 99),
+    )
+    .addOption(fillOption())
+    .option('--limit <states>', 'stop after this many states', wholeNumber, 50_000_000)
+    .option(
+      '--no-symmetry',
+      'also count a state where only servers that never lead have changed places',
+    )
+    .addHelpText(
+      'after',
+      '\nDefaults: 3 servers, 2 of them may lead, 2 slots, 2 ballots, 1 crash; with --break,\n' +
+        'the smallest instance in which the error shows.',
+    );
+}
+
+interface InstanceOptions {
+  readonly break?: BreakableRule | undefined;
+  readonly servers?: number | undefined;
+  readonly leaders?: number | undefined;
+  readonly slots?: number | undefined;
+  readonly ballots?: number | undefined;
+  readonly crashes?: number | undefined;
+  readonly commands?: number | undefined;
+  readonly fill?: 'no-op' | 'commands' | undefined;
+}
+
+/** The usual instance, changed as the options say. Throws Refusal. */
+export function instanceOf(options: InstanceOptions): Instance {
+  const { cluster, ...usual } = usualInstance(options.break);
+  const { servers = cluster.servers, slots = cluster.slots, fill = cluster.fill } = options;
+  const { leaders = Math.min(cluster.leaders, servers) } = options;
+  const { ballots = usual.ballots, crashes = usual.crashes } = options;
+  assertLeaders(leaders, servers);
+  return {
+    cluster: { ...cluster, servers, leaders, slots, fill },
+    ballots,
+    crashes,
+    commands: options.commands ?? options.slots ?? usual.commands,
+  };
 }

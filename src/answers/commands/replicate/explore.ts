@@ -10,7 +10,7 @@ import {
 import { explorationFinding } from '../../../present/replication/findings.js';
 import { violationWords } from '../../../present/replication/words.js';
 import { startOf } from '../../../replication/protocol/instance.js';
-import { replay } from '../../../replication/protocol/replay.js';
+import { replay } from '../../../replication/protocol/run-recorder.js';
 import { type Exploration, explore } from '../../../replication/search/explore.js';
 import { storyOf } from '../../../replication/story/story-of.js';
 import { formatTrace, traceOf } from '../../../replication/trace/trace-of.js';
@@ -22,7 +22,7 @@ import { perform } from '../../perform.js';
 import type { Declare } from '../../question.js';
 import { usageError } from '../../refusal.js';
 import { reporterOption } from '../../reporters/report.js';
-import { instanceCommand, instanceOf } from './instance-command.js';
+import { instanceCommand, instanceOf } from './cluster-options.js';
 
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS, 'story', 'trace'] as const;
 

@@ -1,11 +1,11 @@
+import { livenessText } from '../../../present/replication/exploration.js';
 import { livenessFinding } from '../../../present/replication/findings.js';
-import { livenessText } from '../../../present/replication/liveness.js';
 import { stableLeader } from '../../../replication/search/stable-leader.js';
 import { formatOption, outputOption } from '../../options/output.js';
 import { perform } from '../../perform.js';
 import type { Declare } from '../../question.js';
 import { reporterOption } from '../../reporters/report.js';
-import { instanceCommand, instanceOf } from './instance-command.js';
+import { instanceCommand, instanceOf } from './cluster-options.js';
 
 const FORMATS = ['text', 'json'] as const;
 

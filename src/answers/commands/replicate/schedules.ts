@@ -1,6 +1,6 @@
 import { schedulesFinding } from '../../../present/replication/findings.js';
 import { schedulesText } from '../../../present/replication/schedules.js';
-import { runSchedules } from '../../../replication/search/schedules.js';
+import { runSchedules } from '../../../replication/search/schedule.js';
 import { formatTrace, traceOf } from '../../../replication/trace/trace-of.js';
 import { numberBetween, wholeNumber } from '../../options/number.js';
 import { formatOption, outputOption } from '../../options/output.js';

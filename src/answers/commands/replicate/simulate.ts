@@ -1,8 +1,6 @@
 import { svg } from '../../../draw/svg.js';
-import { contestsText } from '../../../present/replication/contests.js';
-import { contestPlot } from '../../../present/replication/plot.js';
-import { BACK_OFFS } from '../../../replication/search/backoff.js';
-import { holdContests } from '../../../replication/search/contests.js';
+import { contestPlot, contestsText } from '../../../present/replication/contests.js';
+import { BACK_OFFS, holdContests } from '../../../replication/search/backoff.js';
 import { numberBetween, wholeNumber } from '../../options/number.js';
 import { formatOption, outputOption } from '../../options/output.js';
 import { themeOption } from '../../options/picture.js';

@@ -7,10 +7,15 @@ import type {
   TraceHeader,
 } from '../event.js';
 import { votersFault } from '../header-fault.js';
+import type { TraceSummary } from '../judge.js';
 import { fault, type TraceFault, unknownServer } from '../rule.js';
-import type { TraceSummary } from '../summary.js';
-import { checkExecute, checkInstall, checkSnapshot, checkTruncate } from './execution.js';
-import { checkChosen } from './learning.js';
+import {
+  checkChosen,
+  checkExecute,
+  checkInstall,
+  checkSnapshot,
+  checkTruncate,
+} from './execution.js';
 import { checkPrepare, checkPromise, mayKnow } from './phase-one.js';
 import { checkAccept, checkPropose } from './phase-two.js';
 import { votersOf } from './quorum.js';

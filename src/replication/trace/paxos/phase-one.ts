@@ -1,6 +1,12 @@
-import type { PrepareEvent, PromiseEvent, ReportedProposal, SlotRange } from '../event.js';
+import {
+  type PrepareEvent,
+  type PromiseEvent,
+  type ReportedProposal,
+  type SlotRange,
+  sameTraceValue,
+  showValue,
+} from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
-import { sameTraceValue, showValue } from '../value.js';
 import type { BallotRecord } from './ballot.js';
 import { beyond, Coverage, openFrom } from './range.js';
 import type { ServerRecord } from './server.js';

@@ -1,8 +1,13 @@
 import type { Path } from '../../../kernel/model/model.js';
 import { plural } from '../../../words/count.js';
-import type { AcceptEvent, ProposeEvent, TraceValue } from '../event.js';
+import {
+  type AcceptEvent,
+  type ProposeEvent,
+  sameTraceValue,
+  showValue,
+  type TraceValue,
+} from '../event.js';
 import { early, fault, type TraceFault, unknownServer } from '../rule.js';
-import { sameTraceValue, showValue } from '../value.js';
 import type { BallotRecord } from './ballot.js';
 import { claimBallot, wrongRole } from './phase-one.js';
 import { quorumWords } from './quorum.js';

@@ -1,14 +1,15 @@
 import { actsWhileDown, checkCrash } from '../crash.js';
-import type { TraceHeader } from '../event.js';
+import type { RaftEvent, RaftVoters, TermName, TraceHeader } from '../event.js';
+import { IF_MERGED, type TraceJudge, type TraceSummary, UNCHECKED_IF_MERGED } from '../judge.js';
+import { asWritten, ByServer, type CheckEvent } from '../order.js';
 import { type TraceFault, unknownServer } from '../rule.js';
-import type { TraceSummary } from '../summary.js';
 import { checkCommit } from './commitment.js';
 import { checkLead, checkVote } from './election.js';
 import type { RaftTerm } from './entry.js';
-import type { RaftEvent, RaftVoters, TermName } from './event.js';
 import { checkExecute, checkInstall, checkRecover, checkSnapshot } from './execution.js';
 import type { RaftHistory } from './history.js';
 import { checkReconfigure } from './membership.js';
+import { RAFT_RULES } from './reasons.js';
 import type { RaftServer } from './server.js';
 import { ownerOf, RaftState } from './state.js';
 import { checkAppend, checkRemove } from './storage.js';
@@ -106,4 +107,25 @@ function unknownName({ servers }: RaftState, event: Naming): TraceFault | undefi
     at('currentTerm', ownerOf(event.currentTerm)) ??
     at('voters', voter)
   );
+}
+
+/** Judges a log of Raft, in our events or in those of etcd. */
+export function raftJudge<Event extends { readonly server: string }>(
+  { order, servers, without = [] }: TraceHeader,
+  checker: { readonly push: CheckEvent<Event>; readonly summary: TraceSummary },
+): TraceJudge<Event> {
+  const check: CheckEvent<Event> = (event, line) => checker.push(event, line);
+  return {
+    checker,
+    order: order ? new ByServer(servers, check) : asWritten(check),
+    unchecked: [
+      ...(order ? [UNCHECKED_IF_MERGED] : []),
+      ...(without.includes('vote') ? ['Not checked without "vote": how leaders are elected.'] : []),
+      ...(without.includes('append')
+        ? ['Not checked without "append": what servers store and commit, and gaps in executions.']
+        : []),
+    ],
+    hint: ({ code, isEarly }) =>
+      RAFT_RULES[code as keyof typeof RAFT_RULES] + (isEarly && !order ? IF_MERGED : ''),
+  };
 }

@@ -1,7 +1,7 @@
 import { list } from '../../../words/list.js';
+import type { RaftEventOf } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
 import { isOlder, type RaftTerm, showEntry } from './entry.js';
-import type { RaftEventOf } from './event.js';
 import { inLine, type RaftServer } from './server.js';
 import { ownerOf, type RaftState } from './state.js';
 import { setWithoutMajority } from './voters.js';

@@ -1,6 +1,5 @@
 import { bisect } from '../bisect.js';
-import type { TraceValue } from '../value.js';
-import type { TermName } from './event.js';
+import type { TermName, TraceValue } from '../event.js';
 import type { VoterSets } from './voters.js';
 
 /** A term. Terms are ordered by number, then by the place of their owner in the header. */

@@ -1,7 +1,6 @@
+import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
-import { sameTraceValue, showValue } from '../value.js';
 import { checkCommit } from './commitment.js';
-import type { RaftEventOf } from './event.js';
 import { inLine, type RaftServer } from './server.js';
 import type { RaftState } from './state.js';
 

@@ -1,4 +1,4 @@
-import type { RaftEvent } from './event.js';
+import type { RaftEvent } from '../event.js';
 import type { RaftServer } from './server.js';
 import type { RaftState } from './state.js';
 

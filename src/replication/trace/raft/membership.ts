@@ -1,6 +1,6 @@
+import type { RaftEventOf } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
 import { countCopies } from './commitment.js';
-import type { RaftEventOf } from './event.js';
 import type { RaftServer } from './server.js';
 import type { RaftState } from './state.js';
 import { alwaysMeet, showVoters, type VoterSets, voterSets } from './voters.js';

@@ -1,5 +1,5 @@
+import type { RaftEvent } from '../event.js';
 import { ballot, eventShapes, type Field, name, object, value, whole } from '../fields.js';
-import type { RaftEvent } from './event.js';
 
 const term: Field = {
   ...ballot,

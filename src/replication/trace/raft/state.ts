@@ -1,8 +1,6 @@
 import { bisect } from '../bisect.js';
-import type { TraceHeader } from '../event.js';
-import type { TraceValue } from '../value.js';
+import type { TermName, TraceHeader, TraceValue } from '../event.js';
 import { RaftEntry, RaftTerm, type ToldValue } from './entry.js';
-import type { TermName } from './event.js';
 import { RaftServer } from './server.js';
 import { type VoterSets, voterSets } from './voters.js';
 

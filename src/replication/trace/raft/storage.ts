@@ -1,9 +1,8 @@
+import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
-import { sameTraceValue, showValue } from '../value.js';
 import { countCopies } from './commitment.js';
 import { termDecreases } from './election.js';
 import { RaftEntry, type RaftTerm, showEntry } from './entry.js';
-import type { RaftEventOf } from './event.js';
 import { unsafeChange } from './membership.js';
 import { inLine, type RaftServer } from './server.js';
 import type { RaftState } from './state.js';

@@ -1,5 +1,5 @@
 import { list } from '../../../words/list.js';
-import type { RaftVoters } from './event.js';
+import type { RaftVoters } from '../event.js';
 
 /** One set of voters, or two during joint consensus. A quorum is a majority of each. */
 export type VoterSets = readonly (readonly string[])[];

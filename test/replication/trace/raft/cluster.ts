@@ -1,6 +1,5 @@
 import { Random } from '../../../../src/random.js';
-import type { TraceHeader } from '../../../../src/replication/trace/event.js';
-import type { RaftEvent } from '../../../../src/replication/trace/raft/event.js';
+import type { RaftEvent, TraceHeader } from '../../../../src/replication/trace/event.js';
 
 /** Mistakes of an implementation, each with the rule that it breaks most directly. */
 export const BUGS = {
