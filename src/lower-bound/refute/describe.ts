@@ -11,6 +11,9 @@ export class ThrownByAlgorithm extends Error {
   }
 }
 
+/** A function of the algorithm is asynchronous. */
+export class GivesPromise extends ThrownByAlgorithm {}
+
 /** How much is shown of a value with many parts: levels, and elements of a list. */
 const [BRIEF, FULL] = [
   { depth: 1, maxArrayLength: 5 },

@@ -1,5 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { Outcome } from './outcome.js';
+import { describeDecision } from './outcome.js';
 
 /**
  * One call of a function of the algorithm: for which process, in which round (0: `init`, or
@@ -26,6 +28,17 @@ export type AlgorithmFault = { readonly coin?: number } & (
   | MisbehaviourFault
   | StoppedFault
 );
+
+/** The algorithm does not play by the rules, so that nothing can be said about it. */
+export interface Unjudged {
+  readonly kind: 'faulty';
+  readonly fault: AlgorithmFault;
+}
+
+/** The same fault, with the coin that led to it. */
+export function faultWithCoin(unjudged: Unjudged, coin: number | undefined): Unjudged {
+  return coin === undefined ? unjudged : { ...unjudged, fault: { coin, ...unjudged.fault } };
+}
 
 /** A property of its own that it does not have (`known` are those that it has), or that fails. */
 type PropertyFault = { readonly code: 'algorithm.property'; readonly name: string } & (
@@ -70,6 +83,26 @@ export interface NotDeterministicFault {
   readonly other: Execution;
   readonly process: number;
   readonly decisions: readonly [string, string];
+}
+
+/** The fault if one of these processes, which see the same in both runs, decides differently. */
+export function nondeterminism(
+  one: Outcome,
+  other: Outcome,
+  processes = [...one.decisions.keys()],
+): NotDeterministicFault | undefined {
+  for (const process of processes) {
+    const [a, b] = [one.decisions[process], other.decisions[process]];
+    if (a?.value !== b?.value || a?.round !== b?.round)
+      return {
+        code: 'algorithm.not-deterministic',
+        execution: one.execution,
+        other: other.execution,
+        process,
+        decisions: [describeDecision(a), describeDecision(b)],
+      };
+  }
+  return undefined;
 }
 
 /**

@@ -2,8 +2,7 @@ import { types } from 'node:util';
 import type { Algorithm } from './algorithm.js';
 import type { AlgorithmCheck } from './check.js';
 import { NO_COIN, takesCoin } from './coin.js';
-import { describe, ThrownByAlgorithm } from './describe.js';
-import type { AlgorithmFault } from './fault.js';
+import { describe, GivesPromise, ThrownByAlgorithm } from './describe.js';
 import { safeSnippet } from './safe-snippet.js';
 import { framesAbove } from './stack.js';
 
@@ -42,9 +41,6 @@ export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck
   return its;
 }
 
-/** What a function that gives a promise is said to throw. */
-export const PROMISE = 'a promise instead of an answer';
-
 /**
  * A round does not wait for promises. A promise would pass for a state, and an algorithm that may
  * be right for one that never decides.
@@ -63,13 +59,6 @@ function guard<Arguments extends unknown[], Result>(
     if (typeof answer !== 'object' || !types.isPromise(answer)) return answer;
     // The promise is not awaited, so its rejection would end the process.
     answer.catch(() => undefined);
-    throw new ThrownByAlgorithm(PROMISE);
+    throw new GivesPromise('a promise instead of an answer');
   };
-}
-
-/** The simulator hears only that a function throws; here it is said that it gives a promise. */
-export function faultOfGuarded(fault: AlgorithmFault): AlgorithmFault {
-  if (fault.code !== 'algorithm.threw' || fault.error !== PROMISE) return fault;
-  const { execution, call } = fault;
-  return { code: 'algorithm.async', execution, call };
 }

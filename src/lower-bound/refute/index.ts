@@ -24,9 +24,10 @@ export type {
   MisbehaviourFault,
   NotDeterministicFault,
   StoppedFault,
+  Unjudged,
 } from './fault.js';
 export { refuteIsolated, replayIsolated } from './isolate.js';
-export type { NoModel, Setting, Unjudged } from './judged-model.js';
+export type { NoModel, Setting } from './judged-model.js';
 export type { Limits } from './limits.js';
 export { type Loaded, loadAlgorithm } from './load.js';
 export type { Decision, Outcome } from './outcome.js';

@@ -8,21 +8,14 @@ import {
 } from '../../kernel/model/model.js';
 import { normalizeModel } from '../chain/variant.js';
 import type { Algorithm } from './algorithm.js';
-import { describe } from './describe.js';
-import type { AlgorithmFault } from './fault.js';
-import { PROMISE } from './guarded.js';
+import { describe, GivesPromise } from './describe.js';
+import type { AlgorithmFault, Unjudged } from './fault.js';
 import { safeSnippet } from './safe-snippet.js';
 
 /** n, f or the rounds are out of range. */
 export interface NoModel {
   readonly kind: 'no-model';
   readonly fault: ModelFault;
-}
-
-/** The algorithm does not play by the rules, so that nothing can be said about it. */
-export interface Unjudged {
-  readonly kind: 'faulty';
-  readonly fault: AlgorithmFault;
 }
 
 /** What an algorithm is judged in; it is told `n` and `f` alone. */
@@ -81,15 +74,8 @@ function ownRounds(algorithm: Algorithm, n: number, f: number): number | Algorit
       ? found
       : { code: 'algorithm.rounds', found: describe(found) };
   } catch (error) {
-    const thrown = describe(error);
-    return {
-      code: 'algorithm.rounds',
-      found: thrown === PROMISE ? thrown : `an exception: ${thrown}`,
-    };
+    const found =
+      error instanceof GivesPromise ? error.message : `an exception: ${describe(error)}`;
+    return { code: 'algorithm.rounds', found };
   }
-}
-
-/** The same fault, with the coin that led to it. */
-export function faultWithCoin(unjudged: Unjudged, coin: number | undefined): Unjudged {
-  return coin === undefined ? unjudged : { ...unjudged, fault: { coin, ...unjudged.fault } };
 }

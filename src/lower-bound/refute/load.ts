@@ -5,16 +5,14 @@ import type { Algorithm } from './algorithm.js';
 import { bundled } from './bundled.js';
 import { chooseAlgorithm } from './choose-algorithm.js';
 import { describe } from './describe.js';
-import type { AlgorithmFault } from './fault.js';
+import type { AlgorithmFault, Unjudged } from './fault.js';
 import { guarded } from './guarded.js';
 import { importModule, isFile, type Translations } from './import-module.js';
 import { readReference, sourceOf } from './reference.js';
 import { safeSnippet } from './safe-snippet.js';
 
 /** An algorithm, or why there is none. */
-export type Loaded =
-  | { readonly kind: 'loaded'; readonly algorithm: Algorithm }
-  | { readonly kind: 'faulty'; readonly fault: AlgorithmFault };
+export type Loaded = { readonly kind: 'loaded'; readonly algorithm: Algorithm } | Unjudged;
 
 /**
  * Loads what `reference` names: a bundled algorithm (`floodset`), a JavaScript or TypeScript file

@@ -4,7 +4,7 @@ import type { Work } from '../../work.js';
 import type { MessageSlot } from '../failures/delivery.js';
 import { canonicalExecutions, countCanonical, hasCanonical } from './canonical.js';
 import { countExecutions, everyExecution } from './every-execution.js';
-import { NoAnswer } from './no-answer.js';
+import { outcomeOf } from './no-answer.js';
 import type { Outcome } from './outcome.js';
 import { correct } from './property.js';
 import { randomExecutions } from './random.js';
@@ -35,8 +35,7 @@ const [MOST_COUNTED, SAMPLE] = [20_000, 2000];
 /** @throws NoAnswer if the algorithm misbehaves */
 export function* overviewOf(simulator: Simulator): Work<ProvenOverview> {
   const { trial, sent } = runNotingSent(simulator, ordinaryExecution(simulator.model));
-  if (trial.kind === 'faulty') throw new NoAnswer(trial.fault);
-  const shown = { example: { execution: trial.execution, decisions: trial.decisions }, sent };
+  const shown = { example: outcomeOf(trial), sent };
   return simulator.algorithm.early
     ? { ...shown, decisionRounds: yield* countDecisions(simulator) }
     : shown;
@@ -60,9 +59,8 @@ function* countDecisions(simulator: Simulator): Work<DecisionRounds> {
   const byRound = new Array<number>(model.rounds + 1).fill(0);
   let executions = 0;
   for (const execution of isSample ? randomExecutions(model, 1) : all) {
-    const trial = simulator.observe(execution);
-    if (trial.kind === 'faulty') throw new NoAnswer(trial.fault);
-    const rounds = correct(trial).map((p) => trial.decisions[p]?.round ?? Number.NaN);
+    const outcome = outcomeOf(simulator.observe(execution));
+    const rounds = correct(outcome).map((p) => outcome.decisions[p]?.round ?? Number.NaN);
     const last = Math.max(...rounds);
     if (last >= 0) byRound[last]!++;
     yield ++executions;

@@ -1,8 +1,5 @@
-import type { Work } from '../../work.js';
 import type { Algorithm } from './algorithm.js';
-import { faultOfGuarded } from './guarded.js';
 import { checksOf, propertyOfCheck } from './invariant.js';
-import type { Unjudged } from './judged-model.js';
 import { answerOf, NoAnswer } from './no-answer.js';
 import {
   CONSENSUS,
@@ -33,23 +30,6 @@ export interface NamedProblem {
 export function named({ properties, agreement, validity }: Problem): NamedProblem {
   const names = properties.map((it) => (typeof it === 'string' ? it : it.name));
   return { properties: names, agreement, validity };
-}
-
-export { NoAnswer };
-
-/** What a judge says of an algorithm; or why it cannot be judged, also where the judge throws. */
-export function* answered<T extends { readonly kind: string }>(judge: Work<T>): Work<T | Unjudged> {
-  try {
-    const answer = yield* judge;
-    return isUnjudged(answer) ? { ...answer, fault: faultOfGuarded(answer.fault) } : answer;
-  } catch (error) {
-    if (error instanceof NoAnswer) return { kind: 'faulty', fault: error.fault };
-    throw error;
-  }
-}
-
-function isUnjudged(answer: { readonly kind: string }): answer is Unjudged {
-  return answer.kind === 'faulty';
 }
 
 /**

@@ -3,14 +3,14 @@ import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
 import { count } from '../../words/count.js';
-import { LimitReached } from '../../work.js';
+import { LimitReached, runToEnd } from '../../work.js';
 import { provableRounds } from '../chain/provable.js';
 import { textbook } from '../chain/textbook.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import { notProvable } from '../set-agreement/provable.js';
 import { subdivision } from '../set-agreement/subdivision.js';
 import { CONSENSUS, type Problem } from './property.js';
-import { search } from './search.js';
+import { searching } from './search.js';
 import type { Simulator } from './simulator.js';
 import { type FailurePoint, tippingPoint } from './tipping.js';
 
@@ -23,6 +23,7 @@ export interface NotByProof {
 /**
  * Runs an algorithm where the proof of the lower bound says that it fails: along the chain, or for
  * k-set agreement in the simplices.
+ * @throws NoAnswer
  */
 export function refuteAlongProof(
   simulator: Simulator,
@@ -68,9 +69,8 @@ function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint 
     execution,
     ...processes.map((p) => withoutUnheard(execution, p, simulator.model)),
   ]);
-  const found = search(simulator, executions, problem, Number.POSITIVE_INFINITY);
-  if (found.kind === 'faulty') return found;
-  if (found.kind === 'found') return { kind: 'end', counterexample: found.counterexample };
+  const found = runToEnd(searching(simulator, executions, problem, Number.POSITIVE_INFINITY));
+  if (found.kind === 'found') return { counterexample: found.counterexample };
   if (problem.validity !== 'proposed')
     return {
       kind: 'too-slow',

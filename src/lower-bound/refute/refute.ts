@@ -6,10 +6,13 @@ import type { Reachability } from './check.js';
 import { COINS, checkedCoin, withCoin } from './coin.js';
 import { simplestFault, throwingExecution } from './exception.js';
 import { judgeAll } from './exhaustive/judge-all.js';
+import type { Unjudged } from './fault.js';
+import { faultWithCoin } from './fault.js';
 import { guarded } from './guarded.js';
-import { faultWithCoin, modelOf, type Setting, type Unjudged } from './judged-model.js';
+import { modelOf, type Setting } from './judged-model.js';
+import { answered, NoAnswer, outcomeOf } from './no-answer.js';
 import { executionsIn, overviewOf } from './overview.js';
-import { answered, type Demands, named, problemFor } from './problem.js';
+import { type Demands, named, problemFor } from './problem.js';
 import { CONSENSUS, type Counterexample, type Problem } from './property.js';
 import { randomExecutions } from './random.js';
 import { reachAll, unreached, withCoinReached } from './reach.js';
@@ -98,11 +101,8 @@ export function* refuting(
     // What the proof finds in a moment must not wait for searches of hundreds of sizes.
     const isByProof = found.found.method === 'proof' && (request.method !== undefined || n > 4);
     const method = isByProof && { method: { kind: 'proof' } as const };
-    return refuting(
-      its,
-      { ...request, ...method, n, f, smallest: false, overview: false },
-      recorder,
-    );
+    const smaller = { ...request, ...method, n, f, smallest: false, overview: false };
+    return refuting(its, smaller, recorder);
   };
   return { ...found, ...(yield* smallestSize(model, judgeSmaller)) };
 }
@@ -110,8 +110,7 @@ export function* refuting(
 function* refuteWithTrials(simulator: Simulator, request: Request): Work<Refutation> {
   const inquiry = { simulator, problem: problemFor(simulator, request), request };
   const trials = trialsFor(inquiry);
-  if (trials && 'kind' in trials)
-    return trials.kind === 'faulty' ? trials : { ...trials, ...subjectOf(inquiry) };
+  if (trials && 'kind' in trials) return { ...trials, ...subjectOf(inquiry) };
   const found = yield* simulator.algorithm.usesCoin
     ? refuteWithCoins(inquiry)
     : refuteWithCoin(inquiry, undefined);
@@ -147,21 +146,20 @@ function unproven({ coverage, lastDecisions: _, ...judged }: Proven): NotFound {
   return { ...judged, kind: 'not-found', looked: coverage, isComplete: true };
 }
 
-type Searched = Judgement | TooSlow | Unjudged;
+/** The searches below throw NoAnswer if the algorithm misbehaves. */
+type Searched = Judgement | TooSlow;
 
 function* refuteWithCoin(
   { simulator, request }: Inquiry,
   coin: number | undefined,
-): Work<Searched> {
-  const { model, recorder } = simulator;
-  const algorithm = withCoin(simulator.algorithm, () => coin);
+): Work<Searched | Unjudged> {
+  const plain = simulator.of(withCoin(simulator.algorithm, () => coin));
   const found = yield* answered(
-    Simulator.withTables(algorithm, model, recorder, (it) =>
+    plain.withTables((it) =>
       refuteIn({ simulator: it, problem: problemFor(it, request), request }),
     ),
   );
   if (found.kind !== 'faulty') return found;
-  const plain = new Simulator(algorithm, model, recorder);
   return { ...found, fault: simplestFault(plain, found.fault, request.shrinkLimit ?? 1000) };
 }
 
@@ -188,7 +186,7 @@ function* refuteByMethod(inquiry: Inquiry): Work<Searched> {
   const { method } = inquiry.request;
   switch (method?.kind) {
     case undefined:
-      return yield* refuteFittingly(inquiry);
+      return yield* refuteWithBestMethod(inquiry);
     case 'proof':
       return refuteByProof(inquiry, method.samples);
     case 'exhaustive':
@@ -212,12 +210,11 @@ const MOST_STATES = 100_000;
 const DRAWN = 10_000;
 
 /** By the proof, or where that does not help, in all executions. */
-function* refuteFittingly(inquiry: Inquiry): Work<Searched> {
+function* refuteWithBestMethod(inquiry: Inquiry): Work<Searched> {
   const byProof =
     inquiry.request.properties === undefined ? refuteByProof(inquiry) : OTHER_PROPERTIES;
   if (byProof.kind !== 'too-slow') return byProof;
-  const searched = yield* refuteExhaustively(inquiry, MOST_STATES);
-  return searched.kind === 'faulty' ? searched : { ...searched, notByProof: byProof.because };
+  return { ...(yield* refuteExhaustively(inquiry, MOST_STATES)), notByProof: byProof.because };
 }
 
 const OTHER_PROPERTIES: NotByProof = {
@@ -226,58 +223,44 @@ const OTHER_PROPERTIES: NotByProof = {
 };
 
 /** The proof is about agreement, validity and termination, whatever else is asked. */
-function refuteByProof(asked: Inquiry, samples?: number): Refuted | TooSlow | Unjudged {
+function refuteByProof(asked: Inquiry, samples?: number): Refuted | TooSlow {
   const { model } = asked.simulator;
   const problem = { ...asked.problem, properties: CONSENSUS.properties };
   const inquiry = { ...asked, problem };
   const caught = refuteAlongProof(inquiry.simulator, problem);
-  if (caught.kind === 'too-slow') return { ...caught, ...subjectOf(inquiry) };
-  if (caught.kind === 'faulty') return caught;
-  const tipping = caught.kind === 'tipped' ? caught.tipping : undefined;
+  if ('because' in caught) return { ...caught, ...subjectOf(inquiry) };
+  const { tipping } = caught;
   const refuted = refutedIn(inquiry, { method: 'proof', tipping }, caught.counterexample);
-  if (samples === undefined || refuted.kind === 'faulty') return refuted;
+  if (samples === undefined) return refuted;
   const along = samplesAlong(inquiry.simulator, textbook(model), samples);
   return { ...refuted, found: { method: 'proof', tipping, samples: along } };
 }
 
-function* refuteExhaustively(inquiry: Inquiry, limit: number): Work<Judgement | Unjudged> {
+function* refuteExhaustively(inquiry: Inquiry, limit: number): Work<Judgement> {
   const all = yield* judgeAll(inquiry.simulator, inquiry.problem, limit);
-  if (all.kind === 'faulty')
-    return all.fault.code === 'algorithm.not-comparable'
-      ? ((yield* refuteUnmerged(inquiry, limit)) ?? all)
-      : all;
+  if (all.kind === 'faulty') return yield* refuteUnmerged(inquiry, limit, all);
   const { coverage } = all;
   const executions = executionsIn(inquiry.simulator.model);
   if (all.kind === 'found')
     return refutedIn(inquiry, { method: 'exhaustive', coverage, executions }, all.counterexample);
+  const judged = { ...judgedIn(inquiry), executions };
   return all.kind === 'limit'
-    ? { kind: 'not-found', ...judgedIn(inquiry), looked: coverage, executions }
-    : {
-        kind: 'proven',
-        ...judgedIn(inquiry),
-        coverage,
-        executions,
-        lastDecisions: all.lastDecisions,
-      };
+    ? { kind: 'not-found', ...judged, looked: coverage }
+    : { kind: 'proven', ...judged, coverage, lastDecisions: all.lastDecisions };
 }
 
 /** Where not all executions can be searched, an exception or a counterexample still says more. */
-function* refuteUnmerged(inquiry: Inquiry, limit: number): Work<Judgement | Unjudged | undefined> {
+function* refuteUnmerged(inquiry: Inquiry, limit: number, { fault }: Unjudged): Work<Judgement> {
   const throwing = yield* throwingExecution(inquiry.simulator, limit);
-  const trial = throwing && inquiry.simulator.observe(throwing);
-  if (trial?.kind === 'faulty') return trial;
+  if (throwing) outcomeOf(inquiry.simulator.observe(throwing));
   const drawn = yield* refuteAtRandom(inquiry, Math.min(limit, 1000), 1);
-  return drawn.kind === 'not-found' ? undefined : drawn;
+  if (drawn.kind === 'not-found') throw new NoAnswer(fault);
+  return drawn;
 }
 
-function* refuteAtRandom(
-  inquiry: Inquiry,
-  limit: number,
-  seed: number,
-): Work<Judgement | Unjudged> {
+function* refuteAtRandom(inquiry: Inquiry, limit: number, seed: number): Work<Judgement> {
   const executions = randomExecutions(inquiry.simulator.model, seed);
   const result = yield* searching(inquiry.simulator, executions, inquiry.problem, limit);
-  if (result.kind === 'faulty') return result;
   const { tried } = result;
   if (result.kind === 'found')
     return refutedIn(inquiry, { method: 'random', tried, seed }, result.counterexample);
@@ -295,19 +278,15 @@ function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
   return { ...subjectOf(inquiry), uncounted: uncountedAnswer(simulator, problem, some) };
 }
 
-function refutedIn(
-  inquiry: Inquiry,
-  found: WhereFound,
-  counterexample: Counterexample,
-): Refuted | Unjudged {
+function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Counterexample): Refuted {
   const { simulator, problem, request } = inquiry;
   simulator.recorder.noteFound();
   const { runs } = simulator;
   const shrunk = shrink(simulator, problem, counterexample, request.shrinkLimit ?? 1000);
-  const again = simulator.repeat(shrunk.counterexample);
-  if (again.kind === 'faulty') return again;
-  const fault = faultIn(simulator, counterexample) ?? faultIn(simulator, shrunk.counterexample);
-  if (fault) return fault;
+  outcomeOf(simulator.repeat(shrunk.counterexample));
+  // A simulator's first run hands out messages that share nothing: that may change a decision.
+  for (const { execution } of [counterexample, shrunk.counterexample])
+    outcomeOf(simulator.of(simulator.algorithm).run(execution));
   return {
     kind: 'refuted',
     ...judgedIn(inquiry, shrunk.counterexample),
@@ -318,15 +297,6 @@ function refutedIn(
     smallest: 'not-asked',
     ...(request.explain && isNoted(simulator) && explained(inquiry, shrunk.counterexample)),
   };
-}
-
-/** A simulator's first run hands out messages that share nothing: that may change a decision. */
-function faultIn(
-  { algorithm, model, recorder }: Simulator,
-  { execution }: Counterexample,
-): Unjudged | undefined {
-  const run = new Simulator(algorithm, model, recorder).run(execution);
-  return run.kind === 'faulty' ? run : undefined;
 }
 
 function explained({ simulator, problem }: Inquiry, found: Counterexample) {

@@ -6,16 +6,13 @@ import type { MessageSlot } from '../failures/delivery.js';
 import type { Algorithm } from './algorithm.js';
 import { causesOf } from './cause.js';
 import { COINS, checkedCoin, withCoin } from './coin.js';
+import type { Unjudged } from './fault.js';
+import { faultWithCoin } from './fault.js';
 import { guarded } from './guarded.js';
-import {
-  faultWithCoin,
-  modelOf,
-  type NoModel,
-  type Setting,
-  type Unjudged,
-} from './judged-model.js';
+import { modelOf, type NoModel, type Setting } from './judged-model.js';
+import { answered, outcomeOf } from './no-answer.js';
 import type { Outcome } from './outcome.js';
-import { answered, type Demands, type NamedProblem, named, problemFor } from './problem.js';
+import { type Demands, type NamedProblem, named, problemFor } from './problem.js';
 import { counterexample, type Violation } from './property.js';
 import type { Recorder } from './recorder.js';
 import { runNotingSent } from './sent.js';
@@ -56,7 +53,7 @@ export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
   readonly seed?: number | undefined;
 }
 
-/** `no-execution`: it is none of the model. */
+/** `no-execution`: it is not an execution of the model. */
 export type Replay =
   | Replayed
   | { readonly kind: 'no-execution'; readonly model: Model; readonly fault: ExecutionFault }
@@ -89,24 +86,19 @@ export function* replaying(
 }
 
 function* replayIn(given: Simulator, execution: Execution, setting: ReplaySetting): Work<Replay> {
-  const { algorithm: its, model, recorder } = given;
+  const { algorithm: its, model } = given;
   const { trials: count, seed = 1 } = setting;
   const counted =
     count === undefined
       ? undefined
       : runTrials(given, execution, (it) => problemFor(it, setting), { count, seed });
-  if (counted?.kind === 'faulty') return counted;
   const coin = its.usesCoin ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0]) : undefined;
-  const simulator = new Simulator(
-    withCoin(its, () => coin),
-    model,
-    recorder,
-  );
+  const simulator = given.of(withCoin(its, () => coin));
   const problem = problemFor(simulator, setting);
   const { trial, sent } = runNotingSent(simulator, execution);
   yield 1;
   if (trial.kind === 'faulty') return faultWithCoin(trial, coin);
-  const outcome: Outcome = { execution, decisions: trial.decisions };
+  const outcome = outcomeOf(trial);
   const violations = problem.properties.flatMap(
     (it) => counterexample(outcome, { ...problem, properties: [it] })?.violation ?? [],
   );

@@ -3,11 +3,11 @@ import { Rows } from '../../collections/rows.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import { runToEnd, type Work } from '../../work.js';
-import type { AlgorithmFault, NotDeterministicFault } from './fault.js';
-import { sameData } from './message.js';
+import type { Work } from '../../work.js';
+import type { NotDeterministicFault } from './fault.js';
+import { nondeterminism } from './fault.js';
+import { NoAnswer, outcomeOf } from './no-answer.js';
 import type { Outcome } from './outcome.js';
-import { describeDecision } from './outcome.js';
 import { type Counterexample, counterexample, type Problem } from './property.js';
 import type { Simulator } from './simulator.js';
 
@@ -18,18 +18,14 @@ import type { Simulator } from './simulator.js';
 export type Found =
   | { readonly kind: 'found'; readonly counterexample: Counterexample; readonly tried: number }
   | { readonly kind: 'through'; readonly tried: number }
-  | { readonly kind: 'limit'; readonly tried: number }
-  | { readonly kind: 'faulty'; readonly fault: AlgorithmFault };
+  | { readonly kind: 'limit'; readonly tried: number };
 
 /**
  * Runs the algorithm in one execution after the other, at most `limit` of them, until one breaks a
  * property. With a ledger it also notices where an algorithm knows what no message told it.
+ * It yields how many executions were tried.
+ * @throws NoAnswer
  */
-export function search(...given: Parameters<typeof searching>): Found {
-  return runToEnd(searching(...given));
-}
-
-/** The same in steps; it yields how many executions were tried. */
 export function* searching(
   simulator: Simulator,
   executions: Iterable<Execution>,
@@ -40,11 +36,10 @@ export function* searching(
   let tried = 0;
   for (const execution of executions) {
     if (tried === limit) return { kind: 'limit', tried };
-    const outcome = simulator.run(execution);
-    if (outcome.kind === 'faulty') return outcome;
+    const outcome = outcomeOf(simulator.run(execution));
     yield ++tried;
     const fault = ledger?.enter(outcome);
-    if (fault) return { kind: 'faulty', fault };
+    if (fault) throw new NoAnswer(fault);
     const found = counterexample(outcome, problem);
     if (found) return { kind: 'found', counterexample: found, tried };
   }
@@ -78,16 +73,8 @@ export class DecisionsByView {
         if (number < 0) number = this.#outcomes.push(outcome) - 1;
         this.#first.set(view, number);
       }
-      const before = this.#outcomes[this.#first.at(view)]!;
-      const [one, two] = [before.decisions[process], outcome.decisions[process]];
-      if (!sameData(one, two))
-        return {
-          code: 'algorithm.not-deterministic',
-          execution: before.execution,
-          other: outcome.execution,
-          process,
-          decisions: [describeDecision(one), describeDecision(two)],
-        };
+      const fault = nondeterminism(this.#outcomes[this.#first.at(view)]!, outcome, [process]);
+      if (fault) return fault;
     }
     return undefined;
   }

@@ -4,11 +4,12 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
 import type { Work } from '../../work.js';
 import type { Algorithm } from './algorithm.js';
-import { describe, ThrownByAlgorithm } from './describe.js';
+import { describe, GivesPromise, ThrownByAlgorithm } from './describe.js';
 import type { MisbehaviourFault } from './fault.js';
+import { nondeterminism } from './fault.js';
 import { Mailbox } from './mailbox.js';
 import { mutableCopy, NotData, sameData } from './message.js';
-import { type Decision, describeDecision, isValue, type Outcome } from './outcome.js';
+import { type Decision, isValue, type Outcome } from './outcome.js';
 import { Recorder } from './recorder.js';
 import { FEWEST_PROCESSES, TableRunner } from './table-runner.js';
 
@@ -54,25 +55,25 @@ export class Simulator {
     this.#states = new Array(model.n).fill(undefined);
   }
 
+  /** A new simulator with the same model and recorder. */
+  of(algorithm: Algorithm): Simulator {
+    return new Simulator(algorithm, this.model, this.recorder);
+  }
+
   /**
    * Does `work` with a simulator that looks up the first run of each execution in tables, where
    * that is sound. The repetition is always a real run. If it contradicts the tables, the work is
    * done again without them.
    */
-  static *withTables<T>(
-    algorithm: Algorithm,
-    model: Model,
-    recorder: Recorder | undefined,
-    work: (simulator: Simulator) => Work<T>,
-  ): Work<T> {
-    const simulator = new Simulator(algorithm, model, recorder);
+  *withTables<T>(work: (simulator: Simulator) => Work<T>): Work<T> {
+    const { algorithm, model, recorder } = this;
+    const simulator = this.of(algorithm);
     if (model.n >= FEWEST_PROCESSES)
-      simulator.#tables = new TableRunner(algorithm, model, simulator.recorder);
+      simulator.#tables = new TableRunner(algorithm, model, recorder);
     try {
       return yield* work(simulator);
     } catch (error) {
-      if (error instanceof TablesDiffer)
-        return yield* work(new Simulator(algorithm, model, recorder));
+      if (error instanceof TablesDiffer) return yield* work(this.of(algorithm));
       throw error;
     }
   }
@@ -112,9 +113,9 @@ export class Simulator {
   repeat(outcome: Outcome): Trial {
     this.#begin(outcome.execution);
     const again = this.#try(outcome.execution, 'frozen');
-    const trial = again.kind === 'faulty' ? again : compareDecisions(outcome, again);
-    if (trial.kind === 'faulty' && this.#hasUsedTables) throw new TablesDiffer();
-    return trial;
+    const fault = again.kind === 'faulty' ? again.fault : nondeterminism(outcome, again);
+    if (fault && this.#hasUsedTables) throw new TablesDiffer();
+    return fault ? { kind: 'faulty', fault } : again;
   }
 
   /** Runs an execution exactly once, without tables, and shows `observer` the end of each round. */
@@ -129,20 +130,17 @@ export class Simulator {
     this.recorder.begin(execution);
   }
 
-  #try(execution: Execution, inboxes: Inboxes): Trial {
-    const trial = this.#attempt(execution, inboxes);
-    return trial.kind === 'faulty' ? this.#diagnose(execution, trial) : trial;
-  }
-
   /**
    * A frozen inbox that the algorithm tries to change makes it throw: whether that was it shows
    * with one that it can change.
    */
-  #diagnose(execution: Execution, faulty: Trial & { kind: 'faulty' }): Trial {
-    const isSuspect =
-      faulty.fault.code === 'algorithm.threw' && faulty.fault.call.function === 'receive';
-    const closer = isSuspect ? this.#attempt(execution, 'compared') : faulty;
-    return closer.kind === 'faulty' ? closer : faulty;
+  #try(execution: Execution, inboxes: Inboxes): Trial {
+    const trial = this.#attempt(execution, inboxes);
+    if (trial.kind === 'ran') return trial;
+    const { fault } = trial;
+    const isSuspect = fault.code === 'algorithm.threw' && fault.call.function === 'receive';
+    const closer = isSuspect ? this.#attempt(execution, 'compared') : trial;
+    return closer.kind === 'faulty' ? closer : trial;
   }
 
   #attempt(execution: Execution, inboxes: Inboxes, observer?: RoundObserver): Trial {
@@ -155,6 +153,7 @@ export class Simulator {
 
   #faultOf(error: unknown, execution: Execution): MisbehaviourFault {
     const call = this.recorder.call!;
+    if (error instanceof GivesPromise) return { code: 'algorithm.async', execution, call };
     if (error instanceof InboxChanged) return { code: 'algorithm.inbox-changed', execution, call };
     if (error instanceof NotData)
       return { code: 'algorithm.message', execution, call, reason: error.message };
@@ -254,19 +253,3 @@ export class Simulator {
 class TablesDiffer extends Error {}
 class InboxChanged extends Error {}
 class NoDecision extends Error {}
-
-function compareDecisions(once: Outcome, again: Outcome): Trial {
-  const process = once.decisions.findIndex(
-    (decision, p) => !sameData(decision, again.decisions[p]),
-  );
-  if (process < 0) return { kind: 'ran', ...once };
-  const decisions = [
-    describeDecision(once.decisions[process]),
-    describeDecision(again.decisions[process]),
-  ] as const;
-  const { execution } = once;
-  return {
-    kind: 'faulty',
-    fault: { code: 'algorithm.not-deterministic', execution, other: execution, process, decisions },
-  };
-}

@@ -2,11 +2,11 @@ import type { Value } from '../../kernel/model/execution.js';
 import { at, type Chain, Walk } from '../chain/chain.js';
 import { length } from '../chain/derivation.js';
 import { failuresOf } from '../failures/failure-kinds.js';
-import type { AlgorithmFault } from './fault.js';
+import { nondeterminism } from './fault.js';
+import { NoAnswer, outcomeOf } from './no-answer.js';
 import type { Outcome } from './outcome.js';
-import { describeDecision } from './outcome.js';
 import { type Counterexample, correct, counterexample, type Problem } from './property.js';
-import type { Simulator, Trial } from './simulator.js';
+import type { Simulator } from './simulator.js';
 
 /**
  * The link at which the decision tips: execution number `index` − 1 of a chain of `links` links is
@@ -26,40 +26,34 @@ export interface Tipping {
  * Where the proof catches the algorithm: at one end of the chain already, or at the link at which
  * the decision tips.
  */
-export type FailurePoint =
-  | { readonly kind: 'end'; readonly counterexample: Counterexample }
-  | { readonly kind: 'tipped'; readonly tipping: Tipping; readonly counterexample: Counterexample }
-  | { readonly kind: 'faulty'; readonly fault: AlgorithmFault };
+export interface FailurePoint {
+  readonly counterexample: Counterexample;
+  readonly tipping?: Tipping;
+}
 
 /**
  * Runs the algorithm along a chain from α^0 to α^n: it decides 0 at the start and 1 at the end or
  * breaks validity, so somewhere in between the decision changes, and one of the two executions
  * there breaks a property. Value search: at most ⌈log2 L⌉ + 2 executions of a chain of L links.
+ * @throws NoAnswer
  * @lemma tipping point
  */
 export function tippingPoint(simulator: Simulator, chain: Chain, problem: Problem): FailurePoint {
-  const links = length(chain.derivation);
-  const start = simulator.run(chain.start);
-  const startCaught = caughtAtEnd(start, problem);
-  if (startCaught) return startCaught;
-  const end = simulator.run(at(chain, links).execution);
-  return (
-    caughtAtEnd(end, problem) ??
-    search(
-      simulator,
-      chain,
-      problem,
-      { index: 0n, outcome: start as Outcome },
-      { index: links, outcome: end as Outcome },
-    )
-  );
-}
-
-/** @lemma L4 */
-function caughtAtEnd(trial: Trial, problem: Problem): FailurePoint | undefined {
-  if (trial.kind === 'faulty') return trial;
-  const found = counterexample(trial, problem);
-  return found && { kind: 'end', counterexample: found };
+  const ends: Place[] = [];
+  // @lemma L4
+  for (const index of [0n, length(chain.derivation)]) {
+    const outcome = outcomeOf(
+      simulator.run(index === 0n ? chain.start : at(chain, index).execution),
+    );
+    const found = counterexample(outcome, problem);
+    if (found) return { counterexample: found };
+    ends.push({ index, outcome });
+  }
+  const [below, above] = bisect(simulator, chain, ends[0]!, ends[1]!);
+  // Many algorithms give up their value after a lost message. The proof shows more than that.
+  const { blamesProcesses } = failuresOf(simulator.model);
+  const properties = problem.properties.filter((it) => blamesProcesses || it !== 'validity');
+  return conclude(chain, { ...problem, properties }, below.outcome, above);
 }
 
 interface Place {
@@ -71,29 +65,16 @@ interface Place {
  * Keeps `low` deciding 0 and `high` deciding otherwise, until they are neighbours. Only what these
  * two decide must be the same again.
  */
-function search(
-  simulator: Simulator,
-  chain: Chain,
-  problem: Problem,
-  low: Place,
-  high: Place,
-): FailurePoint {
+function bisect(simulator: Simulator, chain: Chain, low: Place, high: Place): [Place, Place] {
   let [below, above] = [low, high];
   while (above.index - below.index > 1n) {
     const index = (below.index + above.index) / 2n;
-    const outcome = simulator.runOnce(at(chain, index).execution);
-    if (outcome.kind === 'faulty') return outcome;
+    const outcome = outcomeOf(simulator.runOnce(at(chain, index).execution));
     if (decision(outcome) === 0) below = { index, outcome };
     else above = { index, outcome };
   }
-  for (const { outcome } of [below, above]) {
-    const again = simulator.repeat(outcome);
-    if (again.kind === 'faulty') return again;
-  }
-  // Many algorithms give up their value after a lost message. The proof shows more than that.
-  const { blamesProcesses } = failuresOf(simulator.model);
-  const properties = problem.properties.filter((it) => blamesProcesses || it !== 'validity');
-  return conclude(chain, { ...problem, properties }, below.outcome, above);
+  for (const { outcome } of [below, above]) outcomeOf(simulator.repeat(outcome));
+  return [below, above];
 }
 
 /**
@@ -116,37 +97,14 @@ function conclude(
 ): FailurePoint {
   const walk = new Walk(chain, index);
   const witness = walk.current.witness!;
-  const [one, other] = [before.decisions[witness], after.decisions[witness]];
-  if (one?.value !== other?.value || one?.round !== other?.round) {
-    const decisions = [describeDecision(one), describeDecision(other)] as const;
-    const { execution } = after;
-    return {
-      kind: 'faulty',
-      fault: {
-        code: 'algorithm.not-deterministic',
-        execution: before.execution,
-        other: execution,
-        process: witness,
-        decisions,
-      },
-    };
-  }
+  const fault = nondeterminism(before, after, [witness]);
+  if (fault) throw new NoAnswer(fault);
   const found = counterexample(before, problem) ?? counterexample(after, problem);
   if (found === undefined)
     throw new Error(`execution ${index} of the chain: the decision tips and nothing is violated`);
-  const tipping: Tipping = {
-    links: length(chain.derivation),
-    index,
-    name: walk.name,
-    before: plain(before),
-    after: plain(after),
-    witness,
-  };
-  return { kind: 'tipped', tipping, counterexample: found };
-}
-
-function plain({ execution, decisions }: Outcome): Outcome {
-  return { execution, decisions };
+  const links = length(chain.derivation);
+  const tipping = { links, index, name: walk.name, before, after, witness };
+  return { tipping, counterexample: found };
 }
 
 /**

@@ -5,10 +5,10 @@ import { at } from '../chain/chain.js';
 import { length } from '../chain/derivation.js';
 import { textbook } from '../chain/textbook.js';
 import { withCoin } from './coin.js';
-import { faultWithCoin, type Unjudged } from './judged-model.js';
+import { NoAnswer } from './no-answer.js';
 import { counterexample, type Problem } from './property.js';
 import type { NotByProof } from './refute-along-proof.js';
-import { Simulator } from './simulator.js';
+import type { Simulator } from './simulator.js';
 
 /** How often an algorithm broke a property in one execution, with `count` coins from `seed`. */
 export interface Trials {
@@ -34,35 +34,31 @@ const WARM_UP = 16;
 
 /**
  * Runs one execution once for each coin. `coin` is the first one that fails, or else the last one.
- * @throws RangeError if there is not at least one trial
+ * @throws NoAnswer; RangeError if there is not at least one trial
  */
 export function runTrials(
-  { algorithm, model, recorder }: Simulator,
+  given: Simulator,
   execution: Execution,
   problemIn: (simulator: Simulator) => Problem,
   { count, seed }: Coins,
-): { readonly kind: 'counted'; readonly trials: Trials; readonly coin: number } | Unjudged {
+): { readonly trials: Trials; readonly coin: number } {
   if (!Number.isInteger(count) || count < 1) throw new RangeError(`cannot run ${count} trials`);
   const random = new Random(seed);
   for (let i = 0; i < WARM_UP; i++) random.fraction();
   let [coin, failures] = [0, 0];
   let failing: number | undefined;
-  const simulator = new Simulator(
-    withCoin(algorithm, () => coin),
-    model,
-    recorder,
-  );
+  const simulator = given.of(withCoin(given.algorithm, () => coin));
   const problem = problemIn(simulator);
   for (let i = 0; i < count; i++) {
     coin = random.fraction();
     const outcome = simulator.run(execution);
     if (outcome.kind === 'faulty')
-      return faultWithCoin(outcome, algorithm.usesCoin ? coin : undefined);
+      throw new NoAnswer({ ...(given.algorithm.usesCoin && { coin }), ...outcome.fault });
     if (counterexample(outcome, problem) === undefined) continue;
     failures++;
     failing ??= coin;
   }
-  return { kind: 'counted', trials: { count, seed, failures }, coin: failing ?? coin };
+  return { trials: { count, seed, failures }, coin: failing ?? coin };
 }
 
 /**
@@ -73,7 +69,7 @@ export function trialsAlongChain(
   simulator: Simulator,
   problem: Problem,
   coins: Coins,
-): ChainTrials | NotByProof | Unjudged {
+): ChainTrials | NotByProof {
   if (problem.agreement > 1)
     return { kind: 'too-slow', because: 'trials follow a chain, and k-set agreement has none' };
   const chain = textbook(simulator.model);
@@ -84,18 +80,12 @@ export function trialsAlongChain(
       `${grouped(MOST_LINKS)}: take fewer rounds or processes`;
     return { kind: 'too-slow', because };
   }
-  const along: number[] = [];
-  for (let index = 0n; index <= links; index++) {
-    const counted = runTrials(simulator, at(chain, index).execution, () => problem, coins);
-    if (counted.kind === 'faulty') return counted;
-    along.push(counted.trials.failures);
-  }
+  const executionAt = (index: number) => at(chain, BigInt(index)).execution;
+  const along = Array.from(
+    { length: Number(links) + 1 },
+    (_, index) => runTrials(simulator, executionAt(index), () => problem, coins).trials.failures,
+  );
   const failures = Math.max(...along);
   const index = along.indexOf(failures);
-  return {
-    ...coins,
-    failures,
-    along,
-    worst: { index, execution: at(chain, BigInt(index)).execution },
-  };
+  return { ...coins, failures, along, worst: { index, execution: executionAt(index) } };
 }

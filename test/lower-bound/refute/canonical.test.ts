@@ -4,8 +4,9 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { canonicalExecutions, countCanonical } from '../../../src/lower-bound/refute/canonical.js';
 import { CONSENSUS, DEMANDS } from '../../../src/lower-bound/refute/property.js';
-import { search } from '../../../src/lower-bound/refute/search.js';
+import { searching } from '../../../src/lower-bound/refute/search.js';
 import { Simulator } from '../../../src/lower-bound/refute/simulator.js';
+import { runToEnd } from '../../../src/work.js';
 import { law } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { aDraw, asModule, drawn } from './drawn.js';
@@ -58,11 +59,13 @@ law(
   ({ draw, model, early, property }) => {
     const algorithm = { ...asModule(drawn(draw), model.rounds), early };
     const breaks = (executions: Iterable<Execution>) =>
-      search(
-        new Simulator(algorithm, model),
-        executions,
-        { ...CONSENSUS, properties: [property] },
-        Number.POSITIVE_INFINITY,
+      runToEnd(
+        searching(
+          new Simulator(algorithm, model),
+          executions,
+          { ...CONSENSUS, properties: [property] },
+          Number.POSITIVE_INFINITY,
+        ),
       ).kind === 'found';
     expect(breaks(canonicalExecutions(model))).toBe(breaks(everyExecution(model)));
   },

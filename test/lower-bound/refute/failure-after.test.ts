@@ -5,7 +5,7 @@ import { continuations } from '../../../src/lower-bound/refute/every-execution.j
 import { failureAfter } from '../../../src/lower-bound/refute/failure-after.js';
 import { CONSENSUS } from '../../../src/lower-bound/refute/property.js';
 import { randomExecutions } from '../../../src/lower-bound/refute/random.js';
-import { search } from '../../../src/lower-bound/refute/search.js';
+import { searching } from '../../../src/lower-bound/refute/search.js';
 import { Simulator } from '../../../src/lower-bound/refute/simulator.js';
 import { runToEnd } from '../../../src/work.js';
 import { tried } from '../../law.js';
@@ -22,7 +22,9 @@ test.each(tried(FAILURES))('with %s, a failure from here is found if one exists'
     const found = runToEnd(failureAfter(simulator, CONSENSUS, given, 1));
     const isNone = typeof found === 'string';
     const all = isNone ? continuations(model, past, 1) : [found];
-    expect(search(simulator, all, CONSENSUS, 1e6).kind).toBe(isNone ? 'through' : 'found');
+    expect(runToEnd(searching(simulator, all, CONSENSUS, 1e6)).kind).toBe(
+      isNone ? 'through' : 'found',
+    );
     if (!isNone) expect(upToRound(found, 1)).toEqual(past);
   }
 });

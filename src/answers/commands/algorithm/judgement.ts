@@ -1,5 +1,5 @@
+import type { Unjudged } from '../../../lower-bound/refute/fault.js';
 import { refuteIsolated } from '../../../lower-bound/refute/isolate.js';
-import type { Unjudged } from '../../../lower-bound/refute/judged-model.js';
 import type { Limits, SearchProgress } from '../../../lower-bound/refute/limits.js';
 import { sourceOf } from '../../../lower-bound/refute/reference.js';
 import type { Judgement, TooSlow } from '../../../lower-bound/refute/refutation.js';

@@ -3,7 +3,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { LimitReached, runToEnd, type Work } from '../../../work.js';
 import type { Algorithm } from '../algorithm.js';
 import { describe } from '../describe.js';
-import { NoAnswer } from '../problem.js';
+import { NoAnswer } from '../no-answer.js';
 import type { Problem } from '../property.js';
 import type { Recorder } from '../recorder.js';
 import { Behaviour } from './behaviour.js';

@@ -4,7 +4,8 @@ import type { Work } from '../../../work.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { canonicalExecutions, countCanonical, hasCanonical } from '../canonical.js';
 import { everyExecution, isEnumerable } from '../every-execution.js';
-import type { AlgorithmFault } from '../fault.js';
+import type { Unjudged } from '../fault.js';
+import { outcomeOf } from '../no-answer.js';
 import { CONSENSUS, type Counterexample, counterexample, type Problem } from '../property.js';
 import { randomExecutions } from '../random.js';
 import type { SearchExtent } from '../refutation.js';
@@ -28,7 +29,8 @@ export type JudgedAll =
       readonly lastDecisions: readonly number[] | undefined;
     }
   | { readonly kind: 'limit'; readonly coverage: SearchExtent }
-  | { readonly kind: 'faulty'; readonly fault: AlgorithmFault };
+  /** They can be neither merged nor run one by one. */
+  | Unjudged;
 
 /** So many random executions are run before all are merged, or all where there are few. */
 const SPOT_CHECKS = 200;
@@ -39,17 +41,16 @@ const FEW = 1000;
  * state. What the merged search says is not believed: some executions are run before, and the one
  * that it finds; and an algorithm that is faster than the proof allows is caught where the proof
  * says. If that does not fit together, each execution is run for itself.
+ * @throws NoAnswer
  */
 export function* judgeAll(simulator: Simulator, problem: Problem, limit: number): Work<JudgedAll> {
   const { model } = simulator;
   const some = spotChecks(model);
   const spotCheck = yield* searching(simulator, some, problem, FEW, new DecisionsByView(model));
-  if (spotCheck.kind === 'faulty') return spotCheck;
   const judged = yield* judgeMerged(simulator, problem, limit, spotCheck);
   if (judged.kind !== 'through' || !isConsensus(problem)) return judged;
   const caught = refuteAlongProof(simulator, problem);
-  if (caught.kind === 'too-slow') return judged;
-  if (caught.kind === 'faulty') return caught;
+  if ('because' in caught) return judged;
   const found = counterexample(caught.counterexample, problem)!;
   return { kind: 'found', counterexample: found, coverage: judged.coverage };
 }
@@ -74,9 +75,7 @@ function* judgeMerged(
   if (merged.kind === 'unfit') return yield* judgeEach(simulator, problem, limit, merged.reason);
   const coverage: SearchExtent = { kind: 'merged', ...merged.extent };
   if (merged.kind === 'broken') {
-    const trial = simulator.run(merged.execution);
-    if (trial.kind === 'faulty') return trial;
-    const found = counterexample(trial, problem);
+    const found = counterexample(outcomeOf(simulator.run(merged.execution)), problem);
     if (found) return { kind: 'found', counterexample: found, coverage };
   }
   if (merged.kind === 'limit')
@@ -109,7 +108,6 @@ function* judgeEach(
   if (!isEvery && !hasCanonical(model)) return { kind: 'faulty', fault: unmerged };
   const all = isEvery ? everyExecution(model) : canonicalExecutions(model);
   const result = yield* searching(simulator, all, problem, limit, new DecisionsByView(model));
-  if (result.kind === 'faulty') return result;
   const coverage: SearchExtent = { kind: 'each', executions: result.tried, because };
   if (result.kind === 'found') return { ...result, coverage };
   if (!isCanonicalEnough && !isEvery && result.kind === 'through')
