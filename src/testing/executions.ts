@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 import type { Crash, Execution, Omission } from '../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../kernel/model/model.js';
 import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
+import { withFailures } from '../lower-bound/failures/omissions.js';
 
 // biome-ignore lint/suspicious/noTsIgnore: where fast-check is installed there is nothing to expect
 /** @ts-ignore Without fast-check, which is optional, the types of this module are still read. */
@@ -30,8 +31,7 @@ export function executions(model: Model): Arbitrary<Execution> {
   return fc.tuple(inputs, failed).map(([proposed, all]) => {
     const crashes = all.flatMap((it) => it.crashes);
     const omissions = all.flatMap((it) => it.omissions);
-    const drawn = { inputs: proposed, crashes };
-    return allowed(omissions.length === 0 ? drawn : { ...drawn, omissions }, model);
+    return allowed(withFailures(proposed, crashes, omissions), model);
   });
 }
 

@@ -108,7 +108,7 @@ function jobOf({
     return { kind: 'replay', execution: executionOf(execution, asked.n), setting };
   return {
     kind: 'refute',
-    request: { ...setting, method: { kind: method, limit, seed: seed ?? 1 } as Method },
+    setting: { ...setting, method: { kind: method, limit, seed: seed ?? 1 } as Method },
   };
 }
 

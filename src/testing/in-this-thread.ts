@@ -2,11 +2,11 @@ import { createContext, Script } from 'node:vm';
 import { MessageChannel } from 'node:worker_threads';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Algorithm } from '../lower-bound/refute/algorithm.js';
+import { performing } from '../lower-bound/refute/judge.js';
 import type { Limits } from '../lower-bound/refute/limits.js';
 import { Recorder } from '../lower-bound/refute/recorder.js';
 import type { Refutation } from '../lower-bound/refute/refutation.js';
-import { refuting } from '../lower-bound/refute/refute.js';
-import { type Replay, replaying } from '../lower-bound/refute/replay.js';
+import type { Replay } from '../lower-bound/refute/replay.js';
 import { largestModel, stopped, type Task } from '../lower-bound/refute/task.js';
 import type { Work } from '../work.js';
 
@@ -27,10 +27,7 @@ export async function performInThisThread(
   patience = limits.timeout,
 ): Promise<Refutation | Replay> {
   const recorder = new TimedRecorder(Recorder.sized(largestModel(job)).cells);
-  const work: Work<Refutation | Replay> =
-    job.kind === 'refute'
-      ? refuting(algorithm, job.request, recorder)
-      : replaying(algorithm, job.execution, job.setting, recorder);
+  const work = performing(algorithm, job, recorder);
   const [script, context] = [new Script('slice()'), createContext({ slice: () => slice(work) })];
   const timeout = Math.min(Math.ceil(1.25 * patience) + SLICE, 2 ** 31);
   try {

@@ -51,17 +51,10 @@ export function errorFor(result: Refutation | Replay, again: (it: Repetition) =>
       return new NotCorrect(`the method 'proof' cannot judge it: ${result.because}`, result);
     case 'faulty': {
       const { fault } = result;
-      const message = renderDiagnostic(
-        faultDiagnostic(fault, process.cwd(), again),
-        undefined,
-        PLAIN,
-      );
+      const diagnostic = faultDiagnostic(fault, process.cwd(), again);
       const isThrown = fault.code === 'algorithm.threw' && fault.model !== undefined;
-      return new NotCorrect(
-        message,
-        result,
-        isThrown ? repeating({ ...fault, model: fault.model! }) : {},
-      );
+      const details = isThrown ? repeating({ ...fault, model: fault.model! }) : {};
+      return new NotCorrect(renderDiagnostic(diagnostic, undefined, PLAIN), result, details);
     }
     case 'replayed':
       return errorFor(asRefuted(result), again);

@@ -2,7 +2,7 @@ import { Option } from '@commander-js/extra-typings';
 import { type SvgOptions, svg } from '../../draw/svg.js';
 import { sourceOf } from '../../lower-bound/refute/reference.js';
 import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
-import { againLine, repetitionOf, runCommand } from '../../present/refute/again.js';
+import { repetitionOf, runCommand } from '../../present/refute/again.js';
 import { judgementAnswer } from '../../present/refute/answer.js';
 import { isVacuous } from '../../present/refute/judgement.js';
 import { trialsPlot } from '../../present/refute/trials.js';
@@ -156,7 +156,6 @@ async function reply(
     notes: notesOn(judgement, options),
     why: options.why ?? false,
     again,
-    remark: (refuted: Refuted) => againLine(again(refuted), refuted),
     acceptUnproven: options.acceptUnproven ?? false,
   };
   if (judgement.kind !== 'refuted' || !judgement.trials) return judgementAnswer(judgement, remarks);

@@ -23,13 +23,7 @@ import {
   withProblem,
 } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
-import {
-  failuresOption,
-  faultyOption,
-  type ModelOptions,
-  refusedModel,
-  roundsOption,
-} from '../options/model.js';
+import { failuresOption, faultyOption, type ModelOptions, roundsOption } from '../options/model.js';
 import { numberBetween } from '../options/number.js';
 import { formatOption } from '../options/output.js';
 import { anySeed, seedOption } from '../options/random.js';
@@ -37,7 +31,7 @@ import type { Declare } from '../question.js';
 import { usageError } from '../refusal.js';
 import { jsonReporterOption, reporterOption } from '../reporters/report.js';
 import { performIsolated } from './algorithm/isolated.js';
-import { refusedAlgorithm } from './algorithm/judgement.js';
+import { refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
 
 const HELP = `
 The algorithm can do everything that you can do.
@@ -126,41 +120,23 @@ async function replay(
   text: string,
   options: RunOptions,
 ): Promise<Replayed> {
-  const { faulty: f, rounds, failures, trace: isTraced, coin, trials } = options;
+  const { faulty: f, rounds, failures, coin, trials, inspectPort = 9229 } = options;
   if (options.seed !== undefined && trials === undefined)
     throw usageError('--seed is for --trials');
+  const shown = { isTraced: options.trace, explain: options.why };
   const coins = { coin, trials, seed: options.seed ?? anySeed() };
   const { execution, refusal } = parseArgument(text, 'the execution');
-  const setting = {
-    execution,
-    f,
-    rounds,
-    failures,
-    isTraced,
-    explain: options.why,
-    ...coins,
-    ...demandsOf(options),
-  };
+  const setting = { execution, f, rounds, failures, ...shown, ...coins, ...demandsOf(options) };
   if (options.inspect) {
     if (!context.developerTools) throw needsShell('--inspect');
-    await context.developerTools.inspect(
-      reference,
-      execution,
-      setting,
-      options.inspectPort ?? 9229,
-    );
+    await context.developerTools.inspect(reference, execution, setting, inspectPort);
   }
   const result = await performIsolated(context, reference, options, (limits) =>
     replayIsolated(reference, context.files.directory, setting, limits),
   );
   switch (result.kind) {
     case 'no-model':
-      throw refusedModel(result.fault, {
-        n: execution.inputs.length,
-        f,
-        rounds: rounds ?? 0,
-        failures: failures ?? 'crash',
-      });
+      throw refusedSetting(result, { ...setting, n: execution.inputs.length });
     case 'no-execution':
       throw refusal(result.fault, result.model);
     case 'faulty':

@@ -5,10 +5,10 @@ import { faultyIn, isFault } from '../failures/omissions.js';
 import { NoAnswer } from './no-answer.js';
 import type { Outcome } from './outcome.js';
 import {
-  brokenProperty,
   type Counterexample,
   counterexample,
   involved,
+  narrowedTo,
   type Problem,
 } from './property.js';
 import type { Simulator } from './simulator.js';
@@ -45,7 +45,7 @@ export function causesOf(
       const outcome = simulator.observe(delivering(execution, slot));
       return outcome.kind === 'ran' ? [{ slot, outcome }] : [];
     });
-  const broken = { ...problem, properties: [brokenProperty(found, problem)] };
+  const broken = narrowedTo(found, problem);
   const cures = experiments.filter(({ outcome }) => holdsIn(outcome, broken));
   const causes = processes.flatMap(
     (p) => causeFor(p, found, sent, cures.length > 0 ? cures : experiments) ?? [],

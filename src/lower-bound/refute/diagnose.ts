@@ -10,90 +10,78 @@ import { DEMANDS } from './property.js';
 
 /** Why an algorithm cannot be judged: what it did, in which call, and in which execution. */
 export function diagnose(fault: AlgorithmFault): Diagnostic {
-  const { message, hint } = words(fault);
+  const hint = hintFor(fault);
   const coin = fault.coin !== undefined && 'execution' in fault ? `, with coin ${fault.coin}` : '';
-  return diagnosticOf(fault.code, undefined, visible(message + coin), hint && visible(hint));
+  return diagnosticOf(
+    fault.code,
+    undefined,
+    visible(messageOf(fault) + coin),
+    hint && visible(hint),
+  );
 }
 
-type Words = Pick<Diagnostic, 'message' | 'hint'>;
-
-function words(fault: AlgorithmFault): Words {
+function messageOf(fault: AlgorithmFault): string {
   switch (fault.code) {
     case 'algorithm.unloadable':
-      return { message: fault.reason, ...(fault.hint === undefined ? {} : { hint: fault.hint }) };
     case 'algorithm.shape':
-      return { message: fault.reason, hint: fault.hint };
     case 'algorithm.size':
-      return { message: fault.reason };
+      return fault.reason;
     case 'algorithm.rounds':
-      return {
-        message: `rounds(n, f) gives ${fault.found}`,
-        hint: 'it must be a whole number from 0 to 1000',
-      };
+      return `rounds(n, f) gives ${fault.found}`;
     case 'algorithm.built-in-changed':
-      return {
-        message: `the module changes ${fault.name}, which its judge uses, too`,
-        hint: 'write a function of your own instead',
-      };
+      return `the module changes ${fault.name}, which its judge uses, too`;
     case 'algorithm.property':
       return 'known' in fault
-        ? {
-            message: `there is no property ${quote(fault.name)}`,
-            hint: propertyHint(fault.name, fault.known),
-          }
-        : {
-            message: `its property "${fault.name}" ${fault.found}`,
-            hint: 'it must give true, false, or a text that says what is wrong',
-          };
+        ? `there is no property ${quote(fault.name)}`
+        : `its property "${fault.name}" ${fault.found}`;
     case 'algorithm.not-comparable':
-      return {
-        message: `executions of this algorithm cannot be merged: ${fault.reason}`,
-        hint: 'keep plain data in the state; or try random executions',
-      };
+      return `executions of this algorithm cannot be merged: ${fault.reason}`;
     case 'algorithm.threw':
-      return { message: `${show(fault.call)} throws ${fault.error}, ${where(fault.execution)}` };
+      return `${show(fault.call)} throws ${fault.error}, ${where(fault.execution)}`;
     case 'algorithm.async':
-      return {
-        message: `${show(fault.call)} gives a promise, ${where(fault.execution)}`,
-        hint: 'a round does not wait: write functions without async and await',
-      };
+      return `${show(fault.call)} gives a promise, ${where(fault.execution)}`;
     case 'algorithm.inbox-changed':
-      return {
-        message: `${show(fault.call)} changes its inbox, ${where(fault.execution)}`,
-        hint: 'copy what you want to change: [...inbox]',
-      };
+      return `${show(fault.call)} changes its inbox, ${where(fault.execution)}`;
     case 'algorithm.message':
-      return {
-        message: `${show(fault.call)} gives ${fault.reason}, ${where(fault.execution)}`,
-        hint:
-          'a message is made of null, booleans, numbers, strings, arrays and plain ' +
-          'objects: send [...set], not set',
-      };
+      return `${show(fault.call)} gives ${fault.reason}, ${where(fault.execution)}`;
     case 'algorithm.decision':
-      return {
-        message: `${show(fault.call)} gives ${fault.found}, ${where(fault.execution)}`,
-        hint: 'a decision is one of the values that can be proposed; undefined means not yet',
-      };
+      return `${show(fault.call)} gives ${fault.found}, ${where(fault.execution)}`;
     case 'algorithm.not-deterministic':
       return notDeterministic(fault);
     case 'algorithm.time':
-      return {
-        message: `${stoppedAt(fault)} does not come to an end`,
-        hint: 'allow more time, or look for a loop that never ends',
-      };
+      return `${stoppedAt(fault)} does not come to an end`;
     case 'algorithm.memory':
-      return {
-        message: `${stoppedAt(fault)} takes more memory than it may`,
-        hint: 'allow more memory, or keep less in the state',
-      };
-    case 'algorithm.exited':
-      return {
-        message:
-          `${stoppedAt(fault)} ends the process ` +
-          `that it runs in${fault.error === undefined ? '' : `: ${fault.error}`}`,
-      };
+      return `${stoppedAt(fault)} takes more memory than it may`;
+    case 'algorithm.exited': {
+      const error = fault.error === undefined ? '' : `: ${fault.error}`;
+      return `${stoppedAt(fault)} ends the process that it runs in${error}`;
+    }
   }
 }
+
+function hintFor(fault: AlgorithmFault): string | undefined {
+  if ('known' in fault) return propertyHint(fault.name, fault.known);
+  return 'hint' in fault ? fault.hint : HINTS[fault.code];
+}
+
+const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
+  'algorithm.rounds': 'it must be a whole number from 0 to 1000',
+  'algorithm.built-in-changed': 'write a function of your own instead',
+  'algorithm.property': 'it must give true, false, or a text that says what is wrong',
+  'algorithm.not-comparable': 'keep plain data in the state; or try random executions',
+  'algorithm.async': 'a round does not wait: write functions without async and await',
+  'algorithm.inbox-changed': 'copy what you want to change: [...inbox]',
+  'algorithm.message':
+    'a message is made of null, booleans, numbers, strings, arrays and plain objects: ' +
+    'send [...set], not set',
+  'algorithm.decision':
+    'a decision is one of the values that can be proposed; undefined means not yet',
+  'algorithm.not-deterministic':
+    'what a process does may depend on nothing but what it is given: no random numbers, ' +
+    'no clock, no variable that outlives the run; for chance, init can take a coin',
+  'algorithm.time': 'allow more time, or look for a loop that never ends',
+  'algorithm.memory': 'allow more memory, or keep less in the state',
+};
 
 /** @param own the properties that the algorithm brings along */
 function propertyHint(name: string, own: readonly string[]): string {
@@ -106,21 +94,12 @@ function propertyHint(name: string, own: readonly string[]): string {
   );
 }
 
-function notDeterministic({
-  execution,
-  other,
-  process,
-  decisions: [one, two],
-}: NotDeterministicFault): Words {
-  const hint =
-    'what a process does may depend on nothing but what it is given: no random numbers, ' +
-    'no clock, no variable that outlives the run; for chance, init can take a coin';
-  const message =
-    execution === other
-      ? `the same execution run twice: p${process} decides ${one}, then ${two}, ${where(execution)}`
-      : `p${process} sees the same in two executions and decides ${one}, ` +
+function notDeterministic({ execution, other, process, decisions }: NotDeterministicFault): string {
+  const [one, two] = decisions;
+  return execution === other
+    ? `the same execution run twice: p${process} decides ${one}, then ${two}, ${where(execution)}`
+    : `p${process} sees the same in two executions and decides ${one}, ` +
         `${where(execution)}, but ${two}, ${where(other)}`;
-  return { message, hint };
 }
 
 /** A module that ends its own process at once may have come further than it reported. */

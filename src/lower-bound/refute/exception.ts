@@ -7,7 +7,7 @@ import type { AlgorithmFault } from './fault.js';
 import { propertyOfCheck } from './invariant.js';
 import { CONSENSUS, type Problem } from './property.js';
 import { shrinkExecution } from './shrink.js';
-import { Simulator } from './simulator.js';
+import type { Simulator } from './simulator.js';
 
 /** The same exception in the simplest execution; any other fault as it is. */
 export function simplestFault(
@@ -34,14 +34,14 @@ function placeOf({ call, stack, error }: AlgorithmFault & { code: 'algorithm.thr
  * know the way to it, so here the exception becomes a state.
  */
 export function* throwingExecution(
-  { algorithm, model, recorder }: Simulator,
+  simulator: Simulator,
   limit: number,
 ): Work<Execution | undefined> {
-  const its = catching(algorithm);
+  const its = simulator.of(catching(simulator.algorithm));
   const check = always<Caught>(({ states }) => states.every((it) => !it?.hasThrown));
-  const property = propertyOfCheck(check, new Simulator(its, model, recorder));
+  const property = propertyOfCheck(check, its);
   const problem: Problem = { ...CONSENSUS, properties: [property] };
-  const result = yield* exhausting(its, model, problem, limit, recorder);
+  const result = yield* exhausting(its, problem, limit);
   return result.kind === 'broken' ? result.execution : undefined;
 }
 

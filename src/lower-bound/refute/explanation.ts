@@ -7,8 +7,15 @@ import { quote } from '../../words/quote.js';
 import { omittingWords } from '../chain/explain-standing.js';
 import { formatExecution } from '../chain/notation.js';
 import { failuresOf } from '../failures/failure-kinds.js';
-import { describeDecision, type Outcome } from './outcome.js';
-import { type Counterexample, DEMANDS, type Validity, type Violation } from './property.js';
+import type { Outcome } from './outcome.js';
+import { describeDecision } from './outcome.js';
+import {
+  type Counterexample,
+  DEMANDS,
+  nameOfProperty,
+  type Validity,
+  type Violation,
+} from './property.js';
 import type { Refuted, SearchExtent } from './refutation.js';
 import { safeSnippet } from './safe-snippet.js';
 import type { Tipping } from './tipping.js';
@@ -122,7 +129,7 @@ function decided({ decisions }: Outcome, process: number): string {
 
 /** The property that a violation breaks, as people call it. */
 export function brokenProperty(violation: Violation): string {
-  return propertyName(violation.property === 'own' ? violation.name : violation.property);
+  return propertyName(nameOfProperty(violation));
 }
 
 /** The name of a property in a sentence; one of the algorithm's own is quoted. */

@@ -53,7 +53,6 @@ export function* failureAfter(
 
 /** Searches the executions whose first rounds look like the past: these include its own future. */
 function* searchMerged(simulator: Simulator, problem: Problem, past: Execution, last: number) {
-  const { algorithm, model, recorder } = simulator;
   const looks: string[] = [];
   observeRounds(simulator, past, (_, snapshot) => looks.push(describeAtLength(snapshot())));
   let hasMetPast = false;
@@ -62,6 +61,6 @@ function* searchMerged(simulator: Simulator, problem: Problem, past: Execution, 
     hasMetPast ||= isAlike && round === last;
     return isAlike;
   };
-  const result = yield* exhausting(algorithm, model, { ...problem, within }, MOST_AFTER, recorder);
+  const result = yield* exhausting(simulator, { ...problem, within }, MOST_AFTER);
   return hasMetPast ? result : ({ kind: 'unfit' } as const);
 }

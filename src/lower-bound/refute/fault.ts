@@ -48,29 +48,19 @@ type PropertyFault = { readonly code: 'algorithm.property'; readonly name: strin
 
 /** What it did in one execution, and in which call. */
 export type MisbehaviourFault =
-  | {
-      readonly code: 'algorithm.threw';
-      readonly execution: Execution;
-      readonly call: Call;
-      readonly error: string;
-      /** The algorithm's own calls, the innermost first, as in `receive (/src/mine.ts:12)`. */
-      readonly stack?: readonly string[];
-      readonly model?: Model;
-    }
-  | { readonly code: 'algorithm.async'; readonly execution: Execution; readonly call: Call }
-  | { readonly code: 'algorithm.inbox-changed'; readonly execution: Execution; readonly call: Call }
-  | {
-      readonly code: 'algorithm.message';
-      readonly execution: Execution;
-      readonly call: Call;
-      readonly reason: string;
-    }
-  | {
-      readonly code: 'algorithm.decision';
-      readonly execution: Execution;
-      readonly call: Call;
-      readonly found: string;
-    }
+  | ({ readonly execution: Execution; readonly call: Call } & (
+      | {
+          readonly code: 'algorithm.threw';
+          readonly error: string;
+          /** The algorithm's own calls, the innermost first, as in `receive (/src/mine.ts:12)`. */
+          readonly stack?: readonly string[];
+          readonly model?: Model;
+        }
+      | { readonly code: 'algorithm.async' }
+      | { readonly code: 'algorithm.inbox-changed' }
+      | { readonly code: 'algorithm.message'; readonly reason: string }
+      | { readonly code: 'algorithm.decision'; readonly found: string }
+    ))
   | NotDeterministicFault;
 
 /**

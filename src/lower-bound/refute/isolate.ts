@@ -1,11 +1,15 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { modelFault } from '../../kernel/model/model.js';
+import { runToEnd } from '../../work.js';
+import type { Algorithm } from './algorithm.js';
 import { bundled } from './bundled.js';
+import { performing } from './judge.js';
+import { modelOf } from './judged-model.js';
 import type { Limits } from './limits.js';
 import type { Refutation } from './refutation.js';
 import type { Request } from './refute.js';
+import { beyondProof } from './refute-along-proof.js';
 import type { Replay, ReplaySetting } from './replay.js';
-import { performIfSmall } from './small-task.js';
 import type { Task, TaskResult } from './task.js';
 import { largestModel } from './task.js';
 
@@ -19,7 +23,7 @@ export async function refuteIsolated(
   request: Request,
   limits: Limits,
 ): Promise<Refutation> {
-  const job = { kind: 'refute', request } as const;
+  const job = { kind: 'refute', setting: request } as const;
   return (await performIsolatedTask({ reference, directory, job }, limits)) as Refutation;
 }
 
@@ -44,10 +48,22 @@ export async function performIsolatedTask(
   if (fault) return { kind: 'no-model', fault };
   limits.signal?.throwIfAborted();
   const known = bundled.get(task.reference);
-  const small = known && performIfSmall(known, task.job, limits);
-  if (small) return small;
+  if (known && isSmall(known, task.job, limits)) return runToEnd(performing(known, task.job));
   const { performInProcess } = await import('./own-process.js');
   const answer = await performInProcess({ ...task, isBundled: known !== undefined }, limits);
   if (answer.kind === 'bug') throw new Error(answer.error);
   return answer;
+}
+
+/**
+ * True if the job of a bundled algorithm is a few small executions: these take less time than
+ * starting a process, and stay far below the limits.
+ */
+function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Limits): boolean {
+  const model = modelOf(algorithm, job.setting);
+  if ('kind' in model) return true;
+  if (model.n > 5 || model.rounds > 6 || timeout < 1000 || memory < 256) return false;
+  if (job.kind === 'replay') return job.setting.trials === undefined;
+  const { method, properties, smallest, agreement = 1 } = job.setting;
+  return !method && !properties && !smallest && agreement === 1 && !beyondProof('', model, 1);
 }

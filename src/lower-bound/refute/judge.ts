@@ -1,9 +1,14 @@
 import { inspect, types } from 'node:util';
+import type { Work } from '../../work.js';
+import { runToEnd } from '../../work.js';
+import type { Algorithm } from './algorithm.js';
 import { describe } from './describe.js';
 import type { Loaded } from './load.js';
 import type { Recorder } from './recorder.js';
-import { refute } from './refute.js';
-import { replay } from './replay.js';
+import type { Refutation } from './refutation.js';
+import { refuting } from './refute.js';
+import type { Replay } from './replay.js';
+import { replaying } from './replay.js';
 import type { Task, TaskResult } from './task.js';
 import { stopped } from './task.js';
 
@@ -21,11 +26,21 @@ export function judge(
   return changedFault(changedBuiltIn()) ?? verdict;
 }
 
+/** Does a job in this thread, in steps. */
+export function performing(
+  algorithm: Algorithm,
+  job: Task['job'],
+  recorder?: Recorder,
+): Work<Refutation | Replay> {
+  return job.kind === 'refute'
+    ? refuting(algorithm, job.setting, recorder)
+    : replaying(algorithm, job.execution, job.setting, recorder);
+}
+
 function judgeLoaded(it: Loaded, job: Task['job'], recorder: Recorder): TaskResult {
   if (it.kind === 'faulty') return it;
   try {
-    if (job.kind === 'refute') return refute(it.algorithm, job.request, recorder);
-    return replay(it.algorithm, job.execution, job.setting, recorder);
+    return runToEnd(performing(it.algorithm, job, recorder));
   } catch (error) {
     // We throw errors only: whatever else comes here was thrown by a trap of the algorithm.
     if (types.isNativeError(error)) return { kind: 'bug', error: inspect(error) };

@@ -1,5 +1,5 @@
 import type { Received } from './algorithm.js';
-import { copyMessage, NotData, sameData } from './message.js';
+import { copyMessage, isSameList, NotData, sameData } from './message.js';
 
 /**
  * The messages of one round. A message that is the same for all receivers is kept once, so that an
@@ -91,14 +91,10 @@ export class Mailbox {
 
   /** Is `list` still what `to` received? */
   isInbox(to: number, list: readonly Received<unknown>[]): boolean {
-    return this.#toOne.has(to) ? isSame(list, this.inbox(to)) : isWithoutOwn(list, this.#toAll, to);
+    return this.#toOne.has(to)
+      ? isSameList(list, this.inbox(to))
+      : isWithoutOwn(list, this.#toAll, to);
   }
-}
-
-function isSame(a: readonly unknown[], b: readonly unknown[]): boolean {
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
 }
 
 /**

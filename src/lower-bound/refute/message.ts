@@ -68,3 +68,11 @@ function sameFields(a: Fields, b: Fields): boolean {
   }
   return true;
 }
+
+/** Do the two lists hold the very same elements? */
+export function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
+  if (a === b) return true;
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
+  return true;
+}

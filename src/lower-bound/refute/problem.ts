@@ -1,10 +1,11 @@
-import type { Algorithm } from './algorithm.js';
+import type { Algorithm, Predicate } from './algorithm.js';
 import { checksOf, propertyOfCheck } from './invariant.js';
 import { answerOf, NoAnswer } from './no-answer.js';
 import {
   CONSENSUS,
   DEMANDS,
   type Demand,
+  nameOfProperty,
   type OwnProperty,
   type Problem,
   type Validity,
@@ -28,8 +29,7 @@ export interface NamedProblem {
 }
 
 export function named({ properties, agreement, validity }: Problem): NamedProblem {
-  const names = properties.map((it) => (typeof it === 'string' ? it : it.name));
-  return { properties: names, agreement, validity };
+  return { properties: properties.map(nameOfProperty), agreement, validity };
 }
 
 /**
@@ -59,17 +59,10 @@ function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty 
   const holds = Object.hasOwn(properties, name) ? properties[name] : undefined;
   if (holds === undefined)
     throw new NoAnswer({ code: 'algorithm.property', name, known: Object.keys(properties) });
-  return {
-    name,
+  const ask: Predicate = ({ inputs, decisions, isCorrect, ...rest }) => {
     // It gets lists of its own: it may sort them, say.
-    holds: ({ inputs, decisions, isCorrect, ...rest }) =>
-      answerOf(name, () =>
-        holds({
-          ...rest,
-          inputs: [...inputs],
-          decisions: [...decisions],
-          isCorrect: [...isCorrect],
-        }),
-      ),
+    const lists = { inputs: [...inputs], decisions: [...decisions], isCorrect: [...isCorrect] };
+    return answerOf(name, () => holds({ ...rest, ...lists }));
   };
+  return { name, holds: ask };
 }

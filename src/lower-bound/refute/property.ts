@@ -109,13 +109,16 @@ export function violationIn(
   return undefined;
 }
 
-/** Which property of the problem a counterexample breaks. */
-export function brokenProperty(
-  { violation }: Counterexample,
-  { properties }: Problem,
-): Problem['properties'][number] {
-  const name = violation.property === 'own' ? violation.name : violation.property;
-  return properties.find((it) => (typeof it === 'string' ? it : it.name) === name)!;
+/** The problem with only the property that a counterexample breaks. */
+export function narrowedTo({ violation }: Counterexample, problem: Problem): Problem {
+  const broken = problem.properties.find((it) => nameOfProperty(it) === nameOfProperty(violation));
+  return { ...problem, properties: [broken!] };
+}
+
+/** The name by which a property, or the one that is violated, is asked for. */
+export function nameOfProperty(it: Demand | OwnProperty | Violation): string {
+  if (typeof it === 'string') return it;
+  return 'name' in it ? it.name : it.property;
 }
 
 const VIOLATIONS: Readonly<

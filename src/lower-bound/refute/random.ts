@@ -2,6 +2,7 @@ import type { Crash, Execution, Omission } from '../../kernel/model/execution.js
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
 import { Random } from '../../random.js';
 import { failuresOf } from '../failures/failure-kinds.js';
+import { withFailures } from '../failures/omissions.js';
 
 /**
  * Executions drawn at random without end; the same seed draws the same ones. Every other one is
@@ -78,7 +79,7 @@ function omitting({ inputs, crashes }: Execution, model: Model, random: Random):
   const kept = crashes.filter(
     ({ process }) => !omissions.some((it) => it.process === process) || random.below(3) === 0,
   );
-  return omissions.length === 0 ? { inputs, crashes } : { inputs, crashes: kept, omissions };
+  return withFailures(inputs, kept, omissions);
 }
 
 function omissionsOf(process: number, model: Model, random: Random): readonly Omission[] {
@@ -132,7 +133,7 @@ function losingMessages(model: Model, kind: OmissionKind, random: Random): Execu
       if (peers.length > 0) omissions.push({ process, round, kind, peers });
     }
   }
-  return { inputs, crashes: [], ...(omissions.length > 0 && { omissions }) };
+  return withFailures(inputs, [], omissions);
 }
 
 type Trouble = (from: number, to: number) => boolean;

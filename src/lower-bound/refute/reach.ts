@@ -5,6 +5,7 @@ import { checksOf, propertyOfCheck } from './invariant.js';
 import { NoAnswer } from './no-answer.js';
 import { CONSENSUS } from './property.js';
 import { randomExecutions } from './random.js';
+import type { Judgement } from './refutation.js';
 import { searching } from './search.js';
 import { shrink } from './shrink.js';
 import type { Simulator } from './simulator.js';
@@ -25,12 +26,8 @@ export function* reachAll(
   for (const check of checksOf(simulator.algorithm).filter(({ kind }) => kind === 'sometimes')) {
     const { name } = check;
     const never = { ...CONSENSUS, properties: [propertyOfCheck(check, simulator)] };
-    const drawn = yield* searching(
-      simulator,
-      randomExecutions(simulator.model, seed),
-      never,
-      random,
-    );
+    const some = randomExecutions(simulator.model, seed);
+    const drawn = yield* searching(simulator, some, never, random);
     const result =
       drawn.kind === 'limit' && states !== undefined
         ? yield* judgeAll(simulator, never, states)
@@ -57,10 +54,6 @@ export function withCoinReached(
 }
 
 /** Those that no execution is known to reach. */
-export function unreached({
-  sometimes = [],
-}: {
-  readonly sometimes?: readonly Reachability[];
-}): readonly Reachability[] {
+export function unreached({ sometimes = [] }: Judgement): readonly Reachability[] {
   return sometimes.filter(({ status }) => status !== 'reached');
 }

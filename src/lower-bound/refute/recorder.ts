@@ -1,7 +1,7 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { failuresOf } from '../failures/failure-kinds.js';
-import { OMISSION_KINDS } from '../failures/omissions.js';
+import { OMISSION_KINDS, withFailures } from '../failures/omissions.js';
 import type { Call } from './fault.js';
 import type { SearchProgress } from './limits.js';
 
@@ -147,6 +147,6 @@ export class Recorder {
       const [process, round, kind] = [next(), next(), OMISSION_KINDS[next()]!];
       return { process, round, kind, peers: Array.from({ length: next() }, next) };
     });
-    return omissions.length === 0 ? { inputs, crashes } : { inputs, crashes, omissions };
+    return withFailures(inputs, crashes, omissions);
   }
 }

@@ -1,6 +1,7 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
+import { withFailures } from '../failures/omissions.js';
 import { audience } from './canonical.js';
-import { brokenProperty, type Counterexample, counterexample, type Problem } from './property.js';
+import { type Counterexample, counterexample, narrowedTo, type Problem } from './property.js';
 import type { Simulator } from './simulator.js';
 
 /**
@@ -26,7 +27,7 @@ export function shrink(
   found: Counterexample,
   limit: number,
 ): Shrunk {
-  const same = { ...problem, properties: [brokenProperty(found, problem)] };
+  const same = narrowedTo(found, problem);
   let smallest = found;
   const shrinker = new Shrinker(simulator, found.execution, limit, (execution) => {
     const outcome = simulator.runOnce(execution);
@@ -95,16 +96,9 @@ class Shrinker {
         (it) => it.kind === 'send' && it.process === crash.process && it.round === crash.round,
       );
       if (own === undefined) continue;
-      const merged = this.#with({
-        ...crash,
-        reaches: crash.reaches.filter((q) => !own.peers.includes(q)),
-      });
-      this.#try(
-        withOmissions(
-          merged,
-          this.#omissions.filter((it) => it !== own),
-        ),
-      );
+      const reaches = crash.reaches.filter((q) => !own.peers.includes(q));
+      const others = this.#omissions.filter((it) => it !== own);
+      this.#try(this.#omitting(others, this.#with({ ...crash, reaches })));
     }
   }
 
@@ -118,13 +112,10 @@ class Shrinker {
   #omitLess(): void {
     for (let i = 0; i < this.#omissions.length; i++) {
       const peers = () => this.#omissions[i]?.peers ?? [];
-      this.#inPieces(peers, (piece) =>
-        this.#omitting(
-          this.#omissions.map((it, k) =>
-            k === i ? { ...it, peers: it.peers.filter((q) => !piece.includes(q)) } : it,
-          ),
-        ),
-      );
+      this.#inPieces(peers, (piece) => {
+        const milder = { ...this.#omissions[i]!, peers: peers().filter((q) => !piece.includes(q)) };
+        return this.#omitting(this.#omissions.with(i, milder));
+      });
     }
   }
 
@@ -132,8 +123,8 @@ class Shrinker {
     return this.current.omissions ?? [];
   }
 
-  #omitting(omissions: readonly Omission[]): Execution {
-    return withOmissions(this.current, omissions);
+  #omitting(omissions: readonly Omission[], { inputs, crashes } = this.current): Execution {
+    return withFailures(inputs, crashes, omissions);
   }
 
   #crashEarlier(): void {
@@ -149,10 +140,7 @@ class Shrinker {
       const lost = () => lostTo(this.current, this.#crashOf(process));
       this.#inPieces(lost, (piece) => {
         const crash = this.#crashOf(process);
-        return this.#with({
-          ...crash,
-          reaches: [...crash.reaches, ...piece.filter((q) => !crash.reaches.includes(q))],
-        });
+        return this.#with({ ...crash, reaches: [...crash.reaches, ...piece] });
       });
     }
   }
@@ -185,11 +173,8 @@ class Shrinker {
   }
 
   #with(crash: Crash): Execution {
-    const execution = this.current;
-    return {
-      ...execution,
-      crashes: execution.crashes.map((other) => (other.process === crash.process ? crash : other)),
-    };
+    const crashes = this.current.crashes.map((it) => (it.process === crash.process ? crash : it));
+    return { ...this.current, crashes };
   }
 
   #try(execution: Execution): boolean {
@@ -211,18 +196,11 @@ function tidy(execution: Execution): Execution {
   return { ...execution, crashes: execution.crashes.map((crash) => tidyCrash(execution, crash)) };
 }
 
-function withOmissions({ inputs, crashes }: Execution, omissions: readonly Omission[]): Execution {
-  return omissions.length === 0 ? { inputs, crashes } : { inputs, crashes, omissions };
-}
-
-function tidyCrash(execution: Execution, { process, round, reaches }: Crash): Crash {
-  const seen = audience(execution, { process, round, reaches });
-  const reached = seen.filter((q) => reaches.includes(q));
-  if (reached.length <= seen.length / 2) return { process, round, reaches: reached };
-  const lost = new Set(seen.filter((q) => !reaches.includes(q)));
-  return {
-    process,
-    round,
-    reaches: execution.inputs.flatMap((_, q) => (q === process || lost.has(q) ? [] : [q])),
-  };
+function tidyCrash(execution: Execution, crash: Crash): Crash {
+  const reached = audience(execution, crash).filter((q) => crash.reaches.includes(q));
+  const lost = lostTo(execution, crash);
+  const isReached = (q: number) => q !== crash.process && !lost.includes(q);
+  const reaches =
+    reached.length <= lost.length ? reached : [...execution.inputs.keys()].filter(isReached);
+  return { ...crash, reaches };
 }

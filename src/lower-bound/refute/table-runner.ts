@@ -5,6 +5,7 @@ import type { Algorithm } from './algorithm.js';
 import { Behaviour } from './exhaustive/behaviour.js';
 import type { Outbox } from './exhaustive/step-tables.js';
 import { unpackDecision } from './exhaustive/tally.js';
+import { isSameList } from './message.js';
 import type { Outcome } from './outcome.js';
 import type { Recorder } from './recorder.js';
 
@@ -96,7 +97,7 @@ export class TableRunner {
   ) {
     const losses = lossesIn(pattern, round, lossy);
     const known = this.#rounds[round];
-    const isKnown = known && isSame(known.losses, losses) && isSame(known.before, before);
+    const isKnown = known && isSameList(known.losses, losses) && isSameList(known.before, before);
     const after = isKnown ? known.after : this.#step(pattern, round, lossy, before);
     this.#rounds[round] = { before, losses, after };
     this.#steps += before.length;
@@ -174,7 +175,7 @@ function losesMessages(pattern: PackedExecution, sender: number, round: number):
   return pattern.everybody.some((all, w) => pattern.sent(sender, round, w) !== all);
 }
 
-/** All that fails in a round: each lossy sender, whether it crashes, and whom it reaches. */
+/** All that fails in a round: each lossy sender, whether it crashes, and its receivers. */
 function lossesIn(pattern: PackedExecution, round: number, lossy: readonly number[]): number[] {
   const losses: number[] = [];
   for (const p of lossy) {
@@ -182,10 +183,6 @@ function lossesIn(pattern: PackedExecution, round: number, lossy: readonly numbe
     for (let w = 0; w < pattern.everybody.length; w++) losses.push(pattern.sent(p, round, w));
   }
   return losses;
-}
-
-function isSame(a: readonly number[], b: readonly number[]): boolean {
-  return a === b || (a.length === b.length && a.every((it, i) => it === b[i]));
 }
 
 function hearAlike(

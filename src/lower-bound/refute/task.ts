@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Execution } from '../../kernel/model/execution.js';
 import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
-import type { StoppedFault } from './fault.js';
+import type { StoppedFault, Unjudged } from './fault.js';
 import type { Translations } from './import-module.js';
 import type { Setting } from './judged-model.js';
 import { modelWith } from './judged-model.js';
@@ -17,7 +17,7 @@ export interface Task {
   /** A bundled algorithm keeps nothing in its module, so loading it anew would show nothing. */
   readonly isBundled?: boolean;
   readonly job:
-    | { readonly kind: 'refute'; readonly request: Request }
+    | { readonly kind: 'refute'; readonly setting: Request }
     | {
         readonly kind: 'replay';
         readonly execution: Execution;
@@ -50,18 +50,14 @@ export function stopped(
   code: StoppedFault['code'],
   { execution, call }: { readonly [Part in keyof CurrentCall]?: CurrentCall[Part] | undefined },
   error?: string,
-): { readonly kind: 'faulty'; readonly fault: StoppedFault } {
-  const fault: StoppedFault = {
-    code,
-    execution,
-    call,
-    ...(error === undefined ? {} : { error }),
+): Unjudged {
+  return {
+    kind: 'faulty',
+    fault: { code, execution, call, ...(error !== undefined && { error }) },
   };
-  return { kind: 'faulty', fault };
 }
 
 /** The model with as many rounds as the algorithm may say that it takes. */
-export function largestModel(job: Task['job']): Model {
-  const setting = job.kind === 'refute' ? job.request : job.setting;
+export function largestModel({ setting }: Task['job']): Model {
   return modelWith(setting, setting.rounds ?? MAX_ROUNDS);
 }

@@ -2,7 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import type { Demands } from '../../lower-bound/refute/problem.js';
-import { CONSENSUS } from '../../lower-bound/refute/property.js';
+import { CONSENSUS, nameOfProperty } from '../../lower-bound/refute/property.js';
 import type { Refuted } from '../../lower-bound/refute/refutation.js';
 import { shellWord } from '../../words/shell-word.js';
 
@@ -16,7 +16,7 @@ export interface Repetition extends Demands {
 /** The counterexample, held to the property that it breaks. */
 export function repetitionOf({ model, problem, shrunk, coin }: Refuted): Repetition {
   const { execution, violation } = shrunk.counterexample;
-  const broken = violation.property === 'own' ? violation.name : violation.property;
+  const broken = nameOfProperty(violation);
   const isUsual = String(problem.properties) === String(CONSENSUS.properties);
   return { ...problem, properties: isUsual ? undefined : [broken], execution, model, coin };
 }
@@ -27,14 +27,8 @@ export function runCommand(
   repetition: Repetition,
   { timeout = 10, memory = 1024 } = {},
 ): string {
-  const {
-    execution,
-    model,
-    coin,
-    properties = [],
-    agreement = 1,
-    validity = CONSENSUS.validity,
-  } = repetition;
+  const { execution, model, coin } = repetition;
+  const { properties = [], agreement = 1, validity = CONSENSUS.validity } = repetition;
   const { values = 2 } = model;
   // What begins with a hyphen looks like an option.
   const algorithm = reference.replace(/^-/, './-');

@@ -10,6 +10,7 @@ import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js'
 import type { Replayed } from '../../lower-bound/refute/replay.js';
 import type { UncountedAnswer } from '../../lower-bound/refute/uncounted-answer.js';
 import type { Answer, Finding } from '../answer.js';
+import { againLine } from './again.js';
 import { judgementData, replayData } from './json.js';
 import {
   coinWords,
@@ -29,8 +30,7 @@ export interface JudgementRemarks {
   readonly source: string;
   /** Sentences for the end of the report. */
   readonly notes: readonly string[];
-  /** A line below a refutation, and the whole command that runs its counterexample again. */
-  readonly remark: (refuted: Refuted) => string;
+  /** The command that runs a counterexample again. */
   readonly again: (refuted: Refuted) => string;
   /** Where nothing was found, that is enough, though it proves nothing. */
   readonly acceptUnproven: boolean;
@@ -40,8 +40,9 @@ export interface JudgementRemarks {
 
 export function judgementAnswer(
   judgement: Judgement,
-  { source, notes, remark, again, acceptUnproven, why }: JudgementRemarks,
+  { source, notes, again, acceptUnproven, why }: JudgementRemarks,
 ): Answer {
+  const remark = (refuted: Refuted) => againLine(again(refuted), refuted);
   const all = [...notes, ...uncountedNote(judgement)];
   const isEnough =
     judgement.kind === 'not-found' && acceptUnproven && unreached(judgement).length === 0;
@@ -65,7 +66,7 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
       `${subject} breaks ${brokenProperty(counterexample.violation)}: ` +
       `${explainViolation(counterexample)}, in ${formatExecution(counterexample.execution)}` +
       coinWords(judgement);
-    return { source, diagnostic: wrong(message) };
+    return failure(source, 'algorithm.refuted', message);
   }
   const satisfies = `${subject} satisfies ${propertyNames(problem)}`;
   if (judgement.kind === 'proven')
@@ -75,11 +76,10 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
       conclusion: `${satisfies} in every execution. ${scopeOf(model).join(' ')}`,
     };
   const conclusion = `${satisfies} ${lookedWords(judgement)}. ${missingWords(judgement)}`;
-  if (isVacuous(judgement))
-    return { source, diagnostic: { ...unproven(conclusion), code: 'algorithm.not-reached' } };
+  if (isVacuous(judgement)) return failure(source, 'algorithm.not-reached', conclusion);
   return isEnough
     ? { source, verdict: 'not refuted', conclusion }
-    : { source, diagnostic: unproven(conclusion) };
+    : failure(source, 'algorithm.not-proven', conclusion);
 }
 
 /** An algorithm in one execution. */
@@ -88,29 +88,21 @@ export function replayAnswer(replayed: Replayed, source: string): Answer {
   const notes = uncountedNote(replayed);
   const where = `in ${formatExecution(outcome.execution)}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
+  const broken = violations.map((violation) => {
+    const how = explainViolation({ ...outcome, violation });
+    const message = `${algorithm} breaks ${brokenProperty(violation)} ${where}: ${how}`;
+    return failure(source, 'algorithm.refuted', message);
+  });
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
     text: ({ style }) => renderReplay(replayed, style) + notesText(notes),
     data: replayData(replayed, notes),
-    findings:
-      violations.length === 0
-        ? [{ source, verdict: 'holds', conclusion }]
-        : violations.map((violation) => ({
-            source,
-            diagnostic: wrong(
-              `${algorithm} breaks ${brokenProperty(violation)} ${where}: ` +
-                `${explainViolation({ ...outcome, violation })}`,
-            ),
-          })),
+    findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
 }
 
-function wrong(message: string): Diagnostic {
-  return { code: 'algorithm.refuted', at: undefined, message };
-}
-
-function unproven(message: string): Diagnostic {
-  return { code: 'algorithm.not-proven', at: undefined, message };
+function failure(source: string, code: Diagnostic['code'], message: string): Finding {
+  return { source, diagnostic: { code, at: undefined, message } };
 }
 
 function uncountedNote({ uncounted }: { readonly uncounted: UncountedAnswer | undefined }) {

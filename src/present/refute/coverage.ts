@@ -9,6 +9,7 @@ import { grouped } from '../../words/grouped.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import { renderDecisions } from './decisions.js';
+import { percent } from './trials.js';
 
 /** A paragraph on the `sometimes` of an algorithm; nothing if it has none. */
 export function renderSometimes({ sometimes }: Judgement): string {
@@ -38,8 +39,7 @@ function renderRounds({ isSample, executions, byRound }: DecisionRounds): string
   const never = executions - byRound.reduce((sum, it) => sum + it, 0);
   const rows = [...byRound, never].flatMap((count, round) => {
     const when = round < byRound.length ? `after round ${round}` : 'never';
-    const share = `${Number(((100 * count) / executions).toPrecision(3))} %`;
-    return count === 0 ? [] : [[when, grouped(count), share]];
+    return count === 0 ? [] : [[when, grouped(count), percent(count / executions)]];
   });
   const counted = isSample
     ? `a sample of ${groupedCount(executions, 'random execution')}`

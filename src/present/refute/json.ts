@@ -2,13 +2,9 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { explainRefutation, explainViolation } from '../../lower-bound/refute/explanation.js';
 import type { Outcome } from '../../lower-bound/refute/outcome.js';
 import type { ProvenOverview } from '../../lower-bound/refute/overview.js';
-import type { Counterexample, Violation } from '../../lower-bound/refute/property.js';
-import type {
-  Judgement,
-  NotFound,
-  Refuted,
-  SearchExtent,
-} from '../../lower-bound/refute/refutation.js';
+import type { Counterexample } from '../../lower-bound/refute/property.js';
+import { nameOfProperty } from '../../lower-bound/refute/property.js';
+import type { Judgement, NotFound, Refuted } from '../../lower-bound/refute/refutation.js';
 import type { Replayed } from '../../lower-bound/refute/replay.js';
 import type { Trials } from '../../lower-bound/refute/trials.js';
 import { earliestGoal } from './deciding.js';
@@ -85,7 +81,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
   const { algorithm, found, runs, counterexample, shrunk, smallest, coin, trials } = refuted;
   const tipping = found.method === 'proof' ? found.tipping : undefined;
   return {
-    property: propertyOf(counterexample.violation),
+    property: nameOfProperty(counterexample.violation),
     explanation: explainRefutation(refuted),
     found: {
       method: found.method,
@@ -129,14 +125,10 @@ function trialsData({ count, seed, failures }: Trials): object {
 
 function foundAfter(found: Refuted['found']): object | undefined {
   if (found.method === 'proof') return undefined;
-  return coverageData(
-    found.method === 'random'
-      ? { kind: 'random', tried: found.tried, seed: found.seed }
-      : found.coverage,
-  );
+  return coverageData(found.method === 'random' ? { ...found, kind: 'random' } : found.coverage);
 }
 
-function coverageData(coverage: SearchExtent | NotFound['looked']): object {
+function coverageData(coverage: NotFound['looked']): object {
   switch (coverage.kind) {
     case 'merged': {
       const { kind, states, transitions } = coverage;
@@ -165,9 +157,4 @@ function violationData(counterexample: Counterexample): object {
 /** Null where a process decides nothing. */
 function outcomeData({ execution, decisions }: Outcome): object {
   return { execution: formatExecution(execution), decisions: decisions.map((it) => it ?? null) };
-}
-
-/** The name with which the property is asked for. */
-function propertyOf(violation: Violation): string {
-  return violation.property === 'own' ? violation.name : violation.property;
 }

@@ -25,7 +25,7 @@ export function chainTrialsWords(trials: ChainTrials): readonly string[] {
   ];
 }
 
-function percent(share: number): string {
+export function percent(share: number): string {
   return `${Number((100 * share).toPrecision(3))} %`;
 }
 

@@ -5,13 +5,13 @@ import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js
 import { type AlgorithmCheck, always, sometimes } from '../../../src/lower-bound/refute/check.js';
 import { chooseAlgorithm } from '../../../src/lower-bound/refute/choose-algorithm.js';
 import { everyExecution } from '../../../src/lower-bound/refute/every-execution.js';
-import { exhaust } from '../../../src/lower-bound/refute/exhaustive/exhaust.js';
 import { withChecks } from '../../../src/lower-bound/refute/guarded.js';
 import { observeRounds } from '../../../src/lower-bound/refute/invariant.js';
 import { problemFor } from '../../../src/lower-bound/refute/problem.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
 import { Simulator } from '../../../src/lower-bound/refute/simulator.js';
 import { tried } from '../../law.js';
+import { exhaust } from './exhaustive/by-tables.js';
 import { withPrivateFields, withSets } from './literature/flooding.js';
 
 /** It treats processes alike and forgets much, so a search is tempted to merge. */
@@ -42,7 +42,7 @@ test.each(tried(FAILURES))(
         { ...summing, checks: [always((it) => holds(JSON.stringify(it)))] },
         model,
       );
-      return exhaust(summing, model, problemFor(its, { properties: [] }), 1e6, its.recorder);
+      return exhaust(summing, model, problemFor(its, { properties: [] }));
     };
     const merged = new Set<string>();
     expect(search((it) => Boolean(merged.add(it))).kind).toBe('through');

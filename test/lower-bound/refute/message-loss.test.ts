@@ -7,7 +7,6 @@ import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import type { Algorithm, Summary } from '../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
 import { handshake } from '../../../src/lower-bound/refute/algorithms/handshake.js';
-import { exhaust } from '../../../src/lower-bound/refute/exhaustive/exhaust.js';
 import {
   CONSENSUS,
   DEMANDS,
@@ -15,12 +14,12 @@ import {
   VALIDITIES,
 } from '../../../src/lower-bound/refute/property.js';
 import { randomExecutions } from '../../../src/lower-bound/refute/random.js';
-import { Recorder } from '../../../src/lower-bound/refute/recorder.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
 import { executions } from '../../../src/testing/executions.js';
 import { law } from '../../law.js';
 import { everyLoss } from '../../oracle/every-loss.js';
 import { isBroken, run } from '../../oracle/run.js';
+import { exhaust } from './exhaustive/by-tables.js';
 import { aDraw, inStyle } from './exhaustive/styles.js';
 
 function lossy(size: string): Model {
@@ -52,7 +51,7 @@ law([aDraw, aModel, aProblem], { numRuns: 300 })(
   'the merged search gives the verdict of all executions with lost messages',
   (draw, model, problem) => {
     const algorithm = inStyle(draw, model.rounds);
-    const merged = exhaust(algorithm, model, problem, 1e6, Recorder.sized(model));
+    const merged = exhaust(algorithm, model, problem);
     const isWrong = everyLoss(model).some((it) => isBroken(it, run(algorithm, it, model), problem));
     expect(merged.kind).toBe(isWrong ? 'broken' : 'through');
     if (merged.kind === 'broken') expectCounterexample(algorithm, merged.execution, model, problem);
@@ -70,7 +69,7 @@ law([aDraw, aModel], { numRuns: 100 })(
       return { ...CONSENSUS, properties: [{ name: 'noted', holds }] };
     };
     const [merged, naive] = [new Set<string>(), new Set<string>()];
-    exhaust(algorithm, model, noting(merged), 1e6, Recorder.sized(model));
+    exhaust(algorithm, model, noting(merged));
     for (const it of everyLoss(model)) isBroken(it, run(algorithm, it, model), noting(naive));
     expect(merged).toEqual(naive);
   },

@@ -1,5 +1,6 @@
 import type { Unjudged } from '../../../lower-bound/refute/fault.js';
 import { refuteIsolated } from '../../../lower-bound/refute/isolate.js';
+import type { NoModel, Setting } from '../../../lower-bound/refute/judged-model.js';
 import type { Limits, SearchProgress } from '../../../lower-bound/refute/limits.js';
 import { sourceOf } from '../../../lower-bound/refute/reference.js';
 import type { Judgement, TooSlow } from '../../../lower-bound/refute/refutation.js';
@@ -38,11 +39,14 @@ export async function judge(
       throw error;
     },
   );
-  if (refutation.kind === 'no-model') {
-    const { n, f, rounds = 0, failures = 'crash' } = request;
-    throw refusedModel(refutation.fault, { n, f, rounds, failures });
-  }
+  if (refutation.kind === 'no-model') throw refusedSetting(refutation, request);
   return refutation;
+}
+
+/** Refuses an n, f or number of rounds that is out of range. */
+export function refusedSetting({ fault }: NoModel, setting: Setting): Refusal {
+  const { n, f, rounds = 0, failures = 'crash' } = setting;
+  return refusedModel(fault, { n, f, rounds, failures });
 }
 
 /** Refuses an algorithm that does not keep the rules of the model. */

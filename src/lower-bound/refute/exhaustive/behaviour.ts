@@ -104,10 +104,11 @@ export class Behaviour extends StepTables {
   /** The standing of a process that comes to `state` in `round`, and has decided that before. */
   #standingOf(state: unknown, round: number, decided: PackedDecision): number {
     const decision = this.decide(state, round, decided);
-    const isOver = this.#isOver(round);
-    return this.#standings.intern(
-      Int32Array.of(isOver ? 0 : this.values.numberOf(state), decision),
-    );
+    return this.#intern(this.#isOver(round) ? 0 : this.values.numberOf(state), decision);
+  }
+
+  #intern(state: number, decision: PackedDecision): number {
+    return this.#standings.intern(Int32Array.of(state, decision));
   }
 
   /** The same for a state that no call has made before: `make` gives another one at each call. */
@@ -118,9 +119,7 @@ export class Behaviour extends StepTables {
     const decision = this.decide(state, round, decided);
     const again = make(1);
     this.decide(again, round, decided);
-    return this.#standings.intern(
-      Int32Array.of(this.values.numberOfAnswer(state, again), decision),
-    );
+    return this.#intern(this.values.numberOfAnswer(state, again), decision);
   }
 
   get #isOneForAll(): boolean {
@@ -230,8 +229,7 @@ export class Behaviour extends StepTables {
       isObject(state) && !this.#isModuleKnown
         ? this.values.numberOfAnswer(state, make())
         : this.values.numberOf(state);
-    const after = Int32Array.of(number, this.decisionOf(standing));
-    return { messages, standing: this.#standings.intern(after) };
+    return { messages, standing: this.#intern(number, this.decisionOf(standing)) };
   }
 
   /** Asks for the message to every other process in turn, as in a run; gives the state back. */
@@ -262,16 +260,13 @@ export class Behaviour extends StepTables {
   }
 
   #receiveInOrder(standing: number, round: number, inbox: Int32Array): number {
-    return this.#newStanding(
-      (time) => {
-        const received: Received<unknown>[] = [];
-        for (let from = 0; from < inbox.length; from++)
-          if (inbox[from] !== 0) received.push(this.#entry(inbox[from]!, from, time));
-        return this.deliver(this.stateOf(standing), round, received);
-      },
-      round,
-      this.decisionOf(standing),
-    );
+    const make = (time: Time) => {
+      const received: Received<unknown>[] = [];
+      for (let from = 0; from < inbox.length; from++)
+        if (inbox[from] !== 0) received.push(this.#entry(inbox[from]!, from, time));
+      return this.deliver(this.stateOf(standing), round, received);
+    };
+    return this.#newStanding(make, round, this.decisionOf(standing));
   }
 
   stateOf(standing: number): unknown {

@@ -2,15 +2,22 @@ import type { Crash, Execution, Omission, Value } from '../../../kernel/model/ex
 import type { Model, OmissionKind } from '../../../kernel/model/model.js';
 import type { FailureKind } from '../../failures/failure-kind.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
+import { withFailures } from '../../failures/omissions.js';
 import type { Failing } from './cohorts.js';
 import { memberOf } from './cohorts.js';
 import type { Receivers, Reception } from './reception.js';
+import type { Tally } from './tally.js';
 
-/** What happens in one round from one state: the failures, and which way each receiver takes. */
-export interface RetoldRound {
+/** One way for processes to fail in a round, and what it leaves open. */
+export interface RoundBranch {
   readonly reception: Reception;
   readonly failing: Failing;
   readonly receivers: readonly Receivers[];
+  readonly tally: Tally;
+}
+
+/** The same with the way that each receiver takes. */
+export interface TakenBranch extends RoundBranch {
   readonly picks: readonly number[];
 }
 
@@ -53,10 +60,7 @@ export class ExecutionBuilder {
   }
 
   get execution(): Execution {
-    const { inputs } = this;
-    const crashes = this.#crashes;
-    const omissions = [...this.#omissions, ...this.#harmless()];
-    return omissions.length === 0 ? { inputs, crashes } : { inputs, crashes, omissions };
+    return withFailures(this.inputs, this.#crashes, [...this.#omissions, ...this.#harmless()]);
   }
 
   /** A faulty process that loses no message gets an omission without peers. */
@@ -72,7 +76,7 @@ export class ExecutionBuilder {
       .map(([process, round]) => ({ process, kind, round, peers: [] }));
   }
 
-  goOn(step: RetoldRound): void {
+  goOn(step: TakenBranch): void {
     const { round } = step.reception;
     const senders = this.#sendersOf(step);
     const hearers = hearersOf(step, senders);
@@ -97,7 +101,7 @@ export class ExecutionBuilder {
   }
 
   /** The members of each cohort; those that fail are the first. */
-  #sendersOf({ reception, failing }: RetoldRound): readonly (readonly Sender[])[] {
+  #sendersOf({ reception, failing }: TakenBranch): readonly (readonly Sender[])[] {
     return reception.cohorts.map(({ position, count, isFaulty }, g) =>
       this.#places.slice(position, position + count).map((process, i) => ({
         process,
@@ -126,7 +130,7 @@ export class ExecutionBuilder {
 }
 
 function hearersOf(
-  { reception, receivers, picks }: RetoldRound,
+  { reception, receivers, picks }: TakenBranch,
   senders: readonly (readonly Sender[])[],
 ): readonly Hearer[] {
   let slot = 0;

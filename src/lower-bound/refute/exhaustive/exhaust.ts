@@ -1,11 +1,9 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import type { Model } from '../../../kernel/model/model.js';
-import { LimitReached, runToEnd, type Work } from '../../../work.js';
-import type { Algorithm } from '../algorithm.js';
+import { LimitReached, type Work } from '../../../work.js';
 import { describe } from '../describe.js';
 import { NoAnswer } from '../no-answer.js';
 import type { Problem } from '../property.js';
-import type { Recorder } from '../recorder.js';
+import type { Simulator } from '../simulator.js';
 import { Behaviour } from './behaviour.js';
 import { Histories } from './histories.js';
 import { Opaque } from './kind.js';
@@ -45,17 +43,10 @@ const MOST_REPEATS = 8;
 const MOST_STATES_PER_HISTORY = 100;
 
 /** Looks at all executions of a model, merged; at most at `limit` states. */
-export function exhaust(...given: Parameters<typeof exhausting>): Exhausted {
-  return runToEnd(exhausting(...given));
-}
-
-/** The same in steps. */
 export function* exhausting(
-  algorithm: Algorithm,
-  model: Model,
+  { algorithm, model, recorder }: Simulator,
   problem: Problem,
   limit: number,
-  recorder: Recorder,
 ): Work<Exhausted> {
   try {
     if (hasCustomProperty(problem)) return yield* searchApart();

@@ -70,8 +70,8 @@ function* judgeMerged(
   limit: number,
   spotCheck: Found,
 ): Work<JudgedAll> {
-  const { algorithm, model, recorder } = simulator;
-  const merged = yield* exhausting(algorithm, model, problem, limit, recorder);
+  const { algorithm, model } = simulator;
+  const merged = yield* exhausting(simulator, problem, limit);
   if (merged.kind === 'unfit') return yield* judgeEach(simulator, problem, limit, merged.reason);
   const coverage: SearchExtent = { kind: 'merged', ...merged.extent };
   if (merged.kind === 'broken') {

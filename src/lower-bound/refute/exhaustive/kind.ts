@@ -12,7 +12,7 @@ export interface Kind {
   /** A new object of the same class, made from copies of what it cannot be without. */
   readonly make: (content: Content) => object;
   /** Puts copies of all the rest into it: these may refer to the object itself. */
-  readonly fill: (object: object, content: Content) => void;
+  readonly fill?: (object: object, content: Content) => void;
 }
 
 /** What `read` has given, a copy of each part. */
@@ -63,11 +63,14 @@ type Access = Omit<Kind, 'number'>;
 /** The kind of a built-in class, or of a class that is made from it. */
 function kindWith(prototype: object | null): Access {
   for (let base = prototype; base !== null; base = Object.getPrototypeOf(base)) {
+    if (base === Object.prototype) break;
     const access = BUILT_IN.get(base);
-    if (access) return access(prototype);
+    if (access && base === prototype) return access;
+    if (access)
+      return { ...access, make: (it) => Object.setPrototypeOf(access.make(it), prototype) };
     refuseHiding(base);
   }
-  return fieldsWith(prototype);
+  return { read: fields, make: () => Object.create(prototype), fill: fillFields };
 }
 
 /** Private fields cannot be read from outside; where the source of a class has any, it says so. */
@@ -104,81 +107,46 @@ const VIEWS = [
  * How objects of built-in classes are read and made. A class that is made from one may have methods
  * of its own that answer something else, so none of its methods is called.
  */
-const BUILT_IN = new Map<object, (prototype: object | null) => Access>([
-  [Object.prototype, fieldsWith],
-  [
-    Array.prototype,
-    (prototype) => ({
-      read: (array, lock) => elements(array as unknown[], lock),
-      make: () => withPrototype([], prototype),
-      fill: (array, content) => fillArray(array as unknown[], content),
-    }),
-  ],
-  [
-    Map.prototype,
-    (prototype) => ({
-      read: (map) => withoutFields(map, keysAndValues(map)),
-      make: () => withPrototype(new Map(), prototype),
-      fill: (map, { length, copy }) => {
-        for (let i = 0; i < length; i += 2) Map.prototype.set.call(map, copy(i), copy(i + 1));
-      },
-    }),
-  ],
-  [
-    Set.prototype,
-    (prototype) => ({
-      read: (set) => withoutFields(set, [...Set.prototype.values.call(set)]),
-      make: () => withPrototype(new Set(), prototype),
-      fill: (set, { length, copy }) => {
-        for (let i = 0; i < length; i++) Set.prototype.add.call(set, copy(i));
-      },
-    }),
-  ],
-  [
-    Date.prototype,
-    (prototype) => ({
-      read: (date) => withoutFields(date, [Date.prototype.getTime.call(date)]),
-      make: ({ copy }) => withPrototype(new Date(copy(0) as number), prototype),
-      fill: () => {},
-    }),
-  ],
-  [
-    ArrayBuffer.prototype,
-    (prototype) => ({
-      read: (buffer) => withoutFields(buffer, [textOf(buffer as ArrayBuffer)]),
-      make: ({ copy }) => withPrototype(bufferOf(copy(0) as string), prototype),
-      fill: () => {},
-    }),
-  ],
-  ...VIEWS.map(
-    (View) =>
-      [
-        View.prototype,
-        (prototype: object | null): Access => ({
-          read: (view) => placeOf(view as Uint8Array),
-          make: ({ copy }) => {
-            const [buffer, start, length] = [copy(0), copy(1), copy(2)];
-            return withPrototype(
-              new View(buffer as ArrayBuffer, start as number, length as number),
-              prototype,
-            );
-          },
-          fill: () => {},
-        }),
-      ] as const,
-  ),
-]);
+const BUILT_IN = new Map<object, Access>(VIEWS.map((View) => [View.prototype, viewAccess(View)]))
+  .set(Array.prototype, {
+    read: (array, lock) => elements(array as unknown[], lock),
+    make: () => [],
+    fill: (array, content) => fillArray(array as unknown[], content),
+  })
+  .set(Map.prototype, {
+    read: (map) => withoutFields(map, keysAndValues(map)),
+    make: () => new Map(),
+    fill: (map, { length, copy }) => {
+      for (let i = 0; i < length; i += 2) Map.prototype.set.call(map, copy(i), copy(i + 1));
+    },
+  })
+  .set(Set.prototype, {
+    read: (set) => withoutFields(set, [...Set.prototype.values.call(set)]),
+    make: () => new Set(),
+    fill: (set, { length, copy }) => {
+      for (let i = 0; i < length; i++) Set.prototype.add.call(set, copy(i));
+    },
+  })
+  .set(Date.prototype, {
+    read: (date) => withoutFields(date, [Date.prototype.getTime.call(date)]),
+    make: ({ copy }) => new Date(copy(0) as number),
+  })
+  .set(ArrayBuffer.prototype, {
+    read: (buffer) => withoutFields(buffer, [textOf(buffer as ArrayBuffer)]),
+    make: ({ copy }) => bufferOf(copy(0) as string),
+  });
+
+function viewAccess(View: (typeof VIEWS)[number]): Access {
+  return {
+    read: (view) => placeOf(view as Uint8Array),
+    make: ({ copy }) => new View(copy(0) as ArrayBuffer, copy(1) as number, copy(2) as number),
+  };
+}
 
 function keysAndValues(map: object): readonly unknown[] {
   const content: unknown[] = [];
   Map.prototype.forEach.call(map, (value, key) => content.push(key, value));
   return content;
-}
-
-function withPrototype(object: object, prototype: object | null): object {
-  return Object.getPrototypeOf(object) === prototype
-    ? object
-    : Object.setPrototypeOf(object, prototype);
 }
 
 function withoutFields(object: object, content: readonly unknown[]): readonly unknown[] {
@@ -242,10 +210,6 @@ function placeOf(view: Uint8Array): readonly unknown[] {
 }
 
 /** Objects that hold nothing but fields: their names and values in turn. */
-function fieldsWith(prototype: object | null): Access {
-  return { read: fields, make: () => Object.create(prototype), fill: fillFields };
-}
-
 function fields(object: object, lock: Lock): readonly unknown[] {
   const content: unknown[] = [];
   for (const key of Reflect.ownKeys(object)) {

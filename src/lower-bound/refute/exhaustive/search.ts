@@ -4,19 +4,12 @@ import type { Execution, Value } from '../../../kernel/model/execution.js';
 import { LimitReached, type Work } from '../../../work.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { allInputs, inputsInOrder } from '../canonical.js';
-import type { VisitedProcess } from '../round-judge.js';
-import {
-  cohortsOf,
-  type Failing,
-  FailureChoices,
-  isFaulty,
-  memberOf,
-  standingOf,
-} from './cohorts.js';
-import { ExecutionBuilder, type RetoldRound } from './execution-builder.js';
-import { nextStateCounts, picksLosing, type Receivers, Reception } from './reception.js';
+import { cohortsOf, FailureChoices, isFaulty, memberOf, standingOf } from './cohorts.js';
+import type { RoundBranch } from './execution-builder.js';
+import { ExecutionBuilder, type TakenBranch } from './execution-builder.js';
+import { nextStateCounts, picksLosing, Reception } from './reception.js';
 import type { StepTables } from './step-tables.js';
-import type { Judge, Tally } from './tally.js';
+import type { Judge, VisitedProcess } from './tally.js';
 import { unpackDecision } from './tally.js';
 
 /** What a state holds: how many rounds are over, the tally, and each process. */
@@ -24,14 +17,6 @@ const [ROUND, TALLY, MEMBERS] = [0, 1, 2];
 
 /** States and transitions between two yields. */
 const STEPS_PER_YIELD = 64;
-
-/** One way for processes to fail in a round, and what it leaves open. */
-interface Branch {
-  readonly reception: Reception;
-  readonly failing: Failing;
-  readonly receivers: readonly Receivers[];
-  readonly tally: Tally;
-}
 
 /**
  * Goes through all executions at once, round by round. Executions in which every process stands
@@ -57,7 +42,8 @@ export class MergedSearch {
   readonly #mostFaulty: number;
   /** How many messages the network may lose in a round. */
   readonly #mostLost: number;
-  #transitions = 0;
+  /** Steps from a state to a state; several may lead to the same one. */
+  transitions = 0;
 
   constructor(
     readonly tables: StepTables,
@@ -83,11 +69,6 @@ export class MergedSearch {
     return Math.min(this.#states.size, this.limit);
   }
 
-  /** Steps from a state to a state; several may lead to the same one. */
-  get transitions(): number {
-    return this.#transitions;
-  }
-
   /**
    * An execution that breaks a property; undefined if there is none. It yields how many states are
    * done.
@@ -104,8 +85,8 @@ export class MergedSearch {
           const state = layer.at(i);
           this.tables.recorder.beginState();
           if (this.#breaksOrGoesOn(state, round, faulty)) return this.#executionTo(state);
-          if (++done + this.#transitions < due) continue;
-          due = done + this.#transitions + STEPS_PER_YIELD;
+          if (++done + this.transitions < due) continue;
+          due = done + this.transitions + STEPS_PER_YIELD;
           yield done;
         }
       }
@@ -144,11 +125,8 @@ export class MergedSearch {
       const places = [...inputs.keys()];
       if (tables.isAnonymous) places.sort((p, q) => members[p]! - members[q]!);
       const { size } = this.#states;
-      this.#put(
-        Int32Array.of(0, this.judge.begin(inputs), ...places.map((p) => members[p]!)),
-        0,
-        -1,
-      );
+      const row = Int32Array.of(0, this.judge.begin(inputs), ...places.map((p) => members[p]!));
+      this.#put(row, 0, -1);
       if (this.#states.size > size) this.#starts.push({ inputs, places });
     }
   }
@@ -161,7 +139,7 @@ export class MergedSearch {
   }
 
   #put(row: Int32Array, faulty: number, parent: number): void {
-    this.#transitions++;
+    this.transitions++;
     this.tables.recorder.noteStep();
     const { size } = this.#states;
     const state = this.#states.intern(row);
@@ -171,7 +149,7 @@ export class MergedSearch {
     this.#layers[faulty]![row[ROUND]!]!.push(state);
   }
 
-  *#branches(state: number, faulty: number): Generator<Branch> {
+  *#branches(state: number, faulty: number): Generator<RoundBranch> {
     const { tables, judge } = this;
     const round = this.#states.cell(state, ROUND) + 1;
     const members = this.#members;
@@ -182,13 +160,10 @@ export class MergedSearch {
       let tally = this.#states.cell(state, TALLY);
       for (let g = 0; g < cohorts.length; g++) {
         const { position, outbox } = cohorts[g]!;
-        for (let i = 0; i < failing.crashing[g]!; i++)
-          tally = judge.add(
-            tally,
-            position,
-            tables.decisionOf(tables.standingAfter(outbox)),
-            false,
-          );
+        for (let i = 0; i < failing.crashing[g]!; i++) {
+          const decision = tables.decisionOf(tables.standingAfter(outbox));
+          tally = judge.add(tally, position, decision, false);
+        }
       }
       const receivers =
         this.#mostLost > 0
@@ -198,12 +173,12 @@ export class MergedSearch {
     }
   }
 
-  #picks({ receivers }: Branch): Iterable<readonly number[]> {
+  #picks({ receivers }: RoundBranch): Iterable<readonly number[]> {
     return this.#mostLost > 0 ? picksLosing(receivers, this.#mostLost) : nextStateCounts(receivers);
   }
 
   /** The state to which a branch leads where its receivers pick these ways; not a copy. */
-  #next({ reception, receivers, tally }: Branch, picks: readonly number[]): Int32Array {
+  #next({ reception, receivers, tally }: RoundBranch, picks: readonly number[]): Int32Array {
     const { isAnonymous } = this.tables;
     const row = this.#row;
     for (let i = MEMBERS; i < row.length; i++) row[i] = 0;
@@ -240,20 +215,20 @@ export class MergedSearch {
     const path: number[] = [];
     for (let at = state; at >= 0; at = this.#parents.at(at)) path.unshift(at);
     const { inputs, places } = this.#starts[path[0]!]!;
-    const retelling = new ExecutionBuilder(this.tables.model, inputs, places, !!this.judge.visit);
+    const builder = new ExecutionBuilder(this.tables.model, inputs, places, !!this.judge.visit);
     for (let i = 1, faulty = 0; i < path.length; i++) {
       const step = this.#stepBetween(path[i - 1]!, this.#states.row(path[i]!), faulty);
-      retelling.goOn(step);
+      builder.goOn(step);
       faulty += step.failing.cost;
     }
-    return retelling.execution;
+    return builder.execution;
   }
 
-  #stepBetween(state: number, next: Int32Array, faulty: number): RetoldRound {
+  #stepBetween(state: number, next: Int32Array, faulty: number): TakenBranch {
     for (const branch of this.#branches(state, faulty)) {
       for (const picks of this.#picks(branch))
         if (this.#next(branch, picks).every((it, i) => it === next[i])) return { ...branch, picks };
     }
-    throw new Error('a state has lost the way to it');
+    throw new Error('no branch leads from a state to its successor');
   }
 }

@@ -3,6 +3,7 @@ import type { Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { Work } from '../../../work.js';
 import type { Algorithm, Received } from '../algorithm.js';
+import { isSameList } from '../message.js';
 import type { Recorder } from '../recorder.js';
 import { type PackedDecision, packDecision } from './tally.js';
 import type { Values } from './values.js';
@@ -104,8 +105,7 @@ export abstract class StepTables {
   protected deliver(state: unknown, round: number, inbox: readonly Received<unknown>[]): unknown {
     const own = inbox.slice();
     const after = this.algorithm.receive(state, round, own);
-    if (own.length !== inbox.length || inbox.some((it, i) => it !== own[i]))
-      throw new Error('it changes its inbox');
+    if (!isSameList(own, inbox)) throw new Error('it changes its inbox');
     return after;
   }
 }

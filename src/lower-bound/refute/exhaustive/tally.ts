@@ -2,9 +2,9 @@ import { sizeOf } from '../../../collections/bits.js';
 import { Interned } from '../../../collections/interned.js';
 import { MAX_VALUES, type Model } from '../../../kernel/model/model.js';
 import type { Summary } from '../algorithm.js';
+import type { RoundSnapshot } from '../check.js';
 import { type Decision, isValue } from '../outcome.js';
 import { type Problem, violationIn } from '../property.js';
-import { byRounds, hasInvariant, type StateVisitor } from '../round-judge.js';
 
 /** All that counts of an execution when it is judged, as one number. */
 export type Tally = number;
@@ -17,18 +17,28 @@ export interface Judge {
   /** Adds that the network has lost a message. */
   readonly lose: (tally: Tally) => Tally;
   readonly isBroken: (tally: Tally, failures: number) => boolean;
-  /** Sees each state of every round, with the processes in their own places. */
-  readonly visit?: StateVisitor;
+  /** Sees each state of every round, with the processes in their places; undefined if crashed. */
+  readonly visit?: (
+    tally: Tally,
+    round: number,
+    processes: readonly (VisitedProcess | undefined)[],
+  ) => 'broken' | 'skip' | 'go';
+}
+
+/** A running process in a state of the merged search. `state` makes a copy. */
+export interface VisitedProcess {
+  readonly state: () => unknown;
+  readonly decision: PackedDecision;
+  readonly isFaulty: boolean;
 }
 
 export function judgeOf(problem: Problem): Judge {
-  if (hasInvariant(problem)) return byRounds(problem, unpackDecision);
   return hasCustomProperty(problem) ? byProcesses(problem) : byValues(problem);
 }
 
 /** Is there a property of one's own? Such a one may tell processes apart. */
-export function hasCustomProperty(problem: Problem): boolean {
-  return hasInvariant(problem) || problem.properties.some((it) => typeof it !== 'string');
+export function hasCustomProperty({ within, properties }: Problem): boolean {
+  return within !== undefined || properties.some((it) => typeof it !== 'string');
 }
 
 /* For the demands it is enough to know which values are proposed, which ones correct processes
@@ -72,28 +82,66 @@ function byValues({ properties, agreement, validity }: Problem): Judge {
   }
 }
 
-/* A property of one's own may ask for anything, so everything is kept. */
+/** All that a snapshot says beyond the running processes. */
+interface Past extends Summary {
+  readonly decidedAfter: RoundSnapshot['decidedAfter'];
+}
 
+/**
+ * A property of one's own may ask for anything, so everything is kept. The tally is part of a
+ * state, so executions merge only if no property or check can tell them apart.
+ */
 function byProcesses(problem: Problem): Judge {
-  const summaries = new Interned<Summary>((it) => JSON.stringify(it));
+  const pasts = new Interned<Past>((it) => JSON.stringify(it));
+  const invariants = problem.properties.flatMap((it) =>
+    typeof it === 'string' ? [] : (it.invariant ?? []),
+  );
+  const seesRounds = invariants.length > 0 || problem.within !== undefined;
+  const visit: Judge['visit'] = (tally, round, processes) => {
+    const snapshot = () => snapshotOf(pasts.item(tally), round, processes);
+    if (problem.within?.(round, snapshot) === false) return 'skip';
+    return invariants.every((it) => it.holdsAfter(round, snapshot)) ? 'go' : 'broken';
+  };
   return {
+    ...(seesRounds && { visit }),
     begin: (inputs) =>
-      summaries.numberOf({
+      pasts.numberOf({
         inputs: [...inputs],
         decisions: inputs.map(() => undefined),
+        decidedAfter: seesRounds ? inputs.map(() => undefined) : [],
         isCorrect: inputs.map(() => false),
       }),
-    add(tally, p, decision, isCorrect) {
-      const { inputs, decisions, isCorrect: all, ...rest } = summaries.item(tally);
-      return summaries.numberOf({
-        inputs,
-        decisions: decisions.with(p, unpackDecision(decision)?.value),
-        isCorrect: all.with(p, isCorrect),
-        ...rest,
+    add(tally, p, packed, isCorrect) {
+      const [past, decision] = [pasts.item(tally), unpackDecision(packed)];
+      return pasts.numberOf({
+        ...past,
+        decisions: past.decisions.with(p, decision?.value),
+        decidedAfter: seesRounds ? past.decidedAfter.with(p, decision?.round) : [],
+        isCorrect: past.isCorrect.with(p, isCorrect),
       });
     },
-    lose: (tally) => summaries.numberOf({ ...summaries.item(tally), isMessageLost: true }),
-    isBroken: (tally) => violationIn(summaries.item(tally), problem) !== undefined,
+    lose: (tally) => pasts.numberOf({ ...pasts.item(tally), isMessageLost: true }),
+    isBroken(tally) {
+      const { decidedAfter: _, ...summary } = pasts.item(tally);
+      return violationIn(summary, problem) !== undefined;
+    },
+  };
+}
+
+function snapshotOf(
+  { inputs, decisions, decidedAfter, isMessageLost = false }: Past,
+  round: number,
+  processes: readonly (VisitedProcess | undefined)[],
+): RoundSnapshot {
+  const running = processes.map((it) => it && unpackDecision(it.decision));
+  return {
+    round,
+    states: processes.map((it) => it?.state()),
+    correct: processes.flatMap((it, p) => (it?.isFaulty === false ? [p] : [])),
+    inputs: [...inputs],
+    decisions: running.map((it, p) => it?.value ?? decisions[p]),
+    decidedAfter: running.map((it, p) => it?.round ?? decidedAfter[p]),
+    isMessageLost,
   };
 }
 

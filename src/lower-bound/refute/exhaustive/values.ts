@@ -149,7 +149,7 @@ export class Values {
     const place = met.push(UNFINISHED) - 1;
     const object = kind.make(content);
     met[place] = object;
-    kind.fill(object, content);
+    kind.fill?.(object, content);
     return locked(object, (head & 3) as Lock);
   }
 }

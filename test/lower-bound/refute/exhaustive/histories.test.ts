@@ -1,14 +1,12 @@
 import { expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../../../src/lower-bound/refute/algorithm.js';
 import { eig } from '../../../../src/lower-bound/refute/algorithms/eig.js';
-import { exhaust } from '../../../../src/lower-bound/refute/exhaustive/exhaust.js';
 import { Histories } from '../../../../src/lower-bound/refute/exhaustive/histories.js';
 import { MergedSearch } from '../../../../src/lower-bound/refute/exhaustive/search.js';
 import { CONSENSUS } from '../../../../src/lower-bound/refute/property.js';
-import { Recorder } from '../../../../src/lower-bound/refute/recorder.js';
 import { law } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
-import { searchBy } from './by-tables.js';
+import { exhaust, searchBy } from './by-tables.js';
 import { aDraw, inStyle } from './styles.js';
 
 const MODEL = { n: 4, f: 2, rounds: 3 };
@@ -17,7 +15,7 @@ const SMALL = { n: 3, f: 1, rounds: 2 };
 /** The search as users get it, and whether the one by histories has ended it. */
 function searched(algorithm: Algorithm, model = MODEL) {
   const spy = vi.spyOn(MergedSearch.prototype, 'run');
-  const end = exhaust(algorithm, model, CONSENSUS, 1e6, Recorder.sized(model));
+  const end = exhaust(algorithm, model, CONSENSUS);
   const { tables, states } = spy.mock.contexts.at(-1) as MergedSearch;
   spy.mockRestore();
   const isLast = end.kind !== 'unfit' && end.extent.states === states;

@@ -3,15 +3,14 @@ import { expect, test } from 'vitest';
 import type { Algorithm } from '../../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../../src/lower-bound/refute/algorithms/floodset.js';
 import { canonicalExecutions } from '../../../../src/lower-bound/refute/canonical.js';
-import { exhaust } from '../../../../src/lower-bound/refute/exhaustive/exhaust.js';
 import { CONSENSUS } from '../../../../src/lower-bound/refute/property.js';
-import { Recorder } from '../../../../src/lower-bound/refute/recorder.js';
 import { law } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
+import { exhaust } from './by-tables.js';
 
 const MODEL = { n: 3, f: 1, rounds: 2 };
 
-const searched = (it: Algorithm) => exhaust(it, MODEL, CONSENSUS, 1e6, Recorder.sized(MODEL));
+const searched = (it: Algorithm) => exhaust(it, MODEL, CONSENSUS);
 
 interface State {
   readonly p: number;

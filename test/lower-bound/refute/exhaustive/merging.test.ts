@@ -4,7 +4,6 @@ import type { Execution } from '../../../../src/kernel/model/execution.js';
 import type { Model } from '../../../../src/kernel/model/model.js';
 import type { Algorithm, Summary } from '../../../../src/lower-bound/refute/algorithm.js';
 import { bundled } from '../../../../src/lower-bound/refute/bundled.js';
-import { exhaust } from '../../../../src/lower-bound/refute/exhaustive/exhaust.js';
 import {
   CONSENSUS,
   DEMANDS,
@@ -12,14 +11,13 @@ import {
   type Problem,
   VALIDITIES,
 } from '../../../../src/lower-bound/refute/property.js';
-import { Recorder } from '../../../../src/lower-bound/refute/recorder.js';
 import { law } from '../../../law.js';
 import { everyFailing, toldTo } from '../../../oracle/failures.js';
 import { faultsOf } from '../../../oracle/faults.js';
 import { type Decisions, isBroken, run } from '../../../oracle/run.js';
 import { isCorrect } from '../../../oracle/views.js';
 import { PROCESS_FAILURES, type ProcessFailures } from '../../../process-failures.js';
-import { searchBy } from './by-tables.js';
+import { exhaust, searchBy } from './by-tables.js';
 import { aDraw, inStyle } from './styles.js';
 
 /** n, f, rounds and values for which there are few executions, and those with some hundreds. */
@@ -106,7 +104,7 @@ function expectSameVerdict(
   model: Model,
   problem: Problem,
   outcomes = outcomesOf(algorithm, model),
-  merged = exhaust(algorithm, model, problem, 1e6, Recorder.sized(model)),
+  merged = exhaust(algorithm, model, problem),
 ): void {
   const { fewest, lastDecisions } = judgeEach(outcomes, model, problem);
   if (merged.kind === 'through')
@@ -158,7 +156,7 @@ law(
     const properties = problem.properties.filter((it) => typeof it === 'string');
     const [merged, apart] = [properties, [...properties, ALWAYS]].map((its) => {
       const asked = { ...problem, properties: its };
-      const found = exhaust(algorithm, model, asked, 1e6, Recorder.sized(model));
+      const found = exhaust(algorithm, model, asked);
       if (found.kind === 'through') return found.lastDecisions;
       if (found.kind !== 'broken') throw new Error(JSON.stringify(found));
       const { execution } = found;
