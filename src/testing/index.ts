@@ -11,5 +11,4 @@ export {
   sometimes,
 } from '../lower-bound/refute/check.js';
 export { executions } from './executions.js';
-export { type Expectation, expectCorrect } from './expect-correct.js';
-export { NotCorrect } from './not-correct.js';
+export { type Expectation, expectCorrect, NotCorrect } from './expect-correct.js';

@@ -1,7 +1,11 @@
 import { Option } from '@commander-js/extra-typings';
 import { type SvgOptions, svg } from '../../draw/svg.js';
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
+import { provableRounds } from '../../lower-bound/chain/provable.js';
+import { ordinaryExecution } from '../../lower-bound/refute/overview.js';
 import { sourceOf } from '../../lower-bound/refute/reference.js';
-import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
+import type { Judgement, Refuted, TooSlow } from '../../lower-bound/refute/refutation.js';
+import type { Method } from '../../lower-bound/refute/refute.js';
 import { repetitionOf, runCommand } from '../../present/refute/again.js';
 import { judgementAnswer } from '../../present/refute/answer.js';
 import { isVacuous } from '../../present/refute/judgement.js';
@@ -13,6 +17,7 @@ import {
   coinOption,
   demandsOf,
   type LimitOptions,
+  type ProblemOptions,
   TAKES_NO_COIN,
   trialsOption,
   withLimits,
@@ -27,12 +32,11 @@ import {
 } from '../options/model.js';
 import { wholeNumber } from '../options/number.js';
 import { themeOption } from '../options/picture.js';
-import { seedOption } from '../options/random.js';
+import { anySeed, seedOption } from '../options/random.js';
 import type { Declare, Reply } from '../question.js';
 import { Refusal, usageError } from '../refusal.js';
 import { jsonReporterOption, reporterOption } from '../reporters/report.js';
 import { judge, refusedAlgorithm } from './algorithm/judgement.js';
-import { type MethodOptions, methodOf, withoutChain } from './refute/method.js';
 
 const HELP = `
 The algorithm runs in a process with limits of time and memory. Apart from that it can do
@@ -177,4 +181,58 @@ function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[
     judgement.kind === 'not-found' && !judgement.isCompleteForCoins && !isVacuous(judgement);
   const more = isLimited ? ['With --exhaustive the search has no limit.'] : [];
   return [`This was a search of all executions: ${notByProof}.`, ...more];
+}
+
+interface MethodOptions extends ProblemOptions {
+  readonly exhaustive?: true | undefined;
+  readonly random?: true | undefined;
+  readonly seed?: number | undefined;
+  readonly limit?: number | undefined;
+  readonly trials?: number | undefined;
+  readonly plot?: string | undefined;
+}
+
+/**
+ * How to look for a counterexample; undefined if no option says it.
+ * @throws Refusal for options that do not go together
+ */
+function methodOf(options: MethodOptions): Method | undefined {
+  const { exhaustive, random, seed = anySeed(), limit, trials, plot } = options;
+  if (plot !== undefined && trials === undefined) throw usageError('--plot is for --trials');
+  if (plot !== undefined && !/\.svg$/i.test(plot))
+    throw usageError('--plot writes SVG', 'name a file such as plot.svg');
+  if (trials !== undefined) return { kind: 'proof', trials, seed };
+  if (options.seed !== undefined && !random)
+    throw usageError('--seed is for --random and --trials');
+  if (random) return { kind: 'random', limit: limit ?? 10_000, seed };
+  if (exhaustive) return { kind: 'exhaustive', limit };
+  if (limit !== undefined)
+    throw usageError(
+      '--limit is for --exhaustive and --random',
+      'the proof leads to a counterexample in a few executions',
+    );
+  return undefined;
+}
+
+/** Why `--trials` has no chain to follow, and what to do instead. */
+function withoutChain(
+  reference: string,
+  { because, model, problem }: TooSlow,
+  { trials }: MethodOptions,
+): Diagnostic {
+  const most = provableRounds(model);
+  const cut = most > 0 && most < model.rounds && problem.agreement === 1;
+  const run = runCommand(reference, {
+    ...problem,
+    properties: [],
+    model,
+    execution: ordinaryExecution(model),
+  });
+  return diagnosticOf(
+    'bound.not-provable',
+    undefined,
+    `--trials counts failures along the chain of the proof, and cannot do so here: ${because}`,
+    `leave out --trials to search for a counterexample${cut ? `, take -r ${most}` : ''}, or ` +
+      `count in one execution: ${run} --trials ${trials}`,
+  );
 }

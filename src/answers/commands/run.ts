@@ -7,8 +7,8 @@ import type { Replayed } from '../../lower-bound/refute/replay.js';
 import { outcomePicture } from '../../present/pictures/outcome-picture.js';
 import { PICTURE_FORMATS } from '../../present/pictures/render.js';
 import { replayAnswer } from '../../present/refute/answer.js';
+import { sentRun } from '../../present/refute/decisions.js';
 import { coinWords } from '../../present/refute/judgement.js';
-import { sentRun } from '../../present/refute/sent-run.js';
 import type { Context } from '../context.js';
 import { needsShell } from '../host.js';
 import {
@@ -30,8 +30,7 @@ import { anySeed, seedOption } from '../options/random.js';
 import type { Declare } from '../question.js';
 import { usageError } from '../refusal.js';
 import { jsonReporterOption, reporterOption } from '../reporters/report.js';
-import { performIsolated } from './algorithm/isolated.js';
-import { refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
+import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
 
 const HELP = `
 The algorithm can do everything that you can do.

@@ -2,9 +2,8 @@ import { types } from 'node:util';
 import type { Algorithm } from './algorithm.js';
 import type { AlgorithmCheck } from './check.js';
 import { NO_COIN, takesCoin } from './coin.js';
-import { describe, GivesPromise, ThrownByAlgorithm } from './describe.js';
+import { describe, framesAbove, GivesPromise, ThrownByAlgorithm } from './describe.js';
 import { safeSnippet } from './safe-snippet.js';
-import { framesAbove } from './stack.js';
 
 const known = new WeakSet<Algorithm>();
 

@@ -3,7 +3,7 @@ import Module from 'node:module';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { types } from 'node:util';
-import { sourceLines } from './stack.js';
+import { sourceLines } from './describe.js';
 
 /** What a module exports, by name. */
 export type Exports = Readonly<Record<string, unknown>>;

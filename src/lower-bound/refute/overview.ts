@@ -8,8 +8,8 @@ import { outcomeOf } from './no-answer.js';
 import type { Outcome } from './outcome.js';
 import { correct } from './property.js';
 import { randomExecutions } from './random.js';
-import { runNotingSent } from './sent.js';
 import type { Simulator } from './simulator.js';
+import { runNotingSent } from './watched.js';
 
 /** What a proven algorithm does, so that a reader sees that the proof is not empty. */
 export interface ProvenOverview {

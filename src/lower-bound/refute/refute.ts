@@ -28,13 +28,13 @@ import type {
 } from './refutation.js';
 import { beyondProof, type NotByProof, refuteAlongProof } from './refute-along-proof.js';
 import { searching } from './search.js';
-import { isNoted, runNotingSent } from './sent.js';
 import { shrink } from './shrink.js';
 import { Simulator } from './simulator.js';
 import { smallestSize } from './smallest.js';
 import { samplesAlong } from './tipping.js';
 import { trialsAlongChain } from './trials.js';
 import { uncountedAnswer } from './uncounted-answer.js';
+import { isNoted, runNotingSent } from './watched.js';
 
 /**
  * How to look for a counterexample. `proof`: where the proof of the lower bound finds one, which

@@ -15,11 +15,11 @@ import type { Outcome } from './outcome.js';
 import { type Demands, type NamedProblem, named, problemFor } from './problem.js';
 import { counterexample, type Violation } from './property.js';
 import type { Recorder } from './recorder.js';
-import { runNotingSent } from './sent.js';
 import { Simulator } from './simulator.js';
 import { type TracedRound, trace } from './trace.js';
 import { runTrials, type Trials } from './trials.js';
 import { type UncountedAnswer, uncountedAnswer } from './uncounted-answer.js';
+import { runNotingSent } from './watched.js';
 
 /** What an algorithm does in one execution, and each property of the problem that this breaks. */
 export interface Replayed {

@@ -9,8 +9,11 @@ import { unreached } from '../../lower-bound/refute/reach.js';
 import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
 import type { Replayed } from '../../lower-bound/refute/replay.js';
 import type { UncountedAnswer } from '../../lower-bound/refute/uncounted-answer.js';
+import { count } from '../../words/count.js';
 import type { Answer, Finding } from '../answer.js';
+import type { Style } from '../style.js';
 import { againLine } from './again.js';
+import { renderDecisions } from './decisions.js';
 import { judgementData, replayData } from './json.js';
 import {
   coinWords,
@@ -22,7 +25,8 @@ import {
   scopeOf,
   setting,
 } from './judgement.js';
-import { renderReplay } from './replay.js';
+import { renderTrace } from './trace.js';
+import { trialsWords } from './trials.js';
 
 /** What the report on a judgement says besides. */
 export interface JudgementRemarks {
@@ -111,4 +115,29 @@ function uncountedNote({ uncounted }: { readonly uncounted: UncountedAnswer | un
 
 function notesText(notes: readonly string[]): string {
   return notes.map((note) => `\n${note}\n`).join('');
+}
+
+/** An algorithm in one execution, for a person. */
+function renderReplay(replayed: Replayed, style: Style): string {
+  const { algorithm, model, problem, outcome, violations, trace, coin, trials } = replayed;
+  const { n, f, rounds } = model;
+  const failures = model.failures === undefined ? '' : `, ${model.failures}`;
+  const head = `${algorithm}, ${count(rounds, 'round')}, n=${n}, f=${f}${failures}`;
+  const broken = violations.map(
+    (violation) =>
+      `${style.bad(brokenProperty(violation))}: ` +
+      `${explainViolation({ ...outcome, violation })}.`,
+  );
+  const holds =
+    `${style.good('holds')}: ${propertyNames(problem)} in this ` +
+    `execution${coinWords(replayed)}.`;
+  const shown = broken.length === 0 ? 'The last trial is shown.' : 'The first failure is shown.';
+  const paragraphs = [
+    `${head}${coin === undefined ? '' : `, coin ${coin}`}\n`,
+    renderDecisions(outcome, replayed, violations[0], style),
+    ...(trace === undefined ? [] : [renderTrace(trace)]),
+    `${broken.length === 0 ? holds : [...broken, ...(replayed.causes ?? [])].join('\n')}\n`,
+    ...(trials === undefined ? [] : [`${trialsWords(trials)}. ${shown}\n`]),
+  ];
+  return paragraphs.join('\n');
 }

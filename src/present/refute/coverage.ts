@@ -46,3 +46,25 @@ function renderRounds({ isSample, executions, byRound }: DecisionRounds): string
     : `all ${groupedCount(executions, 'execution')}`;
   return `\nWhen the last correct process decides, in ${counted}:\n${columns(rows)}`;
 }
+
+/**
+ * How early an algorithm can have decided if only so many processes fail: min(f′ + 2, f + 1), also
+ * with uniform agreement (Charron-Bost and Schiper 2004).
+ */
+export function earliestGoal(faulty: number, { f }: Model): number {
+  return Math.min(faulty + 2, f + 1);
+}
+
+/**
+ * Of an algorithm that may decide early: after which round the last correct process has decided,
+ * for each number of processes that fail.
+ */
+export function renderLastDecisions(lastDecisions: readonly number[], model: Model): string {
+  const rows = lastDecisions.map((round, faulty) => [
+    `${faulty}`,
+    `round ${round}`,
+    `round ${earliestGoal(faulty, model)}`,
+  ]);
+  const heads = ["f' faulty", 'last decision after', "goal: min(f'+2, f+1)"];
+  return columns([heads, ...rows]);
+}

@@ -6,12 +6,13 @@ import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { isFault } from '../../lower-bound/failures/omissions.js';
 import { describeDecision, type Outcome } from '../../lower-bound/refute/outcome.js';
 import { correct, involved, type Violation } from '../../lower-bound/refute/property.js';
+import type { Event, Run } from '../../run/run.js';
+import { unfold } from '../../run/unfold.js';
 import { count } from '../../words/count.js';
 import { outcomePicture } from '../pictures/outcome-picture.js';
 import { renderPicture } from '../pictures/render.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { sentRun } from './sent-run.js';
 
 /** With more processes than this, a table shows only those that break a property. */
 const MOST_ROWS = 20;
@@ -90,4 +91,24 @@ function missingWords({ omissions = [] }: Execution, to: number): string {
 function crashWords({ round, reaches }: Crash): string {
   if (reaches.length === 0) return `crashes in round ${round}, reaches nobody`;
   return `crashes in round ${round}, reaches ${reaches.map((p) => `p${p}`).join(' ')}`;
+}
+
+/** The run of an algorithm that sends only these messages; without them, all are sent. */
+export function sentRun(
+  execution: Execution,
+  rounds: number,
+  sent: readonly MessageSlot[] | undefined,
+): Run {
+  const run = unfold(execution, rounds);
+  if (sent === undefined) return run;
+  const keyOf = ({ from, to, round }: Partial<MessageSlot>) => `${from} ${to} ${round}`;
+  const keys = new Set(sent.map(keyOf));
+  const messages = run.messages.filter((it) => keys.has(keyOf(it)));
+  const numbers = new Map(messages.map((it, number) => [it, number]));
+  const renumbered = (event: Event): readonly Event[] => {
+    if (!('message' in event)) return [event];
+    const message = numbers.get(run.messages[event.message]!);
+    return message === undefined ? [] : [{ ...event, message }];
+  };
+  return { ...run, messages, events: run.events.map((log) => log.flatMap(renumbered)) };
 }

@@ -2,13 +2,21 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { explainRefutation, explainViolation } from '../../lower-bound/refute/explanation.js';
 import type { Outcome } from '../../lower-bound/refute/outcome.js';
 import type { ProvenOverview } from '../../lower-bound/refute/overview.js';
-import type { Counterexample } from '../../lower-bound/refute/property.js';
-import { nameOfProperty } from '../../lower-bound/refute/property.js';
-import type { Judgement, NotFound, Refuted } from '../../lower-bound/refute/refutation.js';
+import {
+  type Counterexample,
+  nameOfProperty,
+  type Violation,
+} from '../../lower-bound/refute/property.js';
+import type {
+  Judgement,
+  NotFound,
+  Refuted,
+  SearchExtent,
+} from '../../lower-bound/refute/refutation.js';
 import type { Replayed } from '../../lower-bound/refute/replay.js';
 import type { Trials } from '../../lower-bound/refute/trials.js';
-import { earliestGoal } from './deciding.js';
-import { earlierFound, earlierSearch, earlierViolation } from './earlier.js';
+import { exactNumber } from '../../words/json.js';
+import { earliestGoal } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
 
@@ -157,4 +165,42 @@ function violationData(counterexample: Counterexample): object {
 /** Null where a process decides nothing. */
 function outcomeData({ execution, decisions }: Outcome): object {
   return { execution: formatExecution(execution), decisions: decisions.map((it) => it ?? null) };
+}
+
+/*
+ * Fields of the first release, for programs that were written for it. They stand beside those of
+ * today, which say the same and more.
+ */
+
+/** What was tried, and for what: `executions` is how many there are. */
+function earlierSearch(judgement: Exclude<Judgement, Refuted>): object {
+  const { problem, executions } = judgement;
+  const { properties } = problem;
+  if (judgement.kind === 'not-found')
+    return { properties, ...triedIn(judgement.looked), total: executions };
+  return { properties, tried: exactNumber(executions ?? searched(judgement.coverage)) };
+}
+
+function earlierFound(found: Refuted['found']): object {
+  if (found.method === 'proof') return {};
+  if (found.method === 'random') return { tried: found.tried, seed: found.seed };
+  return { ...triedIn(found.coverage), total: found.executions };
+}
+
+/** Two of the processes that decide differently. */
+function earlierViolation(violation: Violation): object {
+  if (!('processes' in violation)) return {};
+  const [first, second] = violation.processes;
+  return { first, second };
+}
+
+function triedIn(looked: NotFound['looked']): object {
+  return looked.kind === 'random'
+    ? { tried: looked.tried, seed: looked.seed }
+    : { tried: searched(looked) };
+}
+
+/** Executions that were merged are tried as one. */
+function searched(extent: SearchExtent): number {
+  return extent.kind === 'merged' ? extent.states : extent.executions;
 }

@@ -1,22 +1,31 @@
+import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
+import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { diagnose } from '../../lower-bound/refute/diagnose.js';
 import {
   brokenProperty,
+  explainRefutation,
   explainViolation,
   propertyName,
 } from '../../lower-bound/refute/explanation.js';
+import type { AlgorithmFault } from '../../lower-bound/refute/fault.js';
+import type { Outcome } from '../../lower-bound/refute/outcome.js';
+import { type Counterexample, correct } from '../../lower-bound/refute/property.js';
 import { unreached } from '../../lower-bound/refute/reach.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../lower-bound/refute/refutation.js';
+import type { Tipping } from '../../lower-bound/refute/tipping.js';
 import { count, groupedCount } from '../../words/count.js';
 import { abbreviated } from '../../words/grouped.js';
 import { list } from '../../words/list.js';
 import { crashes } from '../chain/conclusion.js';
 import type { Style } from '../style.js';
-import { renderOverview, renderSometimes } from './coverage.js';
-import { renderLastDecisions } from './deciding.js';
+import { columns } from '../table.js';
+import type { Repetition } from './again.js';
+import { renderLastDecisions, renderOverview, renderSometimes } from './coverage.js';
 import { renderDecisions } from './decisions.js';
 import { chainTrialsWords } from './trials.js';
-import { whyParagraphs } from './why.js';
 
 /** What stands below a counterexample. */
 interface Extras {
@@ -160,4 +169,62 @@ export function propertyNames({ properties, agreement }: Judgement['problem']): 
   return list(
     properties.map((it) => propertyName(it).replace(/^(uniform )?(?=agreement$)/, `$&${kind}`)),
   );
+}
+
+/** Paragraphs on how a counterexample was found, and how it was made simpler. */
+function whyParagraphs(refuted: Refuted): readonly string[] {
+  const { found, counterexample } = refuted;
+  const tipping = found.method === 'proof' ? found.tipping : undefined;
+  const first = `The first counterexample was ${briefExecution(counterexample.execution)}.\n`;
+  return [
+    ['How it was found:', ...explainRefutation(refuted)].join('\n'),
+    ...(tipping === undefined ? [] : [renderLink(tipping, counterexample).trimEnd()]),
+    (isShrunk(refuted) ? first : '') + shrinkingWords(refuted),
+  ];
+}
+
+/** Both executions of the link where the decision changes, with what correct processes decide. */
+function renderLink({ before, after }: Tipping, { execution }: Counterexample): string {
+  const row = (side: string, outcome: Outcome): readonly string[] => {
+    const decisions = correct(outcome)
+      .slice(0, 8)
+      .map((p) => `p${p}:${outcome.decisions[p]?.value ?? '-'}`);
+    const mark = outcome.execution === execution ? '← wrong' : '';
+    return [side, briefExecution(outcome.execution), decisions.join(' '), mark];
+  };
+  return columns([row('before', before), row('after', after)]);
+}
+
+function isShrunk({ shrunk, counterexample }: Refuted): boolean {
+  return (
+    formatExecution(shrunk.counterexample.execution) !== formatExecution(counterexample.execution)
+  );
+}
+
+/** Shrinking keeps the number of rounds, so nothing is claimed about fewer. */
+function shrinkingWords({ shrunk: { minimal, runs, counterexample } }: Refuted): string {
+  const { execution } = counterexample;
+  const tried = `(${count(runs, 'execution')} tried)`;
+  if (execution.crashes.length === 0 && !execution.omissions?.length)
+    return 'The counterexample needs no failure.';
+  if (!minimal) return `The search for a simpler counterexample ended at its limit ${tried}.`;
+  const failure = execution.omissions ? 'failure' : 'crash';
+  const others = faultyIn(execution).size > 0 ? `no ${failure} and ` : '';
+  return `In the counterexample above ${others}no lost message can be left out ${tried}.`;
+}
+
+/** Why an algorithm cannot be judged. An exception has its stack, and the line that repeats it. */
+export function faultDiagnostic(
+  fault: AlgorithmFault,
+  directory: string,
+  again: (repetition: Repetition) => string,
+): Diagnostic {
+  if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnose(fault);
+  const { execution, model, coin, stack = [] } = fault;
+  const frames = stack.map((it) => `    at ${it.replace(`${directory}/`, '')}\n`).join('');
+  const head = frames === '' ? 'what it throws has no stack' : 'it was thrown';
+  return {
+    ...diagnose(fault),
+    hint: `${head}\n${frames}Again: ${again({ execution, model, coin })}`,
+  };
 }

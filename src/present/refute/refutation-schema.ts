@@ -15,8 +15,16 @@ import {
   trials,
   violation,
 } from './common-schema.js';
-import { EARLIER } from './earlier.js';
 import { REFUTATION } from './formats.js';
+
+/** Fields of the first release. */
+const deprecated = true;
+const earlierFound = {
+  tried: { anyOf: [number, text], deprecated },
+  total: { ...counted, deprecated },
+  seed: { ...number, deprecated },
+};
+const earlierSearch = { properties: { ...texts, deprecated }, ...earlierFound };
 
 const coverage = {
   description: 'How much was searched.',
@@ -37,7 +45,7 @@ const coverage = {
 
 const executions = {
   ...counted,
-  description: 'How many executions the model has. Left out where nobody has counted them.',
+  description: 'How many executions the model has. Left out if they were not counted.',
 };
 
 const refuted = {
@@ -48,12 +56,12 @@ const refuted = {
       method: { enum: ['proof', 'exhaustive', 'random'] },
       runs: { ...counted, description: 'The executions that were run one by one.' },
     },
-    { coverage, ...EARLIER.found },
+    { coverage, ...earlierFound },
   ),
-  counterexample: object({ ...outcome, violation }, { explanation: EARLIER.explanation }),
+  counterexample: object({ ...outcome, violation }, { explanation: { ...text, deprecated } }),
   shrunk: object(
     { ...outcome, violation, runs: counted, minimal: { type: 'boolean' } },
-    { explanation: EARLIER.explanation },
+    { explanation: { ...text, deprecated } },
     { description: 'A simpler counterexample; minimal: nothing more can be left out.' },
   ),
   again: { ...text, description: 'The command that runs the simpler counterexample again.' },
@@ -146,12 +154,12 @@ export const refutationSchema = {
           ...texts,
           description: 'What could happen in the executions, and what could not.',
         },
-        ...EARLIER.search,
+        ...earlierSearch,
       },
     ),
     object(
       { ...header(REFUTATION), verdict: { const: 'not-found' }, ...judged, coverage },
-      { executions, sometimes, coins: { type: 'array', items: coin }, ...EARLIER.search },
+      { executions, sometimes, coins: { type: 'array', items: coin }, ...earlierSearch },
     ),
     invalid(REFUTATION),
   ],

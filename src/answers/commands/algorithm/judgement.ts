@@ -6,14 +6,14 @@ import { sourceOf } from '../../../lower-bound/refute/reference.js';
 import type { Judgement, TooSlow } from '../../../lower-bound/refute/refutation.js';
 import type { Request } from '../../../lower-bound/refute/refute.js';
 import { runCommand } from '../../../present/refute/again.js';
-import { faultDiagnostic } from '../../../present/refute/fault.js';
+import { faultDiagnostic } from '../../../present/refute/judgement.js';
 import { groupedCount } from '../../../words/count.js';
-import type { Context } from '../../context.js';
-import { Interrupted } from '../../context.js';
-import type { LimitOptions } from '../../options/algorithm.js';
+import { type Context, Interrupted } from '../../context.js';
+import { ALGORITHMS, type LimitOptions } from '../../options/algorithm.js';
 import { refusedModel } from '../../options/model.js';
+import { Supervisor } from '../../perform.js';
 import { Refusal } from '../../refusal.js';
-import { performIsolated } from './isolated.js';
+import { UserOutputSanitizer } from '../../user-output-sanitizer.js';
 
 /** Tries to refute an algorithm. @throws Refusal if the request has no model */
 export async function judge(
@@ -68,4 +68,41 @@ function soFar({ executions, states, isFound }: SearchProgress): string {
   return isFound
     ? `interrupted: a counterexample was found after ${tried}, but not made simpler yet.\n`
     : `interrupted: ${tried} tried, nothing found so far.\n`;
+}
+
+/**
+ * Runs user code within limits. Standard output is for the result, so what the code prints goes to
+ * standard error. `total` is how many executions it runs, where that is known.
+ */
+export async function performIsolated<T>(
+  context: Context,
+  algorithm: string,
+  { timeout, memory }: LimitOptions,
+  run: (limits: Limits) => Promise<T>,
+  total?: number,
+): Promise<T> {
+  const { files } = context;
+  if (!ALGORITHMS.includes(algorithm))
+    await files.assertRunnable(algorithm, sourceOf(algorithm, files.directory));
+  const supervisor = new Supervisor(context, {
+    doing: 'tried',
+    unit: 'executions',
+    ...(total === undefined ? {} : { total }),
+  });
+  const printed = new UserOutputSanitizer((text) => void context.note(text));
+  // At Ctrl-C the command reports how far it came. This thread is idle, so it gets every signal.
+  const release = context.holdInterrupts();
+  try {
+    return await run({
+      timeout: timeout * 1000,
+      memory,
+      signal: context.signal,
+      log: (text) => printed.add(text),
+      progress: (begun) => void supervisor.look(begun[begun.unit], begun.unit),
+    });
+  } finally {
+    printed.end();
+    await supervisor.end();
+    await release();
+  }
 }

@@ -6,9 +6,9 @@ import type { Received } from '../algorithm.js';
 import { NotData } from '../message.js';
 import { MessageNumbers } from './message-numbers.js';
 import { RepeatSample } from './repeat-sample.js';
-import { sharedObjects } from './shared-objects.js';
 import { MOST_REPEATED, type Outbox, StepTables } from './step-tables.js';
 import type { PackedDecision } from './tally.js';
+import { sharedObjects } from './values.js';
 
 /**
  * A history is the history before, and the inbox. Before round 1 it is `START`, the process and its

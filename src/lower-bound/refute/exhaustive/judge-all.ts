@@ -12,9 +12,8 @@ import type { SearchExtent } from '../refutation.js';
 import { refuteAlongProof } from '../refute-along-proof.js';
 import { DecisionsByView, type Found, searching } from '../search.js';
 import type { Simulator } from '../simulator.js';
-import { exhausting } from './exhaust.js';
+import { exhausting, OUT_OF_TABLE } from './exhaust.js';
 import { hasCustomProperty } from './tally.js';
-import { OUT_OF_TABLE } from './unfitness.js';
 
 /** What is true of all executions of a model, as far as they were looked at. */
 export type JudgedAll =
