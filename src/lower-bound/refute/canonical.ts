@@ -139,7 +139,7 @@ export function* allInputs(n: number, values: number): Generator<readonly Value[
       for (let value = values - 1; value >= 0; value--) yield [value, ...others];
 }
 
-/** The same where only counts how many propose each value: in increasing order. */
+/** The same if only the count of each value matters: in increasing order. */
 export function* inputsInOrder(n: number, values: number, least = 0): Generator<readonly Value[]> {
   if (n === 0) yield [];
   else

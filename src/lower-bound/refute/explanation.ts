@@ -45,7 +45,7 @@ export function explainViolation({ execution, decisions, violation }: Counterexa
 }
 
 const NOT_ALLOWED: Readonly<Record<Validity, string>> = {
-  proposed: 'which nobody proposes',
+  proposed: 'which no process proposes',
   unanimous: 'and all propose another value',
   commit: 'which the votes do not allow',
   weak: 'although all propose another value and nothing fails',
@@ -118,7 +118,7 @@ function explainTipping(
       `${called.length > 160 ? `${called.slice(0, 160)}…` : called}.`,
     `There p${witness} sees the same in both executions, and it ` +
       `${decided(before, witness)} in both.`,
-    `But in one of the two somebody decides otherwise: it is the ${culprit} that is wrong.`,
+    `But in one of the two a process decides otherwise: it is the ${culprit} that is wrong.`,
   ];
 }
 

@@ -22,9 +22,7 @@ export interface NoModel {
 export interface Setting {
   readonly n: number;
   readonly f: number;
-  /**
-   * Cuts the algorithm, or drags it out, to so many rounds; undefined: as many as it says itself.
-   */
+  /** Runs the algorithm for this many rounds; undefined: as many as it says itself. */
   readonly rounds?: number | undefined;
   /** Left out: crashes. */
   readonly failures?: Failures | undefined;

@@ -22,8 +22,7 @@ export class Mailbox {
   /**
    * Asks `from` for its message to every other process, and keeps those to `reached`: some or all
    * of the receivers. Processes must send in increasing order.
-   * @throws NotData where a message is none, or is one object that changes from one receiver to the
-   * next
+   * @throws NotData if a message is not plain data, or changes from one receiver to the next
    */
   send(from: number, reached: readonly number[], messageTo: (to: number) => unknown): void {
     const first = from === 0 ? 1 : 0;

@@ -1,4 +1,4 @@
-/** Data that is no message, and why. */
+/** A value that cannot be sent, and why. */
 export class NotData extends Error {}
 
 export const MAX_DEPTH = 1000;

@@ -16,7 +16,7 @@ import type { Simulator } from './simulator.js';
 export interface Demands {
   /** Demands, and names of properties that the algorithm brings along. */
   readonly properties?: readonly (Demand | (string & {}))[] | undefined;
-  /** So many different values may be decided. */
+  /** This many different values may be decided. */
   readonly agreement?: number | undefined;
   readonly validity?: Validity | undefined;
 }

@@ -45,7 +45,7 @@ export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak'] as const;
 export interface Problem {
   /** What it is held to, in the order in which it is looked at. */
   readonly properties: readonly (Demand | OwnProperty)[];
-  /** So many different values may be decided: 1 in consensus, k in k-set agreement. */
+  /** This many different values may be decided: 1 in consensus, k in k-set agreement. */
   readonly agreement: number;
   readonly validity: Validity;
   /** A merged search leaves out the executions for which this is false in some round. */

@@ -68,7 +68,7 @@ function anyExecution(model: Model, random: Random): Execution {
   return allowed(omits.length === 0 ? execution : omitting(execution, model, random), model);
 }
 
-/** More omissions of one process say little; and there must be an end to them. */
+/** More omissions of one process seldom show anything new. */
 const MOST_OMISSIONS = 8;
 
 /** Most processes that would crash omit something instead; a third of these crash, too. */

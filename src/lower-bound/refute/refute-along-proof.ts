@@ -74,7 +74,7 @@ function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint 
   if (problem.validity !== 'proposed')
     return {
       kind: 'too-slow',
-      because: 'the theorem is about algorithms that decide only what somebody proposes',
+      because: 'the theorem is about algorithms that decide only proposed values',
     };
   throw new Error('no simplex has a process for each of k + 1 decisions');
 }

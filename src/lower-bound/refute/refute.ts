@@ -43,8 +43,8 @@ import { isNoted, runNotingSent } from './watched.js';
  */
 export type Method =
   /**
-   * With `samples`, it also says what is decided in so many executions along the chain. With
-   * `trials`, how often each execution of the chain fails with so many coins from `seed`.
+   * With `samples`, it also says what is decided in this many executions along the chain. With
+   * `trials`, how often each execution of the chain fails with this many coins from `seed`.
    */
   | {
       readonly kind: 'proof';
@@ -52,9 +52,9 @@ export type Method =
       readonly trials?: number;
       readonly seed?: number;
     }
-  /** `limit`: at most so many states, or executions where these cannot be merged; default: all. */
+  /** `limit`: the most states, or executions where these cannot be merged; default: all. */
   | { readonly kind: 'exhaustive'; readonly limit?: number | undefined }
-  /** `limit`: so many executions, default 10,000. The same seed draws the same ones; default 1. */
+  /** `limit`: how many executions, default 10,000. The same seed draws the same ones; default 1. */
   | {
       readonly kind: 'random';
       readonly limit?: number | undefined;

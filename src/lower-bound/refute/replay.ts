@@ -48,7 +48,7 @@ export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
   /** Whether to find the causes of a violation. That runs similar executions, too. */
   readonly explain?: boolean | undefined;
   readonly isTraced?: boolean | undefined;
-  /** Counts the failures with so many coins, drawn from `seed` (default 1). */
+  /** Counts the failures with this many coins, drawn from `seed` (default 1). */
   readonly trials?: number | undefined;
   readonly seed?: number | undefined;
 }

@@ -19,7 +19,7 @@ export interface Shrunk {
  * earliest rounds; then the fewest lost messages; then the fewest processes that propose otherwise
  * than the rest. Each step is greedy, large pieces first, so the end is a local minimum.
  * Each attempt is run once, so the caller must repeat the result.
- * @param limit at most so many executions are run
+ * @param limit at most this many executions are run
  */
 export function shrink(
   simulator: Simulator,

@@ -15,7 +15,7 @@ export interface UncountedAnswer {
   readonly counts: Decision | undefined;
 }
 
-/** In at most so many executions it is looked for such answers. */
+/** The most executions that are searched for such answers. */
 const MOST = 50;
 
 /**

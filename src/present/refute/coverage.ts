@@ -48,7 +48,7 @@ function renderRounds({ isSample, executions, byRound }: DecisionRounds): string
 }
 
 /**
- * How early an algorithm can have decided if only so many processes fail: min(f′ + 2, f + 1), also
+ * How early an algorithm can have decided if only f′ processes fail: min(f′ + 2, f + 1), also
  * with uniform agreement (Charron-Bost and Schiper 2004).
  */
 export function earliestGoal(faulty: number, { f }: Model): number {

@@ -89,7 +89,7 @@ function missingWords({ omissions = [] }: Execution, to: number): string {
 }
 
 function crashWords({ round, reaches }: Crash): string {
-  if (reaches.length === 0) return `crashes in round ${round}, reaches nobody`;
+  if (reaches.length === 0) return `crashes in round ${round}, reaches no process`;
   return `crashes in round ${round}, reaches ${reaches.map((p) => `p${p}`).join(' ')}`;
 }
 

@@ -2,7 +2,7 @@ import type { TracedMessage, TracedRound, TracedStep } from '../../lower-bound/r
 import { count } from '../../words/count.js';
 import { columns } from '../table.js';
 
-/** So many processes are shown in a round. */
+/** This many processes are shown in a round. */
 const MOST_ROWS = 20;
 
 const WIDTH = 100;

@@ -26,7 +26,7 @@ test(
         'silence p3 from round 1 · lose p3→p0 in round 1 · ' +
         'silence p0 from round 2 · lose p0→p1 in round 2.',
       'There p2 sees the same in both executions, and it decides 1 in both.',
-      'But in one of the two somebody decides otherwise: it is the first that is wrong.',
+      'But in one of the two a process decides otherwise: it is the first that is wrong.',
     ]);
   },
 );
@@ -36,7 +36,7 @@ test('an algorithm that is wrong at an end has no place where it tips', () => {
   expect(explainRefutation({ algorithm, counterexample, ...rest })).toEqual([
     'In α^4 nobody crashes and all propose 1, so validity demands 1.',
   ]);
-  expect(explainViolation(counterexample)).toBe('p0 decides 0, which nobody proposes');
+  expect(explainViolation(counterexample)).toBe('p0 decides 0, which no process proposes');
 });
 
 test.each([

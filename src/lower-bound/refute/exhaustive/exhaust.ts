@@ -137,7 +137,7 @@ function* until<T>(work: Work<T>, isToPause: () => boolean): Work<T | undefined>
 /** Why an algorithm is more than the tables of its functions. */
 export const OUT_OF_TABLE = 'it uses more than what its states hold';
 
-/** In so many random executions the tables are held against the algorithm itself. */
+/** In this many random executions the tables are compared with the algorithm itself. */
 const REHEARSALS = 50;
 
 /** Why the tables do not tell what the algorithm does; undefined where they do. */

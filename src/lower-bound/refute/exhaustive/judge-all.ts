@@ -31,7 +31,7 @@ export type JudgedAll =
   /** They can be neither merged nor run one by one. */
   | Unjudged;
 
-/** So many random executions are run before all are merged, or all where there are few. */
+/** This many random executions are run before all are merged, or all where there are few. */
 const SPOT_CHECKS = 200;
 const FEW = 1000;
 

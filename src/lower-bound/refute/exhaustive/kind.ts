@@ -182,7 +182,7 @@ function fillArray(array: unknown[], { length, copy }: Content): void {
   }
 }
 
-/** So many bytes are made a text at once. */
+/** This many bytes are converted to text at once. */
 const CHUNK = 1 << 12;
 
 function textOf(buffer: ArrayBuffer & { readonly resizable?: boolean }): string {

@@ -119,7 +119,7 @@ export class Reception {
     return this.cohorts.map(({ count }, g) => Math.floor(heard / this.#weights[g]!) % (count + 1));
   }
 
-  /** The ways of a member of `cohort` that hears at least so many messages of each. */
+  /** The ways of a member of `cohort` that hears at least this many messages of each. */
   #waysOf(cohort: number, least: number[]): NextStandings {
     const number = least.reduce((sum, digit, g) => sum + digit * this.#weights[g]!, 0);
     return this.#waysFrom(cohort, number, least);

@@ -50,7 +50,7 @@ const OWN: readonly OwnProperty[] = [
     holds: ({ decisions, isCorrect: its }) =>
       decisions.every((it, p) => its[p] || it === undefined),
   },
-  { name: 'somebody decides', holds: (it: Summary) => it.decisions.some((d) => d !== undefined) },
+  { name: 'one decides', holds: (it: Summary) => it.decisions.some((d) => d !== undefined) },
 ];
 
 const aProblem: fc.Arbitrary<Problem> = fc.record({

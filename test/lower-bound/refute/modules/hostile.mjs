@@ -27,7 +27,7 @@ function thrower(thrown) {
 }
 
 const fail = () => {
-  throw new Error('nobody may look');
+  throw new Error('do not look');
 };
 const trap = () => new Proxy({}, { get: fail, getPrototypeOf: fail, ownKeys: fail });
 
