@@ -2,8 +2,16 @@ import { defineConfig } from 'vitest/config';
 import { SkippedTests } from './test/skipped-tests.js';
 import { SlowFilesFirst } from './test/slow-files-first.js';
 
-export default defineConfig({
+const HOOKS = JSON.stringify(new URL('test/typescript-hooks.mjs', import.meta.url));
+const REGISTER = encodeURIComponent(`import { register } from 'node:module'; register(${HOOKS});`);
+
+/*
+ * With `--mode native`, as in `npm test`, Node itself imports the code. That is faster: Vite turns
+ * each use of an import into a call. Watching, coverage and mutants need Vite.
+ */
+export default defineConfig(({ mode }) => ({
   test: {
+    experimental: { viteModuleRunner: mode !== 'native', nodeLoader: false },
     include: ['test/**/*.test.ts'],
     setupFiles: 'test/seed.ts',
     testTimeout: 60_000,
@@ -14,7 +22,12 @@ export default defineConfig({
     maxWorkers: '100%',
     // Laws make many small values that are soon forgotten: with room for them (in mebibytes) they
     // are collected less often.
-    execArgv: ['--max-semi-space-size=64'],
+    execArgv: [
+      '--max-semi-space-size=64',
+      ...(mode === 'native'
+        ? [`--import=data:text/javascript,${REGISTER}`, '--enable-source-maps']
+        : []),
+    ],
     // Tests start Node hundreds of times and open no TLS connection. Where this is set, each start
     // parses all certificates, which triples its time.
     env: { NODE_EXTRA_CA_CERTS: '' },
@@ -26,4 +39,4 @@ export default defineConfig({
       thresholds: { branches: 100, functions: 100, lines: 100 },
     },
   },
-});
+}));
