@@ -5,7 +5,7 @@
 export function todaysArguments(argv: readonly string[]): readonly string[] {
   const [command = '', ...rest] = argv;
   if (command === '-V') return ['--version'];
-  const modes = MODES[command] ?? {};
+  const modes = Object.hasOwn(MODES, command) ? MODES[command]! : {};
   const words = rest.flatMap((word) => /^(--[a-z]+)=(.*)$/s.exec(word)?.slice(1) ?? [word]);
   const at = words.findIndex((word) => Object.hasOwn(modes, word));
   if (at < 0) return argv;

@@ -1,13 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { ClosedPipe, Interrupted } from '../../src/cli/io.js';
 import { run } from '../../src/cli/run.js';
+import { PROGRAM } from '../folder.js';
 import { testIo, type World } from '../io.js';
 import { sameview } from './sameview.js';
-
-const PROGRAM = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url));
 
 /** The exit code of the last command but one of a pipeline. */
 function pipeStatus(pipeline: string): number {
@@ -20,15 +18,6 @@ const CHAIN = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n';
 test('help of a command is the same in both spellings, also of a subcommand', async () => {
   for (const command of ['check', 'recover cut'])
     expect(await sameview(`help ${command}`)).toEqual(await sameview(`${command} --help`));
-});
-
-test('what is wrong with a command line is a diagnostic like any other', async () => {
-  expect((await sameview('check')).stderr).toMatch(
-    /^sameview: usage: nothing to check: give a file, or -n and -f\n {2}hint: /,
-  );
-  expect((await sameview('help nope')).stderr).toMatch(
-    /^sameview: usage: there is no command "nope"/,
-  );
 });
 
 test('says its version, that of Node, and what it was built from', async () => {
@@ -57,16 +46,13 @@ test('shows three commands that run as they stand when it is asked for nothing',
   }
 });
 
-test('corrects a typing error', async () => {
-  expect(await sameview('chek x')).toMatchObject({
-    exit: 2,
-    stderr: expect.stringContaining('Did you mean check?'),
-  });
-});
-
 test.each([
   ['help chekc', 'there is no command "chekc"\n  hint: did you mean check?'],
   ['help recover zigzg', 'there is no command "recover zigzg"\n  hint: did you mean zigzag?'],
+  ['constructor name', "unknown command 'constructor'"],
+  ['chek x', 'Did you mean check?'],
+  ['check', 'sameview: usage: nothing to check: give a file, or -n and -f\n  hint: '],
+  ['help nope', 'sameview: usage: there is no command "nope"'],
   ['answer1.chain', 'there is no file "answer1.chain"\n  hint: a command comes first'],
   ['generate -n -3 -f 1', "argument '-3' is invalid. It must be at least 1."],
   ['generate -n 3 -f -1', "argument '-1' is invalid. It must be at least 0."],
