@@ -14,9 +14,6 @@ const BUDGETS = [
   { what: 'liars', folders: ['kernel/lying/'], most: 120 },
 ];
 
-/** Biome breaks code, but not texts; these still have some that are too long. */
-const WITH_LONG_LINES: readonly string[] = ['test/docs/pages.test.ts'];
-
 test('every module is in one layer', () => {
   const modules = new Set([...sources.keys()].map(moduleOf));
   expect([...modules].sort()).toEqual(LAYERS.flat().sort());
@@ -64,7 +61,7 @@ test('no line is longer than 100 characters', () => {
   const long = ['src', 'test'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .map((file) => `${folder}/${file}`)
-      .filter((file) => file.endsWith('.ts') && !WITH_LONG_LINES.includes(file))
+      .filter((file) => file.endsWith('.ts'))
       .filter((file) => readFileSync(file, 'utf8').split('\n').some(isLong)),
   );
   expect(long).toEqual([]);

@@ -1,9 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-
-const ROOT = fileURLToPath(new URL('../', import.meta.url));
+import { ROOT } from './folder.js';
 
 /** What no repository holds. */
 const ELSEWHERE = /(^|\/)(node_modules|dist|coverage|\.git)$|^formal\/build$/;

@@ -1,7 +1,22 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach } from 'vitest';
+
+/** The folder of the project, with a slash at its end. */
+export const ROOT = fileURLToPath(new URL('../', import.meta.url));
+export const PROGRAM = `${ROOT}bin/sameview.js`;
+
+/** Returns a function that writes a file into a folder, data as JSON, and returns its path. */
+export function writerIn(folder: string) {
+  return (name: string, content: string | object): string => {
+    const path = join(folder, name);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, typeof content === 'string' ? content : JSON.stringify(content));
+    return path;
+  };
+}
 
 /** A temporary folder that the tests of a file, or of a `describe`, share. */
 export function sharedFolder(): string {

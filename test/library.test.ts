@@ -1,11 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
-import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { readRun, shortChain, stepAt, textbook } from '../src/index.js';
-
-const ROOT = fileURLToPath(new URL('../', import.meta.url));
+import { ROOT } from './folder.js';
 
 /** The names that an entry of the library exports, types included. */
 function namesOf(entry: string): readonly string[] {

@@ -85,7 +85,7 @@ function usageOf({ message }: CommanderError): Refusal {
 async function refuseFile(context: Context, word = ''): Promise<void> {
   if (word.startsWith('-') || ['help', ...NAMES].includes(word)) return;
   if (await exists(context.files, word)) {
-    await (await import('../answers/input.js')).openFor(context, word);
+    await (await import('./input.js')).openFor(context, word);
     throw usageError(`${word} is a file, but in no format of sameview`, COMMAND_FIRST);
   }
   if (/[./\\]/.test(word)) throw usageError(`there is no file ${quote(word)}`, COMMAND_FIRST);
@@ -118,23 +118,15 @@ function withoutHelpCommand(argv: readonly string[], program: Command): readonly
   let known = program.commands;
   for (const name of path) {
     const command = known.find((it) => it.name() === name);
-    if (command === undefined) throw unknownCommand(path, name, known);
+    if (command === undefined) {
+      const names = known.map((it) => it.name());
+      const meant = closest(name, names);
+      const hint = meant === undefined ? '"sameview help" lists them' : `did you mean ${meant}?`;
+      throw usageError(`there is no command ${quote(path.join(' '))}`, hint);
+    }
     known = command.commands;
   }
   return [...path, '--help'];
-}
-
-function unknownCommand(
-  path: readonly string[],
-  name: string,
-  known: readonly { readonly name: () => string }[],
-): Refusal {
-  const meant = closest(
-    name,
-    known.map((it) => it.name()),
-  );
-  const hint = meant === undefined ? '"sameview help" lists them' : `did you mean ${meant}?`;
-  return usageError(`there is no command ${quote(path.join(' '))}`, hint);
 }
 
 const HELP = `
@@ -167,21 +159,15 @@ export async function declareProgram(
     if (!loaded.includes(name)) continue;
     if (load === undefined) throw needsShell(`sameview ${name}`);
     declare((await load()).declare, command);
-    addForce(command);
-    addStrict(command);
+    addFileOptions(command);
   }
 }
 
-/** Every command that writes files takes `--force`, which the host acts on. */
-function addForce(command: Command): void {
+/** Adds `--force`, which the host acts on, and `--strict`, which `respond` acts on. */
+function addFileOptions(command: Command): void {
   const writes = command.options.some(({ long }) => long === '--output' || long === '--result');
   if (writes) command.option('--force', 'also overwrite an input, or a file that is read-only');
-  for (const it of command.commands) addForce(it as Command);
-}
-
-/** Every command that reads files takes `--strict`, which `respond` acts on. */
-function addStrict(command: Command): void {
   const reads = command.registeredArguments.some((it) => /file|folder/.test(it.name()));
   if (reads) command.option('--strict', 'read files to the letter, not as their writer meant them');
-  for (const it of command.commands) addStrict(it as Command);
+  for (const it of command.commands) addFileOptions(it as Command);
 }

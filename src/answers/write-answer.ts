@@ -4,10 +4,8 @@ import type { Drawable, PictureFormat } from '../present/pictures/render.js';
 import { PLAIN } from '../present/style.js';
 import { jsonDocument } from '../words/json.js';
 import type { AsyncWork } from '../work.js';
-import { BufferedWriter } from './buffered-writer.js';
 import type { Sink } from './files.js';
-import type { CommandHost, Stream } from './host.js';
-import { needsShell } from './host.js';
+import { type CommandHost, needsShell, type Stream } from './host.js';
 import { namingOf } from './options/naming.js';
 import { perform } from './perform.js';
 import type { Answered, Form } from './question.js';
@@ -107,4 +105,27 @@ async function* written(target: Sink, { pieces, done }: Pieces): AsyncWork<void>
   }
   await out.write(text);
   await out.end();
+}
+
+/**
+ * Lets the next piece be made while the last one still goes out: `write` answers once the piece
+ * before has. The caller must not change a piece until the next answer.
+ */
+export class BufferedWriter {
+  #going: Promise<void> = Promise.resolve();
+
+  constructor(readonly target: Sink) {}
+
+  async write(piece: string | Uint8Array): Promise<void> {
+    await this.#going;
+    this.#going = this.target.write(piece);
+    // The next call to `write` or `end` reports a failure. Until then the rejection has no handler,
+    // which Node would treat as a bug.
+    this.#going.catch(() => undefined);
+  }
+
+  /** Waits for the last piece. */
+  async end(): Promise<void> {
+    await this.#going;
+  }
 }

@@ -1,28 +1,32 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import type { QuietHost } from '../answers/capture.js';
+import type { DeveloperTools } from '../answers/commands/algorithm/developer-tools.js';
 import type { CommandHost, Stream } from '../answers/host.js';
 import type { PageAssets } from '../explorer/html.js';
-import { developerTools } from './developer-tools.js';
+import { PLAIN, type Style } from '../present/style.js';
+import { rightsIn } from '../scenario/rights.js';
 import { DiskFiles } from './disk-files.js';
 import { yieldToEventLoop } from './interrupts.js';
 import type { Io, Output, Surroundings } from './io.js';
 import { ProgressLine } from './progress-line.js';
-import { styleFor } from './style.js';
 
 /** The host of a command line in a shell. */
 export async function shellHost(io: Io, argv: readonly string[] = []): Promise<CommandHost> {
+  const stdout = await streamOf(io, io.stdout);
   return {
     ...nodeHost(io, argv),
     progress: (task) => new ProgressLine(io, task),
     stdin: io.stdin,
     stdinIsTerminal: io.stdinIsTerminal,
-    stdout: await streamOf(io, io.stdout),
+    stdout,
     stderr: await streamOf(io, io.stderr),
     showPage: async (file, how) => (await import('./show-page.js')).showPage(io, file, how),
-    developerTools: developerTools(io, argv, (its) => shellHost(its, argv)),
+    developerTools: developerTools(io, argv),
     commands: {
-      scenarios: async () => ({ declare: (await import('./commands/scenarios.js')).question(io) }),
+      scenarios: async () => ({
+        declare: (await import('./commands/scenarios.js')).question(io, stdout),
+      }),
       lsp: async () => ({ declare: (await import('./commands/lsp.js')).question(io) }),
     },
   };
@@ -58,4 +62,36 @@ async function pageAssets(): Promise<PageAssets> {
     readFile(resolve('#explore-algorithm'), 'utf8'),
   ]);
   return { script, steps, style, editor, algorithm };
+}
+
+/** A scenario gets none: both wait for a person, and one of them opens a port. */
+function developerTools(io: Io, argv: readonly string[]): DeveloperTools | undefined {
+  const hostFor = (its: Io) => shellHost(its, argv);
+  if (rightsIn(io.env)) return undefined;
+  return {
+    watch: async (reference) => (await import('./watch.js')).watch(io, argv, hostFor, reference),
+    inspect: async (...given) => (await import('./inspect.js')).inspect(io, ...given),
+  };
+}
+
+/** The colours of an output, if it wants any. Scripts start faster without loading them. */
+async function styleFor(io: Io, output: Output): Promise<Style> {
+  if (!hasColours(io, output)) return PLAIN;
+  const chalk = new (await import('chalk')).Chalk({ level: 1 });
+  return {
+    good: chalk.green,
+    bad: chalk.red,
+    warning: chalk.yellow,
+    hint: chalk.cyan,
+    strong: chalk.bold,
+    faint: chalk.dim,
+  };
+}
+
+/** NO_COLOR decides first, then FORCE_COLOR, then whether a terminal reads the output. */
+function hasColours({ env }: Io, { isTerminal }: Output): boolean {
+  const { NO_COLOR, FORCE_COLOR, TERM } = env;
+  if (NO_COLOR !== undefined && NO_COLOR !== '') return false;
+  if (FORCE_COLOR !== undefined) return FORCE_COLOR !== '0' && FORCE_COLOR !== 'false';
+  return isTerminal && TERM !== 'dumb';
 }

@@ -9,6 +9,7 @@ import { yieldToEventLoop } from './interrupts.js';
 import type { Io } from './io.js';
 import { BrokenOutput, ClosedPipe } from './io.js';
 import { shellHost } from './node-host.js';
+
 /** Runs a command line (without the program's name) and gives its exit code. Never throws. */
 export async function run(argv: readonly string[], world: Io): Promise<Exit> {
   const produces = COMMANDS.find(({ name }) => name === argv[0])?.produces;

@@ -1,8 +1,43 @@
+import { availableParallelism } from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
+import type { Diagnostic } from '../input/diagnostic.js';
 import { commandsOf } from './command-line.js';
-import { differences } from './differences.js';
-import { PipelineStopped, runPipeline } from './pipeline.js';
+import { type PipelineResult, PipelineStopped, runPipeline } from './pipeline.js';
 import type { ScenarioRights } from './rights.js';
 import type { Scenario } from './scenario.js';
+
+/** A scenario, and the folder in which it was found and is replayed. */
+export interface FoundScenario {
+  readonly name: string;
+  readonly folder: string;
+  /** Whether it may run code and write files. */
+  readonly isTrusted: boolean;
+  readonly manifest: string;
+  readonly scenario: Scenario;
+}
+
+/** A file that should describe a scenario, but does not. */
+export interface BrokenScenario {
+  readonly manifest: string;
+  readonly diagnostic: Diagnostic;
+}
+
+/** Replays all scenarios, one per processor at the same time; outcomes keep the order. */
+export function replayAll(
+  found: readonly FoundScenario[],
+  seconds: number,
+  signal: AbortSignal,
+): readonly Promise<ScenarioOutcome>[] {
+  const last: Promise<unknown>[] = [];
+  return found.map(({ scenario, folder, isTrusted }, i) => {
+    const lane = i % availableParallelism();
+    const outcome = (last[lane] ?? Promise.resolve()).then(() =>
+      replay(scenario, { folder, isTrusted }, seconds, signal),
+    );
+    last[lane] = outcome;
+    return outcome;
+  });
+}
 
 /**
  * The result of a scenario: how it differs from what was expected, what it printed, and how long it
@@ -15,7 +50,7 @@ export interface ScenarioOutcome {
 }
 
 /** Runs a scenario in the folder of its manifest. It ends after `seconds`. */
-export async function replay(
+async function replay(
   scenario: Scenario,
   rights: ScenarioRights,
   seconds: number,
@@ -32,4 +67,65 @@ export async function replay(
     if (!(error instanceof PipelineStopped)) throw error;
     return { differences: [error.message], printed: '', seconds: time() };
   }
+}
+
+/** Where a result is not what a scenario expects, one difference per line. */
+export function differences(
+  { exit, stdout, stderr }: PipelineResult,
+  expected: Scenario['expect'],
+): readonly string[] {
+  return [
+    ...(exit === expected.exit ? [] : [exitWords(exit, expected.exit, stderr)]),
+    ...missingTexts('standard output', stdout, expected.stdout),
+    ...missingTexts('standard error', stderr, expected.stderr),
+    ...(expected.json === undefined ? [] : jsonDifferences(stdout, expected.json)),
+  ];
+}
+
+function exitWords(found: number | undefined, expected: number, stderr: string): string {
+  const [reason = ''] = stderr.trim().split('\n');
+  return `exit ${found}, expected ${expected}${reason === '' ? '' : `: ${reason}`}`;
+}
+
+function missingTexts(
+  name: string,
+  text: string,
+  expected: readonly string[] = [],
+): readonly string[] {
+  return expected
+    .filter((it) => !text.includes(it))
+    .map((it) => `${name} does not contain ${JSON.stringify(it)}`);
+}
+
+function jsonDifferences(text: string, expected: unknown): readonly string[] {
+  try {
+    return dataDifferences(JSON.parse(text), expected, '');
+  } catch {
+    return ['standard output is not JSON'];
+  }
+}
+
+/**
+ * Of objects only the expected fields count, of lists all elements. Places are JSON pointers. A
+ * code may also be expected by the name that it had in the first release.
+ */
+function dataDifferences(found: unknown, expected: unknown, pointer: string): readonly string[] {
+  if (Array.isArray(expected) && Array.isArray(found))
+    return Array.from({ length: Math.max(expected.length, found.length) }, (_, i) => i).flatMap(
+      (i) => dataDifferences(found[i], expected[i], `${pointer}/${i}`),
+    );
+  if (isRecord(expected) && isRecord(found))
+    return Object.keys(expected)
+      .filter((key) => key !== 'code' || found['earlierCode'] !== expected[key])
+      .flatMap((key) => dataDifferences(found[key], expected[key], `${pointer}/${key}`));
+  if (isDeepStrictEqual(found, expected)) return [];
+  return [`${pointer || '/'} is ${shown(found)}, expected ${shown(expected)}`];
+}
+
+function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function shown(value: unknown): string {
+  return value === undefined ? 'missing' : JSON.stringify(value);
 }

@@ -1,20 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { COMMANDS } from '../../src/answers/command-list.js';
+import { PROGRAM, sharedFolder } from '../folder.js';
 import { tool } from '../tool.js';
 import { sameview } from './sameview.js';
 
-const PROGRAM = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url));
-
 /** Where a shell finds the command `sameview`, and one folder to complete. */
-const folder = mkdtempSync(join(tmpdir(), 'sameview-completion-'));
+const folder = sharedFolder();
 symlinkSync(PROGRAM, join(folder, 'sameview'));
 mkdirSync(join(folder, 'homework'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 const WORLD = {
   cwd: folder,

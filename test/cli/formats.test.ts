@@ -1,8 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { FORMATS, type Format, type FormatName } from '../../src/input/format.js';
+import { sharedFolder } from '../folder.js';
 import { sameview } from './sameview.js';
 
 const MODEL = '"model":{"n":3,"f":1,"rounds":1}';
@@ -62,8 +62,7 @@ const COMMANDS = [
   'scenarios',
 ] as const;
 
-const folder = mkdtempSync(join(tmpdir(), 'sameview-formats-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 const files = (Object.keys(FILES) as FormatName[]).flatMap((format) =>
   Object.entries(FILES[format]).map(([name, text]) => {

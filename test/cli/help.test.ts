@@ -1,14 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { COMMANDS } from '../../src/answers/command-list.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
+import { sharedFolder } from '../folder.js';
 import { pipeline } from './pipeline.js';
 import { sameview } from './sameview.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'sameview-help-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 /** The help of a command, and those of its subcommands. */
 async function helpsOf(command: string): Promise<readonly (readonly [string, string])[]> {

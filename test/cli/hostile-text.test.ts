@@ -1,8 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 import { COMMANDS } from '../../src/answers/command-list.js';
+import { sharedFolder, writerIn } from '../folder.js';
 import { sameview } from './sameview.js';
 
 /**
@@ -31,15 +30,8 @@ const COLOURS = /\u001b\[(1|2|22|31|32|33|36|39)m/g;
 /** The scripts of a page are ours. What they show stands beside them, as JSON. */
 const SCRIPTS = /<script(?! type="application\/json").*?<\/script>/gs;
 
-const folder = mkdtempSync(join(tmpdir(), 'sameview-hostile-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-
-function file(name: string, content: string | object): string {
-  const path = join(folder, name);
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, typeof content === 'string' ? content : JSON.stringify(content));
-  return path;
-}
+const folder = sharedFolder();
+const file = writerIn(folder);
 
 function lines(name: string, content: readonly object[]): string {
   return file(name, content.map((it) => `${JSON.stringify(it)}\n`).join(''));

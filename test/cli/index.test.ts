@@ -49,7 +49,7 @@ test('findings and notes have their places', async () => {
 });
 
 test('an output that does not fit into memory ends the pipeline', async () => {
-  const { exit, stderr } = await sameview('generate -n 100 -f 98 --format ndjson | check -');
+  const { exit, stderr } = await sameview('generate -n 9 -f 7 --format ndjson | check -');
   expect([exit, stderr]).toEqual([2, expect.stringContaining('at most 256 MiB')]);
 });
 

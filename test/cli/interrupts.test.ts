@@ -1,7 +1,7 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { readdirSync } from 'node:fs';
+import { beforeAll, expect, test, vi } from 'vitest';
+import { sharedFolder } from '../folder.js';
+import { tried } from '../law.js';
 import { LONG_WORK, WAITING, writeLargeFiles } from './long-work.js';
 import { Running } from './running.js';
 
@@ -13,12 +13,8 @@ const [AT_WORK, WITHIN] = [300, 500];
 /** Where another process works for a command, it is at work after it has told its time so often. */
 const WAITS = 50;
 
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
-  writeLargeFiles(folder);
-});
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
+beforeAll(() => writeLargeFiles(folder));
 
 /** Interrupts a command once the processor has worked so long for it. */
 async function interrupted(line: string, atWork: number) {
@@ -29,7 +25,7 @@ async function interrupted(line: string, atWork: number) {
 }
 
 /** `npm run fuzz:signals` sends others, at any moment. */
-test.each(LONG_WORK)('Ctrl-C ends "%s" by the signal while it is at work', async (line) => {
+test.each(tried(LONG_WORK))('Ctrl-C ends "%s" by the signal while it works', async (line) => {
   const { status, after } = await interrupted(line, AT_WORK);
   expect(status).toBe('SIGINT');
   expect(after).toBeLessThan(WITHIN);

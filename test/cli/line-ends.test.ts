@@ -1,14 +1,14 @@
 import { isUtf8 } from 'node:buffer';
 import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { FORMATS } from '../../src/input/format.js';
 import { openInput } from '../../src/input/input.js';
+import { ROOT } from '../folder.js';
+import { tried } from '../law.js';
 import { CASES } from '../rejects/cases.js';
 import { SAMPLES } from '../run/format/log/samples.js';
 import { sameview } from './sameview.js';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const INPUT = /\.(chain|proof|simplices|windows|run|json|ndjson|log)$/;
 
 /** Every input that comes with the project and is text in UTF-8. */
@@ -52,7 +52,7 @@ describe.each(inputs)('every file in $folder', ({ folder, files }) => {
 /** With a NUL, a text is in UTF-16, where a line ends with two bytes. */
 const isPlain = ({ bytes }: (typeof CASES)[number]) => isUtf8(bytes) && !bytes.includes(0);
 
-test.each(CASES.filter(isPlain))(
+test.each(tried(CASES.filter(isPlain)))(
   'a chain has the same answer with all line ends: $title',
   async ({ bytes }) => {
     await expectSameAnswers(bytes.toString(), 'a.chain');

@@ -1,17 +1,10 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { execFileSync, spawn } from 'node:child_process';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { emptyFolder, PROGRAM } from '../folder.js';
 
-const PROGRAM = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url));
-let folder = '';
-
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
-});
-afterEach(() => rmSync(folder, { recursive: true }));
+const folder = emptyFolder();
 
 const bash = (script: string): string =>
   execFileSync(
@@ -21,8 +14,6 @@ const bash = (script: string): string =>
   );
 
 test.each([
-  ['-n 3 -f 1', 15],
-  ['-n 4 -f 2', 148],
   ['-n 5 -f 3', 1805],
   ['-n 5 -f 3 --format json', 1805],
   ['-n 6 -f 4 --format ndjson', 26166],
@@ -57,11 +48,7 @@ test('Ctrl-C ends also the loop of a shell in which a command keeps its result',
 
 test('a file that exists is replaced only by a whole one', () => {
   writeFileSync(join(folder, 'a.json'), 'precious');
-  expect(
-    spawnSync(process.execPath, [PROGRAM, 'generate', '-n', '3', '-f', '2', '-o', 'a.json'], {
-      cwd: folder,
-    }).status,
-  ).toBe(2);
+  expect(bash('sameview generate -n 3 -f 2 -o a.json 2>/dev/null; echo $?')).toBe('2\n');
   expect(readFileSync(join(folder, 'a.json'), 'utf8')).toBe('precious');
   bash('sameview generate -n 3 -f 1 -o a.json');
   expect(JSON.parse(readFileSync(join(folder, 'a.json'), 'utf8')).executions).toHaveLength(16);

@@ -1,13 +1,12 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
+import { sharedFolder } from '../folder.js';
 import { tool } from '../tool.js';
 import { Running } from './running.js';
 import { sameview } from './sameview.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'sameview-picture-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 afterEach(() => void vi.unstubAllEnvs());
 
 test('Chromium makes a PNG and a PDF, which are as large as the picture', async (context) => {

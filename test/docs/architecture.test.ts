@@ -1,10 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { layerMap, MAP } from '../../tools/pictures/layer-map.js';
+import { ROOT } from '../folder.js';
 import { imports, LAYERS } from '../layers.js';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const page = readFileSync(`${ROOT}docs/explanation/architecture.md`, 'utf8');
 
 /** The numbers of lines in a map, and the map without them. */

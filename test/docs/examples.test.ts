@@ -1,9 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
+import { ROOT } from '../folder.js';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const OPTIONS = {
   module: ts.ModuleKind.NodeNext,
   strict: true,

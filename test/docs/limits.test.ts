@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
 import { sameview } from '../cli/sameview.js';
+import { withTable } from './refresh.js';
 
 const PAGE = new URL('../../docs/reference/limits.md', import.meta.url);
 
@@ -164,10 +165,8 @@ test('the table has every limit with what is said past it (UPDATE_DOCS=1 writes 
     rows.push([what, String(exit), `\`${code}\`: ${message}`]);
   }
   const text = readFileSync(PAGE, 'utf8');
-  const fresh = text.replace(
-    /(<!-- limits -->\n).*(<!-- end -->)/s,
-    (_, start, end) => `${start}\n${tableOf(rows)}\n${end}`,
-  );
+  expect(text).toMatch(/^\| limit +\| exit +\| diagnostic +\|$/m);
+  const fresh = withTable(text, rows);
   if (process.env['UPDATE_DOCS']) writeFileSync(PAGE, fresh);
   else expect(text).toBe(fresh);
 });
@@ -178,10 +177,3 @@ test.each(LIMITS.flatMap(({ what, within }) => (within ? [{ what, ...within }] :
     expect((await sameview(command.line, command)).exit).toBeLessThan(2);
   },
 );
-
-function tableOf([head = [], ...rows]: readonly (readonly string[])[]): string {
-  const widths = head.map((_, i) => Math.max(...[head, ...rows].map((row) => row[i]!.length)));
-  const line = (row: readonly string[]): string =>
-    `| ${row.map((cell, i) => cell.padEnd(widths[i]!)).join(' | ')} |\n`;
-  return [line(head), line(widths.map((width) => '-'.repeat(width))), ...rows.map(line)].join('');
-}

@@ -1,11 +1,10 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { COMMANDS } from '../../src/answers/command-list.js';
+import { ROOT } from '../folder.js';
 import { refresh } from './refresh.js';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const PAGES = [
   'README.md',
   ...readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' })
@@ -17,7 +16,7 @@ const textOf = (page: string): string => readFileSync(ROOT + page, 'utf8');
 describe.each(PAGES)('%s', (page) => {
   const text = textOf(page);
 
-  test('shows what its commands print today, and every diagnostic (UPDATE_DOCS=1 rewrites it)', async () => {
+  test('shows what its commands print today (npm run docs rewrites it)', async () => {
     const fresh = await refresh(text);
     if (process.env['UPDATE_DOCS']) writeFileSync(ROOT + page, fresh);
     else expect(text).toBe(fresh);

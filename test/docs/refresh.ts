@@ -9,16 +9,13 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { CODES, type Code } from '../../src/input/codes.js';
 import { EARLIER_CODES } from '../../src/input/earlier-codes.js';
 import { TRACE_RULES } from '../../src/replication/trace/paxos/reasons.js';
 import { RAFT_RULES } from '../../src/replication/trace/raft/reasons.js';
 import { INPUT_FAULTS, isRule } from '../../src/replication/trace/rule.js';
+import { PROGRAM, ROOT } from '../folder.js';
 import { printed } from './shell.js';
-
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const PROGRAM = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url));
 
 const DIAGNOSTICS = join(ROOT, 'docs/reference/diagnostics/');
 
@@ -129,7 +126,8 @@ function tick(code: string): string {
   return `\`${code}\``;
 }
 
-function withTable(page: string, rows: readonly (readonly string[])[]): string {
+/** A page with these rows in the table that has their first row as its head. */
+export function withTable(page: string, rows: readonly (readonly string[])[]): string {
   const [heads = [], ...body] = rows;
   const head = new RegExp(
     `^\\| *${heads.join(' *\\| *')} *\\|\\n\\|[-| ]+\\|\\n(?:\\|.*\\n)*`,

@@ -150,13 +150,14 @@ test.for(['tutorials/first-proof', 'explanation/speed', 'explanation/graph'])(
   },
 );
 
-test.each([
+test.for([
   ['', 'light'],
   ['', 'dark'],
   ['docs/tutorials/first-proof', 'light'],
   ['docs/reference/diagnostics/chains', 'dark'],
   ['docs/explanation/architecture', 'light'],
-] as const)('axe-core finds no fault in /%s, %s', async (path, colorScheme) => {
+] as const)('axe-core finds no fault in /%s, %s', async ([path, colorScheme], context) => {
+  await chromium.start(context);
   const visit = await chromium.visit(home + path, { colorScheme });
   expect(await visit.violations()).toEqual([]);
 });

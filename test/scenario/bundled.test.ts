@@ -3,7 +3,7 @@ import { contextOf } from '../../src/answers/respond.js';
 import { findScenarios } from '../../src/cli/commands/scenarios/find.js';
 import { shellHost } from '../../src/cli/node-host.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
-import { differences } from '../../src/scenario/differences.js';
+import { differences } from '../../src/scenario/replay.js';
 import { pipeline } from '../cli/pipeline.js';
 import { testIo } from '../io.js';
 

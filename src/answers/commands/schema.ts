@@ -8,7 +8,7 @@ import { runResultSchema } from '../../present/refute/run-result-schema.js';
 import { replicationSchema } from '../../replication/story/story-schema.js';
 import { replicationTraceSchema } from '../../replication/trace/schema.js';
 import { runSchema } from '../../run/format/schema.js';
-import { scenarioSchema } from '../../scenario/schema.js';
+import { scenarioSchema } from '../../scenario/scenario.js';
 import { jsonDocument } from '../../words/json.js';
 import type { Declare } from '../question.js';
 

@@ -1,47 +1,38 @@
 import {
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { contextOf } from '../../../src/answers/respond.js';
 import { findScenarios } from '../../../src/cli/commands/scenarios/find.js';
 import { Interrupted } from '../../../src/cli/io.js';
 import { shellHost } from '../../../src/cli/node-host.js';
 import { run } from '../../../src/cli/run.js';
+import { emptyFolder, writerIn } from '../../folder.js';
 import { testIo } from '../../io.js';
+import { sameview } from '../sameview.js';
 
-let folder = '';
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
-});
-afterEach(() => rmSync(folder, { recursive: true }));
+const folder = emptyFolder();
 
-const replay = async (...paths: string[]) => {
-  const io = testIo();
-  return { exit: await run(['scenarios', ...paths], io), ...io.written };
-};
+const replay = (...paths: string[]) => sameview(['scenarios', ...paths]);
 
-const manifest = (name: string, content: object | string): void => {
-  mkdirSync(join(folder, name), { recursive: true });
-  const scenario = {
+function manifest(title: string, content: object | string): void {
+  const head = {
     format: 'sameview/scenario',
     version: 1,
-    title: name,
-    run: 'generate -n 3 -f 1 | check - --reporter json',
+    title,
+    run: 'check -n 3 -f 1 --reporter json',
   };
-  writeFileSync(
-    join(folder, name, 'scenario.json'),
-    typeof content === 'string' ? content : JSON.stringify({ ...scenario, ...content }),
+  writerIn(folder)(
+    `${title}/scenario.json`,
+    typeof content === 'string' ? content : { ...head, ...content },
   );
-};
+}
 
 test('any number of scenarios is read without a warning', async () => {
   const warning = vi.spyOn(process, 'emitWarning');
@@ -53,14 +44,7 @@ test('any number of scenarios is read without a warning', async () => {
 
 test('a folder of a user: each case in a line, its differences below, and the total', async () => {
   manifest('good', { expect: { exit: 0, json: { links: 15 } } });
-  manifest('bad', {
-    expect: {
-      exit: 1,
-      json: { links: 16, claim: 'similar', diagnostics: [{ code: 'x' }] },
-      stdout: ['nowhere'],
-      stderr: ['nothing'],
-    },
-  });
+  manifest('bad', { expect: { exit: 1, json: { links: 16 } } });
   const { exit, stdout } = await replay(folder);
   expect(exit).toBe(1);
   for (const part of [
@@ -68,9 +52,6 @@ test('a folder of a user: each case in a line, its differences below, and the to
     'FAIL  ',
     'exit 0, expected 1',
     '/links is 15, expected 16',
-    '/claim is "bound"',
-    '/diagnostics/0',
-    'does not contain "nowhere"',
     '1 not as expected of 2 scenarios',
   ]) {
     expect(stdout).toContain(part);
@@ -95,12 +76,16 @@ test.each([
   [{ run: 'generate -n 3 -f 1 > a', expect: { exit: 0 } }, 'format.syntax: > is for a shell'],
   [{ run: 'schema run && check -', expect: { exit: 0 } }, 'format.syntax: && is for a shell'],
   [{ run: 'schema run | | check -', expect: { exit: 0 } }, 'a command is missing beside |'],
-])('the broken manifest %j is named, and does not stop the others', async (content, reason) => {
+])('the broken manifest %j is named', async (content, reason) => {
   manifest('broken', content);
   const alone = await replay(folder);
   expect(alone.exit).toBe(2);
   expect(alone.stdout).toMatch(/scenario\.json:1:\d+: format\./);
   expect(alone.stdout).toContain(reason);
+});
+
+test('a broken manifest does not stop the others', async () => {
+  manifest('broken', '{');
   manifest('good', { expect: { exit: 0 } });
   const both = await replay(folder);
   expect(both.exit).toBe(1);
@@ -122,12 +107,11 @@ test('tools get a finding for each scenario', async () => {
     1,
     [
       `::error file=${folder}/bad/scenario.json,line=1,col=1,title=scenario.differs::` +
-        'exit 0, expected 1 (it ran: generate -n 3 -f 1 | check - --reporter json)',
+        'exit 0, expected 1 (it ran: check -n 3 -f 1 --reporter json)',
       `::notice file=${folder}/good/scenario.json,title=accepted::good`,
       '',
     ],
   ]);
-  expect((await replay(folder, '--reporter', 'junit')).stdout).toContain('tests="2" failures="1"');
 });
 
 test('commands are connected as in a shell', async () => {

@@ -1,10 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { Ajv } from 'ajv';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { sharedFolder, writerIn } from '../../folder.js';
 import { sameview } from '../sameview.js';
 
 const require = createRequire(import.meta.url);
@@ -19,14 +18,8 @@ const isSarif = new Ajv({ strict: false, validateFormats: false, unicodeRegExp: 
   schema,
 );
 
-const folder = mkdtempSync(join(tmpdir(), 'sameview-reporters-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-
-function file(name: string, text: string): string {
-  mkdirSync(join(folder, name, '..'), { recursive: true });
-  writeFileSync(join(folder, name), text);
-  return join(folder, name);
-}
+const folder = sharedFolder();
+const file = writerIn(folder);
 
 const CHAIN = 'sameview/chain 1\nn=4 f=1 rounds=1\n0000\n';
 const right = file('right.chain', `${CHAIN}~p1 0000 p0@1-p3\n`);

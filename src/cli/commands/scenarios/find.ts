@@ -7,7 +7,7 @@ import { reasonOf, unreadable } from '../../../answers/files.js';
 import { openFor } from '../../../answers/input.js';
 import { Refusal } from '../../../answers/refusal.js';
 import { diagnosticOf } from '../../../input/diagnostic.js';
-import type { BrokenScenario, FoundScenario } from '../../../scenario/replay-all.js';
+import type { BrokenScenario, FoundScenario } from '../../../scenario/replay.js';
 import { readScenario } from '../../../scenario/scenario.js';
 import { closest } from '../../../words/closest.js';
 

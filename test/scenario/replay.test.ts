@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { differences } from '../../src/scenario/differences.js';
+import { differences } from '../../src/scenario/replay.js';
 
 const found = (result: Partial<Parameters<typeof differences>[0]>) => ({
   exit: 0,

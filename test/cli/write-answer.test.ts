@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BufferedWriter } from '../../src/answers/buffered-writer.js';
+import { BufferedWriter } from '../../src/answers/write-answer.js';
 
 /** A target whose pieces go out when they are told to. */
 function target() {
