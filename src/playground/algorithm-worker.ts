@@ -1,7 +1,6 @@
 import type { Execution } from '../kernel/model/execution.js';
-import { watchBuiltIns } from '../lower-bound/refute/built-ins.js';
 import type { Call } from '../lower-bound/refute/fault.js';
-import { judge } from '../lower-bound/refute/judge.js';
+import { judge, watchBuiltIns } from '../lower-bound/refute/judge.js';
 import type { SearchProgress } from '../lower-bound/refute/limits.js';
 import { loadAlgorithm } from '../lower-bound/refute/load.js';
 import type { CurrentCall } from '../lower-bound/refute/recorder.js';

@@ -1,12 +1,12 @@
 import type { Algorithm } from '../../lower-bound/refute/algorithm.js';
+import { always, sometimes } from '../../lower-bound/refute/algorithm.js';
 import { bundled } from '../../lower-bound/refute/bundled.js';
-import { always, sometimes } from '../../lower-bound/refute/check.js';
 import { chooseAlgorithm } from '../../lower-bound/refute/choose-algorithm.js';
 import { describe } from '../../lower-bound/refute/describe.js';
 import { diagnose } from '../../lower-bound/refute/diagnose.js';
+import { NoAnswer } from '../../lower-bound/refute/fault.js';
 import { guarded } from '../../lower-bound/refute/guarded.js';
 import type { Exports } from '../../lower-bound/refute/import-module.js';
-import { NoAnswer } from '../../lower-bound/refute/no-answer.js';
 import { assertModule } from './assert.js';
 import { QUESTIONS } from './questions.js';
 import type { RunnerReply, RunnerRequest } from './runner.js';

@@ -2,7 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { list } from '../../words/list.js';
 import { crashRound, delivering, lossAt, type MessageSlot } from '../failures/delivery.js';
 import { faultyIn, isFault } from '../failures/omissions.js';
-import { NoAnswer } from './no-answer.js';
+import { NoAnswer } from './fault.js';
 import type { Outcome } from './outcome.js';
 import {
   type Counterexample,

@@ -1,5 +1,5 @@
 import { type InspectOptions, inspect } from 'node:util';
-import { safeSnippet } from './safe-snippet.js';
+import { visible } from '../../words/visible.js';
 
 /** What a function of the algorithm threw; the message describes it. */
 export class ThrownByAlgorithm extends Error {
@@ -86,4 +86,17 @@ function plain(frame: string): string {
     .replace(/^(Object|Module)\./, '')
     .replace(/(\d+):(\d+)(?=\)?$)/, (_, line, column) => `${lineOf(+line, +column)}`)
     .replace(/file:\/\/(\S+)/, (_, path: string) => decodeURIComponent(path));
+}
+
+/** The most characters of a user's text that are shown. */
+const LONGEST = 500;
+
+/** A user's text in one short line; making it may run the user's code, and fail. */
+export function safeSnippet(text: () => string, longest = LONGEST): string {
+  try {
+    const whole = text();
+    return visible(whole.length > longest ? `${whole.slice(0, longest)}…` : whole);
+  } catch {
+    return 'something that cannot be shown';
+  }
 }

@@ -7,6 +7,7 @@ import { quote } from '../../words/quote.js';
 import { omittingWords } from '../chain/explain-standing.js';
 import { formatExecution } from '../chain/notation.js';
 import { failuresOf } from '../failures/failure-kinds.js';
+import { safeSnippet } from './describe.js';
 import type { Outcome } from './outcome.js';
 import { describeDecision } from './outcome.js';
 import {
@@ -17,7 +18,6 @@ import {
   type Violation,
 } from './property.js';
 import type { Refuted, SearchExtent } from './refutation.js';
-import { safeSnippet } from './safe-snippet.js';
 import type { Tipping } from './tipping.js';
 import type { UncountedAnswer } from './uncounted-answer.js';
 

@@ -1,9 +1,7 @@
 import { types } from 'node:util';
-import type { Algorithm } from './algorithm.js';
-import type { AlgorithmCheck } from './check.js';
+import type { Algorithm, AlgorithmCheck } from './algorithm.js';
 import { NO_COIN, takesCoin } from './coin.js';
-import { describe, framesAbove, GivesPromise, ThrownByAlgorithm } from './describe.js';
-import { safeSnippet } from './safe-snippet.js';
+import { describe, framesAbove, GivesPromise, safeSnippet, ThrownByAlgorithm } from './describe.js';
 
 const known = new WeakSet<Algorithm>();
 

@@ -7,15 +7,15 @@
 export { CODES, type Code } from '../../input/codes.js';
 export type { MessageSlot } from '../failures/delivery.js';
 export type { Algorithm, Predicate, Received, Summary } from './algorithm.js';
-export { bundled } from './bundled.js';
-export { canonicalExecutions, countCanonical } from './canonical.js';
 export {
   type AlgorithmCheck,
   always,
   type Reachability,
   type RoundSnapshot,
   sometimes,
-} from './check.js';
+} from './algorithm.js';
+export { bundled } from './bundled.js';
+export { canonicalExecutions, countCanonical } from './canonical.js';
 export { diagnose } from './diagnose.js';
 export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';
 export type {

@@ -1,8 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { upToRound } from '../failures/omissions.js';
-import type { Algorithm } from './algorithm.js';
-import type { AlgorithmCheck, RoundSnapshot } from './check.js';
-import { answerOf, NoAnswer } from './no-answer.js';
+import type { Algorithm, AlgorithmCheck, RoundSnapshot } from './algorithm.js';
+import { answerOf, NoAnswer } from './fault.js';
 import { DEMANDS, type OwnProperty, summaryOf, type Violation } from './property.js';
 import type { RoundObserver, Simulator } from './simulator.js';
 

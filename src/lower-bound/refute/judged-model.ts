@@ -8,9 +8,8 @@ import {
 } from '../../kernel/model/model.js';
 import { normalizeModel } from '../chain/variant.js';
 import type { Algorithm } from './algorithm.js';
-import { describe, GivesPromise } from './describe.js';
+import { describe, GivesPromise, safeSnippet } from './describe.js';
 import type { AlgorithmFault, Unjudged } from './fault.js';
-import { safeSnippet } from './safe-snippet.js';
 
 /** n, f or the rounds are out of range. */
 export interface NoModel {

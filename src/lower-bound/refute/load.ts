@@ -4,12 +4,11 @@ import { quote } from '../../words/quote.js';
 import type { Algorithm } from './algorithm.js';
 import { bundled } from './bundled.js';
 import { chooseAlgorithm } from './choose-algorithm.js';
-import { describe } from './describe.js';
+import { describe, safeSnippet } from './describe.js';
 import type { AlgorithmFault, Unjudged } from './fault.js';
 import { guarded } from './guarded.js';
 import { importModule, isFile, type Translations } from './import-module.js';
 import { readReference, sourceOf } from './reference.js';
-import { safeSnippet } from './safe-snippet.js';
 
 /** An algorithm, or why there is none. */
 export type Loaded = { readonly kind: 'loaded'; readonly algorithm: Algorithm } | Unjudged;

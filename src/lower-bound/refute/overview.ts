@@ -4,7 +4,7 @@ import type { Work } from '../../work.js';
 import type { MessageSlot } from '../failures/delivery.js';
 import { canonicalExecutions, countCanonical, hasCanonical } from './canonical.js';
 import { countExecutions, everyExecution } from './every-execution.js';
-import { outcomeOf } from './no-answer.js';
+import { outcomeOf } from './fault.js';
 import type { Outcome } from './outcome.js';
 import { correct } from './property.js';
 import { randomExecutions } from './random.js';

@@ -1,6 +1,6 @@
 import type { Algorithm, Predicate } from './algorithm.js';
+import { answerOf, NoAnswer } from './fault.js';
 import { checksOf, propertyOfCheck } from './invariant.js';
-import { answerOf, NoAnswer } from './no-answer.js';
 import {
   CONSENSUS,
   DEMANDS,

@@ -1,7 +1,6 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import { faultyIn, isFault } from '../failures/omissions.js';
-import type { Predicate, Summary } from './algorithm.js';
-import type { RoundSnapshot } from './check.js';
+import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
 import type { Outcome } from './outcome.js';
 
 /**

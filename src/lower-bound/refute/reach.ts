@@ -1,8 +1,8 @@
 import type { Work } from '../../work.js';
-import type { Reachability } from './check.js';
+import type { Reachability } from './algorithm.js';
 import { judgeAll } from './exhaustive/judge-all.js';
+import { NoAnswer } from './fault.js';
 import { checksOf, propertyOfCheck } from './invariant.js';
-import { NoAnswer } from './no-answer.js';
 import { CONSENSUS } from './property.js';
 import { randomExecutions } from './random.js';
 import type { Judgement } from './refutation.js';

@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { MessageSlot } from '../failures/delivery.js';
-import type { Reachability } from './check.js';
+import type { Reachability } from './algorithm.js';
 import type { MergedExtent } from './exhaustive/exhaust.js';
 import type { Unjudged } from './fault.js';
 import type { NoModel } from './judged-model.js';

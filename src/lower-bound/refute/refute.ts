@@ -1,16 +1,14 @@
 import { runToEnd, type Work } from '../../work.js';
 import { textbook } from '../chain/textbook.js';
-import type { Algorithm } from './algorithm.js';
+import type { Algorithm, Reachability } from './algorithm.js';
 import { causesOf } from './cause.js';
-import type { Reachability } from './check.js';
 import { COINS, checkedCoin, withCoin } from './coin.js';
 import { simplestFault, throwingExecution } from './exception.js';
 import { judgeAll } from './exhaustive/judge-all.js';
 import type { Unjudged } from './fault.js';
-import { faultWithCoin } from './fault.js';
+import { answered, faultWithCoin, NoAnswer, outcomeOf } from './fault.js';
 import { guarded } from './guarded.js';
 import { modelOf, type Setting } from './judged-model.js';
-import { answered, NoAnswer, outcomeOf } from './no-answer.js';
 import { executionsIn, overviewOf } from './overview.js';
 import { type Demands, named, problemFor } from './problem.js';
 import { CONSENSUS, type Counterexample, type Problem } from './property.js';

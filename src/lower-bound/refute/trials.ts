@@ -5,7 +5,7 @@ import { at } from '../chain/chain.js';
 import { length } from '../chain/derivation.js';
 import { textbook } from '../chain/textbook.js';
 import { withCoin } from './coin.js';
-import { NoAnswer } from './no-answer.js';
+import { NoAnswer } from './fault.js';
 import { counterexample, type Problem } from './property.js';
 import type { NotByProof } from './refute-along-proof.js';
 import type { Simulator } from './simulator.js';

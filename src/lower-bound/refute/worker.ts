@@ -1,6 +1,5 @@
 import { workerData } from 'node:worker_threads';
-import { watchBuiltIns } from './built-ins.js';
-import { judge } from './judge.js';
+import { judge, watchBuiltIns } from './judge.js';
 import { loadAlgorithm } from './load.js';
 import { Recorder } from './recorder.js';
 import type { ThreadMessage, WorkerInput } from './task.js';

@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
-import type { Reachability } from '../../lower-bound/refute/check.js';
+import type { Reachability } from '../../lower-bound/refute/algorithm.js';
 import { propertyName } from '../../lower-bound/refute/explanation.js';
 import type { DecisionRounds, ProvenOverview } from '../../lower-bound/refute/overview.js';
 import type { Judgement } from '../../lower-bound/refute/refutation.js';

@@ -3,8 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { refutationSchema } from '../../../src/present/refute/refutation-schema.js';
-import { runResultSchema } from '../../../src/present/refute/run-result-schema.js';
+import {
+  refutationSchema,
+  runResultSchema,
+} from '../../../src/present/refute/refutation-schema.js';
 import { sameview } from '../sameview.js';
 
 const ajv = new Ajv2020({ strict: true, strictRequired: false, allowUnionTypes: true });

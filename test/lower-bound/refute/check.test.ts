@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest';
 import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
+import {
+  type AlgorithmCheck,
+  always,
+  sometimes,
+} from '../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
-import { type AlgorithmCheck, always, sometimes } from '../../../src/lower-bound/refute/check.js';
 import { chooseAlgorithm } from '../../../src/lower-bound/refute/choose-algorithm.js';
 import { everyExecution } from '../../../src/lower-bound/refute/every-execution.js';
 import { withChecks } from '../../../src/lower-bound/refute/guarded.js';

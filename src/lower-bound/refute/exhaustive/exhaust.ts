@@ -2,7 +2,7 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import { LimitReached, type Work } from '../../../work.js';
 import type { Algorithm } from '../algorithm.js';
 import { describe } from '../describe.js';
-import { NoAnswer } from '../no-answer.js';
+import { NoAnswer } from '../fault.js';
 import type { Problem } from '../property.js';
 import { randomExecutions } from '../random.js';
 import { Simulator } from '../simulator.js';

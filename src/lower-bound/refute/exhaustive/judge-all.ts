@@ -5,7 +5,7 @@ import { failuresOf } from '../../failures/failure-kinds.js';
 import { canonicalExecutions, countCanonical, hasCanonical } from '../canonical.js';
 import { everyExecution, isEnumerable } from '../every-execution.js';
 import type { Unjudged } from '../fault.js';
-import { outcomeOf } from '../no-answer.js';
+import { outcomeOf } from '../fault.js';
 import { CONSENSUS, type Counterexample, counterexample, type Problem } from '../property.js';
 import { randomExecutions } from '../random.js';
 import type { SearchExtent } from '../refutation.js';

@@ -1,8 +1,7 @@
 import { sizeOf } from '../../../collections/bits.js';
 import { Interned } from '../../../collections/interned.js';
 import { MAX_VALUES, type Model } from '../../../kernel/model/model.js';
-import type { Summary } from '../algorithm.js';
-import type { RoundSnapshot } from '../check.js';
+import type { RoundSnapshot, Summary } from '../algorithm.js';
 import { type Decision, isValue } from '../outcome.js';
 import { type Problem, violationIn } from '../property.js';
 
