@@ -13,8 +13,9 @@ import { type Gradebook, mostPoints, type StudentGrades, totalOf } from './grade
  */
 export function fillWorksheet(sheet: MoodleWorksheet, { assignment, students }: Gradebook) {
   const { table, maximum, gradeColumn, feedbackColumn } = sheet;
-  const find = finderOf(sheet.students);
   const present = students.filter((it) => !it.isAbsent || hasOverride(it));
+  const folders = present.map((it) => it.student);
+  const find = finderOf(sheet.students, folders);
   const owners = new Map<Student | undefined, StudentGrades | undefined>();
   for (const it of present) {
     const row = find(it.student);

@@ -1,8 +1,9 @@
+import { groupBy } from '../../collections/groups.js';
 import type { Reading } from '../../input/reading.js';
 import { list } from '../../words/list.js';
 import type { AsyncWork } from '../../work.js';
 import type { Roster } from '../class/roster.js';
-import { finderOf, type Student } from '../class/student.js';
+import { finderOf } from '../class/student.js';
 import type { Gradebook, StudentGrades } from '../gradebook/gradebook.js';
 import { PartNames } from '../handed-in/part-name.js';
 import { type Submission, type SubmittedFile, submissionsIn } from '../handed-in/submission.js';
@@ -48,13 +49,9 @@ type Seat = Submission & Pick<StudentGrades, 'variant' | 'isUnlisted'>;
 /** Every student of the roster, with or without files, and then those who are not on it. */
 function seated(submissions: readonly Submission[], roster: Roster | undefined): readonly Seat[] {
   if (roster === undefined) return submissions;
-  const find = finderOf(roster.students);
-  const found = new Map<Student | undefined, Submission[]>();
-  for (const it of submissions) {
-    const student = find(it.student);
-    if (!found.has(student)) found.set(student, []);
-    found.get(student)!.push(it);
-  }
+  const folders = submissions.map((it) => it.student);
+  const find = finderOf(roster.students, folders);
+  const found = groupBy(submissions, (it) => find(it.student));
   const unlisted = found.get(undefined) ?? [];
   const listed = roster.students.map((student) => {
     const own = found.get(student) ?? [];
