@@ -86,6 +86,17 @@ test.each(['excel', 'csv'])(
   },
 );
 
+test('without --overrides, a table is saved before a row of it is replaced', async () => {
+  const line = `${LINE} -o g.csv`;
+  const table = (await graded(FILES, line)).text('g.csv');
+  const late = await graded({ ...FILES, 'in/cem/answer1.chain': ONE, 'g.csv': table }, line);
+  expect(Object.keys(late.written)).toEqual(['g.csv']);
+  const edited = table.replace(',1.67,', ',2,');
+  const { text, stdout } = await graded({ ...FILES, 'g.csv': edited, 'g.csv.bak': 'old' }, line);
+  expect(['g.csv', 'g.csv.bak', 'g.csv.2.bak'].map(text)).toEqual([table, '', edited]);
+  expect(stdout).toContain('--overrides g.csv.2.bak');
+});
+
 test.each([
   ['name,answer1\nLi_Wei,1. Mai', 'g.csv:2:1: format.schema: answer1 must be a number from 0 to 1'],
   ['name,Grade\nLi_Wei,3', 'Grade must be a number from 0 to 2'],

@@ -26,6 +26,7 @@ import { Refusal, usageError } from '../refusal.js';
 import { type Reporter, reporterOption } from '../reporters/report.js';
 import { filesInArchive } from './grade/archive.js';
 import { assignmentFor } from './grade/assignment-for.js';
+import { backUp } from './grade/backup.js';
 import { filesIn } from './grade/folder.js';
 import { writeFeedback } from './grade/write-feedback.js';
 
@@ -107,14 +108,22 @@ async function grade(
   const moodle =
     gradebook && unlessInvalid(moodleWorksheet(await tableIn(files, gradebook)), gradebook);
   if (output !== '-') await files.assertWritable(output);
+  if (output !== '-' && tableFormat(options) !== 'json' && !keepsOutput(files, options)) {
+    const table = tableFormat(options) === 'excel' ? gradebookSpreadsheet : gradebookCsv;
+    book = warned(book, ...(await backUp(files, output, table(book))));
+  }
   if (feedback !== undefined) await writeFeedback(files, feedback, book);
   if (moodle) {
     const { text, report } = fillWorksheet(moodle, book);
     const filled = `${gradebook.replace(/\.csv$/i, '')}-filled.csv`;
     await files.write(filled, (sink) => sink.write(text));
-    book = { ...book, warnings: [...book.warnings, `${filled}: ${report}`] };
+    book = warned(book, `${filled}: ${report}`);
   }
   return replyOf(book, path ?? '', options);
+}
+
+function warned(book: Gradebook, ...warnings: readonly string[]): Gradebook {
+  return { ...book, warnings: [...book.warnings, ...warnings] };
 }
 
 async function graded(
@@ -147,13 +156,21 @@ async function overridden(
   book: Gradebook,
   options: GradeOptions,
 ): Promise<Gradebook> {
-  const { overrides, output = '-' } = options;
+  const { overrides } = options;
   if (overrides === undefined) return book;
-  const isOutput =
-    resolve(files.directory, overrides) === resolve(files.directory, output) &&
-    tableFormat(options) !== 'json';
+  const isOutput = keepsOutput(files, options);
   if (isOutput && !(await exists(files, overrides))) return { ...book, ownColumns: [] };
   return unlessInvalid(withOverrides(book, await tableIn(files, overrides, isOutput)), overrides);
+}
+
+/** True if the changes in the output file are read, and written into it again. */
+function keepsOutput({ directory }: Files, options: GradeOptions): boolean {
+  const { overrides, output = '-' } = options;
+  return (
+    overrides !== undefined &&
+    resolve(directory, overrides) === resolve(directory, output) &&
+    tableFormat(options) !== 'json'
+  );
 }
 
 function tableFormat({ format, output = '-', overrides, language }: GradeOptions): string {

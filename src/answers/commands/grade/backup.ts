@@ -1,0 +1,29 @@
+import { readableText } from '../../../input/utf8.js';
+import { shellWord } from '../../../words/shell-word.js';
+import { exists, type Files, reasonOf, unreadable } from '../../files.js';
+
+/**
+ * Copies the table of grades at `path` if `next`, which will replace it, lacks one of its rows: a
+ * plain table does not show which cells a person has changed. Returns a warning about it.
+ */
+export async function backUp(files: Files, path: string, next: string): Promise<readonly string[]> {
+  const found = await files.status(path).catch(() => undefined);
+  if (found?.kind !== 'file') return [];
+  const bytes = await files.readWhole(path).catch((error: unknown) => {
+    throw unreadable(path, reasonOf(error));
+  });
+  const kept = new Set(rowsIn(next));
+  if (rowsIn(readableText(bytes)).every((it) => kept.has(it))) return [];
+  let copy = `${path}.bak`;
+  for (let i = 2; await exists(files, copy); i++) copy = `${path}.${i}.bak`;
+  await files.write(copy, (sink) => sink.write(bytes));
+  return [
+    `${path} had other entries, which are saved in ${copy}. If you made them by hand, grade ` +
+      `again with --overrides ${shellWord(copy)}`,
+  ];
+}
+
+/** A line break between quotes does not end a row. */
+function rowsIn(table: string): readonly string[] {
+  return table.match(/(?:"[^"]*"?|[^"\r\n]+)+/g) ?? [];
+}
