@@ -1,6 +1,7 @@
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import { quote } from '../../../words/quote.js';
 import { cleanLine } from '../clean-line.js';
+import { withinTime } from '../time-limit.js';
 import { isClockOf } from './clock.js';
 import { withoutPrefixes } from './container-log.js';
 import { placeIn } from './entry.js';
@@ -118,7 +119,7 @@ function wholeLines(source: string): RegExp | undefined {
 
 /** Some files have no second line for the separator: the log begins there. */
 function beginsWithEvent(parser: RegExp, log: string): boolean {
-  return !log.startsWith('\n') && new RegExp(parser, 'my').test(log);
+  return !log.startsWith('\n') && withinTime(log.length, () => new RegExp(parser, 'my').test(log));
 }
 
 function wrong(line: number, message: string): Invalid {

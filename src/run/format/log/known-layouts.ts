@@ -64,5 +64,5 @@ function layoutsWith(clock: string, time = ''): readonly Layout[] {
       path + BLANKS + named + BLANKS + text,
     ],
   ];
-  return written.map(([title, source]) => layoutOf(new RegExp(`^${source}$`), title));
+  return written.map(([title, source]) => layoutOf(new RegExp(`^${source}$`), title, true));
 }

@@ -1,3 +1,5 @@
+import { timed } from '../time-limit.js';
+
 /** The part of a text from `start` to before `end`. */
 export interface Span {
   readonly start: number;
@@ -24,16 +26,19 @@ export interface Layout {
 
 /**
  * The layout whose events match a regular expression. Its groups have the names and meanings of
- * ShiViz (Beschastnikh et al., CACM 2016): `host`, `clock` and `event`.
+ * ShiViz (Beschastnikh et al., CACM 2016): `host`, `clock` and `event`. Only expressions that are
+ * known to take linear time run without a time limit.
  */
-export function layoutOf(parser: RegExp, title: string): Layout {
-  return { title, events: (whole, span) => matches(parser, whole, span) };
+export function layoutOf(parser: RegExp, title: string, isLinear = false): Layout {
+  const events: Layout['events'] = (whole, span) => {
+    const matches = matchesIn(parser, whole, span);
+    return eventsOf(isLinear ? matches : timed(matches, span));
+  };
+  return { title, events };
 }
 
-function* matches(parser: RegExp, whole: string, { start, end }: Span): Generator<WrittenEvent> {
-  const pattern = everywhere(parser);
-  pattern.lastIndex = start;
-  for (const match of whole.slice(0, end).matchAll(pattern)) {
+function* eventsOf(matches: Iterable<RegExpExecArray>): Generator<WrittenEvent> {
+  for (const match of matches) {
     const { host = '', clock = '', event = '' } = match.groups ?? {};
     const [{ length }, { index }] = [match[0], match];
     const clockStart = index + Math.max(0, match[0].lastIndexOf(clock));
@@ -41,7 +46,9 @@ function* matches(parser: RegExp, whole: string, { start, end }: Span): Generato
   }
 }
 
-/** The expression for all matches in a text of several lines. */
-export function everywhere({ source, flags }: RegExp): RegExp {
-  return new RegExp(source, [...new Set(`${flags}gm`)].join(''));
+/** All matches in a part of a text of several lines. */
+export function matchesIn({ source, flags }: RegExp, whole: string, { start, end }: Span) {
+  const pattern = new RegExp(source, [...new Set(`${flags}gm`)].join(''));
+  pattern.lastIndex = start;
+  return whole.slice(0, end).matchAll(pattern);
 }

@@ -4,12 +4,13 @@ import { type RunFault, runFault } from '../../fault.js';
 import type { Run } from '../../run.js';
 import { explainRunFault } from '../explain.js';
 import type { RunResult } from '../result.js';
+import { ExpressionHangs, timed, withinTime } from '../time-limit.js';
 import { chooseLayout, hasPrefixes, uploadForm } from './choose-layout.js';
 import { type LogText, withoutPrefixes } from './container-log.js';
 import { type Entries, entriesOf } from './entries.js';
 import { placeIn, withFollowers } from './entry.js';
 import { type DraftedEvent, type EventOptions, eventsOfRun } from './events-of-run.js';
-import { everywhere, type Layout, layoutOf, type Span } from './layout.js';
+import { type Layout, layoutOf, matchesIn, type Span } from './layout.js';
 import { type LogMessages, messagesOf, type UnknownSource } from './messages.js';
 import { withMissingEvents } from './missing-events.js';
 import {
@@ -47,14 +48,32 @@ export interface LogOptions extends EventOptions {
  * they first appear.
  */
 export function readLog(whole: string, options: LogOptions, reading?: Reading): RunResult {
-  if (reading?.isStrict || !hasPrefixes(whole, options.parser))
-    return readText({ text: whole, inFile: (at) => at }, options);
-  reading?.note({ line: 1, column: 1 }, 'what containers or terminals add to lines was left out');
-  const log = withoutPrefixes(whole, options.separator === undefined);
-  const result = readText(log, options);
+  const isPrefixed =
+    !reading?.isStrict && unlessHanging('', () => hasPrefixes(whole, options.parser));
+  if (typeof isPrefixed !== 'boolean') return isPrefixed;
+  if (isPrefixed)
+    reading?.note({ line: 1, column: 1 }, 'what containers or terminals add to lines was left out');
+  const log: LogText = isPrefixed
+    ? withoutPrefixes(whole, options.separator === undefined)
+    : { text: whole, inFile: (at) => at };
+  const result = unlessHanging(log.text, () => readText(log, options));
   if (result.kind === 'run') return result;
   const { diagnostic } = result;
   return refused({ ...diagnostic, at: diagnostic.at && log.inFile(diagnostic.at) });
+}
+
+function unlessHanging<T>(whole: string, read: () => T): T | Invalid {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof ExpressionHangs)) throw error;
+    return invalid(
+      'log.expression',
+      placeIn(whole, Math.min(error.offset, whole.length)),
+      'a regular expression takes too long on the text from here on',
+      'begin it with ^, and avoid a repetition inside another one, as in (a+)+',
+    );
+  }
 }
 
 function readText(log: LogText, options: LogOptions): RunResult {
@@ -78,7 +97,11 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   const hosts = isIncomplete ? withMissingEvents(entries.hosts) : entries.hosts;
   const found = messagesOf(hosts, isIncomplete);
   if (found.kind === 'unknown') return unknownEvent(found, whole);
-  const drafts = [...hosts.values()].map((log) => eventsOfRun(withFollowers(log), found, options));
+  const limited = <T>(work: () => T) =>
+    (options.checkpoint ?? options.crash) ? withinTime(whole.length, work) : work();
+  const drafts = limited(() =>
+    [...hosts.values()].map((log) => eventsOfRun(withFollowers(log), found, options)),
+  );
   const run = assembled(drafts, found);
   const fault = runFault(run);
   if (fault)
@@ -93,7 +116,7 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   const notes = [
     ...layoutNotes(entries.hosts, layout),
     ...checkpointNotes(checkpoints, found, options),
-    ...recoveryNotes(hosts, options),
+    ...limited(() => recoveryNotes(hosts, options)),
     ...missingNotes(entries.hosts, found),
     ...ignoredNotes(entries.ignored, text),
   ];
@@ -168,9 +191,8 @@ function parts(whole: string, from: number, separator: RegExp): readonly Part[] 
   const close = (end: number): void => {
     if (whole.slice(start, end).trim() !== '') found.push({ start, end, name });
   };
-  const pattern = everywhere(separator);
-  pattern.lastIndex = from;
-  for (const match of whole.matchAll(pattern)) {
+  const span = { start: from, end: whole.length };
+  for (const match of timed(matchesIn(separator, whole, span), span)) {
     close(match.index);
     [start, name] = [match.index + match[0].length, match.groups?.['trace']];
   }

@@ -1,4 +1,5 @@
 import type { Layout, Span, WrittenEvent } from './layout.js';
+import { matchesIn } from './layout.js';
 
 /**
  * A counterexample of TLC, the model checker of TLA+: a state per event, with the action that leads
@@ -17,10 +18,8 @@ const HOST = /\/\\ host = "?(.*?)"?[ \t]*$/im;
 const CLOCK = /\/\\ (?:vector)?clock = (.*?)[ \t]*$/im;
 const EVENT = /\/\\ event = "(.*)"/i;
 
-function* events(whole: string, { start, end }: Span): Generator<WrittenEvent> {
-  const states = new RegExp(STATE);
-  states.lastIndex = start;
-  for (const { 0: state, index, groups } of whole.slice(0, end).matchAll(states)) {
+function* events(whole: string, span: Span): Generator<WrittenEvent> {
+  for (const { 0: state, index, groups } of matchesIn(STATE, whole, span)) {
     const { event, lines } = groups as { readonly event: string; readonly lines: string };
     const [host, clock] = [HOST.exec(lines)?.[1], CLOCK.exec(lines)?.[1]];
     if (host === undefined || clock === undefined) continue;

@@ -1,0 +1,56 @@
+import { createContext, Script } from 'node:vm';
+import { once } from '../../collections/once.js';
+
+/** A user's regular expression did not finish its search from `offset` on. */
+export class ExpressionHangs extends Error {
+  constructor(readonly offset: number) {
+    super('a regular expression takes too long');
+  }
+}
+
+/**
+ * Does work with a user's regular expressions, which can backtrack for years. V8 ends it after 5
+ * seconds, and one more for each million `characters`. A browser cannot do that.
+ * @throws ExpressionHangs with the offset that the work has `reached`
+ */
+export function withinTime<T>(characters: number, work: () => T, reached = () => 0): T {
+  if (Script === undefined) return work();
+  const timeout = 5000 + Math.ceil(characters / 1000);
+  try {
+    return new Script('work()').runInContext(Object.assign(context(), { work }), { timeout });
+  } catch (error) {
+    const isLate = Object(error).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
+    throw isLate ? new ExpressionHangs(reached()) : error;
+  } finally {
+    context()['work'] = undefined;
+  }
+}
+
+const context = once(() => createContext());
+
+/** The limit starts again after this many matches or milliseconds. Each start needs a thread. */
+const [MOST_MATCHES, SLICE] = [4096, 100];
+
+/** The same matches, with the limit for each search: one that makes progress may take any time. */
+export function* timed(
+  matches: Iterator<RegExpExecArray>,
+  { start, end }: { readonly start: number; readonly end: number },
+): Generator<RegExpExecArray> {
+  let reached = start;
+  const slice = () => {
+    const found: RegExpExecArray[] = [];
+    const until = Date.now() + SLICE;
+    do {
+      const { done, value } = matches.next();
+      if (done) break;
+      found.push(value);
+      reached = value.index + value[0].length;
+    } while (found.length < MOST_MATCHES && Date.now() < until);
+    return found;
+  };
+  for (;;) {
+    const found = withinTime(end - reached, slice, () => reached);
+    if (found.length === 0) return;
+    yield* found;
+  }
+}
