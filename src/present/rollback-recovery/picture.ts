@@ -12,7 +12,8 @@ const [MOST_PROCESSES, MOST_EVENTS] = [60, 180];
 
 /** Whether a run is small enough for a picture below the text. */
 export function fitsText({ events }: Run): boolean {
-  return events.length <= MOST_PROCESSES && events.flat().length <= MOST_EVENTS;
+  const all = events.reduce((sum, log) => sum + log.length, 0);
+  return events.length <= MOST_PROCESSES && all <= MOST_EVENTS;
 }
 
 /**

@@ -12,7 +12,7 @@ import { CHECKPOINT, checkpointNote } from '../checkpoints.js';
 import { explainRunFault } from '../explain.js';
 import { firstOf, MANY } from '../first-of.js';
 import type { RunResult } from '../result.js';
-import { ExportCutter, type ExportPart } from './documents.js';
+import { ESCAPE, ExportCutter, type ExportPart } from './documents.js';
 import { exportsIn, unknownExport } from './exporters.js';
 import { printedAsJson } from './printed-object.js';
 import { type RunOfSpans, runOfSpans } from './run-of-spans.js';
@@ -48,7 +48,9 @@ export class SpansReader implements Reader<RunResult> {
   }
 
   write(chunk: Uint8Array): Invalid | undefined {
+    const isPlain = !chunk.includes(ESCAPE);
     for (let start = 0; start < chunk.length; ) {
+      if (isPlain && this.#text.length === 0) start += this.#cutter.takeIndented(chunk, start);
       const end = chunk.indexOf(LINE_FEED, start) + 1;
       const piece = chunk.subarray(start, end || chunk.length);
       if (this.#cutter.size + this.#text.length + piece.length > MOST_MEGABYTES * 1e6)
@@ -84,7 +86,7 @@ export class SpansReader implements Reader<RunResult> {
   /** Programs print other things in braces, too. Only spans that are damaged are refused. */
   #readDocument(part: ExportPart): Invalid | undefined {
     const text = asJson(part.text);
-    const value = parseQuickly(text, text.length);
+    const value = parseQuickly(text, text.length, text === part.text ? part.colons : undefined);
     if (value !== undefined) return this.#readSpans(value, { ...part, text });
     if (part.kind === 'document' && SPAN_ID.test(readableText(text)))
       return refusedJson(text, part.line);

@@ -13,5 +13,6 @@ export function namesSpan(span: string | null | undefined): span is string {
 }
 
 function withoutCase(id: string): string {
+  if (!/[A-Zx]/.test(id)) return id;
   return /^(?:0x)?[\da-f]*$/i.test(id) ? id.toLowerCase().replace('0x', '') : id;
 }

@@ -155,6 +155,13 @@ test('a line that is cut off takes no other one with it', async () => {
   expect(await told(lines.toSpliced(1, 0, '{"traceId":').join('\n'))).toContain('format.syntax');
 });
 
+test.each([0, 2])('a key that is given twice is refused, with an indent of %i', async (indent) => {
+  const span = JSON.stringify({ ...zipkin(SPANS[0]!), name: '\\":' }, null, indent);
+  expect(await told(`${span}\n${span.replace('"kind"', '"id"')}`)).toMatch(
+    indent ? /^16:3 format.duplicate-key/ : /^2:27 format.duplicate-key/,
+  );
+});
+
 test('a call of Zipkin without a duration has no answer', async () => {
   const [call, work] = SPANS.map(zipkin);
   const spans = [{ ...call, duration: null }, work, { ...call, timestamp: null }];
