@@ -1,11 +1,10 @@
-import { invalid, type Position, refused } from '../../input/diagnostic.js';
+import { invalid, type Position } from '../../input/diagnostic.js';
 import { documentReader } from '../../input/document.js';
 import type { Located } from '../../input/located.js';
 import { count } from '../../words/count.js';
-import { type RunFault, runFault } from '../fault.js';
+import type { RunFault } from '../fault.js';
 import type { Message, Run } from '../run.js';
-import { explainRunFault } from './explain.js';
-import { complete, type RunResult } from './result.js';
+import { complete, type RunResult, refuseRun } from './result.js';
 import { runSchema } from './schema.js';
 import { MAX_PROCESSES } from './text.js';
 
@@ -38,10 +37,7 @@ export function readJson(bytes: Uint8Array): RunResult {
     events,
     messages: messages.map((message) => ({ ...message, lost: message.lost ?? false })),
   };
-  const fault = runFault(run);
-  return fault
-    ? refused({ code: fault.code, at: placeOf(fault, run, json), ...explainRunFault(fault, run) })
-    : complete(run, names);
+  return refuseRun(run, (fault) => placeOf(fault, run, json)) ?? complete(run, names);
 }
 
 function placeOf(fault: RunFault, run: Run, json: Located): Position {

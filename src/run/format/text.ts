@@ -1,12 +1,11 @@
-import { type Invalid, invalid, type Position, refused } from '../../input/diagnostic.js';
+import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
 import type { TextLine } from '../../input/text-line.js';
 import type { Meant, TextGrammar } from '../../input/text-reader.js';
 import { hasOtherSigns } from '../../words/lookalike.js';
 import { quote } from '../../words/quote.js';
-import { type RunFault, runFault } from '../fault.js';
+import type { RunFault } from '../fault.js';
 import type { Event, EventPosition, Message, Run } from '../run.js';
-import { explainRunFault } from './explain.js';
-import { complete, type RunResult } from './result.js';
+import { complete, type RunResult, refuseRun } from './result.js';
 import { type EventToken, tokens } from './token.js';
 
 /** The most processes of a run. A larger number in a file is a slip. */
@@ -85,16 +84,10 @@ export class RunGrammar implements TextGrammar<RunResult> {
     }
     if (first === 1) this.#countFromZero();
     const run: Run = { events: this.#events, messages: this.#messages };
-    const fault = runFault(run);
-    if (fault)
-      return refused({
-        code: fault.code,
-        at: this.#place(fault) ?? end,
-        ...explainRunFault(fault, run, first),
-      });
+    const refusal = refuseRun(run, (it) => this.#place(it) ?? end, first) ?? this.#unaddressed();
     const placeOf = (event: EventPosition): Position => this.#placeOf(event);
     const counting = first === 1 && { first, notes: ['there is no p0: processes count from 1'] };
-    return this.#unaddressed() ?? { ...complete(run, this.#names), placeOf, ...counting };
+    return refusal ?? { ...complete(run, this.#names), placeOf, ...counting };
   }
 
   /** A message to p0 then goes to a process that does not exist. */
@@ -114,28 +107,11 @@ export class RunGrammar implements TextGrammar<RunResult> {
       if (token === undefined) return notAnEvent(text.slice(column - 1), { line, column });
       if ('round' in token && token.round === 0)
         return invalid('format.syntax', { line, column }, 'rounds count from 1');
-      log.push(this.#event(token, process));
+      log.push(
+        'name' in token ? { kind: token.kind, message: this.#message(token, process) } : token,
+      );
     }
     return undefined;
-  }
-
-  #event(token: EventToken, process: number): Event {
-    switch (token.kind) {
-      case 'send':
-      case 'receive':
-        return { kind: token.kind, message: this.#message(token, process) };
-      case 'checkpoint':
-        return token.label === ''
-          ? { kind: 'checkpoint' }
-          : { kind: 'checkpoint', label: token.label };
-      case 'init':
-      case 'decide':
-        return token;
-      default:
-        return token.round === undefined
-          ? { kind: token.kind }
-          : { kind: token.kind, round: token.round };
-    }
   }
 
   /**

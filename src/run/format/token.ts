@@ -1,3 +1,5 @@
+import type { Event } from '../run.js';
+
 /** One event in the text. It names its message, and does not number it. */
 export type EventToken =
   | {
@@ -8,9 +10,7 @@ export type EventToken =
       readonly round: number | undefined;
     }
   | { readonly kind: 'receive'; readonly name: string }
-  | { readonly kind: 'checkpoint'; readonly label: string }
-  | { readonly kind: 'init' | 'decide'; readonly value: string }
-  | { readonly kind: 'compute' | 'crash'; readonly round: number | undefined };
+  | Exclude<Event, { readonly message: number }>;
 
 /** The name of a message. That of a control message has `*` before it. */
 export const NAME = /^[^\s!?:[\]()#=@*,]+$/u;
@@ -55,20 +55,15 @@ function skip(text: string, from: number): number {
 
 function tokenOf(groups: Record<string, string | undefined>): EventToken {
   const { name, receive, lost, to, sent, label, init, decide, step, round } = groups;
+  if (name !== undefined && receive) return { kind: 'receive', name };
   if (name !== undefined)
-    return receive === undefined
-      ? {
-          kind: 'send',
-          name,
-          to: numberOf(to),
-          lost: lost !== undefined,
-          round: numberOf(sent),
-        }
-      : { kind: 'receive', name };
-  if (label !== undefined) return { kind: 'checkpoint', label: label.trim() };
+    return { kind: 'send', name, to: numberOf(to), lost: lost === '-', round: numberOf(sent) };
+  if (label?.trim()) return { kind: 'checkpoint', label: label.trim() };
+  if (label !== undefined) return { kind: 'checkpoint' };
   if (init !== undefined) return { kind: 'init', value: init };
   if (decide !== undefined) return { kind: 'decide', value: decide };
-  return { kind: step === 'x' ? 'crash' : 'compute', round: numberOf(round) };
+  const kind = step === 'x' ? 'crash' : 'compute';
+  return round === undefined ? { kind } : { kind, round: Number(round) };
 }
 
 function numberOf(digits: string | undefined): number | undefined {

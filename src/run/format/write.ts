@@ -8,18 +8,14 @@ import { NAME } from './token.js';
  */
 export function formatRun(run: Run, processes: readonly string[] = []): string {
   const names = namesOf(run.messages);
-  const received = new Set(
-    run.events
-      .flat()
-      .filter((event) => event.kind === 'receive')
-      .map(({ message }) => message),
-  );
-  const word = (event: Event): string =>
-    formatEvent(
-      event,
-      (m) => names[m]!,
-      (m) => address(run.messages[m]!, received.has(m)),
+  const received = new Set(run.events.flat().map((it) => it.kind === 'receive' && it.message));
+  const word = (event: Event): string => {
+    if (event.kind !== 'send' && event.kind !== 'receive') return formatEvent(event);
+    const m = event.message;
+    return (
+      names[m] + (event.kind === 'send' ? `!${address(run.messages[m]!, received.has(m))}` : '?')
     );
+  };
   const lines = run.events.map((log, p) => [headOf(p, processes[p]), ...log.map(word)].join(' '));
   return [firstLine('run'), ...lines, ''].join('\n');
 }
@@ -62,18 +58,10 @@ function address(message: Message, isReceived: boolean): string {
   return isReceived ? round : `${message.lost ? '-' : ''}p${message.to}${round}`;
 }
 
-function formatEvent(
-  event: Event,
-  name: (message: number) => string,
-  addressOf: (message: number) => string,
-): string {
+function formatEvent(event: Exclude<Event, { readonly message: number }>): string {
   switch (event.kind) {
     case 'init':
       return `=${shownValue(event.value)}`;
-    case 'send':
-      return `${name(event.message)}!${addressOf(event.message)}`;
-    case 'receive':
-      return `${name(event.message)}?`;
     case 'checkpoint':
       return `[${(event.label ?? '').replace(/[\]#\r\n]/gu, '_')}]`;
     case 'decide':

@@ -1,11 +1,59 @@
+import { bisect } from '../../../collections/bisect.js';
+import { addToGroup } from '../../../collections/groups.js';
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
-import { plural } from '../../../words/count.js';
+import { count } from '../../../words/count.js';
 import { list } from '../../../words/list.js';
 import { quote } from '../../../words/quote.js';
 import { noEvent } from './choose-layout.js';
-import { type Clock, type ClockOfPlaces, hostIn, isSameClock, parseClock } from './clock.js';
-import { countOf, type Entry, type Hosts, placeIn } from './entry.js';
-import type { Layout, Span, WrittenEvent } from './layout.js';
+import {
+  type Clock,
+  type ClockOfPlaces,
+  hostIn,
+  isSameClock,
+  parseClock,
+  type Source,
+} from './clock.js';
+import { type Layout, placeIn, type Span, type WrittenEvent } from './layout.js';
+
+/** One event of a log. `start` is the offset of its clock in the text. */
+export interface Entry<C = Clock> {
+  readonly host: string;
+  readonly clock: C;
+  readonly text: string;
+  readonly start: number;
+  /** The next lines of its host, if they have the same clock. They neither send nor receive. */
+  followers?: Pick<Entry, 'text' | 'start'>[];
+}
+
+/** The events of a host, each line with a clock as one of its own. */
+export function withFollowers(entries: readonly Entry[]): readonly Entry[] {
+  return entries.flatMap((entry) => {
+    const { host, clock, followers } = entry;
+    return followers ? [entry, ...followers.map((it) => ({ ...it, host, clock }))] : entry;
+  });
+}
+
+/** The events of a log by host, in their order. */
+export type Hosts = ReadonlyMap<string, readonly Entry[]>;
+
+/** Which of its host's events an entry is, from 1. */
+export function countOf({ host, clock }: Entry): number {
+  return clock.get(host) ?? 0;
+}
+
+/** An event of a host by its count. */
+export function entryOf(hosts: Hosts, { host, count }: Source): Entry | undefined {
+  const entries = hosts.get(host) ?? [];
+  const entry = entries[indexFrom(entries, count)];
+  return entry !== undefined && countOf(entry) === count ? entry : undefined;
+}
+
+/** The index of the first event of a host that has at least this count. */
+export function indexFrom(entries: readonly Entry[], count: number): number {
+  const usual = entries[count - 1];
+  if (usual !== undefined && countOf(usual) === count) return count - 1;
+  return bisect(0, entries.length, (i) => countOf(entries[i]!) >= count);
+}
 
 export interface Entries {
   readonly kind: 'entries';
@@ -27,15 +75,13 @@ export function entriesOf(
   for (const event of layout.events(whole, span)) {
     ignored.push({ start: at, end: event.start });
     at = event.end;
-    const entry = entryOf(event, whole);
+    const entry = parseEntry(event, whole);
     if ('kind' in entry) return entry;
-    const entries = hosts.get(entry.host);
-    const before = entries?.at(-1);
+    const before = hosts.get(entry.host)?.at(-1);
     if (before && isSameClock(before.clock, entry.clock)) {
       before.followers ??= [];
       before.followers.push(entry);
-    } else if (entries) entries.push(entry);
-    else hosts.set(entry.host, [entry]);
+    } else addToGroup(hosts, entry.host, entry);
   }
   ignored.push({ start: at, end: span.end });
   if (hosts.size === 0) return noEvent(whole, span);
@@ -44,24 +90,17 @@ export function entriesOf(
   return inOrder(named, whole, isIncomplete) ?? { kind: 'entries', hosts: named, ignored };
 }
 
-function entryOf(
+function parseEntry(
   { host: name, clock: written, text, clockStart: start }: WrittenEvent,
   whole: string,
 ): Entry<Clock | ClockOfPlaces> | Invalid {
   const clock = parseClock(written);
+  const refuse = (message: string) => invalid('log.clock', placeIn(whole, start), message);
   if (clock === undefined)
-    return invalid(
-      'log.clock',
-      placeIn(whole, start),
-      `expected a vector clock, as in {"a":1,"b":2}, found ${quote(written)}`,
-    );
+    return refuse(`expected a vector clock, as in {"a":1,"b":2}, found ${quote(written)}`);
   const host = hostIn(clock, name);
   if (clock instanceof Map && !clock.has(host))
-    return invalid(
-      'log.clock',
-      placeIn(whole, start),
-      `the clock of an event of ${host} has no entry for ${host}`,
-    );
+    return refuse(`the clock of an event of ${host} has no entry for ${host}`);
   return { host, clock, text, start };
 }
 
@@ -69,11 +108,7 @@ function entryOf(
  * Puts the events of each host in order, and checks that its clock counts them and never goes back.
  * If events may be missing, it may leave numbers out.
  */
-function inOrder(
-  hosts: ReadonlyMap<string, Entry[]>,
-  whole: string,
-  isIncomplete: boolean,
-): Invalid | undefined {
+function inOrder(hosts: Named, whole: string, isIncomplete: boolean): Invalid | undefined {
   for (const entries of hosts.values()) {
     entries.sort((a, b) => countOf(a) - countOf(b));
     for (const [i, entry] of entries.entries()) {
@@ -105,13 +140,10 @@ function repeated(entry: Entry, before: Entry | undefined): string | undefined {
 }
 
 function forgotten({ host, clock }: Entry, before: Entry | undefined): string | undefined {
-  for (const [other, count] of before?.clock ?? []) {
+  for (const [other, known] of before?.clock ?? []) {
     const now = clock.get(other) ?? 0;
-    if (now < count)
-      return (
-        `the clock of ${host} knew ${count} ${plural(count, 'event')} of ${other} before, ` +
-        `and now ${now}`
-      );
+    if (now < known)
+      return `the clock of ${host} knew ${count(known, 'event')} of ${other} before, and now ${now}`;
   }
   return undefined;
 }

@@ -1,6 +1,5 @@
 import { jsonLines } from './json-lines.js';
-import { type Layout, layoutOf } from './layout.js';
-import { statesOfTlc } from './tlc.js';
+import { type Layout, layoutOf, matchesIn, type Span, type WrittenEvent } from './layout.js';
 
 /** What a clock looks like, by the brackets around it. */
 const CLOCKS = [
@@ -35,7 +34,7 @@ export const TEXT_BELOW = 'host and clock on one line, the text on the next';
 export const LAYOUTS: readonly Layout[] = [
   ...CLOCKS.flatMap((it) => layoutsWith(it)),
   jsonLines,
-  statesOfTlc,
+  { title: 'states of TLC, with Host and Clock', events: statesOfTlc },
 ];
 
 /** The same as people print them. More of what is no event looks like these. */
@@ -65,4 +64,30 @@ function layoutsWith(clock: string, time = ''): readonly Layout[] {
     ],
   ];
   return written.map(([title, source]) => layoutOf(new RegExp(`^${source}$`), title, true));
+}
+
+/**
+ * The head of a state, as TLC and its toolbox write it, and the lines up to the next state. State 1
+ * is the initial one: no event leads there.
+ */
+const STATE =
+  /^(?:State )?(?!1:)\d+: <(?<event>\w+).*>(?<lines>(?:\n(?!(?:State )?\d+: <|[ \t]*$).*)*)/gm;
+
+const HOST = /\/\\ host = "?(.*?)"?[ \t]*$/im;
+const CLOCK = /\/\\ (?:vector)?clock = (.*?)[ \t]*$/im;
+const EVENT = /\/\\ event = "(.*)"/i;
+
+/**
+ * A counterexample of TLC, the model checker of TLA+: a state per event, with the action that leads
+ * to it and variables for host and clock. The module ShiViz of the community modules writes it.
+ */
+function* statesOfTlc(whole: string, span: Span): Generator<WrittenEvent> {
+  for (const { 0: state, index, groups } of matchesIn(STATE, whole, span)) {
+    const { event, lines } = groups as { readonly event: string; readonly lines: string };
+    const [host, clock] = [HOST.exec(lines)?.[1], CLOCK.exec(lines)?.[1]];
+    if (host === undefined || clock === undefined) continue;
+    const text = EVENT.exec(lines)?.[1] ?? event;
+    const clockStart = index + state.lastIndexOf(clock);
+    yield { host, clock, text, start: index, end: index + state.length, clockStart };
+  }
 }

@@ -1,3 +1,7 @@
+import { addToGroup } from '../../../collections/groups.js';
+import { positionOf } from '../../../input/decode.js';
+import type { Position } from '../../../input/diagnostic.js';
+import { cleanLine } from '../clean-line.js';
 import { timed } from '../time-limit.js';
 
 /** The part of a text from `start` to before `end`. */
@@ -51,4 +55,36 @@ export function matchesIn({ source, flags }: RegExp, whole: string, { start, end
   const pattern = new RegExp(source, [...new Set(`${flags}gm`)].join(''));
   pattern.lastIndex = start;
   return whole.slice(0, end).matchAll(pattern);
+}
+
+/** The text of a log, and where its places are in the file. */
+export interface LogText {
+  readonly text: string;
+  readonly inFile: (at: Position) => Position;
+}
+
+/**
+ * A log without what containers have added. The lines of one event may have those of another
+ * container between them, so with `isSorted` the lines of each container come together.
+ */
+export function withoutPrefixes(whole: string, isSorted: boolean): LogText {
+  const sources = new Map<string | undefined, { text: string; line: number; offset: number }[]>();
+  for (const [i, written] of whole.split('\n').entries()) {
+    const { text, source, offset } = cleanLine(written);
+    addToGroup(sources, isSorted ? source : undefined, { text, line: i + 1, offset });
+  }
+  // An empty line keeps an event from reaching into the next container.
+  const lines = [...sources.values()].flatMap((own) => [...own, { ...own.at(-1)!, text: '' }]);
+  return {
+    text: lines.map(({ text }) => text).join('\n'),
+    inFile: ({ line, column }) => {
+      const found = lines[line - 1]!;
+      return { line: found.line, column: column + found.offset };
+    },
+  };
+}
+
+/** The place of an offset in the text of a log. */
+export function placeIn(whole: string, offset: number): Position {
+  return positionOf(whole, offset, { line: 1, column: 1 });
 }

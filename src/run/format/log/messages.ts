@@ -1,6 +1,11 @@
-import type { Message } from '../../run.js';
+import { addToGroup } from '../../../collections/groups.js';
+import type { Invalid } from '../../../input/diagnostic.js';
+import { invalid } from '../../../input/diagnostic.js';
+import type { Event, Message } from '../../run.js';
+import { CHECKPOINT } from '../notes.js';
 import { direct, news, type Source } from './clock.js';
-import { type Entry, entryOf, type Hosts } from './entry.js';
+import { countOf, type Entry, entryOf, type Hosts, indexFrom } from './entries.js';
+import { placeIn } from './layout.js';
 
 /** The messages of a log, by the events that send and receive them. */
 export interface LogMessages {
@@ -12,32 +17,35 @@ export interface LogMessages {
   readonly fromOutside: readonly number[];
 }
 
-/** An event knows another one that is not in the log. */
-export interface UnknownSource {
-  readonly kind: 'unknown';
-  readonly entry: Entry;
-  readonly source: Source;
-}
-
 /**
  * Finds the messages. Where a clock learns of an event of another host, and no other event has told
  * it, there is one. If events are missing, those of hosts without any come from outside.
  */
-export function messagesOf(hosts: Hosts, isIncomplete: boolean): LogMessages | UnknownSource {
+export function messagesOf(
+  hosts: Hosts,
+  whole: string,
+  isIncomplete: boolean,
+): LogMessages | Invalid {
   const processes = new Map([...hosts.keys()].map((host, p) => [host, p]));
   const [sent, received] = [new Map<Entry, number[]>(), new Map<Entry, number[]>()];
   const messages: Message[] = [];
   const fromOutside: number[] = [];
   for (const { entry, learnt } of lessons(hosts)) {
     const missing = learnt.find((source) => entryOf(hosts, source) === undefined);
-    if (missing && !isIncomplete) return { kind: 'unknown', entry, source: missing };
+    if (missing && !isIncomplete)
+      return invalid(
+        'log.unknown-event',
+        placeIn(whole, entry.start),
+        `${entry.host} has seen event ${missing.count} of ${missing.host}, which is not in the log`,
+        'the log may have been cut off, or a host may be missing',
+      );
     for (const source of direct(learnt, (it) => entryOf(hosts, it)?.clock)) {
       const from = processes.get(source.host) ?? hosts.size;
       const message = messages.push({ from, to: processes.get(entry.host)!, lost: false }) - 1;
       const sender = entryOf(hosts, source);
-      if (sender) add(sent, sender, message);
+      if (sender) addToGroup(sent, sender, message);
       else fromOutside.push(message);
-      add(received, entry, message);
+      addToGroup(received, entry, message);
     }
   }
   return { kind: 'messages', messages, sent, received, fromOutside };
@@ -50,8 +58,88 @@ function* lessons(hosts: Hosts) {
       yield { entry, learnt: news(entry.host, entry.clock, entries[i - 1]?.clock) };
 }
 
-function add(lists: Map<Entry, number[]>, entry: Entry, message: number): void {
-  const list = lists.get(entry);
-  if (list) list.push(message);
-  else lists.set(entry, [message]);
+/**
+ * Puts events into a log that are missing there, but are known to others: they have sent a message.
+ * Such an event keeps its place among those of its host, so that it is undone with them. Hosts
+ * without any event stay unknown.
+ */
+export function withMissingEvents(hosts: Hosts): Hosts {
+  const missing = new Map<string, Map<number, Entry>>();
+  for (const { entry, learnt } of lessons(hosts))
+    for (const source of learnt) {
+      if (entryOf(hosts, source) !== undefined) continue;
+      const found = missing.get(source.host) ?? new Map<number, Entry>();
+      missing.set(source.host, found.set(source.count, missingEvent(hosts, source, entry.start)));
+    }
+  return new Map(
+    [...hosts].map(([host, entries]) => [
+      host,
+      [...entries, ...(missing.get(host)?.values() ?? [])].sort((a, b) => countOf(a) - countOf(b)),
+    ]),
+  );
+}
+
+/** It knows at least what the event before it knew. */
+function missingEvent(hosts: Hosts, { host, count }: Source, start: number): Entry {
+  const entries = hosts.get(host) ?? [];
+  const before = entries[indexFrom(entries, count) - 1]?.clock ?? [];
+  return { host, clock: new Map([...before, [host, count]]), text: '', start };
+}
+
+/** How many events are missing of each host that has some in the log. */
+export function missingOf(hosts: Hosts): ReadonlyMap<string, number> {
+  const counts = [...hosts].map(
+    ([host, entries]) => [host, countOf(entries.at(-1)!) - entries.length] as const,
+  );
+  return new Map(counts.filter(([, count]) => count > 0));
+}
+
+/** Which events of a log are more than sending and receiving, and in which order. */
+export interface EventOptions {
+  /** Matches the events that are checkpoints. Left out: those with the word "checkpoint". */
+  readonly checkpoint?: RegExp | undefined;
+  /**
+   * Matches the events that are crashes. Left out: none. If events of the same host follow, it has
+   * recovered.
+   */
+  readonly crash?: RegExp | undefined;
+  /**
+   * Whether an event that is a checkpoint and sends a message sends it first, so that the
+   * checkpoint knows of it. Left out: the checkpoint comes first.
+   */
+  readonly isSendFirst?: boolean | undefined;
+}
+
+/** An event of the run, and the event of the log that it comes from. */
+export interface DraftedEvent {
+  readonly event: Event;
+  readonly entry: Entry;
+}
+
+/**
+ * The events of the run that the events of one host stand for. Each of them receives, then it takes
+ * its checkpoint, and then it sends; a crash comes after all that.
+ */
+export function eventsOfRun(
+  entries: readonly Entry[],
+  { received, sent }: LogMessages,
+  { checkpoint = CHECKPOINT, crash, isSendFirst = false }: EventOptions,
+): readonly DraftedEvent[] {
+  const last = entries.at(-1);
+  const selfOf = (entry: Entry): Event | undefined => {
+    if (entry === last && crash?.test(entry.text)) return { kind: 'crash' };
+    if (checkpoint.test(entry.text)) return { kind: 'checkpoint' };
+    return received.has(entry) || sent.has(entry) ? undefined : { kind: 'compute' };
+  };
+  return entries.flatMap((entry) => {
+    const receipts = (received.get(entry) ?? []).map(
+      (message): Event => ({ kind: 'receive', message }),
+    );
+    const sends = (sent.get(entry) ?? []).map((message): Event => ({ kind: 'send', message }));
+    const self = selfOf(entry);
+    const own = self ? [self] : [];
+    const isLast = isSendFirst || self?.kind === 'crash';
+    const events = [...receipts, ...(isLast ? [...sends, ...own] : [...own, ...sends])];
+    return events.map((event) => ({ event, entry }));
+  });
 }

@@ -1,14 +1,12 @@
 import { count, plural } from '../../../words/count.js';
 import { list } from '../../../words/list.js';
 import { quote } from '../../../words/quote.js';
-import { checkpointNote } from '../checkpoints.js';
-import { firstOf, MANY } from '../first-of.js';
-import type { LogText } from './container-log.js';
-import { type Entry, type Hosts, placeIn, withFollowers } from './entry.js';
-import type { EventOptions } from './events-of-run.js';
-import type { Layout, Span } from './layout.js';
-import type { LogMessages } from './messages.js';
-import { missingOf } from './missing-events.js';
+import { checkpointNote, firstOf, MANY } from '../notes.js';
+import { type Entry, type Hosts, withFollowers } from './entries.js';
+import type { Layout, LogText, Span } from './layout.js';
+import { placeIn } from './layout.js';
+import type { EventOptions, LogMessages } from './messages.js';
+import { missingOf } from './messages.js';
 
 /** How many events a log has, and how they are written. */
 export function layoutNotes(hosts: Hosts, { title, doubt }: Layout): readonly string[] {

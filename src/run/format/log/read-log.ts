@@ -1,18 +1,28 @@
 import { type Invalid, invalid, refused } from '../../../input/diagnostic.js';
 import type { Reading } from '../../../input/reading.js';
-import { type RunFault, runFault } from '../../fault.js';
 import type { Run } from '../../run.js';
-import { explainRunFault } from '../explain.js';
 import type { RunResult } from '../result.js';
+import { blamedEvent, refuseRun } from '../result.js';
 import { ExpressionHangs, timed, withinTime } from '../time-limit.js';
 import { chooseLayout, hasPrefixes, uploadForm } from './choose-layout.js';
-import { type LogText, withoutPrefixes } from './container-log.js';
-import { type Entries, entriesOf } from './entries.js';
-import { placeIn, withFollowers } from './entry.js';
-import { type DraftedEvent, type EventOptions, eventsOfRun } from './events-of-run.js';
-import { type Layout, layoutOf, matchesIn, type Span } from './layout.js';
-import { type LogMessages, messagesOf, type UnknownSource } from './messages.js';
-import { withMissingEvents } from './missing-events.js';
+import { type Entries, entriesOf, withFollowers } from './entries.js';
+import {
+  type Layout,
+  type LogText,
+  layoutOf,
+  matchesIn,
+  placeIn,
+  type Span,
+  withoutPrefixes,
+} from './layout.js';
+import {
+  type DraftedEvent,
+  type EventOptions,
+  eventsOfRun,
+  type LogMessages,
+  messagesOf,
+  withMissingEvents,
+} from './messages.js';
 import {
   checkpointNotes,
   ignoredNotes,
@@ -95,21 +105,16 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   const whole = text.text;
   const { isIncomplete = false } = options;
   const hosts = isIncomplete ? withMissingEvents(entries.hosts) : entries.hosts;
-  const found = messagesOf(hosts, isIncomplete);
-  if (found.kind === 'unknown') return unknownEvent(found, whole);
+  const found = messagesOf(hosts, whole, isIncomplete);
+  if (found.kind === 'invalid') return found;
   const limited = <T>(work: () => T) =>
     (options.checkpoint ?? options.crash) ? withinTime(whole.length, work) : work();
   const drafts = limited(() =>
     [...hosts.values()].map((log) => eventsOfRun(withFollowers(log), found, options)),
   );
   const run = assembled(drafts, found);
-  const fault = runFault(run);
-  if (fault)
-    return refused({
-      code: fault.code,
-      at: placeIn(whole, startOf(fault, drafts)),
-      ...explainRunFault(fault, run),
-    });
+  const refusal = refuseRun(run, (it) => placeIn(whole, blamedEvent(it, drafts)?.entry.start ?? 0));
+  if (refusal) return refusal;
   const checkpoints = drafts.flatMap((log) =>
     log.flatMap(({ event, entry }) => (event.kind === 'checkpoint' ? [entry] : [])),
   );
@@ -136,23 +141,6 @@ function assembled(
 
 function outsideName(hosts: Entries['hosts']): string {
   return hosts.has('outside') ? 'outside the log' : 'outside';
-}
-
-function unknownEvent({ entry, source }: UnknownSource, whole: string): Invalid {
-  const event = `event ${source.count} of ${source.host}`;
-  const message = `${entry.host} has seen ${event}, which is not in the log`;
-  return invalid(
-    'log.unknown-event',
-    placeIn(whole, entry.start),
-    message,
-    'the log may have been cut off, or a host may be missing',
-  );
-}
-
-function startOf(fault: RunFault, drafts: readonly (readonly DraftedEvent[])[]): number {
-  if (fault.code === 'run.empty' || fault.at === 'message')
-    throw new Error(`a log cannot have this fault: ${fault.code}`);
-  return drafts[fault.at.process]?.[fault.at.index]?.entry.start ?? 0;
 }
 
 interface Part extends Span {

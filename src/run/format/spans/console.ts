@@ -1,55 +1,48 @@
-import { list, type Optional, record, text } from './schema.js';
-import { namesSpan, spanId } from './span-id.js';
+import {
+  type Allowed,
+  anything,
+  list,
+  type Optional,
+  object,
+  record,
+  type SchemaOf,
+  text,
+} from './schema.js';
 import {
   type Attributes,
   attributesFrom,
+  causeId,
   instanceOf,
   isAnswered,
+  spanId,
   type TracedSpan,
 } from './traced-span.js';
 
 /* The console exporters of OpenTelemetry print one span at a time, each language in its own way. */
 
-type Many<T> = Optional<readonly T[]>;
-
-const date = {
+const date: SchemaOf<string> = {
   type: 'string',
   pattern:
     String.raw`^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-3])(:[0-5]\d){2}` +
     String.raw`(\.\d{1,9})?(Z|[+-][01]\d:[0-5]\d)$`,
-} as const;
-const [object, number] = [record({}), { type: 'number', minimum: 0, maximum: 1e18 }];
+};
+const number: SchemaOf<number> = { type: 'number', minimum: 0, maximum: 1e18 };
 
-/** An object that has all of these fields, and perhaps the optional ones. */
-function having(fields: Record<string, object>, optional: Record<string, object> = {}): object {
-  return record({ ...fields, ...optional }, ...Object.keys(fields));
-}
+type PythonSpan = Allowed<typeof pythonSchema>;
+type GoSpan = Allowed<typeof goSchema>;
+type NodeSpan = Allowed<typeof nodeSchema>;
 
-interface PythonSpan {
-  readonly name: string;
-  readonly context: { trace_id: string; span_id: string };
-  readonly kind: string;
-  readonly parent_id?: Optional<string>;
-  readonly start_time: string;
-  readonly end_time: string;
-  readonly status?: Optional<{ status_code?: unknown }>;
-  readonly attributes?: Optional<object>;
-  readonly events?: Many<{ name: string; timestamp: string }>;
-  readonly links?: Many<Pick<PythonSpan, 'context'>>;
-  readonly resource?: Optional<{ attributes?: Optional<object> }>;
-}
+const pythonContext = { context: record({ trace_id: text, span_id: text }) };
 
-const pythonContext = { context: having({ trace_id: text, span_id: text }) };
-
-export const pythonSchema = having(
+export const pythonSchema = record(
   { name: text, ...pythonContext, kind: text, start_time: date, end_time: date },
   {
     parent_id: text,
-    status: object,
+    status: record({}, { status_code: anything }),
     attributes: object,
-    events: list(having({ name: text, timestamp: date })),
-    links: list(having(pythonContext)),
-    resource: record({ attributes: object }),
+    events: list(record({ name: text, timestamp: date })),
+    links: list(record(pythonContext)),
+    resource: record({}, { attributes: object }),
   },
 );
 
@@ -58,7 +51,7 @@ export function spanOfPython(span: PythonSpan, source?: string): TracedSpan {
   const causes = [{ context: { ...context, span_id: span.parent_id } }, ...(span.links ?? [])];
   return {
     id: spanId(context.trace_id, context.span_id),
-    causes: causes.flatMap((it) => cause(it.context.trace_id, it.context.span_id)),
+    causes: causes.flatMap((it) => causeId(it.context.trace_id, it.context.span_id)),
     ...processOf(mapOf(resource?.attributes ?? resource), source),
     kind: span.kind.replace('SpanKind.', '').toLowerCase(),
     name: span.name,
@@ -69,31 +62,17 @@ export function spanOfPython(span: PythonSpan, source?: string): TracedSpan {
   };
 }
 
-interface GoSpan {
-  readonly Name: string;
-  readonly SpanContext: { TraceID: string; SpanID: string };
-  readonly Parent?: Optional<GoSpan['SpanContext']>;
-  readonly SpanKind: number;
-  readonly StartTime: string;
-  readonly EndTime: string;
-  readonly Status?: Optional<{ Code?: unknown }>;
-  readonly Attributes?: Many<{ Key: string; Value: { Value?: unknown } }>;
-  readonly Events?: Many<{ Name: string; Time: string }>;
-  readonly Links?: Many<Pick<GoSpan, 'SpanContext'>>;
-  readonly Resource?: GoSpan['Attributes'];
-}
+const goContext = record({ TraceID: text, SpanID: text });
+const goAttributes = list(record({ Key: text, Value: record({}, { Value: anything }) }));
 
-const goContext = having({ TraceID: text, SpanID: text });
-const goAttributes = list(having({ Key: text, Value: object }));
-
-export const goSchema = having(
+export const goSchema = record(
   { Name: text, SpanContext: goContext, SpanKind: number, StartTime: date, EndTime: date },
   {
     Parent: goContext,
-    Status: object,
+    Status: record({}, { Code: anything }),
     Attributes: goAttributes,
-    Events: list(having({ Name: text, Time: date })),
-    Links: list(having({ SpanContext: goContext })),
+    Events: list(record({ Name: text, Time: date })),
+    Links: list(record({ SpanContext: goContext })),
     Resource: goAttributes,
   },
 );
@@ -106,7 +85,7 @@ export function spanOfGo(span: GoSpan, source?: string): TracedSpan | undefined 
   const causes = [span.Parent, ...(span.Links ?? []).map((it) => it.SpanContext)];
   return {
     id: spanId(span.SpanContext.TraceID, span.SpanContext.SpanID),
-    causes: causes.flatMap((it) => cause(it?.TraceID, it?.SpanID)),
+    causes: causes.flatMap((it) => causeId(it?.TraceID, it?.SpanID)),
     ...processOf(attributes(span.Resource), source),
     kind: KINDS[span.SpanKind - 1] ?? '',
     name: span.Name,
@@ -117,32 +96,19 @@ export function spanOfGo(span: GoSpan, source?: string): TracedSpan | undefined 
   };
 }
 
-interface NodeSpan extends Pick<PythonSpan, 'name' | 'attributes' | 'resource'> {
-  readonly traceId: string;
-  readonly id: string;
-  readonly parentId?: Optional<string>;
-  readonly parentSpanContext?: Optional<{ traceId: string; spanId: string }>;
-  readonly kind: number;
-  /** In microseconds, like the duration. */
-  readonly timestamp: number;
-  readonly duration: number;
-  readonly status?: Optional<{ code?: unknown }>;
-  readonly events?: Many<{ name: string; time: [seconds: number, nanoseconds: number] }>;
-  readonly links?: Many<{ context: NodeSpan['parentSpanContext'] }>;
-}
+const nodeContext = record({ traceId: text, spanId: text });
 
-const nodeContext = having({ traceId: text, spanId: text });
-
-export const nodeSchema = having(
+/** Start and duration are in microseconds; the time of an event is seconds and nanoseconds. */
+export const nodeSchema = record(
   { name: text, traceId: text, id: text, kind: number, timestamp: number, duration: number },
   {
     parentId: text,
     parentSpanContext: nodeContext,
-    status: object,
+    status: record({}, { code: anything }),
     attributes: object,
-    events: list(having({ name: text, time: { ...list(number), minItems: 2 } })),
-    links: list(having({ context: nodeContext })),
-    resource: record({ attributes: object }),
+    events: list(record({ name: text, time: { ...list(number), minItems: 2 } })),
+    links: list(record({ context: nodeContext })),
+    resource: record({}, { attributes: object }),
   },
 );
 
@@ -153,7 +119,7 @@ export function spanOfNode(span: NodeSpan, source?: string): TracedSpan {
   const start = 1000n * whole(span.timestamp);
   return {
     id: spanId(span.traceId, span.id),
-    causes: causes.flatMap((it) => cause(it?.traceId, it?.spanId)),
+    causes: causes.flatMap((it) => causeId(it?.traceId, it?.spanId)),
     ...processOf(mapOf(span.resource?.attributes), source),
     kind: KINDS[span.kind] ?? '',
     name: span.name,
@@ -161,7 +127,7 @@ export function spanOfNode(span: NodeSpan, source?: string): TracedSpan {
     end: start + whole(1000 * span.duration),
     events: (span.events ?? []).map(({ name, time }) => ({
       name,
-      time: whole(time[0]) * 10n ** 9n + whole(time[1]),
+      time: whole(time[0]!) * 10n ** 9n + whole(time[1]!),
     })),
     isAnswered: isAnswered(mapOf(span.attributes), span.status?.code === 2),
   };
@@ -169,10 +135,6 @@ export function spanOfNode(span: NodeSpan, source?: string): TracedSpan {
 
 /** Node counts them from 0, Go from 1. */
 const KINDS = ['internal', 'server', 'client'];
-
-function cause(trace: Optional<string>, span: Optional<string>): readonly string[] {
-  return namesSpan(span) ? [spanId(trace, span)] : [];
-}
 
 /** A process prints its own spans, so its container tells it from others. */
 function processOf(resource: Attributes, source: string | undefined) {
@@ -190,3 +152,32 @@ function timeOf(written: string): bigint {
   const milliseconds = Date.parse(written.replace(/\.\d+/, ''));
   return BigInt(milliseconds) * 1_000_000n + BigInt(fraction.padEnd(9, '0'));
 }
+
+/**
+ * An object as Node prints it, written as JSON on the same lines. Of a string over several lines,
+ * the first is kept. Nothing is evaluated.
+ */
+export function printedAsJson(text: string): string {
+  return text.replace(TOKEN, (token, joint?: string, quoted?: string, key?: string) => {
+    if (joint !== undefined) return '\n';
+    if (key !== undefined) return `"${key}"`;
+    if (quoted === undefined) return /^(?:true|false|-?\d)/.test(token) ? token : 'null';
+    return JSON.stringify(quoted.slice(1, -1).replace(/\\(.)/g, (_, it) => ESCAPES[it] ?? it));
+  });
+}
+
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t' };
+
+/** A string that lacks its end goes to the end of its line, so that nothing is scanned twice. */
+const STRING = [...'\'"`'].map((q) => String.raw`${q}(?:[^${q}\\\n]|\\.){0,20000}${q}?`).join('|');
+
+const TOKEN = new RegExp(
+  [
+    String.raw`( \+[ \t]*\n\s*)?(${STRING})(?:\.\.\. \d+ more characters?)?`,
+    String.raw`([A-Za-z_$][\w$]*)(?=:)`,
+    String.raw`\[[A-Z]\w*\]|\.\.\. \d+ more items?`,
+    String.raw`_?TraceState\w{0,9} \{[^{}]*(?:\{[^{}]*\}\s*)?\}`,
+    String.raw`-?[\w$][\w$.+-]*`,
+  ].join('|'),
+  'g',
+);

@@ -8,9 +8,9 @@ import {
   spanOfNode,
   spanOfPython,
 } from './console.js';
-import { spansOfJaeger, spansOfTrace } from './jaeger.js';
-import { spansOfOpenTelemetry } from './open-telemetry.js';
-import { jaegerSchema, jaegerTraceSchema, openTelemetrySchema, tempoSchema } from './schema.js';
+import { jaegerSchema, jaegerTraceSchema, spansOfJaeger, spansOfTrace } from './jaeger.js';
+import { openTelemetrySchema, spansOfOpenTelemetry, tempoSchema } from './open-telemetry.js';
+import type { SchemaOf } from './schema.js';
 import type { TracedSpan } from './traced-span.js';
 import { spanOfZipkin, zipkinSchema } from './zipkin.js';
 
@@ -18,6 +18,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** A program that writes spans. */
 interface Exporter {
+  readonly schema: object;
   readonly hasWritten: (fields: Fields) => boolean;
   readonly validate: Validate;
   /** The spans in a value that is valid; undefined for each that has no time. */
@@ -27,23 +28,23 @@ interface Exporter {
 const HINT =
   'spans are read from the JSON of OpenTelemetry (OTLP, console), Jaeger, Zipkin 2 and Tempo';
 
-function exporter(
-  schema: object,
-  spans: Exporter['spans'],
+function exporter<T>(
+  schema: SchemaOf<T>,
+  spans: (value: NoInfer<T>, source?: string) => Iterable<TracedSpan | undefined>,
   hasWritten: Exporter['hasWritten'],
 ): Exporter {
-  return { hasWritten, spans, validate: validator(schema, HINT) };
+  return { schema, hasWritten, spans, validate: validator(schema, HINT) };
 }
 
-function one(span: (value: never, source?: string) => TracedSpan | undefined): Exporter['spans'] {
-  return (value, source) => [span(value, source)];
+function one<T>(span: (value: T, source?: string) => TracedSpan | undefined) {
+  return (value: T, source?: string) => [span(value, source)];
 }
 
 function has(value: unknown, ...fields: readonly string[]): value is Fields {
   return typeof value === 'object' && value !== null && fields.every((it) => it in value);
 }
 
-const EXPORTERS: readonly Exporter[] = [
+export const EXPORTERS: readonly Exporter[] = [
   exporter(openTelemetrySchema, spansOfOpenTelemetry, (it) => 'resourceSpans' in it),
   exporter(tempoSchema, spansOfOpenTelemetry, (it) => Array.isArray(it['batches'])),
   exporter(

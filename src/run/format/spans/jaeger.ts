@@ -1,44 +1,39 @@
-import { spanId } from './span-id.js';
+import { type Allowed, anything, dictionary, list, microseconds, record, text } from './schema.js';
 import {
   type Attributes,
   attributesFrom,
   instanceOf,
   isAnswered,
   type PlaceInList,
+  spanId,
   type TracedSpan,
 } from './traced-span.js';
 
-interface Tag {
-  readonly key: string;
-  readonly value?: unknown;
-}
+const tags = list(record({ key: text }, { value: anything }));
+const processSchema = record({}, { serviceName: text, tags });
+const spanSchema = record(
+  { spanID: text, startTime: microseconds, duration: microseconds, processID: text },
+  {
+    traceID: text,
+    operationName: text,
+    references: list(record({ spanID: text }, { traceID: text })),
+    tags,
+    logs: list(record({ timestamp: microseconds }, { fields: tags })),
+  },
+);
 
-interface WrittenSpan {
-  readonly traceID?: string | null;
-  readonly spanID: string;
-  readonly operationName?: string | null;
-  readonly references?:
-    | readonly { readonly traceID?: string | null; readonly spanID: string }[]
-    | null;
-  /** In microseconds, like all times. */
-  readonly startTime: number;
-  readonly duration: number;
-  readonly tags?: readonly Tag[] | null;
-  readonly logs?:
-    | readonly { readonly timestamp: number; readonly fields?: readonly Tag[] }[]
-    | null;
-  readonly processID: string;
-}
+/** What the reader needs of a single trace of Jaeger. */
+export const jaegerTraceSchema = record({
+  spans: list(spanSchema),
+  processes: dictionary(processSchema),
+});
 
-interface Process {
-  readonly serviceName?: string | null;
-  readonly tags?: readonly Tag[] | null;
-}
+/** The same of what its interface and its page export. */
+export const jaegerSchema = record({ data: list(jaegerTraceSchema) });
 
-interface Trace {
-  readonly spans: readonly WrittenSpan[];
-  readonly processes: Readonly<Record<string, Process>>;
-}
+type Process = Allowed<typeof processSchema>;
+type WrittenSpan = Allowed<typeof spanSchema>;
+type Trace = Allowed<typeof jaegerTraceSchema>;
 
 export function* spansOfJaeger({ data }: { data: readonly Trace[] }): Generator<TracedSpan> {
   for (const [t, trace] of data.entries()) yield* spansOfTrace(trace, `/data/${t}`);
@@ -74,6 +69,6 @@ function tracedSpan(span: WrittenSpan, process: Process, place: PlaceInList): Tr
   };
 }
 
-function tagsOf(tags: readonly Tag[] | null | undefined): Attributes {
+function tagsOf(tags: Process['tags']): Attributes {
   return attributesFrom(tags?.map(({ key, value }) => [key, value]));
 }

@@ -1,55 +1,62 @@
-import type { Optional } from './schema.js';
-import { namesSpan, spanId } from './span-id.js';
+import {
+  type Allowed,
+  anything,
+  list,
+  type Optional,
+  object,
+  record,
+  type SchemaOf,
+  text,
+} from './schema.js';
 import {
   type Attributes,
   attributesFrom,
+  causeId,
   instanceOf,
   isAnswered,
   type PlaceInList,
+  spanId,
   type TracedSpan,
 } from './traced-span.js';
 
-interface KeyValue {
-  readonly key?: Optional<string>;
-  /** One field, which names the type of the value; others may be null. */
-  readonly value?: Optional<Readonly<Record<string, unknown>>>;
-}
+const numberOrName: SchemaOf<number | string> = { anyOf: [{ type: 'integer' }, text] };
+const nanoseconds: SchemaOf<number | string> = {
+  anyOf: [
+    { type: 'string', pattern: '^\\d{1,30}$' },
+    { type: 'integer', minimum: 0 },
+  ],
+};
 
-interface Resource {
-  readonly resource?: Optional<{ readonly attributes?: Optional<readonly KeyValue[]> }>;
-  readonly scopeSpans?: Optional<readonly Scope[]>;
-  /** The name of `scopeSpans` before 2022. */
-  readonly instrumentationLibrarySpans?: Optional<readonly Scope[]>;
-}
+/** A value has one field, which names its type; others may be null. */
+const keyValues = list(record({}, { key: text, value: object }));
 
-interface Scope {
-  readonly spans?: Optional<readonly WrittenSpan[]>;
-}
+const spanSchema = record(
+  { spanId: text, startTimeUnixNano: nanoseconds, endTimeUnixNano: nanoseconds },
+  {
+    traceId: text,
+    parentSpanId: text,
+    name: text,
+    kind: numberOrName,
+    attributes: keyValues,
+    events: list(record({ timeUnixNano: nanoseconds }, { name: text })),
+    links: list(record({ spanId: text }, { traceId: text })),
+    status: record({}, { code: anything }),
+  },
+);
+const scopes = list(record({}, { spans: list(spanSchema) }));
+const resource = record({}, { attributes: keyValues });
 
-interface WrittenSpan {
-  readonly traceId?: Optional<string>;
-  readonly spanId: string;
-  readonly parentSpanId?: Optional<string>;
-  readonly name?: Optional<string>;
-  readonly kind?: Optional<number | string>;
-  readonly startTimeUnixNano: string | number;
-  readonly endTimeUnixNano: string | number;
-  readonly attributes?: Optional<readonly KeyValue[]>;
-  readonly events?: Optional<
-    readonly { readonly name?: Optional<string>; readonly timeUnixNano: string | number }[]
-  >;
-  readonly links?: Optional<
-    readonly { readonly traceId?: Optional<string>; readonly spanId: string }[]
-  >;
-  readonly status?: Optional<{ readonly code?: Optional<number | string> }>;
-}
+/** Before 2022, `scopeSpans` had the longer name. */
+const resources = list(
+  record({}, { resource, scopeSpans: scopes, instrumentationLibrarySpans: scopes }),
+);
 
-/** An export of OpenTelemetry in JSON (OTLP), as its schema allows it. */
-interface OpenTelemetryExport {
-  readonly resourceSpans?: Optional<readonly Resource[]>;
-  /** What Tempo calls them. */
-  readonly batches?: Optional<readonly Resource[]>;
-}
+/** What the reader needs of an export of OpenTelemetry in JSON (OTLP), and of Tempo. */
+export const openTelemetrySchema = record({}, { resourceSpans: resources });
+export const tempoSchema = record({}, { batches: resources });
+
+type OpenTelemetryExport = Allowed<typeof openTelemetrySchema> & Allowed<typeof tempoSchema>;
+type WrittenSpan = Allowed<typeof spanSchema>;
 
 /** The kinds that count, by their numbers. */
 const KINDS: ReadonlyMap<string, string> = new Map([
@@ -76,7 +83,7 @@ function tracedSpan(span: WrittenSpan, resource: Attributes, place: PlaceInList)
   const [kind, code] = [String(span.kind), span.status?.code];
   return {
     id: spanId(traceId, span.spanId),
-    causes: namesSpan(parentSpanId) ? [spanId(traceId, parentSpanId), ...links] : links,
+    causes: [...causeId(traceId, parentSpanId), ...links],
     service: String(resource.get('service.name') ?? 'unknown service'),
     instance: instanceOf(resource),
     kind: KINDS.get(kind) ?? kind.replace('SPAN_KIND_', '').toLowerCase(),
@@ -95,7 +102,7 @@ function tracedSpan(span: WrittenSpan, resource: Attributes, place: PlaceInList)
   };
 }
 
-function attributesOf(attributes: Optional<readonly KeyValue[]>): Attributes {
-  const written = (it: KeyValue) => Object.values(it.value ?? {}).find((value) => value !== null);
-  return attributesFrom(attributes?.map((it) => [it.key ?? '', written(it)]));
+function attributesOf(attributes: WrittenSpan['attributes']): Attributes {
+  const written = (typed: Optional<object>) => Object.values(typed ?? {}).find((it) => it !== null);
+  return attributesFrom(attributes?.map((it) => [it.key ?? '', written(it.value)]));
 }

@@ -7,16 +7,13 @@ import type { Reader } from '../../../input/reader.js';
 import { bytesOf, readableText } from '../../../input/utf8.js';
 import { count, groupedCount, plural } from '../../../words/count.js';
 import { quote } from '../../../words/quote.js';
-import { runFault } from '../../fault.js';
-import { CHECKPOINT, checkpointNote } from '../checkpoints.js';
-import { explainRunFault } from '../explain.js';
-import { firstOf, MANY } from '../first-of.js';
+import { CHECKPOINT, checkpointNote, firstOf, MANY } from '../notes.js';
 import type { RunResult } from '../result.js';
+import { blamedEvent, refuseRun } from '../result.js';
+import { printedAsJson } from './console.js';
 import { ESCAPE, ExportCutter, type ExportPart } from './documents.js';
 import { exportsIn, unknownExport } from './exporters.js';
-import { printedAsJson } from './printed-object.js';
-import { type RunOfSpans, runOfSpans } from './run-of-spans.js';
-import { type StoredSpan, StoredSpans } from './stored-spans.js';
+import { type RunOfSpans, runOfSpans, type StoredSpan, StoredSpans } from './run-of-spans.js';
 import type { PlaceInList, TracedSpan } from './traced-span.js';
 
 /** More would not fit into the memory that a program of Node has. */
@@ -149,13 +146,9 @@ export class SpansReader implements Reader<RunResult> {
 
   #resultOf(found: RunOfSpans): RunResult {
     const { run, names, events } = found;
-    const fault = runFault(run);
-    if (fault === undefined)
-      return { kind: 'run', run, names, notes: [...notesOn(found), ...this.#passedNotes()] };
-    if (fault.code === 'run.empty' || fault.at === 'message')
-      throw new Error(`spans cannot have this fault: ${fault.code}`);
-    const at = this.#placeOf(events[fault.at.process]![fault.at.index]!.span);
-    return refused({ code: fault.code, at, ...explainRunFault(fault, run) });
+    const notes = [...notesOn(found), ...this.#passedNotes()];
+    const refusal = refuseRun(run, (fault) => this.#placeOf(blamedEvent(fault, events)!.span));
+    return refusal ?? { kind: 'run', run, names, notes };
   }
 
   /** The place of a span. Of most documents only the line is known still. */

@@ -1,3 +1,5 @@
+import type { Optional } from './schema.js';
+
 /**
  * A span of a distributed trace: something that a service did from `start` to `end`, by its own
  * clock. A client sends a request when its span starts, and has the response when it ends; a server
@@ -65,4 +67,23 @@ export function isAnswered(attributes: Attributes, isError: boolean): boolean {
     attributes.has('http.status_code') ||
     (grpc !== undefined && !OWN_CODES.includes(Number(grpc)));
   return !isError || hasStatus;
+}
+
+/**
+ * Names a span among those of all traces: the id of a span is unique only within its trace. Ids are
+ * hexadecimal, in small or capital letters. Some exporters write them in base 64, where that is a
+ * difference; such an id ends with "=".
+ */
+export function spanId(trace: Optional<string>, span: string): string {
+  return `${withoutCase(trace ?? '')} ${withoutCase(span)}`;
+}
+
+/** The id of a parent or a link, if there is one. Some exporters write only zeros for none. */
+export function causeId(trace: Optional<string>, span: Optional<string>): readonly string[] {
+  return span && !/^(?:(?:0x)?0{16}|A{11}=)$/.test(span) ? [spanId(trace, span)] : [];
+}
+
+function withoutCase(id: string): string {
+  if (!/[A-Zx]/.test(id)) return id;
+  return /^(?:0x)?[\da-f]*$/i.test(id) ? id.toLowerCase().replace('0x', '') : id;
 }

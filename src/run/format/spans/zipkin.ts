@@ -1,43 +1,33 @@
-import { list, microseconds, type Optional, record, text } from './schema.js';
-import { namesSpan, spanId } from './span-id.js';
-import { attributesFrom, instanceOf, isAnswered, type TracedSpan } from './traced-span.js';
+import { type Allowed, list, microseconds, object, record, text } from './schema.js';
+import {
+  attributesFrom,
+  causeId,
+  instanceOf,
+  isAnswered,
+  spanId,
+  type TracedSpan,
+} from './traced-span.js';
 
-/** A span in version 2 of Zipkin's JSON. Times are in microseconds. */
-interface ZipkinSpan {
-  readonly traceId: string;
-  readonly id: string;
-  readonly parentId?: Optional<string>;
-  readonly name?: Optional<string>;
-  readonly kind?: Optional<string>;
-  readonly timestamp?: Optional<number>;
-  readonly duration?: Optional<number>;
-  readonly localEndpoint?: Optional<Record<'serviceName' | 'ipv4' | 'ipv6', Optional<string>>>;
-  readonly annotations?: Optional<readonly { timestamp: number; value: string }[]>;
-  readonly tags?: Optional<object>;
-}
-
+/** A span in version 2 of Zipkin's JSON. */
 export const zipkinSchema = record(
+  { traceId: text, id: text },
   {
-    traceId: text,
-    id: text,
     parentId: text,
     name: text,
     kind: text,
     timestamp: microseconds,
     duration: microseconds,
-    localEndpoint: record({ serviceName: text, ipv4: text, ipv6: text }),
-    annotations: list(record({ timestamp: microseconds, value: text }, 'timestamp', 'value')),
-    tags: record({}),
+    localEndpoint: record({}, { serviceName: text, ipv4: text, ipv6: text }),
+    annotations: list(record({ timestamp: microseconds, value: text })),
+    tags: object,
   },
-  'traceId',
-  'id',
 );
 
 /**
  * Undefined for a span without any time. One without a time and a kind of its own only adds to a
  * span that was reported before. A call without a duration has no answer.
  */
-export function spanOfZipkin(span: ZipkinSpan): TracedSpan | undefined {
+export function spanOfZipkin(span: Allowed<typeof zipkinSchema>): TracedSpan | undefined {
   const { traceId, parentId, localEndpoint: endpoint } = span;
   const time = span.timestamp ?? span.annotations?.[0]?.timestamp;
   if (time === undefined) return undefined;
@@ -45,7 +35,7 @@ export function spanOfZipkin(span: ZipkinSpan): TracedSpan | undefined {
   const tags = attributesFrom(Object.entries(span.tags ?? {}));
   return {
     id: spanId(traceId, isAddition ? `${span.id} addition` : span.id),
-    causes: namesSpan(parentId) && !isAddition ? [spanId(traceId, parentId)] : [],
+    causes: isAddition ? [] : causeId(traceId, parentId),
     mayShareId: span.kind === 'SERVER',
     service: endpoint?.serviceName ?? 'unknown service',
     instance: endpoint?.ipv4 ?? endpoint?.ipv6 ?? instanceOf(tags),

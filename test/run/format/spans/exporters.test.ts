@@ -1,7 +1,9 @@
 import { inspect } from 'node:util';
+import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { printedAsJson } from '../../../../src/run/format/spans/printed-object.js';
+import { printedAsJson } from '../../../../src/run/format/spans/console.js';
+import { EXPORTERS } from '../../../../src/run/format/spans/exporters.js';
 import { law } from '../../../law.js';
 import { told } from '../run-in.js';
 
@@ -49,7 +51,7 @@ const zipkin = (it: Sample) => ({
   annotations: it.saves.map((timestamp) => ({ timestamp, value: name })),
 });
 
-const EXPORTERS: Readonly<Record<string, (it: Sample) => object>> = {
+const WRITERS: Readonly<Record<string, (it: Sample) => object>> = {
   Tempo: (it) => ({ batches: resources(it) }),
   'Tempo 2': (it) => ({ trace: { resourceSpans: resources(it) } }),
   'Jaeger 3': (it) => ({ result: { resourceSpans: resources(it) } }),
@@ -94,7 +96,7 @@ const EXPORTERS: Readonly<Record<string, (it: Sample) => object>> = {
   }),
 };
 
-describe.each(Object.entries(EXPORTERS))('spans of %s', (exporter, write) => {
+describe.each(Object.entries(WRITERS))('spans of %s', (exporter, write) => {
   const values = SPANS.map(write);
   const printed = values.map((it) =>
     exporter === 'Node' ? inspect(it, { depth: 3, colors: true }) : JSON.stringify(it, null, 2),
@@ -174,4 +176,8 @@ test.each([
   ['{"hello":1}', 'another tool'],
 ])('%s is answered with a guess', async (json, tool) => {
   expect(await told(json)).toContain(`a trace of ${tool}?`);
+});
+
+test('the schemas of all exporters are valid', () => {
+  expect(new Ajv2020().validateSchema({ anyOf: EXPORTERS.map((it) => it.schema) })).toBe(true);
 });
