@@ -1,9 +1,10 @@
+import { bisect } from '../collections/bisect.js';
 import { Random } from '../random.js';
 import type { Run } from '../run/run.js';
 import type { Work } from '../work.js';
 import { withCrashes } from './crash.js';
 import { patternOf } from './pattern.js';
-import { type Recovery, recover } from './recovery.js';
+import { type Recovery, recover, totalLoss } from './recovery.js';
 import { type PolicyName, type Simulation, simulate } from './simulate.js';
 import { uselessCheckpoints } from './useless.js';
 import { type WorkloadOptions, workload } from './workload.js';
@@ -71,36 +72,16 @@ export function* compare(options: ComparisonOptions): Work<readonly PolicyResult
  * list, but occur in no event.
  */
 export function crashedAt({ run, times }: Simulation, process: number, time: number): Run {
-  const events = run.events.map((log, p) => log.slice(0, countUpTo(times[p]!, time)));
+  const done = times.map((own) => bisect(0, own.length, (i) => own[i]! > time));
+  const events = run.events.map((log, p) => log.slice(0, done[p]));
   return withCrashes({ events, messages: run.messages }, [process]);
 }
 
-/** How many of the sorted times are not later than `time`. */
-function countUpTo(times: readonly number[], time: number): number {
-  let [low, high] = [0, times.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (times[middle]! <= time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
 /** What the crash of one process costs. */
-export function costOf(
-  { extent, steps, losses, line, pattern }: Recovery,
-  process: number,
-): CrashCost {
-  const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
-  return {
-    process,
-    domino: extent === 'domino',
-    steps: steps.length,
-    others: line.filter(
-      (state, p) => p !== process && pattern.states[p]![state]!.kind !== 'present',
-    ).length,
-    past: Math.max(...losses.map((loss) => loss.checkpoints)),
-    lost: sum(losses.map((loss) => loss.events)),
-    of: sum(losses.map((loss) => loss.of)),
-  };
+export function costOf(recovery: Recovery, process: number): CrashCost {
+  const { extent, steps, losses } = recovery;
+  const { processes, lost, of } = totalLoss(recovery);
+  const others = processes.filter((p) => p !== process).length;
+  const past = Math.max(...losses.map((loss) => loss.checkpoints));
+  return { process, domino: extent === 'domino', steps: steps.length, others, past, lost, of };
 }

@@ -1,4 +1,3 @@
-import type { Message } from '../run/run.js';
 import type { CheckpointPattern } from './pattern.js';
 
 /**
@@ -21,25 +20,22 @@ export interface Crossing {
  * them. Lost messages are not in transit.
  */
 export function crossing(pattern: CheckpointPattern, cut: Cut): Crossing {
-  const kept = cut.map((state, p) => pattern.states[p]![state]!.kept);
+  const kept = keptBy(pattern, cut);
+  const isBefore = (at: number, process: number) => at >= 0 && at < kept[process]!;
   const [orphans, inTransit]: [number[], number[]] = [[], []];
   for (const [m, message] of pattern.run.messages.entries()) {
     if (message.control) continue;
-    const [isSent, isReceived] = sides(pattern, message, m, kept);
+    const isSent = isBefore(pattern.sentAt[m]!, message.from);
+    const isReceived = isBefore(pattern.receivedAt[m]!, message.to);
     if (isReceived && !isSent) orphans.push(m);
     else if (isSent && !isReceived && !message.lost) inTransit.push(m);
   }
   return { orphans, inTransit };
 }
 
-function sides(
-  { sentAt, receivedAt }: CheckpointPattern,
-  { from, to }: Message,
-  m: number,
-  kept: readonly number[],
-): readonly [boolean, boolean] {
-  const isBefore = (at: number, process: number) => at >= 0 && at < kept[process]!;
-  return [isBefore(sentAt[m]!, from), isBefore(receivedAt[m]!, to)];
+/** How many events of each process are before a cut. */
+export function keptBy({ states }: CheckpointPattern, cut: Cut): readonly number[] {
+  return cut.map((state, p) => states[p]![state]!.kept);
 }
 
 /**

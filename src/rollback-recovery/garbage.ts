@@ -1,7 +1,7 @@
 import { sparseRows } from '../collections/sparse-rows.js';
-import { components } from './components.js';
-import { intervals } from './graph.js';
+import { components } from './graph.js';
 import type { Checkpoint, CheckpointPattern, RestorableState } from './pattern.js';
+import { intervals } from './pattern.js';
 import { lastInterval, type RollbackGraph, rollbackGraph } from './rollback-graph.js';
 
 /** Checkpoints and logged messages that no later crash can need. */
@@ -86,11 +86,7 @@ function receipt(
   const last = states.findLastIndex(
     (state) => state.kind !== 'present' && state.checkpoint === checkpoint,
   );
-  return {
-    message,
-    send: first[from]! + sent[message]!,
-    stretch: first[to]! + last,
-  };
+  return { message, send: first[from]! + sent[message]!, stretch: first[to]! + last };
 }
 
 /** Which processes of a batch of 32 undo an interval if they crash now: one bit per process. */
@@ -110,7 +106,7 @@ export function eachUndoing(
   for (let batch = 0; batch < processes; batch += 32) {
     const sets = new Int32Array(graph.nodes);
     for (let p = batch; p < Math.min(batch + 32, processes); p++)
-      add(sets, component[lastInterval(graph, p)]!, 1 << (p - batch));
+      sets[component[lastInterval(graph, p)]!]! |= 1 << (p - batch);
     flow(graph, order, component, sets);
     visit((node) => sets[component[node]!]!, batch);
   }
@@ -125,12 +121,8 @@ function flow(
   for (const node of order) {
     const set = sets[component[node]!]!;
     if (set === 0) continue;
-    for (let i = starts[node]!; i < starts[node + 1]!; i++) add(sets, component[items[i]!]!, set);
+    for (let i = starts[node]!; i < starts[node + 1]!; i++) sets[component[items[i]!]!]! |= set;
   }
-}
-
-function add(sets: Int32Array, at: number, set: number): void {
-  sets[at]! |= set;
 }
 
 /** The nodes ordered by their component, the largest number first: edges lead forward. */

@@ -1,5 +1,4 @@
 import { type SparseRows, sparseRows } from '../collections/sparse-rows.js';
-import type { CheckpointPattern } from './pattern.js';
 
 /** A directed graph on nodes 0 … nodes − 1: the row of a node lists its successors. */
 export interface Graph extends SparseRows {
@@ -32,51 +31,39 @@ export function reach(
 }
 
 /**
- * Nodes numbered process by process: number x of process p is `first[p] + x`; `first` has one entry
- * more, for the end.
+ * The strongly connected component of each node (Tarjan 1972, without recursion). Components are
+ * numbered from 0 against the edges: an edge between two of them leads to the smaller number.
  */
-export interface NodeNumbers {
-  readonly first: Int32Array;
-}
-
-/** Gives each process as many nodes as it has states, or `less` fewer. */
-export function numberNodes({ states }: CheckpointPattern, less: number): NodeNumbers {
-  const first = new Int32Array(states.length + 1);
-  for (const [p, list] of states.entries()) first[p + 1] = first[p]! + list.length - less;
-  return { first };
-}
-
-/**
- * Calls `visit` for every received message of the application, with the intervals (from 0, within
- * their process) of its send and its receipt.
- */
-export function eachMessage(
-  pattern: CheckpointPattern,
-  visit: (message: number, sent: number, received: number) => void,
-): void {
-  const { run, receivedAt } = pattern;
-  const [sent, received] = intervals(pattern);
-  for (const [m, { control }] of run.messages.entries())
-    if (receivedAt[m]! >= 0 && !control) visit(m, sent[m]!, received[m]!);
-}
-
-/** For each message the interval in which it is sent, and the one in which it is received. */
-export function intervals({
-  run,
-  states,
-}: CheckpointPattern): readonly [sent: Int32Array, received: Int32Array] {
-  const [sent, received] = [
-    new Int32Array(run.messages.length),
-    new Int32Array(run.messages.length),
-  ];
-  for (const [p, log] of run.events.entries()) {
-    const list = states[p]!;
-    for (let i = 0, x = 0; i < list.at(-1)!.kept; i++) {
-      while (list[x + 1]!.kept <= i) x++;
-      const event = log[i]!;
-      if (event.kind === 'send') sent[event.message] = x;
-      else if (event.kind === 'receive') received[event.message] = x;
-    }
+export function components({ nodes, starts, items }: Graph): Int32Array {
+  const component = new Int32Array(nodes).fill(-1);
+  const order = new Int32Array(nodes).fill(-1);
+  const low = new Int32Array(nodes);
+  const nextEdge = starts.slice();
+  const open: number[] = [];
+  const path: number[] = [];
+  let [visited, closed] = [0, 0];
+  const enter = (node: number): void => {
+    order[node] = visited;
+    low[node] = visited++;
+    open.push(node);
+    path.push(node);
+  };
+  const follow = (node: number, target: number): void => {
+    if (order[target] === -1) enter(target);
+    else if (component[target] === -1) low[node] = Math.min(low[node]!, order[target]!);
+  };
+  const leave = (node: number): void => {
+    const parent = path.at(-1);
+    if (parent !== undefined) low[parent] = Math.min(low[parent]!, low[node]!);
+    if (low[node] !== order[node]) return;
+    while (component[node] === -1) component[open.pop()!] = closed;
+    closed++;
+  };
+  for (let root = 0; root < nodes; root++) {
+    if (order[root] === -1) enter(root);
+    for (let node = path.at(-1); node !== undefined; node = path.at(-1))
+      if (nextEdge[node] === starts[node + 1]) leave(path.pop()!);
+      else follow(node, items[nextEdge[node]!++]!);
   }
-  return [sent, received];
+  return component;
 }

@@ -14,7 +14,6 @@ export { formatRun, runToJson } from '../run/format/write.js';
 export type { Event, EventPosition, Message, Omitter, Run } from '../run/run.js';
 export { unfold } from '../run/unfold.js';
 export { sameView, view } from '../run/view.js';
-export { lineByCheckpointGraph } from './checkpoint-graph.js';
 export {
   type ComparisonOptions,
   type CrashCost as CrashOutcome,
@@ -32,7 +31,7 @@ export {
   presentCut,
 } from './cut.js';
 export { type Garbage, garbage } from './garbage.js';
-export type { Graph, NodeNumbers } from './graph.js';
+export type { Graph } from './graph.js';
 export {
   type Checkpoint,
   type CheckpointPattern,
@@ -41,20 +40,20 @@ export {
 } from './pattern.js';
 export type { Host, Policy } from './policy/policy.js';
 export {
-  type Propagation,
-  propagate,
-  type Rollback,
-  type RollbackReason,
-} from './propagation.js';
-export {
   type InTransit,
   type Loss,
+  type Propagation,
+  propagate,
   type Recovery,
+  type Rollback,
   type RollbackExtent,
+  type RollbackReason,
   recover,
 } from './recovery.js';
 export {
+  lineByCheckpointGraph,
   lineByRollbackGraph,
+  type NodeNumbers,
   type RollbackGraph,
   rollbackGraph,
 } from './rollback-graph.js';

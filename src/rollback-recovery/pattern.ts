@@ -51,13 +51,8 @@ export function patternOf(run: Run, logged: ReadonlySet<number> = new Set()): Ch
     }
   }
   const crashed = run.events.flatMap((log, p) => (log.at(-1)?.kind === 'crash' ? [p] : []));
-  return {
-    run,
-    states: run.events.map((log) => statesOf(log, run, logged)),
-    crashed,
-    sentAt,
-    receivedAt,
-  };
+  const states = run.events.map((log) => statesOf(log, run, logged));
+  return { run, states, crashed, sentAt, receivedAt };
 }
 
 function statesOf(
@@ -88,4 +83,27 @@ function statesOf(
 /** Adds the state that a replay leads to, unless it is the last one already. */
 function replay(states: RestorableState[], kept: number, checkpoint: number): void {
   if (states.at(-1)!.kept !== kept) states.push({ kind: 'replayed', kept, checkpoint });
+}
+
+/** The messages of the application that are received. */
+export function delivered({ run, receivedAt }: CheckpointPattern): readonly number[] {
+  return run.messages
+    .map((_, m) => m)
+    .filter((m) => receivedAt[m]! >= 0 && !run.messages[m]!.control);
+}
+
+/** For each message the interval (from 0, within its process) of its send, and of its receipt. */
+export function intervals({ run, states }: CheckpointPattern): readonly [Int32Array, Int32Array] {
+  const sent = new Int32Array(run.messages.length);
+  const received = new Int32Array(run.messages.length);
+  for (const [p, log] of run.events.entries()) {
+    const list = states[p]!;
+    for (let i = 0, x = 0; i < list.at(-1)!.kept; i++) {
+      while (list[x + 1]!.kept <= i) x++;
+      const event = log[i]!;
+      if (event.kind === 'send') sent[event.message] = x;
+      else if (event.kind === 'receive') received[event.message] = x;
+    }
+  }
+  return [sent, received];
 }

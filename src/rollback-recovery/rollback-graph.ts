@@ -1,13 +1,6 @@
-import type { Cut } from './cut.js';
-import {
-  buildGraph,
-  eachMessage,
-  type Graph,
-  type NodeNumbers,
-  numberNodes,
-  reach,
-} from './graph.js';
-import type { CheckpointPattern } from './pattern.js';
+import { type Cut, presentCut } from './cut.js';
+import { buildGraph, type Graph, reach } from './graph.js';
+import { type CheckpointPattern, delivered, intervals } from './pattern.js';
 
 /**
  * The rollback-dependency graph (Bhargava and Lian 1988; Wang, Chung, Lin and Fuchs 1995). Its
@@ -16,15 +9,37 @@ import type { CheckpointPattern } from './pattern.js';
  */
 export interface RollbackGraph extends Graph, NodeNumbers {}
 
+/**
+ * Nodes numbered process by process: number x of process p is `first[p] + x`; `first` has one entry
+ * more, for the end.
+ */
+export interface NodeNumbers {
+  readonly first: Int32Array;
+}
+
 export function rollbackGraph(pattern: CheckpointPattern): RollbackGraph {
-  const { first } = numberNodes(pattern, 1);
+  return graphOf(pattern, 'intervals');
+}
+
+/**
+ * With states as nodes, this is the checkpoint graph (Wang, Lowry and Fuchs 1994). There the edge
+ * of a message leads from the last state before the send to the first state after the receipt: no
+ * consistent cut contains both.
+ */
+function graphOf(pattern: CheckpointPattern, nodes: 'intervals' | 'states'): Graph & NodeNumbers {
+  const { states, run } = pattern;
+  const more = nodes === 'states' ? 1 : 0;
+  const first = new Int32Array(states.length + 1);
+  for (const [p, list] of states.entries()) first[p + 1] = first[p]! + list.length - 1 + more;
+  const [sent, received] = intervals(pattern);
+  const messages = delivered(pattern);
   const graph = buildGraph(first.at(-1)!, (edge) => {
-    for (const [p, list] of pattern.states.entries())
-      for (let x = 0; x + 2 < list.length; x++) edge(first[p]! + x, first[p]! + x + 1);
-    eachMessage(pattern, (m, sent, received) => {
-      const { from, to } = pattern.run.messages[m]!;
-      edge(first[from]! + sent, first[to]! + received);
-    });
+    for (const p of states.keys())
+      for (let node = first[p]!; node + 1 < first[p + 1]!; node++) edge(node, node + 1);
+    for (const m of messages) {
+      const { from, to } = run.messages[m]!;
+      edge(first[from]! + sent[m]!, first[to]! + received[m]! + more);
+    }
   });
   return { ...graph, first };
 }
@@ -38,11 +53,8 @@ export function lineByRollbackGraph(
   graph: RollbackGraph = rollbackGraph(pattern),
 ): Cut {
   const undone = new Uint8Array(graph.nodes);
-  reach(
-    graph,
-    pattern.crashed.map((p) => lastInterval(graph, p)),
-    undone,
-  );
+  const lost = pattern.crashed.map((p) => lastInterval(graph, p));
+  reach(graph, lost, undone);
   return firstMarked(graph, undone);
 }
 
@@ -59,4 +71,30 @@ function firstMarked({ first }: NodeNumbers, marked: Uint8Array): Cut {
     while (node < end && !marked[node]) node++;
     return node - begin;
   });
+}
+
+/**
+ * The recovery line by the rollback propagation algorithm (Elnozahy et al., figure 10). The roots
+ * are the last stored state of each crashed process and the present state of the others. While a
+ * root can be reached from another one, it is replaced by the last state of its process that
+ * cannot.
+ */
+export function lineByCheckpointGraph(pattern: CheckpointPattern): Cut {
+  const graph = graphOf(pattern, 'states');
+  const roots = [...presentCut(pattern)];
+  for (const p of pattern.crashed) roots[p]!--;
+  const marked = new Uint8Array(graph.nodes);
+  const node = (p: number) => graph.first[p]! + roots[p]!;
+  const after = () => roots.flatMap((_, p) => successors(graph, node(p)));
+  const mark = () => reach(graph, after(), marked);
+  mark();
+  for (let moved = true; moved; mark()) {
+    moved = false;
+    for (const p of roots.keys()) for (; marked[node(p)]; moved = true) roots[p]!--;
+  }
+  return roots;
+}
+
+function successors({ starts, items }: Graph, node: number): readonly number[] {
+  return Array.from(items.subarray(starts[node], starts[node + 1]));
 }

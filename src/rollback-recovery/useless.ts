@@ -1,4 +1,4 @@
-import { components } from './components.js';
+import { components } from './graph.js';
 import type { Checkpoint, CheckpointPattern } from './pattern.js';
 import { rollbackGraph } from './rollback-graph.js';
 

@@ -35,12 +35,8 @@ export interface WorkloadOptions {
  * long as its receiver needs for one event, and channels keep the order of messages. Equal options
  * give equal workloads.
  */
-export function workload({
-  processes,
-  messages: count,
-  interval,
-  seed,
-}: WorkloadOptions): Workload {
+export function workload(options: WorkloadOptions): Workload {
+  const { processes, messages: count, interval, seed } = options;
   const random = new Random(seed);
   const messages: { from: number; to: number; sent: number }[] = [];
   const actions: WorkloadEvent[] = [];

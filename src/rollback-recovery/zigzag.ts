@@ -1,6 +1,7 @@
+import { bisect } from '../collections/bisect.js';
 import type { Work } from '../work.js';
-import { intervals } from './graph.js';
 import type { Checkpoint, CheckpointPattern } from './pattern.js';
+import { intervals } from './pattern.js';
 
 /** The messages of a zigzag path, in order. */
 export type ZigzagPath = readonly number[];
@@ -136,7 +137,8 @@ class Web {
   *sentFrom(process: number, interval: number, most: number): Generator<number, number> {
     const sent = this.#bySender[process]!;
     let beyond = Infinity;
-    for (let i = this.#firstFrom(sent, interval); i < sent.length; i++) {
+    const first = bisect(0, sent.length, (i) => this.#sent[sent[i]!]! >= interval);
+    for (let i = first; i < sent.length; i++) {
       if (this.#least[sent[i]!]! > most) return Math.min(beyond, this.#least[sent[i]!]!);
       const distance = this.#distances[sent[i]!]!;
       if (distance <= most) yield sent[i]!;
@@ -146,7 +148,7 @@ class Web {
   }
 
   sentAfter(message: number, most: number): Generator<number, number> {
-    return this.sentFrom(this.#receiver(message), this.#received[message]!, most);
+    return this.sentFrom(this.pattern.run.messages[message]!.to, this.#received[message]!, most);
   }
 
   /**
@@ -173,21 +175,6 @@ class Web {
       }
     }
     return distances;
-  }
-
-  /** The place of the first message that is sent in this interval or later, by halving. */
-  #firstFrom(sent: readonly number[], interval: number): number {
-    let [low, high] = [0, sent.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#sent[sent[middle]!]! < interval) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  }
-
-  #receiver(message: number): number {
-    return this.pattern.run.messages[message]!.to;
   }
 
   /** The messages of the application by process, in the order of these events. */

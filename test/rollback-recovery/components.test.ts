@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { components } from '../../src/rollback-recovery/components.js';
-import { buildGraph, reach } from '../../src/rollback-recovery/graph.js';
+import { buildGraph, components, reach } from '../../src/rollback-recovery/graph.js';
 import { law } from '../law.js';
 
 const aGraph = fc

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { withCrashes } from '../../src/rollback-recovery/crash.js';
 import { patternOf } from '../../src/rollback-recovery/pattern.js';
-import { propagate } from '../../src/rollback-recovery/propagation.js';
+import { propagate } from '../../src/rollback-recovery/recovery.js';
 import { runIn } from '../run/format/run-in.js';
 
 const propagated = async (text: string) =>

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
-import { lineByCheckpointGraph } from '../../src/rollback-recovery/checkpoint-graph.js';
 import { withCrashes } from '../../src/rollback-recovery/crash.js';
 import { recover } from '../../src/rollback-recovery/recovery.js';
-import { lineByRollbackGraph } from '../../src/rollback-recovery/rollback-graph.js';
+import {
+  lineByCheckpointGraph,
+  lineByRollbackGraph,
+} from '../../src/rollback-recovery/rollback-graph.js';
 import { law } from '../law.js';
 import { runIn } from '../run/format/run-in.js';
 import { aCase } from './runs.js';

@@ -1,8 +1,7 @@
 import type { Declare } from '../question.js';
-import { declareCut } from './recover/cut.js';
+import { declareCut, declareZigzag } from './recover/consistency.js';
 import { declareLine } from './recover/line.js';
 import { declareSimulate } from './recover/simulate.js';
-import { declareZigzag } from './recover/zigzag.js';
 
 const HELP = `
 "sameview recover FILE" is short for "sameview recover line FILE".

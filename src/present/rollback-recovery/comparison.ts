@@ -1,3 +1,5 @@
+import type { Figure, Item } from '../../draw/figure.js';
+import { line, text } from '../../draw/items.js';
 import type {
   ComparisonOptions,
   CrashCost,
@@ -6,28 +8,9 @@ import type {
 import { jsonDocument } from '../../words/json.js';
 import { columns } from '../table.js';
 
-/** One line about a policy. Means are over all crashes. */
-export interface PolicySummary {
-  readonly policy: string;
-  readonly checkpoints: number;
-  readonly forced: number;
-  readonly useless: number;
-  readonly controls: number;
-  readonly dominoes: number;
-  readonly steps: Spread;
-  readonly others: Spread;
-  readonly past: Spread;
-  /** The share of all work that is lost, from 0 to 1. */
-  readonly lost: Spread;
-}
-
-interface Spread {
-  readonly mean: number;
-  readonly max: number;
-}
-
-export function summaryOf({ outcomes, ...rest }: PolicyResult): PolicySummary {
-  const spread = (value: (outcome: CrashCost) => number): Spread => {
+/** One line about a policy. Means are over all crashes; `lost` is a share of all work. */
+function summaryOf({ outcomes, ...rest }: PolicyResult) {
+  const spread = (value: (outcome: CrashCost) => number) => {
     const values = outcomes.map(value);
     const sum = values.reduce((total, it) => total + it, 0);
     return { mean: values.length === 0 ? 0 : sum / values.length, max: Math.max(0, ...values) };
@@ -43,7 +26,7 @@ export function summaryOf({ outcomes, ...rest }: PolicyResult): PolicySummary {
 }
 
 /** The share of all work before a crash that the crash undoes. */
-export function lostShare({ lost, of }: CrashCost): number {
+function lostShare({ lost, of }: CrashCost): number {
   return of === 0 ? 0 : lost / of;
 }
 
@@ -59,27 +42,18 @@ export function comparisonJson(
 
 /** The policies in a table, with a legend. */
 export function comparisonText(measured: readonly PolicyResult[], crashes: number): string {
-  const summaries = measured.map(summaryOf);
-  const head = [
-    'policy',
-    'checkpoints',
-    'forced',
-    'useless',
-    'control',
-    'dominoes',
-    'others go back',
-    'past',
-    'lost work',
-  ];
-  const rows = summaries.map(
-    ({ policy, checkpoints, forced, useless, controls, dominoes, others, past, lost }) => [
-      policy,
-      ...[checkpoints, forced, useless, controls, dominoes].map(String),
-      `${others.mean.toFixed(1)} (${others.max})`,
-      `${past.mean.toFixed(1)} (${past.max})`,
-      `${percent(lost.mean)} (${percent(lost.max)})`,
-    ],
-  );
+  const rows = measured.map(summaryOf).map(({ others, past, lost, ...it }) => ({
+    policy: it.policy,
+    checkpoints: it.checkpoints,
+    forced: it.forced,
+    useless: it.useless,
+    control: it.controls,
+    dominoes: it.dominoes,
+    'others go back': `${others.mean.toFixed(1)} (${others.max})`,
+    past: `${past.mean.toFixed(1)} (${past.max})`,
+    'lost work': `${percent(lost.mean)} (${percent(lost.max)})`,
+  }));
+  const table = [Object.keys(rows[0]!), ...rows.map((it) => Object.values(it).map(String))];
   const legend = [
     `Means over ${crashes} crashes of one process each, the same under every policy; in brackets ` +
       'the worst crash.',
@@ -88,9 +62,74 @@ export function comparisonText(measured: readonly PolicyResult[], crashes: numbe
     'another process back to its initial state; past: the most checkpoints that a process goes ' +
       'back past; lost work: of all work so far.',
   ];
-  return `${columns([head, ...rows])}\n${legend.join('\n')}\n`;
+  return `${columns(table)}\n${legend.join('\n')}\n`;
 }
 
 function percent(share: number): string {
   return `${(100 * share).toFixed(1)} %`;
+}
+
+const [WIDTH, LEFT, RIGHT, TOP, ROW, BOTTOM] = [720, 136, 24, 44, 54, 74];
+
+/**
+ * What each crash costs under each policy: a mark per crash, a cross where it was a domino effect,
+ * as far to the right as the share of all work that it undoes; a bar at the mean. What is equal is
+ * spread up and down.
+ */
+export function comparisonPlot(measured: readonly PolicyResult[], crashes: number): Figure {
+  const height = TOP + measured.length * ROW + BOTTOM;
+  const means = measured.map((it) => `${it.policy} ${wholePercent(summaryOf(it).lost.mean)}`);
+  const legend =
+    `A mark is one of ${crashes} crashes, the same under every policy; a cross is a domino ` +
+    'effect; a bar is the mean.';
+  return {
+    title: 'Work lost in a crash',
+    description: `Of all work done so far, a crash undoes on average: ${means.join(', ')}.`,
+    stroke: 1,
+    width: WIDTH,
+    height,
+    items: [
+      text({ x: WIDTH / 2, y: 20 }, 'middle', 'Work lost in a crash', 16, 'name'),
+      ...axis(height - BOTTOM),
+      ...measured.flatMap((it, row) => policyRow(it, TOP + (row + 0.5) * ROW)),
+      text({ x: WIDTH / 2, y: height - 14 }, 'middle', legend, 12, 'note'),
+    ],
+  };
+}
+
+function x(share: number): number {
+  return LEFT + share * (WIDTH - LEFT - RIGHT);
+}
+
+function axis(bottom: number): readonly Item[] {
+  const ticks = [0, 0.25, 0.5, 0.75, 1].flatMap((share): Item[] => [
+    line({ x: x(share), y: TOP }, { x: x(share), y: bottom }, 'boundary'),
+    text({ x: x(share), y: bottom + 16 }, 'middle', wholePercent(share), 12, 'round'),
+  ]);
+  return [
+    ...ticks,
+    text({ x: x(0.5), y: bottom + 36 }, 'middle', 'of all work done so far', 12, 'round'),
+  ];
+}
+
+function policyRow(measured: PolicyResult, y: number): readonly Item[] {
+  const mean = x(summaryOf(measured).lost.mean);
+  return [
+    text({ x: LEFT - 14, y }, 'end', measured.policy, 13, 'label'),
+    line({ x: x(0), y }, { x: x(1), y }, 'process', 'muted'),
+    ...measured.outcomes.map((outcome, i) => mark(outcome, i, y)),
+    line({ x: mean, y: y - 0.36 * ROW }, { x: mean, y: y + 0.36 * ROW }, 'process', 'lit'),
+  ];
+}
+
+/** Multiples of the golden ratio spread evenly, however many there are. */
+function mark(outcome: CrashCost, i: number, y: number): Item {
+  const spread = ((i * 0.618034) % 1) - 0.5;
+  const at = { x: x(lostShare(outcome)), y: y + spread * 0.6 * ROW };
+  if (outcome.domino) return { kind: 'cross', at, radius: 3, role: 'blank', emphasis: 'plain' };
+  return { kind: 'dot', at, radius: 2.4, role: 'compute', emphasis: 'muted' };
+}
+
+function wholePercent(share: number): string {
+  return `${Math.round(100 * share)} %`;
 }

@@ -1,28 +1,29 @@
-import { eachMessage } from '../../rollback-recovery/graph.js';
-import type { CheckpointPattern } from '../../rollback-recovery/pattern.js';
+import { groupBy } from '../../collections/groups.js';
+import type { RestorableState } from '../../rollback-recovery/pattern.js';
+import { delivered, intervals } from '../../rollback-recovery/pattern.js';
 import { nameOf } from '../../run/format/name.js';
-import type { Findings } from './text.js';
+import type { Findings } from './findings.js';
 
 /**
  * The rollback-dependency graph for Graphviz. A node is an interval, named after the state before
  * it, and filled if it is undone. An edge has the names of its messages.
  */
 export function recoveryDot({ subject, recovery: { pattern, line } }: Findings): string {
-  const nodes = pattern.states.map((states, p) => {
-    const inner = states
-      .slice(0, -1)
-      .map((_, x) => `    ${nodeLine(pattern, p, x, x >= line[p]!)}`);
-    return [
-      `  subgraph "cluster p${p}" {`,
-      `    label=${quoted(subject.names[p] ?? '')};`,
-      '    color=none;',
-      ...inner,
-      '  }',
-    ].join('\n');
+  const { run, names } = subject;
+  const nodes = pattern.states.flatMap((states, p) => [
+    `  subgraph "cluster p${p}" {`,
+    `    label=${quoted(names[p] ?? '')};`,
+    '    color=none;',
+    ...states.slice(0, -1).map((it, x) => `    ${node(p, x)} [${looks(it, x >= line[p]!)}];`),
+    '  }',
+  ]);
+  const [sent, received] = intervals(pattern);
+  const parallel = groupBy(delivered(pattern), (m) => {
+    const { from, to } = run.messages[m]!;
+    return `${node(from, sent[m]!)} -> ${node(to, received[m]!)}`;
   });
-  const edges = [...edgesOf(pattern)].map(
-    ([edge, messages]) =>
-      `  ${edge} [label=${quoted(messages.map((m) => nameOf(subject.run, m)).join(', '))}];`,
+  const edges = [...parallel].map(
+    ([edge, all]) => `  ${edge} [label=${quoted(all.map((m) => nameOf(run, m)).join(', '))}];`,
   );
   const next = pattern.states.flatMap((states, p) =>
     states.slice(2).map((_, x) => `  ${node(p, x)} -> ${node(p, x + 1)} [style=bold];`),
@@ -39,39 +40,14 @@ export function recoveryDot({ subject, recovery: { pattern, line } }: Findings):
   ].join('\n');
 }
 
-function nodeLine(
-  pattern: CheckpointPattern,
-  process: number,
-  interval: number,
-  undone: boolean,
-): string {
-  const { kind, checkpoint } = pattern.states[process]?.[interval] ?? {
-    kind: 'initial',
-    checkpoint: 0,
-  };
+function looks({ kind, checkpoint }: RestorableState, isUndone: boolean): string {
   const label =
     kind === 'initial' ? 'initial' : `${kind === 'replayed' ? 'replayed from ' : ''}${checkpoint}`;
-  return (
-    `${node(process, interval)} ` +
-    `[label=${quoted(label)}${undone ? ' style=filled fillcolor=gray80' : ''}];`
-  );
+  return `label=${quoted(label)}${isUndone ? ' style=filled fillcolor=gray80' : ''}`;
 }
 
 function node(process: number, interval: number): string {
   return `"p${process}.${interval}"`;
-}
-
-/** The edges between intervals with their messages. Parallel edges become one. */
-function edgesOf(pattern: CheckpointPattern): ReadonlyMap<string, readonly number[]> {
-  const edges = new Map<string, number[]>();
-  eachMessage(pattern, (m, sent, received) => {
-    const { from, to } = pattern.run.messages[m] ?? { from: 0, to: 0 };
-    const edge = `${node(from, sent)} -> ${node(to, received)}`;
-    const messages = edges.get(edge);
-    if (messages) messages.push(m);
-    else edges.set(edge, [m]);
-  });
-  return edges;
 }
 
 function quoted(text: string): string {

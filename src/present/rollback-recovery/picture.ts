@@ -1,5 +1,6 @@
 import type { Picture } from '../../draw/picture.js';
 import { type RollbackStage, rollback } from '../../draw/rollback.js';
+import { keptBy } from '../../rollback-recovery/cut.js';
 import type { Recovery } from '../../rollback-recovery/recovery.js';
 import { nameOf } from '../../run/format/name.js';
 import type { NamedRun } from '../../run/named-run.js';
@@ -22,14 +23,11 @@ export function fitsText({ events }: Run): boolean {
  */
 export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
   const { pattern, line, extent } = recovery;
-  const kept = line.map((state, p) => pattern.states[p]![state]!.kept);
   const picture = rollback(
     labelled(subject.run),
-    steps ? recoveryStages(subject, recovery) : [{ kept }],
+    steps ? recoveryStages(subject, recovery) : [{ kept: keptBy(pattern, line) }],
     `Recovery: ${EXTENT_WORDS[extent]}`,
-    {
-      remarks: nameRemarks(subject),
-    },
+    { remarks: nameRemarks(subject) },
   );
   if (!subject.first) return picture;
   const cells = picture.cells.map((it) => ({

@@ -1,6 +1,6 @@
 import type { CheckpointPattern } from '../../rollback-recovery/pattern.js';
-import type { Rollback } from '../../rollback-recovery/propagation.js';
-import type { Recovery } from '../../rollback-recovery/recovery.js';
+import type { Recovery, Rollback } from '../../rollback-recovery/recovery.js';
+import { totalLoss } from '../../rollback-recovery/recovery.js';
 import { nameOf } from '../../run/format/name.js';
 import type { NamedRun } from '../../run/named-run.js';
 import { count, plural } from '../../words/count.js';
@@ -23,11 +23,7 @@ export function stateWords(
   process: number,
   state: number,
 ): string {
-  const { kind, kept, checkpoint } = pattern.states[process]?.[state] ?? {
-    kind: 'initial',
-    kept: 0,
-    checkpoint: 0,
-  };
+  const { kind, kept, checkpoint } = pattern.states[process]![state]!;
   const stored =
     checkpoint === 0
       ? 'its initial state'
@@ -62,15 +58,9 @@ export function rollbackWords(
 
 /** How far the rollback spreads, and how much is undone. */
 export function verdictWords(subject: NamedRun, recovery: Recovery): string {
-  const { extent, line, losses, pattern, steps } = recovery;
+  const { extent, line, pattern, steps } = recovery;
   if (extent === 'none') return 'nobody crashes, so nobody goes back.';
-  const goBack = line.flatMap((state, p) =>
-    pattern.states[p]?.[state]?.kind === 'present' ? [] : [p],
-  );
-  const [undone, all] = [
-    losses.reduce((sum, it) => sum + it.events, 0),
-    losses.reduce((sum, it) => sum + it.of, 0),
-  ];
+  const { processes: goBack, lost: undone, of: all } = totalLoss(recovery);
   const sum =
     `${goBack.length} of ${count(line.length, 'process')} ` +
     `${plural(goBack.length, 'goes', 'go')} back; ${undone} of ${count(all, 'event')} of ` +

@@ -2,10 +2,13 @@ import type { Picture } from '../../../draw/picture.js';
 import type { Answer, Screen } from '../../../present/answer.js';
 import { FIGURE_FORMATS, renderPicture } from '../../../present/pictures/render.js';
 import { recoveryDot } from '../../../present/rollback-recovery/dot.js';
-import { recoveryFinding } from '../../../present/rollback-recovery/findings.js';
-import { recoveryData } from '../../../present/rollback-recovery/json.js';
+import {
+  type Findings,
+  recoveryData,
+  recoveryFinding,
+  recoveryText,
+} from '../../../present/rollback-recovery/findings.js';
 import { fitsText, recoveryPicture } from '../../../present/rollback-recovery/picture.js';
-import { type Findings, recoveryText } from '../../../present/rollback-recovery/text.js';
 import { garbage } from '../../../rollback-recovery/garbage.js';
 import { patternOf } from '../../../rollback-recovery/pattern.js';
 import { recover } from '../../../rollback-recovery/recovery.js';
@@ -20,8 +23,7 @@ import { withPicture } from '../../options/picture.js';
 import type { Declare, Form } from '../../question.js';
 import { reporterOption } from '../../reporters/report.js';
 import { crashedRun, messagesNamed } from './names.js';
-import { runCommand } from './run-command.js';
-import { readRunFile } from './run-file.js';
+import { readRunFile, runCommand } from './run-file.js';
 
 const FORMATS = ['text', ...FIGURE_FORMATS, 'json', 'dot', 'run'] as const;
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../collections/groups.js';
 import { withCrashes } from '../../../rollback-recovery/crash.js';
 import type { Checkpoint } from '../../../rollback-recovery/pattern.js';
 import { nameOf } from '../../../run/format/name.js';
@@ -15,9 +16,7 @@ export function crashedRun(named: NamedRun, listed: string): NamedRun {
 
 /** The messages with these names, listed as in `m3,m5`. Several messages can share a name. */
 export function messagesNamed({ run }: NamedRun, listed: string): ReadonlySet<number> {
-  const numbers = new Map<string, number[]>();
-  for (let m = 0; m < run.messages.length; m++)
-    numbers.set(nameOf(run, m), [...(numbers.get(nameOf(run, m)) ?? []), m]);
+  const numbers = groupBy(run.messages.keys(), (m) => nameOf(run, m));
   const found = words(listed).flatMap((name) => {
     const called = numbers.get(name);
     if (called === undefined) throw usageError(`the run has no message ${quote(name)}`);
@@ -35,9 +34,7 @@ export function checkpointNamed(named: NamedRun, word: string): Checkpoint {
       'p0.2 is the second checkpoint of p0, p0.0 its initial state',
     );
   const process = processNamed(named, name);
-  const all = (named.run.events[process] ?? []).filter(
-    (event) => event.kind === 'checkpoint',
-  ).length;
+  const all = named.run.events[process]!.filter((it) => it.kind === 'checkpoint').length;
   if (Number(number) > all)
     throw usageError(`there is no checkpoint ${word}: ${name} has ${count(all, 'checkpoint')}`);
   return { process, checkpoint: Number(number) };

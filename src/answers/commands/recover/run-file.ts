@@ -1,3 +1,4 @@
+import type { Command } from '@commander-js/extra-typings';
 import type { Code } from '../../../input/codes.js';
 import type { Diagnostic } from '../../../input/diagnostic.js';
 import { readRun } from '../../../run/format/read.js';
@@ -5,8 +6,17 @@ import type { NamedRun } from '../../../run/named-run.js';
 import { visible } from '../../../words/visible.js';
 import type { Context } from '../../context.js';
 import { type InputFile, openFor } from '../../input.js';
-import { type LogFileOptions, logOptions } from '../../options/log.js';
+import { type LogFileOptions, logOptions, withLogOptions } from '../../options/log.js';
 import { Refusal } from '../../refusal.js';
+
+/** A subcommand that takes a run from a file, which may be a log with vector clocks. */
+export function runCommand(recover: Command, name: string, isDefault = false) {
+  return withLogOptions(
+    recover
+      .command(name, { isDefault })
+      .argument('<file>', 'a run: text as in "p0: [] a! b? x", or JSON; - is standard input'),
+  );
+}
 
 /** Reads a run from a file; `-` is standard input. Throws Refusal. */
 export async function readRunFile(

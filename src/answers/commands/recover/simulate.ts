@@ -1,8 +1,11 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { type SvgOptions, svg } from '../../../draw/svg.js';
 import type { Answer } from '../../../present/answer.js';
-import { comparisonJson, comparisonText } from '../../../present/rollback-recovery/comparison.js';
-import { comparisonPlot } from '../../../present/rollback-recovery/plot.js';
+import {
+  comparisonJson,
+  comparisonPlot,
+  comparisonText,
+} from '../../../present/rollback-recovery/comparison.js';
 import { type ComparisonOptions, compare } from '../../../rollback-recovery/compare.js';
 import { POLICIES, type PolicyName, simulate } from '../../../rollback-recovery/simulate.js';
 import { workload } from '../../../rollback-recovery/workload.js';

@@ -1,5 +1,4 @@
-import { zigzagFinding } from '../../../present/rollback-recovery/findings.js';
-import { zigzagData, zigzagText } from '../../../present/rollback-recovery/zigzag.js';
+import { cutAnswer, zigzagAnswer } from '../../../present/rollback-recovery/consistency.js';
 import { patternOf } from '../../../rollback-recovery/pattern.js';
 import { findZigzagPaths } from '../../../rollback-recovery/zigzag.js';
 import { sourceName } from '../../input.js';
@@ -9,15 +8,41 @@ import { perform } from '../../perform.js';
 import type { Declare } from '../../question.js';
 import { reporterOption } from '../../reporters/report.js';
 import { checkpointNamed } from './names.js';
-import { runCommand } from './run-command.js';
-import { readRunFile } from './run-file.js';
+import { readRunFile, runCommand } from './run-file.js';
 
 const FORMATS = ['text', 'json'] as const;
+
+const CUT_HELP = `
+Example:
+  printf 'p0: [] a! b?\\np1: a? [] b!\\n' | sameview recover cut - p0.1 p1.1
+
+Exit codes: 0 the cut is consistent, 1 it is not, 2 bad input or usage.`;
+
+export const declareCut: Declare = (recover, context, answering) => {
+  runCommand(recover, 'cut')
+    .summary('say whether a cut is consistent')
+    .description(
+      'Says whether a cut is consistent, and which messages are orphans or in transit. The cut ' +
+        'goes through the given checkpoints, and through the present state of all other processes.',
+    )
+    .argument('<checkpoints...>', 'as in p0.2 p1.0; p0.2 is the second checkpoint of p0')
+    .addOption(formatOption(FORMATS))
+    .addOption(reporterOption().conflicts('format'))
+    .addOption(outputOption())
+    .addHelpText('after', CUT_HELP)
+    .action(
+      answering(async (file, checkpoints, options) => {
+        const named = await readRunFile(context, file, options);
+        const through = checkpoints.map((word) => checkpointNamed(named, word));
+        return cutAnswer(sourceName(file), named, through);
+      }),
+    );
+};
 
 /** All paths are kept until they are written. */
 const MOST = 100_000;
 
-const HELP = `
+const ZIGZAG_HELP = `
 Example:
   printf 'p0: b? [] a!\\np1: b! a?\\n' | sameview recover zigzag - p0.1
 
@@ -37,19 +62,14 @@ export const declareZigzag: Declare = (recover, context, answering) => {
     .addOption(formatOption(FORMATS))
     .addOption(reporterOption().conflicts('format'))
     .addOption(outputOption())
-    .addHelpText('after', HELP)
+    .addHelpText('after', ZIGZAG_HELP)
     .action(
       answering(async (file, from, to, options) => {
         const named = await readRunFile(context, file, options);
         const ends = { from: checkpointNamed(named, from), to: checkpointNamed(named, to ?? from) };
         const search = findZigzagPaths(patternOf(named.run), ends, options.limit);
         const found = await perform(context, { doing: 'tried', unit: 'messages' }, search);
-        return {
-          outcome: found.paths.length === 0 ? 'holds' : 'fails',
-          text: ({ style }) => zigzagText(named, found, style),
-          data: zigzagData(named, found),
-          findings: [zigzagFinding(sourceName(file), named, found)],
-        };
+        return zigzagAnswer(sourceName(file), named, found);
       }),
     );
 };
