@@ -17,26 +17,28 @@ import { en, type SheetTexts } from './texts/en.js';
 import { tooBigStep } from './too-big-step.js';
 import { wrongStep } from './wrong-step.js';
 
-/** All exercises by their names on the command line. */
+/** All exercises by their names on the command line. The subject chooses title and preface. */
 export const EXERCISES = {
-  witness: fillInWitness,
-  missing: missingExecution,
-  mistake: wrongStep,
-  next: nextExecution,
-  'too-big': tooBigStep,
-  continue: lastLinks,
-  shorter: shorterChain,
-  view: seenBy,
-  orphans,
-  line: recoveryLine,
-  useless,
-  dominoes,
-  proposals,
-  chosen: mayBeChosen,
-  rule: brokenRule,
-} as const satisfies Readonly<Record<string, MakeExercise>>;
+  witness: { subject: 'chain', make: fillInWitness },
+  missing: { subject: 'chain', make: missingExecution },
+  mistake: { subject: 'chain', make: wrongStep },
+  next: { subject: 'chain', make: nextExecution },
+  'too-big': { subject: 'chain', make: tooBigStep },
+  continue: { subject: 'chain', make: lastLinks },
+  shorter: { subject: 'chain', make: shorterChain },
+  view: { subject: 'views', make: seenBy },
+  orphans: { subject: 'recovery', make: orphans },
+  line: { subject: 'recovery', make: recoveryLine },
+  useless: { subject: 'recovery', make: useless },
+  dominoes: { subject: 'recovery', make: dominoes },
+  proposals: { subject: 'paxos', make: proposals },
+  chosen: { subject: 'paxos', make: mayBeChosen },
+  rule: { subject: 'paxos', make: brokenRule },
+} as const satisfies Record<string, { subject: keyof SheetTexts['subjects']; make: MakeExercise }>;
 
 export type ExerciseName = keyof typeof EXERCISES;
+
+export const EXERCISE_NAMES = Object.keys(EXERCISES) as readonly ExerciseName[];
 
 /**
  * How these exercises were drawn at first. A sheet still draws them so before it replaces them:
@@ -52,7 +54,10 @@ export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
 /** In edition 1, short answers were written on paper; edition 2 has forms for them. */
 export const EDITION = 2;
 
-/** Exercises that belong together; the slides have a lecture for each. */
+/**
+ * What the name of a subject stands for in a list of exercises. A new exercise is not added here:
+ * that would change the sheets that were handed out.
+ */
 export const SUBJECTS: Readonly<Record<string, readonly ExerciseName[]>> = {
   chain: ['witness', 'missing', 'mistake', 'next', 'too-big', 'continue', 'shorter'],
   views: ['view'],
@@ -110,10 +115,13 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
   const random = new Random(secret);
   const source: ExerciseSource = { chain, random, difficulty, texts, disguise: (steps) => steps };
   const made = names.flatMap((name, i) => {
-    const first = (FIRST_EDITION[name] ?? EXERCISES[name])(source);
+    const first = (FIRST_EDITION[name] ?? EXERCISES[name].make)(source);
     const exercise =
       edition > 1 && name in FIRST_EDITION
-        ? EXERCISES[name]({ ...source, random: new Random(saltedSeed(secret, `exercise ${i}`)) })
+        ? EXERCISES[name].make({
+            ...source,
+            random: new Random(saltedSeed(secret, `exercise ${i}`)),
+          })
         : first;
     return exercise === undefined ? [] : [{ name, exercise }];
   });
@@ -133,5 +141,5 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
 
 /** True if one of these exercises belongs to one of these subjects. */
 export function isAbout(names: readonly ExerciseName[], ...subjects: readonly string[]): boolean {
-  return subjects.some((subject) => names.some((name) => SUBJECTS[subject]?.includes(name)));
+  return names.some((name) => subjects.includes(EXERCISES[name].subject));
 }

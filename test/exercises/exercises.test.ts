@@ -4,7 +4,7 @@ import { html } from '../../src/exercises/html.js';
 import { markdown } from '../../src/exercises/markdown.js';
 import { saltedSeed } from '../../src/exercises/salted-seed.js';
 import { de } from '../../src/exercises/texts/de.js';
-import { SUBJECTS, worksheet } from '../../src/exercises/worksheet.js';
+import { EXERCISE_NAMES, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 
 const chain = textbook({ n: 4, f: 1, rounds: 1 });
@@ -47,7 +47,7 @@ test.each(['html', 'latex', 'markdown'])(
 );
 
 test('a German sheet and its solution have no English sentence', () => {
-  const sheet = worksheet(chain, 1, { names: Object.values(SUBJECTS).flat(), texts: de });
+  const sheet = worksheet(chain, 1, { names: EXERCISE_NAMES, texts: de });
   for (const isSolved of [false, true])
     expect(markdown(sheet, { ...PAPER, isSolved }, () => '')).not.toMatch(/\b(?:the|is|of|and)\b/);
 });

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { DIFFICULTIES } from '../../src/exercises/exercise.js';
 import { choicesIn } from '../../src/exercises/grading/short-answer.js';
 import { isRight, listQuestion } from '../../src/exercises/question.js';
+import { EXERCISE_NAMES } from '../../src/exercises/worksheet.js';
 import { law } from '../law.js';
 import { graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
 
@@ -13,10 +14,10 @@ law([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 'de 
 })(
   'the solution of every exercise earns all points, and its form none',
   async (seed, level, more) => {
-    const options = `--exercises chain,views,recovery,paxos --difficulty ${level}`;
+    const options = `--exercises ${EXERCISE_NAMES} --difficulty ${level}`;
     const shared = `${options} -n 4 --language ${more} --roster class.csv --partial`;
     for (const [solution, total] of [
-      ['--solution', 15],
+      ['--solution', EXERCISE_NAMES.length],
       ['', 0],
     ]) {
       const write = `worksheet --seed ${seed} ${shared} --format form --split in ${solution}`;

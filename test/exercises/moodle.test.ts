@@ -3,7 +3,7 @@ import { decodeHTML } from 'entities';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { moodle } from '../../src/exercises/moodle.js';
-import { SUBJECTS, worksheet } from '../../src/exercises/worksheet.js';
+import { EXERCISE_NAMES, EXERCISES, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { law } from '../law.js';
 import { graded } from './graded.js';
@@ -35,15 +35,17 @@ function fieldsIn(question: XmlElement) {
 }
 
 test('each question stands for itself, and a list is a multiple response', () => {
-  const sheet = worksheet(chain, 1, { names: Object.values(SUBJECTS).flat() });
+  const sheet = worksheet(chain, 1, { names: EXERCISE_NAMES });
   const [category, ...all] = questionsIn(moodle(sheet, { ...PAPER, course: 'DS 26/27' }));
   expect(textOf(category!, 'category')).toBe('$course$/DS 26//27/Exercises');
-  expect(all).toHaveLength(15);
+  expect(all).toHaveLength(EXERCISE_NAMES.length);
   for (const [i, it] of all.entries()) {
     const { questions, asked } = sheet.exercises[i]!;
     const text = textOf(it, 'questiontext');
     expect(it.attributes['type']).toBe(questions.length > 0 ? 'cloze' : 'essay');
-    expect(text.includes('n=4 processes')).toBe(i < 8);
+    expect(text.includes('n=4 processes')).toBe(
+      /chain|views/.test(EXERCISES[sheet.names[i]!].subject),
+    );
     const files = below(below(it, 'questiontext')[0]!, 'file').map(
       (file) => file.attributes['name'],
     );

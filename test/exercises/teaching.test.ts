@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DIFFICULTIES, type Difficulty } from '../../src/exercises/exercise.js';
 import { dominoRun } from '../../src/exercises/small-run.js';
-import { type ExerciseName, SUBJECTS, worksheet } from '../../src/exercises/worksheet.js';
+import { EXERCISE_NAMES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { Random } from '../../src/random.js';
@@ -104,7 +104,7 @@ always('too-big takes every sender whose message differs, and no other', (seed) 
   expect(questions.map((it) => it.answers)).toEqual(reasons);
 });
 
-test.each(Object.values(SUBJECTS).flat())('easy and hard differ for %s', (name) => {
+test.each(EXERCISE_NAMES)('easy and hard differ for %s', (name) => {
   const [easy, , hard] = DIFFICULTIES.map((level) => {
     const { given, task, questions } = exercise(name, 1, level);
     return [given, task, questions.length];

@@ -1,12 +1,14 @@
 import { extname } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
+import { groupBy } from '../../collections/groups.js';
 import { type Roster, rosterFile } from '../../exercises/class/roster.js';
 import { fileNames } from '../../exercises/class/student.js';
 import type { SheetStyle } from '../../exercises/sheet-text.js';
 import {
+  EXERCISE_NAMES,
+  EXERCISES,
   type ExerciseName,
   FIRST_EDITION,
-  SUBJECTS,
   type Worksheet,
 } from '../../exercises/worksheet.js';
 import { list } from '../../words/list.js';
@@ -31,7 +33,7 @@ import { pathsIn } from './grade/student-files.js';
 import { documentOf, ENDINGS, FORMATS, type SheetFormat } from './worksheet/document.js';
 
 const HELP = `
-The exercises: ${Object.entries(SUBJECTS)
+The exercises: ${[...groupBy(EXERCISE_NAMES, (it) => EXERCISES[it].subject)]
   .map(([subject, names]) => `\n  ${subject.padEnd(9)} ${names.join(', ')}`)
   .join('')}
 The pictures of a Markdown file stand in SVG files beside it. PDF needs Chromium. The format "form"

@@ -59,7 +59,7 @@ function newExercise(
   taken: Set<string>,
 ): Exercise | undefined {
   for (let i = 0; i < TRIES; i++) {
-    const exercise = EXERCISES[name](source);
+    const exercise = EXERCISES[name].make(source);
     if (exercise === undefined || taken.has(exercise.given)) continue;
     taken.add(exercise.given);
     return exercise;
