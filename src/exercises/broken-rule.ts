@@ -6,7 +6,6 @@ import type { BreakableRule } from '../replication/protocol/rule.js';
 import { explore } from '../replication/search/explore.js';
 import { runToEnd } from '../work.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
-import { answersOf } from './question.js';
 
 /** Rules that a picture shows to be broken. */
 const RULES = [
@@ -40,7 +39,6 @@ export const brokenRule: MakeExercise = ({ random, difficulty, texts }) => {
     },
     table: [['', head], ...rules.map((rule, i) => [choices[i]!, mistakes[rule]])],
     questions,
-    answer: answersOf(questions, texts),
   };
 };
 

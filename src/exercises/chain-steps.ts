@@ -4,14 +4,23 @@ import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import type { ChainDemands } from '../lower-bound/chain/demands.js';
-import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
+import { length } from '../lower-bound/chain/derivation.js';
+import { excerpt } from '../lower-bound/chain/excerpt.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import { modelText } from '../lower-bound/chain/variant.js';
 import { shownSteps } from '../present/pictures/chain-picture.js';
-import { processChoices, type Question } from './question.js';
+import type { ExerciseSource, ExerciseSteps } from './exercise.js';
+import { processChoices, type Question } from './exercise.js';
+
+/** Some links in a row from a random place of the chain, in disguise. */
+export function anyStretch(source: ExerciseSource, links: number): ExerciseSteps {
+  const { chain, random, disguise } = source;
+  const from = random.belowBig(length(chain.derivation) - BigInt(links) + 1n);
+  return disguise(excerpt(chain, from, from + BigInt(links)).steps);
+}
 
 /** The steps of an exercise, with names that do not give the answer away. */
-export function renamed(steps: readonly NumberedStep[]): readonly NumberedStep[] {
+export function renamed(steps: ExerciseSteps): ExerciseSteps {
   return steps.map((step, i) => ({
     ...step,
     witness: i === 0 ? undefined : step.witness,
@@ -19,12 +28,12 @@ export function renamed(steps: readonly NumberedStep[]): readonly NumberedStep[]
   }));
 }
 
-export function shown(model: Model, steps: readonly NumberedStep[]): readonly DrawnStep[] {
+export function shown(model: Model, steps: ExerciseSteps): readonly DrawnStep[] {
   return shownSteps({ model, steps }, 'strip');
 }
 
 /** The executions in their notation, on one line. */
-export function executionsOf(steps: readonly NumberedStep[]): string {
+export function executionsOf(steps: ExerciseSteps): string {
   return steps.map((it) => formatExecution(it.execution)).join(' ~ ');
 }
 
@@ -41,10 +50,7 @@ export function question(steps: readonly DrawnStep[], ...blank: readonly number[
 }
 
 /** A chain in its text format. The writer for long chains takes 64 KiB for each. */
-export function chainFile(
-  model: Model,
-  steps: readonly Pick<NumberedStep, 'execution' | 'witness'>[],
-): string {
+export function chainFile(model: Model, steps: ExerciseSteps): string {
   const lines = steps.map(({ execution, witness }, i) => {
     const link = i === 0 ? '' : `~${witness === undefined ? '' : `p${witness}`} `;
     return `${link}${formatExecution(execution)}\n`;
@@ -52,8 +58,14 @@ export function chainFile(
   return `sameview/chain 1\n${modelText(model)}\n\n${lines.join('')}`;
 }
 
+/** A form with the ends of these steps, and `blanks` lines to fill in between them. */
+export function formWithEnds(model: Model, steps: ExerciseSteps, blanks: number): string {
+  const last = formatExecution(steps.at(-1)!.execution);
+  return `${chainFile(model, steps.slice(0, 1))}${'~p? ?\n'.repeat(blanks)}~p? ${last}\n`;
+}
+
 /** What every task asks: a chain between the ends of these steps, with a witness for each link. */
-export function sameEnds(model: Model, steps: readonly NumberedStep[]): ChainDemands {
+export function sameEnds(model: Model, steps: ExerciseSteps): ChainDemands {
   return { model, from: steps[0]?.execution, to: steps.at(-1)?.execution, witnesses: true };
 }
 

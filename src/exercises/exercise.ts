@@ -1,9 +1,10 @@
 import type { Picture } from '../draw/picture.js';
+import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import type { ChainDemands } from '../lower-bound/chain/demands.js';
+import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
 import type { Random } from '../random.js';
-import type { Disguise } from './disguise.js';
-import type { Question } from './question.js';
+import { checkDigits } from './salted-seed.js';
 import type { SheetTexts } from './texts/en.js';
 
 /** How large the exercises are, and how much help they give. */
@@ -13,6 +14,7 @@ export type Difficulty = (typeof DIFFICULTIES)[number];
 /** What an exercise is drawn from. */
 export interface ExerciseSource {
   readonly chain: Chain;
+  readonly model: Model;
   /**
    * The exercises of a sheet share it. An exercise that draws other numbers from it changes the
    * sheets that were handed out: see `FIRST_EDITION`.
@@ -22,6 +24,12 @@ export interface ExerciseSource {
   readonly texts: SheetTexts;
   readonly disguise: Disguise;
 }
+
+/** Executions in a row, each with the witness of the link that leads to it. */
+export type ExerciseSteps = readonly NumberedStep[];
+
+/** Makes other steps with the same links. With `keepsEnd`, the last one keeps its inputs. */
+export type Disguise = (steps: ExerciseSteps, keepsEnd?: boolean) => ExerciseSteps;
 
 /** Makes an exercise; undefined if the chain has no place for one of this kind. */
 export type MakeExercise = (source: ExerciseSource) => Exercise | undefined;
@@ -54,8 +62,8 @@ export interface Exercise {
   readonly chain?: ChainForm | undefined;
   /** Empty lines to write on; default 0. */
   readonly room?: number | undefined;
-  /** The solution in words. */
-  readonly answer: string;
+  /** The solution in words; default: the questions with their answers. */
+  readonly answer?: string;
 }
 
 /** One of three sizes. */
@@ -66,4 +74,66 @@ export function sizeFor<T>(difficulty: Difficulty, sizes: readonly [T, T, T]): T
 /** True if an answer has several links or lines that can be right by themselves. */
 export function isDivisible({ chain, questions }: Exercise): boolean {
   return chain ? chain.isDivisible === true : questions.length > 1;
+}
+
+/**
+ * A question with a short answer. Choices are names such as `p1` and `m3`, or keys of the `words`
+ * of a language.
+ */
+export interface Question {
+  readonly text: string;
+  readonly choices: readonly string[];
+  readonly answers: readonly string[];
+  /** True if all of `answers` must be named, in any order; otherwise one is enough. */
+  readonly needsAll?: boolean;
+}
+
+/** A question for all choices with some property, of which there may be none. */
+export function listQuestion(
+  text: string,
+  choices: readonly string[],
+  answers: readonly string[],
+): Question {
+  return {
+    text,
+    choices: [...choices, 'none'],
+    answers: answers.length > 0 ? answers : ['none'],
+    needsAll: true,
+  };
+}
+
+export function isRight({ answers, needsAll }: Question, named: readonly string[]): boolean {
+  const isEnough = needsAll ? answers.every((it) => named.includes(it)) : named.length > 0;
+  return isEnough && named.every((it) => answers.includes(it));
+}
+
+/** A choice as it is written in a language. */
+export function choiceWord(choice: string, texts: SheetTexts): string {
+  const words: Readonly<Record<string, readonly string[]>> = texts.words;
+  return words[choice]?.[0] ?? choice;
+}
+
+/** The right answer, or all of them, for a person. */
+export function answerWords({ answers, needsAll }: Question, texts: SheetTexts): string {
+  return answers.map((it) => choiceWord(it, texts)).join(needsAll ? ', ' : ` ${texts.or} `);
+}
+
+/** The questions with their answers, as sentences. */
+export function answersOf(questions: readonly Question[], texts: SheetTexts): string {
+  return questions.map((it) => `${it.text} ${answerWords(it, texts)}.`).join(' ');
+}
+
+/** `p0`, `p1` … */
+export function processChoices(n: number): readonly string[] {
+  return Array.from({ length: n }, (_, p) => `p${p}`);
+}
+
+/** Tells a form from those of other sheets, also of those that number their processes otherwise. */
+export function formCode(given: string, first: number): string {
+  return checkDigits(first === 0 ? given : `${given} from ${first}`, 4);
+}
+
+/** `3a` for the first question of exercise 3. No exercise has more than 18. */
+export function lineLabel(exercise: number, question: number): string {
+  return `${exercise}${String.fromCharCode(97 + question)}`;
 }

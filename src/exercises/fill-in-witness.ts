@@ -1,7 +1,6 @@
 import { strip } from '../draw/picture.js';
-import { length } from '../lower-bound/chain/derivation.js';
-import { excerpt } from '../lower-bound/chain/excerpt.js';
 import {
+  anyStretch,
   chainFile,
   executionsOf,
   question,
@@ -11,14 +10,12 @@ import {
   witnessQuestion,
 } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
-import { answersOf } from './question.js';
 
 /** Some executions of the chain in a row: who is the witness of each link? */
-export const fillInWitness: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
-  const links = sizeFor(difficulty, [2n, 3n, 5n]);
-  const from = random.belowBig(length(chain.derivation) - links + 1n);
-  const { model, steps: found } = excerpt(chain, from, from + links);
-  const steps = renamed(disguise(found));
+export const fillInWitness: MakeExercise = (source) => {
+  const { model, difficulty, texts } = source;
+  const links = sizeFor(difficulty, [2, 3, 5]);
+  const steps = renamed(anyStretch(source, links));
   const solution = chainFile(model, steps);
   const { title, task, link } = texts.witness;
   const questions = steps
@@ -42,9 +39,8 @@ export const fillInWitness: MakeExercise = ({ chain, random, difficulty, texts, 
       demands: {
         ...sameEnds(model, steps),
         executions: steps.map((it) => it.execution),
-        mostLinks: Number(links),
+        mostLinks: links,
       },
     },
-    answer: answersOf(questions, texts),
   };
 };

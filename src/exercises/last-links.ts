@@ -3,7 +3,15 @@ import type { Execution } from '../kernel/model/execution.js';
 import { type Chain, Walk } from '../lower-bound/chain/chain.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import { excerpt } from '../lower-bound/chain/excerpt.js';
-import { chainFile, executionsOf, question, renamed, sameEnds, shown } from './chain-steps.js';
+import {
+  chainFile,
+  executionsOf,
+  formWithEnds,
+  question,
+  renamed,
+  sameEnds,
+  shown,
+} from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
 /** The last links to an execution α^i, which has no failures: continue the chain up to there. */
@@ -16,29 +24,21 @@ export const lastLinks: MakeExercise = ({ chain, random, difficulty, texts, disg
   const steps = renamed(disguise(found, true)).map((it, i) =>
     i === found.length - 1 ? { ...it, name } : it,
   );
-  const solution = chainFile(model, steps);
-  const rows = solution.trimEnd().split('\n');
-  const blanks = steps.slice(1, -1).map(() => '~p? ?');
-  const form = [
-    ...rows.slice(0, -Number(links)),
-    ...blanks,
-    rows.at(-1)!.replace(/^~p\d+/, '~p?'),
-    '',
-  ];
+  const blanks = steps.slice(1, -1).map((_, i) => i + 1);
   return {
     given: executionsOf([steps[0]!, steps.at(-1)!]),
     title: texts.continue.title(name),
     task: texts.continue.task(name, Number(links)),
     get asked() {
-      return question(shown(model, steps), ...blanks.map((_, i) => i + 1));
+      return question(shown(model, steps), ...blanks);
     },
     get solved() {
       return strip(shown(model, steps));
     },
     questions: [],
     chain: {
-      form: form.join('\n'),
-      solution,
+      form: formWithEnds(model, steps, blanks.length),
+      solution: chainFile(model, steps),
       isDivisible: true,
       demands: { ...sameEnds(model, steps), links: Number(links) },
     },

@@ -1,7 +1,13 @@
 import { tex } from '../draw/tex.js';
 import { renderPicture } from '../present/pictures/render.js';
-import { partsOf, type SheetPart } from './sheet-part.js';
-import { frameOf, type PictureWords, pictureWords, type SheetStyle } from './sheet-text.js';
+import {
+  frameOf,
+  type PictureWords,
+  partsOf,
+  pictureWords,
+  type SheetPart,
+  type SheetStyle,
+} from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
 /** The text of a page is this wide, in points: it fits on A4 and on letter paper. */

@@ -1,8 +1,7 @@
 import type { Picture } from '../draw/picture.js';
 import type { Naming } from '../present/pictures/naming.js';
 import { escapeMarkdown } from '../words/markdown.js';
-import { partsOf, type SheetPart } from './sheet-part.js';
-import { frameOf, type SheetStyle } from './sheet-text.js';
+import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
 const BLANK = '____________________';

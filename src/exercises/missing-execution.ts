@@ -7,12 +7,14 @@ import type { Random } from '../random.js';
 import {
   chainFile,
   executionsOf,
+  formWithEnds,
   question,
   renamed,
   sameEnds,
   shown,
   witnesses,
 } from './chain-steps.js';
+import type { ExerciseSteps } from './exercise.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
 /** Two executions that are not similar, but both are similar to one in between: which one? */
@@ -20,7 +22,6 @@ export const missingExecution: MakeExercise = ({ chain, random, difficulty, text
   const { model } = chain;
   const steps = renamed(disguise(bridge(chain, random)));
   const [first, middle, last] = steps;
-  const ends = chainFile(model, [first!, { ...last!, witness: undefined }]);
   const { title, task, help, answer } = texts.missing;
   const more = sizeFor(difficulty, [
     [help(`p${middle!.witness}`, `p${last!.witness}`)],
@@ -39,7 +40,7 @@ export const missingExecution: MakeExercise = ({ chain, random, difficulty, text
     },
     questions: [],
     chain: {
-      form: ends.replace(/^~ /m, '~p? ?\n~p? '),
+      form: formWithEnds(model, steps, 1),
       solution: chainFile(model, steps),
       isDivisible: true,
       demands: { ...sameEnds(model, steps), mostLinks: 2 },
@@ -49,7 +50,7 @@ export const missingExecution: MakeExercise = ({ chain, random, difficulty, text
 };
 
 /** Three executions: the first and the last are not similar, the middle one is similar to both. */
-export function bridge(chain: Chain, random: Random): readonly NumberedStep[] {
+export function bridge(chain: Chain, random: Random): ExerciseSteps {
   const links = length(chain.derivation);
   for (let from = random.belowBig(links); ; from = earlier(from, links, random)) {
     const found = bridgeFrom(chain, from);
@@ -62,7 +63,7 @@ function earlier(from: bigint, links: bigint, random: Random): bigint {
   return from === 0n ? random.belowBig(links) : from / 2n;
 }
 
-function bridgeFrom(chain: Chain, from: bigint): readonly NumberedStep[] | undefined {
+function bridgeFrom(chain: Chain, from: bigint): ExerciseSteps | undefined {
   const walk = new Walk(chain, from);
   const first = { index: from, ...walk.current, name: undefined };
   const witnessOf = (step: NumberedStep): number | undefined =>

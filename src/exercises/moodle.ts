@@ -1,11 +1,17 @@
 import { bytesOf } from '../input/utf8.js';
 import { renderPicture } from '../present/pictures/render.js';
 import { escapeXml } from '../words/xml.js';
+import { answersOf, choiceWord, type Question } from './exercise.js';
 import { label, paragraph, preformatted, tableText } from './html.js';
-import { choiceWord, type Question } from './question.js';
 import { checkDigits } from './salted-seed.js';
-import { namesInFiles } from './sheet-part.js';
-import { pictureWords, preface, type SheetStyle, sheetTitle, withNames } from './sheet-text.js';
+import {
+  namesInFiles,
+  pictureWords,
+  preface,
+  type SheetStyle,
+  sheetTitle,
+  withNames,
+} from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
 /**
@@ -34,16 +40,9 @@ function category(names: readonly string[]): string {
 }
 
 function questionText(sheet: Worksheet, index: number, style: SheetStyle): string {
-  const {
-    title,
-    task,
-    quizTask = task,
-    asked,
-    table,
-    questions,
-    chain,
-    answer,
-  } = sheet.exercises[index]!;
+  const exercise = sheet.exercises[index]!;
+  const { title, task, quizTask = task, asked, table, questions, chain } = exercise;
+  const answer = exercise.answer ?? answersOf(questions, sheet.texts);
   const named = withNames(style);
   const essay = questions.length === 0 ? chain : undefined;
   const id = checkDigits([sheet.variant, ...sheet.exercises.map((it) => it.given)].join(), 9);

@@ -3,8 +3,7 @@ import { shortValue } from '../replication/protocol/command.js';
 import type { Vote } from '../replication/protocol/message.js';
 import { newServer } from '../replication/protocol/server.js';
 import { react } from '../replication/protocol/step.js';
-import { type Exercise, type MakeExercise, sizeFor } from './exercise.js';
-import { answersOf } from './question.js';
+import { answersOf, type Exercise, type MakeExercise, sizeFor } from './exercise.js';
 import type { SheetTexts } from './texts/en.js';
 
 /** For each slot, the ballots with which λ, q and r have accepted a value; 0: they have none. */
@@ -46,15 +45,7 @@ function proposalsFor(ballots: Ballots, texts: SheetTexts): Exercise {
       answers: [value === undefined ? 'nothing' : shortValue(value)],
     };
   });
-  const table = tableOf(ballots, texts);
-  return {
-    given: ballots.join(';'),
-    title,
-    task,
-    table,
-    questions,
-    answer: answersOf(questions, texts),
-  };
+  return { given: ballots.join(';'), title, task, table: tableOf(ballots, texts), questions };
 }
 
 /** The ballots of a slot, and the one whose value is asked about; undefined: any value. */
@@ -92,14 +83,12 @@ function chosenIn(slots: readonly AskedSlot[], texts: SheetTexts): Exercise {
     choices: ['yes', 'no'],
     answers: [ballot === Math.max(...row) ? 'yes' : 'no'],
   }));
+  const rows = slots.map((it) => it.row);
   return {
     given: slots.map(({ row, ballot = 0 }) => [...row, ballot]).join(';'),
     title,
     task,
-    table: tableOf(
-      slots.map((it) => it.row),
-      texts,
-    ),
+    table: tableOf(rows, texts),
     questions,
     answer: `${answersOf(questions, texts)} ${reason}`,
   };

@@ -1,11 +1,10 @@
 import { strip } from '../draw/picture.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
-import { length } from '../lower-bound/chain/derivation.js';
-import { excerpt } from '../lower-bound/chain/excerpt.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import { unfold } from '../run/unfold.js';
 import {
+  anyStretch,
   chainFile,
   executionsOf,
   question,
@@ -15,14 +14,12 @@ import {
   witnessQuestion,
 } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
-import { answersOf } from './question.js';
 import type { SheetTexts } from './texts/en.js';
 
 /** An execution, and what changes in the next one: draw that. */
-export const nextExecution: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
-  const from = random.belowBig(length(chain.derivation));
-  const { model, steps: found } = excerpt(chain, from, from + 1n);
-  const steps = renamed(disguise(found));
+export const nextExecution: MakeExercise = (source) => {
+  const { model, difficulty, texts } = source;
+  const steps = renamed(anyStretch(source, 1));
   const [first, second] = [steps[0]!.execution, steps[1]!.execution];
   const solution = chainFile(model, steps);
   const words = texts.next;
@@ -46,7 +43,6 @@ export const nextExecution: MakeExercise = ({ chain, random, difficulty, texts, 
       solution,
       demands: { ...sameEnds(model, steps), to: undefined, lastMessages: second, mostLinks: 1 },
     },
-    answer: answersOf(questions, texts),
   };
 };
 

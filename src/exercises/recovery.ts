@@ -1,14 +1,25 @@
 import { single } from '../draw/picture.js';
 import { rollback } from '../draw/rollback.js';
 import { recoveryPicture } from '../present/rollback-recovery/picture.js';
-import { crossing } from '../rollback-recovery/cut.js';
+import type { Random } from '../random.js';
+import { withCrashes } from '../rollback-recovery/crash.js';
+import { crossing, keptBy } from '../rollback-recovery/cut.js';
 import { type CheckpointPattern, patternOf } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
+import { simulate } from '../rollback-recovery/simulate.js';
 import { uselessCheckpoints } from '../rollback-recovery/useless.js';
+import { workload } from '../rollback-recovery/workload.js';
 import type { Event, Run } from '../run/run.js';
-import type { Exercise, ExerciseSource, MakeExercise } from './exercise.js';
-import { answersOf, listQuestion, processChoices, type Question } from './question.js';
-import { dominoRun, eventsOf, smallRun } from './small-run.js';
+import {
+  type Difficulty,
+  type Exercise,
+  type ExerciseSource,
+  listQuestion,
+  type MakeExercise,
+  processChoices,
+  type Question,
+  sizeFor,
+} from './exercise.js';
 import type { SheetTexts } from './texts/en.js';
 
 /** Checkpoints of all processes, taken together: which messages are orphans? */
@@ -17,18 +28,13 @@ export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
   const orphansOf = (pattern: CheckpointPattern) => crossing(pattern, cutOf(pattern)).orphans;
   const run = smallRun(random, difficulty, (it) => orphansOf(patternOf(it)).length > 0);
   const pattern = patternOf(run);
-  const kept = cutOf(pattern).map((state, p) => pattern.states[p]![state]!.kept);
+  const kept = keptBy(pattern, cutOf(pattern));
   const { title, task, question } = texts.orphans;
   const names = run.messages.map((it) => it.label!);
-  const questions = [
-    listQuestion(
-      question,
-      names,
-      orphansOf(pattern).map((m) => names[m]!),
-    ),
-  ];
+  const found = orphansOf(pattern).map((m) => names[m]!);
+  const questions = [listQuestion(question, names, found)];
   return {
-    given: eventsOf(withoutCrash(run)),
+    given: eventsOf(withCrashes(run, [])),
     title,
     task,
     get asked() {
@@ -38,7 +44,6 @@ export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
       return this.asked;
     },
     questions,
-    answer: answersOf(questions, texts),
   };
 };
 
@@ -76,7 +81,7 @@ function uselessAmong(
     const { length } = uselessIn(run);
     return length > 0 && run.events.flatMap(checkpointsIn).length >= length + fewestUseful;
   };
-  const run = withoutCrash(smallRun(random, difficulty, isMixed));
+  const run = withCrashes(smallRun(random, difficulty, isMixed), []);
   const all = run.events.flatMap((log, p) => checkpointsIn(log).map((it) => `p${p}.${it}`));
   const found = uselessIn(run).map((it) => `p${it.process}.${it.checkpoint}`);
   const { title, task, question } = texts.useless;
@@ -92,12 +97,7 @@ function uselessAmong(
       return this.asked;
     },
     questions,
-    answer: answersOf(questions, texts),
   };
-}
-
-function withoutCrash({ events, messages }: Run): Run {
-  return { messages, events: events.map((log) => log.filter((it) => it.kind !== 'crash')) };
 }
 
 function checkpointsIn(log: readonly Event[]): readonly string[] {
@@ -138,5 +138,70 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
     questions,
     room: kind === 'dominoes' ? 4 : 0,
     answer: fallen.join(' '),
+  };
+}
+
+/** Nearly every run of this size has what an exercise needs, so these are enough. */
+const TRIES = 2000;
+
+/**
+ * A random run with uncoordinated checkpoints (slides, Uncoordinated Checkpointing) that has what
+ * an exercise needs. In the end one process crashes.
+ */
+function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) => boolean): Run {
+  const processes = sizeFor(difficulty, [2, 3, 3]);
+  const messages = sizeFor(difficulty, [5, 7, 10]);
+  for (let i = 0; i < TRIES; i++) {
+    const seed = random.below(2 ** 31 - 1);
+    const load = workload({ processes, messages, interval: 3, seed });
+    const run = named(withCrashes(simulate(load, 'uncoordinated').run, [random.below(processes)]));
+    if (isUseful(run)) return run;
+  }
+  throw new Error('no small run is useful for this exercise');
+}
+
+/**
+ * A run in which dominoes fall (slides, The Domino Effect). After some random messages, each
+ * process gets a message in the interval in which it has sent the one before, and then takes a
+ * checkpoint. So undoing the last send undoes all of these, one after the other.
+ */
+export function dominoRun(random: Random, difficulty: Difficulty): Run {
+  const events: Event[][] = [[], [], []];
+  const messages: Run['messages'][number][] = [];
+  const otherThan = (p: number) => (p + 1 + random.below(2)) % 3;
+  const deliver = (from: number, to: number) => {
+    const message = messages.push({ from, to, lost: false }) - 1;
+    events[from]!.push({ kind: 'send', message });
+    events[to]!.push({ kind: 'receive', message }, { kind: 'checkpoint' });
+    return from;
+  };
+  for (let i = sizeFor(difficulty, [1, 2, 3]); i > 0; i--) {
+    const from = random.below(3);
+    // With a checkpoint after the send, the dominoes stop here: the answer is seldom all 0.
+    events[deliver(from, otherThan(from))]!.push({ kind: 'checkpoint' });
+  }
+  let sender = random.below(3);
+  for (let i = sizeFor(difficulty, [3, 4, 7]); i > 0; i--)
+    sender = deliver(otherThan(sender), sender);
+  return named(withCrashes({ events, messages }, [sender]));
+}
+
+/** The order of all events, as a text. */
+function eventsOf({ events }: Run): string {
+  const word = (event: Event) => `${event.kind}${'message' in event ? event.message : ''}`;
+  return events.map((log) => log.map(word).join()).join(';');
+}
+
+/** The run with names for its messages, and numbers for the checkpoints of each process. */
+function named({ messages, events }: Run): Run {
+  return {
+    messages: messages.map((message, m) => ({ ...message, label: `m${m + 1}` })),
+    events: events.map((log) => {
+      let count = 0;
+      return log.map(
+        (event): Event =>
+          event.kind === 'checkpoint' ? { ...event, label: String(++count) } : event,
+      );
+    }),
   };
 }

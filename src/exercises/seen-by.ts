@@ -1,17 +1,13 @@
 import { single } from '../draw/picture.js';
-import { length } from '../lower-bound/chain/derivation.js';
-import { excerpt } from '../lower-bound/chain/excerpt.js';
 import type { Run } from '../run/run.js';
 import { unfold } from '../run/unfold.js';
-import { executionsOf } from './chain-steps.js';
-import { type MakeExercise, sizeFor } from './exercise.js';
-import { answersOf, listQuestion, processChoices } from './question.js';
+import { anyStretch, executionsOf } from './chain-steps.js';
+import { listQuestion, type MakeExercise, processChoices, sizeFor } from './exercise.js';
 
 /** One execution: what do some processes see of it (slides, Views)? */
-export const seenBy: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
-  const { model, derivation } = chain;
-  const at = random.belowBig(length(derivation) + 1n);
-  const steps = disguise(excerpt(chain, at, at).steps);
+export const seenBy: MakeExercise = (source) => {
+  const { model, random, difficulty, texts } = source;
+  const steps = anyStretch(source, 0);
   const run = unfold(steps[0]!.execution, model.rounds);
   const correct = run.events.flatMap((log, p) =>
     log.some((event) => event.kind === 'crash') ? [] : [p],
@@ -38,7 +34,6 @@ export const seenBy: MakeExercise = ({ chain, random, difficulty, texts, disguis
       return single({ run, name: 'γ' }, { highlight: viewers[0] });
     },
     questions,
-    answer: answersOf(questions, texts),
   };
 };
 

@@ -1,6 +1,18 @@
-import { type Naming, renameProcesses } from '../present/pictures/naming.js';
+import type { Picture } from '../draw/picture.js';
+import { type Naming, processName, renameProcesses } from '../present/pictures/naming.js';
 import type { Rendering } from '../present/pictures/render.js';
+import { countedFrom } from '../words/process-names.js';
+import { visible } from '../words/visible.js';
+import {
+  answersOf,
+  choiceWord,
+  type Exercise,
+  formCode,
+  isDivisible,
+  lineLabel,
+} from './exercise.js';
 import { sumOf } from './points.js';
+import type { SheetTexts } from './texts/en.js';
 import { type ExerciseName, FIRST_EDITION, isAbout, type Worksheet } from './worksheet.js';
 
 /** How to print a worksheet. */
@@ -75,3 +87,106 @@ export function pictureWords({ texts }: Worksheet, { naming }: SheetStyle): Pict
 }
 
 export type PictureWords = Pick<Rendering, 'naming' | 'legend'>;
+
+/** One exercise as it stands on a sheet, whatever the format. */
+export interface SheetPart {
+  readonly heading: string;
+  /** Beside the heading: the points, and whose page this is. */
+  readonly margin: string;
+  readonly task: string;
+  readonly picture: Picture | undefined;
+  readonly table: readonly (readonly string[])[];
+  /** Questions with space for an answer behind them. */
+  readonly lines: readonly string[];
+  /** What stands below: the solution in words, or how to hand in an answer. */
+  readonly words: string;
+  /** A file to copy. */
+  readonly file: string | undefined;
+}
+
+export function partsOf(sheet: Worksheet, style: SheetStyle): readonly SheetPart[] {
+  return sheet.exercises.map((exercise, i) => partOf(exercise, i + 1, sheet, style));
+}
+
+function partOf(
+  exercise: Exercise,
+  number: number,
+  sheet: Worksheet,
+  style: SheetStyle,
+): SheetPart {
+  const { texts, points, student } = sheet;
+  const { isSolved } = style;
+  const named = withNames(style);
+  const isOnPaper = !hasForm(exercise, sheet);
+  const lines = [
+    ...(isOnPaper ? exercise.questions.map(({ text }) => named(text)) : []),
+    ...Array.from({ length: exercise.room ?? 0 }, () => ''),
+  ];
+  return {
+    heading: `${number}. ${exercise.title}`,
+    margin: [student?.name, texts.points(points[number - 1]!)].filter(Boolean).join(' · '),
+    task: named(exercise.task),
+    picture: isSolved ? exercise.solved : exercise.asked,
+    table: exercise.table ?? [],
+    lines: isSolved ? [] : lines,
+    words: isSolved
+      ? named(exercise.answer ?? answersOf(exercise.questions, texts))
+      : isOnPaper
+        ? ''
+        : handIn(exercise, number, sheet, style),
+    file: isOnPaper ? undefined : answerForm(exercise, number, texts, style),
+  };
+}
+
+/** How to hand in an answer, and what it earns. */
+function handIn(exercise: Exercise, number: number, sheet: Worksheet, style: SheetStyle): string {
+  const words = sheet.texts.handIn;
+  const { chain } = exercise;
+  return [
+    ...(sheet.isPartial && isDivisible(exercise) ? [chain ? words.eachLink : words.eachLine] : []),
+    ...(chain || style.naming?.processes ? namesInFiles(sheet, style) : []),
+    chain ? words.chain(`answer${number}.chain`) : words.lines(`answer${number}.txt`),
+  ].join(' ');
+}
+
+function hasForm({ chain }: Exercise, { edition }: Worksheet): boolean {
+  return chain !== undefined || edition > 1;
+}
+
+/** Files keep the notation, so a sheet with other names says who is who. */
+export function namesInFiles(
+  { model, texts }: Worksheet,
+  { naming = {} }: SheetStyle,
+): readonly string[] {
+  const names = Array.from({ length: model.n }, (_, p) => processName(naming, p));
+  return names.every((name, p) => name === `p${p}`) ? [] : [texts.handIn.names(names)];
+}
+
+/** The forms of all exercises of a sheet, as one text to fill in. */
+export function wholeForm(sheet: Worksheet, style: SheetStyle): string {
+  const { texts, exercises, student } = sheet;
+  const title = [frameOf(sheet, style).title, student?.name].filter(Boolean).join(': ');
+  const forms = exercises.flatMap((it, i) =>
+    hasForm(it, sheet)
+      ? [`# answer${i + 1}: ${it.title}\n${answerForm(it, i + 1, texts, style)}`]
+      : [],
+  );
+  return [`# (${visible(title)})\n`, ...forms].join('\n');
+}
+
+/** What students fill in for exercise `number`: its chain, or a line for each question. */
+function answerForm(
+  { chain, questions, given }: Exercise,
+  number: number,
+  texts: SheetTexts,
+  { isSolved, naming }: SheetStyle,
+): string {
+  if (chain) return isSolved ? chain.solution : chain.form;
+  const lines = questions.map(({ text, answers, needsAll }, i) => {
+    const right = (needsAll ? answers : answers.slice(0, 1)).map((it) => choiceWord(it, texts));
+    const line = `${lineLabel(number, i)}: ${isSolved ? right.join(', ') : '?'}`;
+    return `${line.padEnd(20)} # ${text.replace(/:$/, '')}\n`;
+  });
+  const first = naming?.processes ? 0 : (naming?.first ?? 0);
+  return `${number} code: ${formCode(given, first)}\n${countedFrom(first, lines.join(''))}`;
+}

@@ -1,30 +1,36 @@
 import { strip } from '../draw/picture.js';
 import type { Model } from '../kernel/model/model.js';
-import { length } from '../lower-bound/chain/derivation.js';
-import { excerpt, type NumberedStep } from '../lower-bound/chain/excerpt.js';
-import { chainFile, executionsOf, renamed, sameEnds, shown, witnesses } from './chain-steps.js';
+import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
+import {
+  anyStretch,
+  chainFile,
+  executionsOf,
+  formWithEnds,
+  renamed,
+  sameEnds,
+  shown,
+  witnesses,
+} from './chain-steps.js';
+import type { ExerciseSteps } from './exercise.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
-/** After so many places that cannot be shortened, the chain has none that we would find. */
+/** The search gives up after this many places that cannot be shortened. */
 const TRIES = 60;
 
 /** Some executions in a row that can do without some of them: find a shorter chain. */
-export const shorterChain: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
-  const links = sizeFor(difficulty, [3n, 5n, 7n]);
-  const last = length(chain.derivation) - links;
+export const shorterChain: MakeExercise = (source) => {
+  const { model, difficulty, texts } = source;
+  const links = sizeFor(difficulty, [3, 5, 7]);
   for (let i = 0; i < TRIES; i++) {
-    const from = random.belowBig(last + 1n);
-    const { model, steps } = excerpt(chain, from, from + links);
-    const long = disguise(steps);
+    const long = anyStretch(source, links);
     const short = shortened(model, long);
     if (short.length === long.length) continue;
     const [given, found] = [renamed(long), renamed(short)];
     const mostLinks = found.length - 1;
-    const ends = chainFile(model, [found[0]!, { ...found.at(-1)!, witness: undefined }]);
     return {
       given: executionsOf([given[0]!, given.at(-1)!]),
       title: texts.shorter.title,
-      task: texts.shorter.task(Number(links), mostLinks),
+      task: texts.shorter.task(links, mostLinks),
       get asked() {
         return strip(shown(model, given));
       },
@@ -33,7 +39,7 @@ export const shorterChain: MakeExercise = ({ chain, random, difficulty, texts, d
       },
       questions: [],
       chain: {
-        form: ends.replace(/^~ /m, '~p? '),
+        form: formWithEnds(model, found, 0),
         solution: chainFile(model, found),
         demands: { ...sameEnds(model, found), mostLinks },
       },
@@ -44,7 +50,7 @@ export const shorterChain: MakeExercise = ({ chain, random, difficulty, texts, d
 };
 
 /** From each execution on to the last one that is similar to it. */
-function shortened(model: Model, steps: readonly NumberedStep[]): readonly NumberedStep[] {
+function shortened(model: Model, steps: ExerciseSteps): ExerciseSteps {
   const kept = [steps[0]!];
   for (let at = 0; at < steps.length - 1; ) {
     const here = steps[at]!.execution;

@@ -3,9 +3,8 @@ import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Run } from '../run/run.js';
 import { unfold } from '../run/unfold.js';
 import { comparisons, executionsOf, renamed, shown } from './chain-steps.js';
-import { type MakeExercise, sizeFor } from './exercise.js';
+import { type MakeExercise, processChoices, sizeFor } from './exercise.js';
 import { bridge } from './missing-execution.js';
-import { processChoices } from './question.js';
 import { heardBy } from './seen-by.js';
 
 /** Two executions that no process takes for each other: why is this step too big? */

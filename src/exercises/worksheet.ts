@@ -113,7 +113,8 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
   const { salt, points = [1], partial = false, title } = options;
   const secret = saltedSeed(seed, salt);
   const random = new Random(secret);
-  const source: ExerciseSource = { chain, random, difficulty, texts, disguise: (steps) => steps };
+  const { model } = chain;
+  const source: ExerciseSource = { chain, model, random, difficulty, texts, disguise: (it) => it };
   const made = names.flatMap((name, i) => {
     const first = (FIRST_EDITION[name] ?? EXERCISES[name].make)(source);
     const exercise =
@@ -126,7 +127,7 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
     return exercise === undefined ? [] : [{ name, exercise }];
   });
   return {
-    model: chain.model,
+    model,
     seed,
     names: made.map(({ name }) => name),
     exercises: made.map(({ exercise }) => exercise),

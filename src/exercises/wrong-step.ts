@@ -2,9 +2,8 @@ import { strip } from '../draw/picture.js';
 import { Checker } from '../kernel/chain/checker.js';
 import type { Rejected } from '../kernel/chain/verdict.js';
 import type { Model } from '../kernel/model/model.js';
-import { length } from '../lower-bound/chain/derivation.js';
-import { excerpt, type NumberedStep } from '../lower-bound/chain/excerpt.js';
 import {
+  anyStretch,
   chainFile,
   comparisons,
   executionsOf,
@@ -13,23 +12,19 @@ import {
   shown,
   witnesses,
 } from './chain-steps.js';
+import type { ExerciseSteps } from './exercise.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
 /** Some executions in a row, of which one link does not hold: which one, and why not? */
-export const wrongStep: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
-  const links = sizeFor(difficulty, [4n, 5n, 7n]);
-  const from = random.belowBig(length(chain.derivation) - links + 1n);
-  const { model, steps } = excerpt(chain, from, from + links);
-  const right = disguise(steps);
+export const wrongStep: MakeExercise = (source) => {
+  const { model, random, difficulty, texts } = source;
+  const right = anyStretch(source, sizeFor(difficulty, [4, 5, 7]));
   const wrong = renamed(random.pick(mutants(model, right)) ?? []);
   const rejected = rejectionOf(model, wrong);
   if (rejected === undefined) throw new Error('the checker accepts a chain that was made wrong');
   const { index } = rejected;
   const { execution, witness } = wrong[index]!;
-  const reason = texts.noWitness(
-    witness!,
-    comparisons(model, wrong[index - 1]!.execution, execution),
-  );
+  const compared = comparisons(model, wrong[index - 1]!.execution, execution);
   const { title, task, quizTask, question: text, answer } = texts.mistake;
   return {
     given: executionsOf(wrong),
@@ -52,7 +47,7 @@ export const wrongStep: MakeExercise = ({ chain, random, difficulty, texts, disg
       solution: chainFile(model, renamed(right)),
       demands: { ...sameEnds(model, wrong), links: wrong.length - 1 },
     },
-    answer: `${answer(index)} ${reason}`,
+    answer: `${answer(index)} ${texts.noWitness(witness!, compared)}`,
   };
 };
 
@@ -60,10 +55,7 @@ export const wrongStep: MakeExercise = ({ chain, random, difficulty, texts, disg
  * Wrong chains made from a right one. One or two executions are left out, so that a step is too
  * big. If every such chain still holds, a witness is wrong.
  */
-function mutants(
-  model: Model,
-  right: readonly NumberedStep[],
-): readonly (readonly NumberedStep[])[] {
+function mutants(model: Model, right: ExerciseSteps): readonly ExerciseSteps[] {
   const places = right.slice(1, -1).map((_, i) => i + 1);
   const shorter = places.flatMap((at) =>
     [1, 2].filter((count) => at + count < right.length).map((count) => right.toSpliced(at, count)),
@@ -78,17 +70,13 @@ function mutants(
     : right.slice(1).flatMap((_, i) => wrongWitnesses(model, right, i + 1));
 }
 
-function wrongWitnesses(
-  model: Model,
-  right: readonly NumberedStep[],
-  at: number,
-): readonly (readonly NumberedStep[])[] {
+function wrongWitnesses(model: Model, right: ExerciseSteps, at: number): readonly ExerciseSteps[] {
   const able = witnesses(model, right[at - 1]!.execution, right[at]!.execution);
   const unable = Array.from({ length: model.n }, (_, p) => p).filter((p) => !able.includes(p));
   return unable.map((witness) => right.with(at, { ...right[at]!, witness }));
 }
 
-function rejectionOf(model: Model, steps: readonly NumberedStep[]): Rejected | undefined {
+function rejectionOf(model: Model, steps: ExerciseSteps): Rejected | undefined {
   const checker = new Checker(model, 'similar');
   for (const { execution, witness } of steps) checker.push(execution, witness);
   const verdict = checker.verdict();

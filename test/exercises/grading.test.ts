@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { DIFFICULTIES } from '../../src/exercises/exercise.js';
-import { choicesIn } from '../../src/exercises/grading/short-answer.js';
-import { isRight, listQuestion } from '../../src/exercises/question.js';
+import { DIFFICULTIES, isRight, listQuestion } from '../../src/exercises/exercise.js';
+import { choicesIn } from '../../src/exercises/grading/mark-form.js';
 import { EXERCISE_NAMES } from '../../src/exercises/worksheet.js';
 import { law } from '../law.js';
 import { graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';

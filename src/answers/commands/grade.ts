@@ -2,18 +2,20 @@ import { basename, resolve } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
 import { moodleWorksheet } from '../../exercises/class/moodle-worksheet.js';
 import { fillWorksheet } from '../../exercises/gradebook/fill-worksheet.js';
-import type { Gradebook } from '../../exercises/gradebook/gradebook.js';
-import { gradebookCsv, gradebookSpreadsheet } from '../../exercises/gradebook/gradebook-csv.js';
+import {
+  gradebookCsv,
+  gradebookSpreadsheet,
+  withOverrides,
+} from '../../exercises/gradebook/grade-table.js';
 import { gradingAnswer } from '../../exercises/gradebook/grading-answer.js';
-import { withOverrides } from '../../exercises/gradebook/overrides.js';
 import { FEEDBACK_HINTS, type FeedbackHints } from '../../exercises/grading/assignment.js';
+import type { Gradebook } from '../../exercises/grading/grade.js';
 import { gradeClass } from '../../exercises/grading/grade-class.js';
-import type { SubmittedFile } from '../../exercises/handed-in/submission.js';
 import { Reading } from '../../input/reading.js';
 import { visible } from '../../words/visible.js';
 import type { Context } from '../context.js';
 import type { Files } from '../files.js';
-import { exists, reasonOf, unreadable } from '../files.js';
+import { exists } from '../files.js';
 import { strategyOption } from '../options/chain.js';
 import { faultyOption, processesOption, roundsOption } from '../options/model.js';
 import { firstOption, firstProcessOption } from '../options/naming.js';
@@ -22,13 +24,11 @@ import { rosterFor, tableIn, unlessInvalid } from '../options/roster.js';
 import { type SheetChoice, sheetOptions } from '../options/sheet.js';
 import { perform } from '../perform.js';
 import type { Declare, Reply } from '../question.js';
-import { Refusal, usageError } from '../refusal.js';
+import { usageError } from '../refusal.js';
 import { type Reporter, reporterOption } from '../reporters/report.js';
-import { filesInArchive } from './grade/archive.js';
 import { assignmentFor } from './grade/assignment-for.js';
-import { backUp } from './grade/backup.js';
-import { filesIn } from './grade/folder.js';
-import { writeFeedback } from './grade/write-feedback.js';
+import { backUp, writeFeedback } from './grade/outputs.js';
+import { submittedIn } from './grade/submitted.js';
 
 const FORMATS = ['csv', 'json', 'excel'] as const;
 
@@ -192,14 +192,4 @@ function replyOf(book: Gradebook, path: string, options: GradeOptions): Reply {
   };
   if (output !== '-') return { ...report, attachment: table };
   return format === undefined ? report : { ...table, error };
-}
-
-/** The files in a folder or an archive. Throws Refusal if it is neither. */
-async function submittedIn(files: Files, path: string): Promise<readonly SubmittedFile[]> {
-  try {
-    const { kind } = await files.status(path);
-    return await (kind === 'folder' ? filesIn : filesInArchive)(files, path);
-  } catch (error) {
-    throw error instanceof Refusal ? error : unreadable(path, reasonOf(error));
-  }
 }

@@ -72,12 +72,8 @@ async function written(context: Context, options: WorksheetOptions): Promise<Rep
     const students =
       roster?.students ??
       sheets.map((_, i) => ({ name: `variant-${i + 1}`, participant: undefined }));
-    const names = fileNames(students, options.solution ? 'solution' : 'sheet');
-    const paths = await pathsIn(
-      files,
-      split,
-      names.map((it) => `${it}.${ENDINGS[format]}`),
-    );
+    const names = fileNames(students, options.solution ? 'solution' : 'sheet', ENDINGS[format]);
+    const paths = await pathsIn(files, split, names);
     if (output === '-') replies.pop();
     for (const [i, path] of paths.entries())
       replies.push(await documentOf(files, [sheets[i]!], style, { format, output: path }));

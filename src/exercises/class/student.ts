@@ -113,10 +113,10 @@ function wordsOf(text: string): readonly string[] {
 }
 
 /**
- * Names of files, without endings, that every file system takes and tells apart. Moodle's upload
+ * Names of files that every file system takes and tells apart. Moodle's upload
  * of feedback files takes the participant from behind the first underscore.
  */
-export function fileNames(students: readonly Student[], what: string): readonly string[] {
+export function fileNames(students: readonly Student[], what: string, ending: string) {
   const taken = new Set<string>();
   const namesakes = groupBy(students, (it) => folded(it.name));
   return students.map(({ name, participant, number, logins }) => {
@@ -135,7 +135,7 @@ export function fileNames(students: readonly Student[], what: string): readonly 
     let free = base;
     for (let i = 2; taken.has(folded(free)); i++) free = `${base} (${i})`;
     taken.add(folded(free));
-    return free;
+    return `${free}.${ending}`;
   });
 }
 

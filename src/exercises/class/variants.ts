@@ -1,8 +1,7 @@
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { Random } from '../../random.js';
 import type { Work } from '../../work.js';
-import { randomDisguise } from '../disguise.js';
-import type { Exercise, ExerciseSource } from '../exercise.js';
+import type { Disguise, Exercise, ExerciseSource } from '../exercise.js';
 import { saltedSeed } from '../salted-seed.js';
 import {
   EXERCISES,
@@ -31,7 +30,7 @@ export function* variantsOf(
   count: number,
   { salt, difficulty = 'medium' }: WorksheetOptions,
 ): Work<SheetVariants> {
-  const { names, texts, seed } = first;
+  const { model, names, texts, seed } = first;
   const taken = new Map(names.map((name) => [name, new Set<string>()]));
   for (const [i, name] of names.entries()) taken.get(name)!.add(first.exercises[i]!.given);
   const shared = new Set<ExerciseName>();
@@ -39,8 +38,8 @@ export function* variantsOf(
   for (let variant = 2; variant <= count; variant++) {
     const exercises = names.map((name, i) => {
       const random = new Random(saltedSeed(seed, `${salt ?? ''} ${variant} ${i}`));
-      const disguise = randomDisguise(chain.model.n, random);
-      const source = { chain, random, difficulty, texts, disguise };
+      const disguise = randomDisguise(model.n, random);
+      const source = { chain, model, random, difficulty, texts, disguise };
       const fresh = newExercise(name, source, taken.get(name)!);
       if (fresh) return fresh;
       // A second pass through the same exercises spreads them evenly.
@@ -65,4 +64,29 @@ function newExercise(
     return exercise;
   }
   return undefined;
+}
+
+/**
+ * Permutes the processes, and swaps 0 and 1 in the inputs of some. Neither changes which
+ * executions are similar, so a short chain has enough different exercises for a class.
+ */
+function randomDisguise(n: number, random: Random): Disguise {
+  return (steps, keepsEnd) => {
+    const places = random.shuffled(Array.from({ length: n }, (_, p) => p));
+    const moved = (inputs: readonly number[]) => inputs.map((_, p) => inputs[places.indexOf(p)]!);
+    const end = steps.at(-1)!.execution.inputs;
+    const swaps = moved(end).map((input, p) => (keepsEnd ? input ^ end[p]! : random.below(2)));
+    return steps.map(({ execution: { inputs, crashes }, witness, ...step }) => ({
+      ...step,
+      witness: witness === undefined ? undefined : places[witness],
+      execution: {
+        inputs: moved(inputs).map((input, p) => input ^ swaps[p]!),
+        crashes: crashes.map(({ process, round, reaches }) => ({
+          process: places[process]!,
+          round,
+          reaches: reaches.map((p) => places[p]!).sort((a, b) => a - b),
+        })),
+      },
+    }));
+  };
 }

@@ -2,10 +2,17 @@ import type { Diagnostic } from '../../input/diagnostic.js';
 import { escapeMarkdown } from '../../words/markdown.js';
 import { escapeXml } from '../../words/xml.js';
 import type { Assignment } from '../grading/assignment.js';
-import { diagnosticsFor, type Grade, pointsOf } from '../grading/grade.js';
-import { mostPoints, openGrades, type StudentGrades, totalOf } from './gradebook.js';
+import {
+  diagnosticsFor,
+  type Grade,
+  mostPoints,
+  openGrades,
+  pointsOf,
+  type StudentGrades,
+  totalOf,
+} from '../grading/grade.js';
 
-/** So many faults of an answer are shown to a student; the others may follow from them. */
+/** This many faults of an answer are shown to a student; the others may follow from them. */
 const MOST_SHOWN = 5;
 
 interface Block {

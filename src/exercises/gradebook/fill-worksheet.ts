@@ -3,9 +3,9 @@ import { list } from '../../words/list.js';
 import type { MoodleWorksheet } from '../class/moodle-worksheet.js';
 import { finderOf, type Student } from '../class/student.js';
 import { tableFile } from '../class/table.js';
+import { type Gradebook, mostPoints, type StudentGrades, totalOf } from '../grading/grade.js';
 import { pointsIn } from '../points.js';
 import { feedbackHtml } from './feedback.js';
-import { type Gradebook, mostPoints, type StudentGrades, totalOf } from './gradebook.js';
 
 /**
  * Moodle's worksheet with grades and comments, and what to tell the teacher about it. The rows of

@@ -7,10 +7,17 @@ import { list } from '../../words/list.js';
 import { visible } from '../../words/visible.js';
 import type { Student } from '../class/student.js';
 import type { FeedbackHints } from '../grading/assignment.js';
-import { computedPoints, diagnosticsFor, type Grade, pointsOf } from '../grading/grade.js';
-import { type Gradebook, mostPoints, openGrades, type StudentGrades } from './gradebook.js';
-import { gradebookData } from './gradebook-data.js';
-import { summaryOf } from './summary.js';
+import {
+  computedPoints,
+  diagnosticsFor,
+  type Grade,
+  type Gradebook,
+  mostPoints,
+  openGrades,
+  pointsOf,
+  type StudentGrades,
+} from '../grading/grade.js';
+import { gradebookData, summaryOf } from './summary.js';
 
 type Rows = readonly (readonly Cell[])[];
 

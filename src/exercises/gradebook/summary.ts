@@ -1,7 +1,43 @@
+import { addToGroup } from '../../collections/groups.js';
 import { CODES } from '../../input/codes.js';
-import { type Grade, pointsOf } from '../grading/grade.js';
+import { type Grade, type Gradebook, mostPoints, pointsOf, totalOf } from '../grading/grade.js';
 import { sumOf } from '../points.js';
-import type { Gradebook } from './gradebook.js';
+
+/** The gradebook for programs. */
+export function gradebookData(book: Gradebook): object {
+  const { assignment, students, warnings } = book;
+  return {
+    assignment: assignment.title,
+    points: mostPoints(assignment),
+    students: students.map((it) => ({
+      name: it.student.name,
+      participant: it.student.participant,
+      number: it.student.number,
+      variant: it.variant,
+      isAbsent: it.isAbsent,
+      isUnlisted: it.isUnlisted,
+      points: totalOf(it) ?? null,
+      submissions: it.grades.map(submissionData),
+    })),
+    summary: summaryOf(book),
+    warnings,
+  };
+}
+
+function submissionData(grade: Grade): object {
+  const { part, file, status, tally, notes = [], override } = grade;
+  return {
+    part: part?.name,
+    file,
+    isRight: status === 'right',
+    points: pointsOf(grade) ?? null,
+    of: part?.points,
+    override,
+    ...(tally && { [tally.unit]: tally.of, right: tally.right }),
+    diagnostics: grade.faults('all'),
+    notes,
+  };
+}
 
 interface Entry {
   readonly student: string;
@@ -58,9 +94,6 @@ function mistakesOf({ mistakes, faults }: Grade): readonly string[] {
 function grouped(entries: readonly Entry[], keysOf: (grade: Grade) => readonly string[]) {
   const groups = new Map<string, string[]>();
   for (const { student, grade } of entries)
-    for (const key of new Set(keysOf(grade))) {
-      if (!groups.has(key)) groups.set(key, []);
-      groups.get(key)!.push(student);
-    }
+    for (const key of new Set(keysOf(grade))) addToGroup(groups, key, student);
   return [...groups];
 }

@@ -1,5 +1,5 @@
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
-import type { Question } from '../question.js';
+import type { Question } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
 
 /** What students are to hand in: one answer for each part. */
@@ -45,6 +45,6 @@ export interface FormTask extends AnyPart {
  * What students are told about a chain that is wrong: why, only where, or only that it is. What is
  * wrong with the text of a file is always explained.
  */
-export type FeedbackHints = 'all' | 'few' | 'none';
+export type FeedbackHints = (typeof FEEDBACK_HINTS)[number];
 
-export const FEEDBACK_HINTS = ['all', 'few', 'none'] as const satisfies readonly FeedbackHints[];
+export const FEEDBACK_HINTS = ['all', 'few', 'none'] as const;

@@ -4,12 +4,13 @@ import { list } from '../../words/list.js';
 import type { AsyncWork } from '../../work.js';
 import type { Roster } from '../class/roster.js';
 import { finderOf } from '../class/student.js';
-import type { Gradebook, StudentGrades } from '../gradebook/gradebook.js';
-import { PartNames } from '../handed-in/part-name.js';
+import { PartNames } from '../handed-in/sections.js';
 import { type Submission, type SubmittedFile, submissionsIn } from '../handed-in/submission.js';
 import type { Assignment, Part } from './assignment.js';
+import type { Gradebook, StudentGrades } from './grade.js';
 import { type Grade, hasFault, marked } from './grade.js';
 import { gradeStudent } from './grade-student.js';
+import { onlyChains } from './sheet-assignment.js';
 
 /** What a class has handed in. */
 export interface HandedIn {
@@ -70,14 +71,8 @@ function seated(submissions: readonly Submission[], roster: Roster | undefined):
 }
 
 function unknownSheet(part: Part): Grade {
-  return {
-    part,
-    ...marked(
-      'open',
-      'submission.other-sheet',
-      'the roster does not say which sheet this student had',
-    ),
-  };
+  const message = 'the roster does not say which sheet this student had';
+  return { part, ...marked('open', 'submission.other-sheet', message) };
 }
 
 /** Sheets of the first edition had no forms for short answers, and are graded as they were. */
@@ -88,16 +83,6 @@ function wasOnPaper(
   const hasForm = (it: Grade) => it.tally?.unit === 'lines';
   const isMixed = parts.some((it) => 'demands' in it) && parts.some((it) => 'questions' in it);
   return mayBeOnPaper === true && isMixed && !students.some((it) => it.grades.some(hasForm));
-}
-
-/** The assignment without its short answers. */
-export function onlyChains(assignment: Assignment): Assignment {
-  const parts = assignment.parts.filter((it) => 'demands' in it);
-  const others = assignment.parts.filter((it) => 'questions' in it).map((it) => it.name);
-  const warning =
-    `Not graded: ${list(others)}. There are no answer forms, so short answers are taken as ` +
-    'solved on paper. With --edition 2 they count.';
-  return { ...assignment, parts, variants: [parts], warnings: others.length > 0 ? [warning] : [] };
 }
 
 /**

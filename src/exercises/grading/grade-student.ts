@@ -2,7 +2,7 @@ import type { Reading } from '../../input/reading.js';
 import { list } from '../../words/list.js';
 import { quote } from '../../words/quote.js';
 import { type Attempt, attemptsIn, isNewer, newest } from '../handed-in/attempt.js';
-import { ALL_ANSWERS, type PartNames } from '../handed-in/part-name.js';
+import { ALL_ANSWERS, type PartNames } from '../handed-in/sections.js';
 import type { NamedFile } from '../handed-in/submission.js';
 import type { Part } from './assignment.js';
 import { type Grade, hasFault, type Marking, marked } from './grade.js';

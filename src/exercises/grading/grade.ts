@@ -1,7 +1,9 @@
+import type { Code } from '../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
-import { shareOf } from '../points.js';
-import type { FeedbackHints, Part } from './assignment.js';
+import type { Student } from '../class/student.js';
+import { shareOf, sumOf } from '../points.js';
+import type { Assignment, FeedbackHints, Part } from './assignment.js';
 
 /** What came of judging one answer. */
 export interface Marking {
@@ -38,12 +40,7 @@ export interface Grade extends Marking {
 }
 
 /** An answer with one fault that has no place. */
-export function marked(
-  status: Marking['status'],
-  code: Diagnostic['code'],
-  message: string,
-  hint?: string,
-): Marking {
+export function marked(status: Marking['status'], code: Code, message: string, hint?: string) {
   return { status, faults: () => [diagnosticOf(code, undefined, message, hint)] };
 }
 
@@ -58,7 +55,7 @@ export function computedPoints({ part, status, share = 0 }: Grade): number | und
   return shareOf(part.points, status === 'right' ? 1 : part.isPartial ? share : 0);
 }
 
-export function hasFault({ faults }: Marking, ...codes: readonly Diagnostic['code'][]): boolean {
+export function hasFault({ faults }: Marking, ...codes: readonly Code[]): boolean {
   return faults('few').some((it) => codes.includes(it.code));
 }
 
@@ -73,4 +70,50 @@ export function diagnosticsFor({ faults }: Grade, hints: FeedbackHints): readonl
       ? 'there is a line that is not right'
       : 'there is a link that does not hold';
   return [...all.filter((it) => !isSecret(it)), diagnosticOf(code, undefined, message)];
+}
+
+/** All grades of one assignment, by student. */
+export interface Gradebook {
+  readonly assignment: Assignment;
+  readonly students: readonly StudentGrades[];
+  /** What the teacher must know about the class as a whole. */
+  readonly warnings: readonly string[];
+  /** The heads of the columns that a person has added to the table of grades. */
+  readonly ownColumns?: readonly string[];
+}
+
+export interface StudentGrades {
+  readonly student: Student;
+  /** One for each part, in their order, and then those of files that fit no part. */
+  readonly grades: readonly Grade[];
+  readonly variant?: number;
+  /** On the roster, but without a file. */
+  readonly isAbsent: boolean;
+  /** With files, but not on the roster. */
+  readonly isUnlisted?: boolean;
+  /** What a person has written into the table of grades. */
+  readonly override?: {
+    readonly total: number | undefined;
+    readonly comment: string | undefined;
+    readonly cells: readonly string[];
+  };
+}
+
+/** The points of an assignment that is all right. */
+export function mostPoints({ parts }: Assignment): number {
+  return sumOf(parts.map((it) => it.points));
+}
+
+/** The points of a student; undefined while a person has to look at a part. */
+export function totalOf({ grades, override }: StudentGrades): number | undefined {
+  return override?.total ?? knownSum(grades.map(pointsOf));
+}
+
+export function knownSum(points: readonly (number | undefined)[]): number | undefined {
+  return points.every((it) => it !== undefined) ? sumOf(points) : undefined;
+}
+
+/** The answers whose points are still open. */
+export function openGrades({ grades, override }: StudentGrades): readonly Grade[] {
+  return override?.total === undefined ? grades.filter((it) => pointsOf(it) === undefined) : [];
 }

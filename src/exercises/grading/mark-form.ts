@@ -1,3 +1,4 @@
+import { addToGroup } from '../../collections/groups.js';
 import { once } from '../../collections/once.js';
 import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
@@ -5,12 +6,11 @@ import type { Hints } from '../../lower-bound/chain/explain-fault.js';
 import { asMeant } from '../../words/lookalike.js';
 import { countedFrom } from '../../words/process-names.js';
 import { quote } from '../../words/quote.js';
-import { lineLabel } from '../answer-form.js';
+import { answerWords, isRight, lineLabel, type Question } from '../exercise.js';
 import { FORM_LINE, isProse, LONGEST_TEXT } from '../handed-in/sections.js';
-import { answerWords, isRight, type Question } from '../question.js';
+import { LANGUAGES } from '../texts/languages.js';
 import type { FormTask } from './assignment.js';
 import { type Marking, marked } from './grade.js';
-import { choicesIn } from './short-answer.js';
 
 /** What stands behind a label of the form. */
 interface Entry {
@@ -31,11 +31,7 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   const isMixed = once(() => hasProse(text));
   const lines = questions.map((question, i) => {
     const label = lineLabel(number, i);
-    return {
-      question,
-      label,
-      ...lineOf(question, entries.get(label) ?? [], part.first, isMixed),
-    };
+    return { question, label, ...lineOf(question, entries.get(label) ?? [], part.first, isMixed) };
   });
   const wrong = lines.filter(({ question, named }) => !named || !isRight(question, named));
   const tally = { unit: 'lines', right: lines.length - wrong.length, of: lines.length } as const;
@@ -46,14 +42,10 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   return {
     status: wrong.some((it) => !it.named) ? 'open' : wrong.length > 0 ? 'wrong' : 'right',
     faults: (hints) => wrong.map((it) => faultOf(it, part, hints)),
-    mistakes: wrong.map(
-      ({
-        label,
-        question: {
-          answers: [right = ''],
-        },
-      }) => (right in part.texts.words ? `a line needs "${right}"` : `line ${label} is not right`),
-    ),
+    mistakes: wrong.map(({ label, question }) => {
+      const [right = ''] = question.answers;
+      return right in part.texts.words ? `a line needs "${right}"` : `line ${label} is not right`;
+    }),
     tally,
     share: tally.right / tally.of,
     content: lines.some((it) => it.named?.length)
@@ -75,8 +67,7 @@ function entriesIn(text: string, number: number, reading: Reading): Map<string, 
     const at = { line: i + 1, column: meant.length - rest.trimStart().length + 1 };
     for (const note of notes) reading.note(at, note);
     const label = `${number}${letter.toLowerCase()}`;
-    if (!entries.has(label)) entries.set(label, []);
-    entries.get(label)!.push({ at, written: rest.trim().replace(/^\?\s*/, ''), comment });
+    addToGroup(entries, label, { at, written: rest.trim().replace(/^\?\s*/, ''), comment });
   }
   return entries;
 }
@@ -122,4 +113,43 @@ function faultOf(
     ? (named ? wrong : unclear)(label, quote(entry.written))
     : (named ? blank : elsewhere)(label);
   return diagnosticOf(named ? 'answer.wrong' : 'answer.unclear', entry?.at, message, hint);
+}
+
+const ALL = Object.values(LANGUAGES);
+const BETWEEN = new Set(['', ...ALL.flatMap((it) => [it.and, it.or])]);
+const WORDS = ALL.flatMap((it) => Object.entries(it.words)).flatMap(([choice, words]) =>
+  words.map((word) => ({ choice, word: word.toLowerCase() })),
+);
+
+/** No answer to one question has more characters. */
+const LONGEST = 200;
+
+/**
+ * The choices that an answer names, sorted: `p1, p2`, `P2 und p1` and `{p1; p2}` are the same.
+ * Undefined if a word is not understood. `first` is the number of the first process.
+ */
+export function choicesIn(
+  written: string,
+  { choices }: Question,
+  first = 0,
+): readonly string[] | undefined {
+  if (written.length > LONGEST) return undefined;
+  const words = written
+    .normalize()
+    .toLowerCase()
+    .replace(/\b([pm])[ _](?=\d)/g, '$1')
+    .replace(/\bno[ _]op\b/g, 'no-op')
+    .split(/[\s,;&+/(){}[\]]|\.(?!\d)/)
+    .filter((it) => !BETWEEN.has(it));
+  const named = words.map((it) => choiceOf(countedFrom(-first, it), choices));
+  return named.length > 0 && named.every((it) => it !== undefined)
+    ? [...new Set(named)].sort()
+    : undefined;
+}
+
+/** `p7` is understood where there is no such process: it is wrong. */
+function choiceOf(word: string, choices: readonly string[]): string | undefined {
+  const shape = (it: string) => it.replace(/\d+/g, '0');
+  if (choices.some((it) => shape(it) === shape(word))) return word;
+  return WORDS.find((it) => it.word === word && choices.includes(it.choice))?.choice;
 }

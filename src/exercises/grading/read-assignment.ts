@@ -1,4 +1,4 @@
-import { type Diagnostic, type Invalid, refused } from '../../input/diagnostic.js';
+import { type Invalid, invalid, refused } from '../../input/diagnostic.js';
 import { documentReader } from '../../input/document.js';
 import type { Chunks } from '../../input/input.js';
 import { LONGEST } from '../../input/lines.js';
@@ -17,10 +17,6 @@ import { parseExecution } from '../../lower-bound/chain/notation.js';
 import { en } from '../texts/en.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';
 import { assignmentSchema } from './assignment-schema.js';
-
-export type AssignmentResult =
-  | { readonly kind: 'assignment'; readonly assignment: Assignment }
-  | Invalid;
 
 interface PartData {
   readonly name: string;
@@ -43,11 +39,11 @@ interface AssignmentData {
 const readDocument = documentReader('assignment', assignmentSchema);
 
 /** Reads an assignment that a teacher wrote. Ends that no chain can have are refused. */
-export function readAssignment(chunks: Chunks): Promise<AssignmentResult> {
-  return read<AssignmentResult>(chunks, () => new WholeReader(LONGEST, parseAssignment));
+export function readAssignment(chunks: Chunks): Promise<Assignment | Invalid> {
+  return read<Assignment | Invalid>(chunks, () => new WholeReader(LONGEST, parseAssignment));
 }
 
-function parseAssignment(bytes: Uint8Array): AssignmentResult {
+function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
   const json = readDocument(bytes);
   if (json.kind === 'invalid') return json;
   const { title, hints = 'few', parts: data } = json.value as AssignmentData;
@@ -55,17 +51,16 @@ function parseAssignment(bytes: Uint8Array): AssignmentResult {
   for (const [i, it] of data.entries()) {
     const path = ['parts', i];
     if (parts.some(({ name }) => name.toLowerCase() === it.name.toLowerCase()))
-      return refused(nameTwice(json, [...path, 'name'], it.name));
+      return invalid(
+        'format.duplicate-key',
+        json.at([...path, 'name']),
+        `two parts are called ${it.name}`,
+      );
     const part = partOf(it, json, path);
     if ('kind' in part) return part;
     parts.push(part);
   }
-  return { kind: 'assignment', assignment: { title, hints, parts, texts: en } };
-}
-
-function nameTwice(json: Located, path: Path, name: string): Diagnostic {
-  const message = `two parts are called ${name}`;
-  return { code: 'format.duplicate-key', at: json.at(path), message };
+  return { title, hints, parts, texts: en };
 }
 
 function partOf(data: PartData, json: Located, path: Path): Part | Invalid {
@@ -81,12 +76,8 @@ function partOf(data: PartData, json: Located, path: Path): Part | Invalid {
   if (from && 'kind' in from) return from;
   const to = endOf(data.to, model, json, [...path, 'to']);
   if (to && 'kind' in to) return to;
-  return {
-    name,
-    points,
-    isPartial: data.partial,
-    demands: { model, claim, from, to, witnesses, links },
-  };
+  const demands = { model, claim, from, to, witnesses, links };
+  return { name, points, isPartial: data.partial, demands };
 }
 
 function endOf(
@@ -108,5 +99,5 @@ function endOf(
   if (fault.kind === 'execution')
     return refused({ code: fault.fault.code, at, ...explainExecutionFault(fault.fault, model) });
   const { message, hint } = unexpected(fault, text, at, 'write it as in "0000 p0@1-p3"');
-  return refused({ code: 'format.syntax', at, message, ...(hint && { hint }) });
+  return invalid('format.syntax', at, message, hint);
 }

@@ -1,5 +1,5 @@
-import { formCode } from '../answer-form.js';
-import { isDivisible } from '../exercise.js';
+import { list } from '../../words/list.js';
+import { formCode, isDivisible } from '../exercise.js';
 import type { Worksheet } from '../worksheet.js';
 import type { Assignment, Part } from './assignment.js';
 
@@ -22,4 +22,14 @@ function partsOf({ exercises, points, isPartial, texts, first }: Worksheet): rea
       ? { ...part, demands: chain.demands }
       : { ...part, number: i + 1, code: formCode(given, first), first, questions, texts };
   });
+}
+
+/** The assignment without its short answers. */
+export function onlyChains(assignment: Assignment): Assignment {
+  const parts = assignment.parts.filter((it) => 'demands' in it);
+  const others = assignment.parts.filter((it) => 'questions' in it).map((it) => it.name);
+  const warning =
+    `Not graded: ${list(others)}. There are no answer forms, so short answers are taken as ` +
+    'solved on paper. With --edition 2 they count.';
+  return { ...assignment, parts, variants: [parts], warnings: others.length > 0 ? [warning] : [] };
 }

@@ -1,10 +1,9 @@
+import { decodeHTML } from 'entities/lib/decode.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
 import { bytesOf, readableText } from '../../input/utf8.js';
 import { notText, savedText } from '../class/saved-text.js';
-import { htmlText, isHtml } from './html-text.js';
-import type { PartNames } from './part-name.js';
-import { sectionsOf } from './sections.js';
+import { type PartNames, sectionsOf } from './sections.js';
 import type { NamedFile } from './submission.js';
 
 /** A file, or a section of one, that may be the answer to a part. */
@@ -79,4 +78,31 @@ export function newest(attempts: readonly Attempt[]): Attempt | undefined {
   const last = attempts.reduce((a, b) => ((b.file.time ?? 0) > (a.file.time ?? 0) ? b : a));
   const isClear = attempts.every((it) => it.text.trim() === last.text.trim() || isNewer(last, it));
   return isClear ? last : undefined;
+}
+
+export function isHtml(text: string): boolean {
+  return /^\s*<(?:!doctype html|html|body|p|div|pre|span)[\s>]/i.test(text);
+}
+
+const SEPARATORS = [
+  [/^\/?(?:br|p|div|pre|li|tr|h[1-6])$/, '\n'],
+  [/^\/t[dh]$/, ' '],
+] as const;
+const UNSEEN = /^(?:style|script|title|del|s|strike)$/;
+
+/** The lines of a text from an editor in a browser, without what is hidden or struck out. */
+export function htmlText(html: string): string {
+  const pieces: string[] = [];
+  let unseen: string | undefined;
+  for (const [piece, name] of html.matchAll(
+    /<!--.*?(?:-->|$)|<([/!]?[a-z]\w*)\b[^<>]*>|<?[^<]*/gis,
+  )) {
+    const tag = name?.toLowerCase();
+    if (unseen) unseen = tag === `/${unseen}` ? undefined : unseen;
+    else if (tag === undefined) pieces.push(piece.startsWith('<!--') ? '' : decodeHTML(piece));
+    else if (UNSEEN.test(tag)) unseen = tag;
+    else pieces.push(SEPARATORS.find(([tags]) => tags.test(tag))?.[1] ?? '');
+  }
+  const lines = pieces.join('').replaceAll('\u00a0', ' ').split('\n');
+  return lines.flatMap((it) => (it.trim() === '' ? [] : `${it}\n`)).join('');
 }

@@ -1,7 +1,8 @@
+import { groupBy } from '../../collections/groups.js';
 import type { Invalid } from '../../input/diagnostic.js';
 import { visible } from '../../words/visible.js';
 import type { Student } from '../class/student.js';
-import type { PartNames } from './part-name.js';
+import type { PartNames } from './sections.js';
 
 /**
  * A submitted file, by its path in the folder or archive, with `/` between. A folder that cannot be
@@ -49,16 +50,14 @@ export function submissionsIn(
     whole,
   );
   const isOwn = all.some((it) => ownerOf(it) === '');
-  const byStudent = new Map<string, { student: Student; files: NamedFile[] }>();
-  for (const it of all) {
-    const isBeside = isOwn && it.folders.length === 0 && it.file.part === undefined;
-    const student = it.participant ?? studentOf(isBeside ? whole : ownerOf(it) || whole);
-    const key = `${student.name}/${student.participant}`;
-    const known = byStudent.get(key) ?? { student, files: [] };
-    known.files.push(it.file);
-    byStudent.set(key, known);
-  }
-  return [...byStudent.values()];
+  const authorOf = (it: Placed) => {
+    const isBeside = isOwn && isLoose(it);
+    return it.participant ?? studentOf(isBeside ? whole : ownerOf(it) || whole);
+  };
+  return [...groupBy(all, (it) => JSON.stringify(authorOf(it))).values()].map((own) => ({
+    student: authorOf(own[0]!),
+    files: own.map((it) => it.file),
+  }));
 }
 
 interface Placed {

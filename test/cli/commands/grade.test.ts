@@ -16,7 +16,7 @@ import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { parse } from 'csv-parse/sync';
 import { zipSync } from 'fflate';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { gradebookCsv } from '../../../src/exercises/gradebook/gradebook-csv.js';
+import { gradebookCsv } from '../../../src/exercises/gradebook/grade-table.js';
 import { gradingAnswer } from '../../../src/exercises/gradebook/grading-answer.js';
 import { gradeClass } from '../../../src/exercises/grading/grade-class.js';
 import type { SubmittedFile } from '../../../src/exercises/handed-in/submission.js';

@@ -1,8 +1,7 @@
 import type { Roster } from '../../../exercises/class/roster.js';
 import type { Assignment } from '../../../exercises/grading/assignment.js';
-import { onlyChains } from '../../../exercises/grading/grade-class.js';
 import { readAssignment } from '../../../exercises/grading/read-assignment.js';
-import { sheetAssignment } from '../../../exercises/grading/sheet-assignment.js';
+import { onlyChains, sheetAssignment } from '../../../exercises/grading/sheet-assignment.js';
 import { LANGUAGES } from '../../../exercises/texts/languages.js';
 import { isAbout, USUAL } from '../../../exercises/worksheet.js';
 import type { Context } from '../../context.js';
@@ -29,7 +28,7 @@ export async function assignmentFor(
       'the parts of an assignment have the fields "points" and "partial"',
     );
   const { name, input } = await openFor(context, sheet, 'grade');
-  const { assignment } = unlessInvalid(await readAssignment(input), name);
+  const assignment = unlessInvalid(await readAssignment(input), name);
   const { title = assignment.title, language = 'en' } = options;
   return { ...assignment, title, texts: LANGUAGES[language] };
 }

@@ -1,6 +1,28 @@
-import { readableText } from '../../../input/utf8.js';
+import { zipSync } from 'fflate';
+import { fileNames } from '../../../exercises/class/student.js';
+import { feedbackMarkdown, feedbackPage } from '../../../exercises/gradebook/feedback.js';
+import type { Gradebook } from '../../../exercises/grading/grade.js';
+import { bytesOf, readableText } from '../../../input/utf8.js';
 import { shellWord } from '../../../words/shell-word.js';
 import { exists, type Files, reasonOf, unreadable } from '../../files.js';
+import { pathsIn } from './student-files.js';
+
+/** Writes a file for each student: Markdown into a folder, or pages into an archive for Moodle. */
+export async function writeFeedback(
+  files: Files,
+  target: string,
+  { assignment, students }: Gradebook,
+): Promise<void> {
+  const all = students.map((it) => it.student);
+  if (/\.zip$/i.test(target)) {
+    const page = (i: number) => bytesOf(feedbackPage(assignment, students[i]!));
+    const pages = fileNames(all, 'feedback', 'html').map((name, i) => [name, page(i)]);
+    return files.write(target, (sink) => sink.write(zipSync(Object.fromEntries(pages))));
+  }
+  const paths = await pathsIn(files, target, fileNames(all, 'feedback', 'md'));
+  for (const [i, path] of paths.entries())
+    await files.write(path, (sink) => sink.write(feedbackMarkdown(assignment, students[i]!)));
+}
 
 /**
  * Copies the table of grades at `path` if `next`, which will replace it, lacks one of its rows: a

@@ -1,11 +1,90 @@
 import type { Invalid } from '../../input/diagnostic.js';
+import { csvRow } from '../../words/csv.js';
 import { quote } from '../../words/quote.js';
-import { cellOf, rowFault, type SavedRow, type SavedTable } from '../class/table.js';
+import { visibleLines } from '../../words/visible.js';
+import type { Student } from '../class/student.js';
+import { cellOf, rowFault, type SavedRow, type SavedTable, spreadsheet } from '../class/table.js';
 import type { Assignment } from '../grading/assignment.js';
-import { htmlText } from '../handed-in/html-text.js';
+import {
+  computedPoints,
+  type Gradebook,
+  knownSum,
+  mostPoints,
+  pointsOf,
+  type StudentGrades,
+  totalOf,
+} from '../grading/grade.js';
+import { htmlText } from '../handed-in/attempt.js';
 import { pointsIn } from '../points.js';
-import { type Gradebook, knownSum, mostPoints, type StudentGrades } from './gradebook.js';
-import { COMPUTED, commentMark, computedCell, HEADS, identifierOf } from './gradebook-csv.js';
+import { checkDigits } from '../salted-seed.js';
+import { linesHtml, remarks } from './feedback.js';
+
+/** The first columns are those of a grading worksheet of Moodle in English. */
+const HEADS = {
+  identifier: 'Identifier',
+  name: 'Full name',
+  total: 'Grade',
+  most: 'Maximum Grade',
+  time: 'Last modified (grade)',
+  comment: 'Feedback comments',
+} as const;
+
+/** The column that tells what a person has changed from what was computed. */
+const COMPUTED = 'Computed (do not edit)';
+
+/** The gradebook for programs and for Moodle, where a comment is HTML. A student per row. */
+export function gradebookCsv(book: Gradebook): string {
+  return rowsOf(book, book.ownColumns !== undefined, linesHtml)
+    .map(csvRow)
+    .join('');
+}
+
+/** The same for a person with a spreadsheet. */
+export function gradebookSpreadsheet(book: Gradebook): string {
+  const rows = rowsOf(book, true, (it) => it);
+  return spreadsheet(rows, book.assignment.texts.decimalSign);
+}
+
+function rowsOf(
+  { assignment, students, ownColumns = [] }: Gradebook,
+  isTracked: boolean,
+  forMoodle: (comment: string) => string,
+) {
+  const parts = assignment.parts.map((it) => it.name);
+  const head = [...Object.values(HEADS), ...parts, ...(isTracked ? [COMPUTED] : []), ...ownColumns];
+  const rows = students.map((it) => {
+    const comment = it.override?.comment ?? remarks(assignment, it);
+    return [
+      identifierOf(it.student),
+      it.student.name,
+      totalOf(it) ?? '',
+      mostPoints(assignment),
+      '',
+      it.student.participant ? forMoodle(comment) : comment,
+      ...parts.map((_, i) => pointsOf(it.grades[i]!) ?? ''),
+      ...(isTracked ? [computedCell(assignment, it)] : []),
+      ...ownColumns.map((_, i) => it.override?.cells[i] ?? ''),
+    ];
+  });
+  return [head, ...rows];
+}
+
+function identifierOf({ participant, number, logins }: Student): string {
+  return participant ? `Participant ${participant}` : (number ?? logins?.[0] ?? '');
+}
+
+/** The sum, the computed points of each part, and the comment: `sum 3: 1 2 #12345678`. */
+function computedCell(assignment: Assignment, own: StudentGrades): string {
+  const parts = assignment.parts.map((_, i) => computedPoints(own.grades[i]!) ?? '?');
+  const sum = knownSum(own.grades.map(pointsOf)) ?? '?';
+  return `sum ${sum}: ${parts.join(' ')} ${commentMark(remarks(assignment, own))}`;
+}
+
+/** Spreadsheets change blanks and line breaks, and lose signs that their encoding lacks. */
+function commentMark(comment: string): string {
+  const text = visibleLines(comment).normalize();
+  return `#${checkDigits(text.replace(/[^!->@-~]/g, ''), 8)}`;
+}
 
 /** The cell of a row below a head; undefined if there is no such column. */
 type Cells = (head: string) => string | undefined;
