@@ -20,7 +20,7 @@ export interface CheckProgress {
 const WHOLE = 1_000_000n;
 
 /** Of a longer chain, this many samples of this many links are checked. */
-const [SAMPLES, SAMPLE_LENGTH] = [200n, 50];
+const [SAMPLES, SAMPLE_LENGTH] = [200n, 50n];
 
 /** The progress is told after this many links. */
 const BATCH = 2000;
@@ -32,30 +32,18 @@ export function* checkChain(chain: Chain): Generator<CheckProgress> {
   const state = { of: String(links), isWhole: false, isDone: false, fault: undefined };
   let checked = 0;
   for (let i = 0n; i < SAMPLES; i++) {
-    const from = ((links - BigInt(SAMPLE_LENGTH)) * i) / (SAMPLES - 1n);
-    const sample = checkSample(chain, from);
+    const from = ((links - SAMPLE_LENGTH) * i) / (SAMPLES - 1n);
+    const sample = [...checkSteps(chain.model, stepsFrom(chain, from), SAMPLE_LENGTH)].at(-1)!;
     checked += sample.checked;
-    if (!sample.holds) {
-      const fault = String(from + BigInt(sample.checked) + 1n);
+    if (sample.fault !== undefined) {
+      const fault = String(from + BigInt(sample.fault));
       return yield { ...state, checked, isDone: true, fault };
     }
     yield { ...state, checked, isDone: i === SAMPLES - 1n };
   }
 }
 
-function checkSample(
-  chain: Chain,
-  from: bigint,
-): { readonly checked: number; readonly holds: boolean } {
-  const checker = new Checker(chain.model);
-  for (const step of stepsFrom(chain, from)) {
-    if (!push(checker, step)) return { checked: checker.count - 1, holds: false };
-    if (checker.count > SAMPLE_LENGTH) break;
-  }
-  return { checked: checker.count - 1, holds: true };
-}
-
-/** Lets the kernel check executions in a row. The witness of the first one does not matter. */
+/** Lets the kernel check this many links. The witness of the first execution does not matter. */
 export function* checkSteps(
   model: Model,
   steps: Iterable<Step>,
@@ -66,14 +54,11 @@ export function* checkSteps(
     const checked = Math.max(0, checker.count - 1);
     return { checked, of: String(links), isWhole: true, isDone, fault };
   };
-  for (const step of steps) {
-    if (!push(checker, step)) return yield progress(true, String(checker.count));
+  for (const { execution, witness } of steps) {
+    const rejection = checker.push(execution, checker.count === 0 ? undefined : witness);
+    if (rejection !== undefined) return yield progress(true, String(checker.count));
+    if (checker.count > links) break;
     if (checker.count % BATCH === 0) yield progress(false);
   }
   yield progress(true);
-}
-
-/** Whether the next execution is accepted; the first one has no link that a witness could hold. */
-function push(checker: Checker, { execution, witness }: Step): boolean {
-  return checker.push(execution, checker.count === 0 ? undefined : witness) === undefined;
 }

@@ -1,14 +1,11 @@
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { type Chain, type Step, Walk } from '../lower-bound/chain/chain.js';
-import {
-  type Change,
-  children,
-  type Derivation,
-  effect,
-  length,
-} from '../lower-bound/chain/derivation.js';
+import { type Change, children, effect, length } from '../lower-bound/chain/derivation.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
+import { type Comparison, compare } from '../lower-bound/link/comparison.js';
+import { type LinkReason, linkReason } from '../lower-bound/link/link-reason.js';
+import { ChainPart } from './chain-part.js';
 import type { Milestone, PositionRange } from './position.js';
 
 /** A chain, or a part of one, of which any execution can be looked up by its number. */
@@ -17,7 +14,7 @@ export interface IndexedChain extends PositionRange {
   /** Where α^0, α^1 … stand. */
   readonly milestones: readonly Milestone[];
   /** The lemmas of the chain; undefined for a chain that the user wrote. */
-  readonly derivation: Derivation | undefined;
+  readonly lemmas: ChainPart | undefined;
   /** @throws RangeError if there is no execution of this number */
   readonly at: (index: bigint) => NumberedStep;
 }
@@ -40,9 +37,8 @@ export function indexChain(chain: Chain): IndexedChain {
     known.set(index, step);
     return step;
   };
-  const { model, derivation } = chain;
-  const milestones = milestonesOf(chain);
-  return { model, first: 0n, last: length(derivation), milestones, derivation, at };
+  const [lemmas, milestones] = [new ChainPart(chain.derivation), milestonesOf(chain)];
+  return { model: chain.model, first: 0n, last: lemmas.length, milestones, lemmas, at };
 }
 
 /** Indexes a list of executions; the first one has the number `first`. */
@@ -57,7 +53,7 @@ export function indexSteps(model: Model, first: bigint, steps: readonly Step[]):
     return step;
   };
   const last = first + BigInt(steps.length - 1);
-  return { model, first, last, milestones, derivation: undefined, at };
+  return { model, first, last, milestones, lemmas: undefined, at };
 }
 
 /** α^i, if no process fails and exactly p0 … p(i−1) propose 1. */
@@ -89,4 +85,38 @@ function changed(execution: Execution, change: Change): Execution {
   if (change.kind === 'omissions') return { ...execution, omissions: change.to };
   const others = execution.crashes.filter(({ process }) => process !== change.process);
   return { ...execution, crashes: change.to === undefined ? others : [...others, change.to] };
+}
+
+/** The two executions of a link, and what the kernel says of them. */
+export interface ComparedLink {
+  readonly before: NumberedStep;
+  readonly after: NumberedStep;
+  readonly comparison: Comparison;
+  readonly reason: LinkReason;
+}
+
+/**
+ * The links of a chain, each compared when it is asked for. Link i leads to execution i. A chain of
+ * one execution has no link; its only execution is compared with itself.
+ */
+export class ComparedLinks {
+  #latest: ComparedLink | undefined;
+
+  readonly range: PositionRange;
+
+  constructor(readonly chain: IndexedChain) {
+    const { first, last } = chain;
+    this.range = { first: last === first ? first : first + 1n, last };
+  }
+
+  /** The latest answer is kept: a step that changes only the tab asks for the same link again. */
+  at(link: bigint): ComparedLink {
+    if (this.#latest?.after.index === link) return this.#latest;
+    const { first, model } = this.chain;
+    const before = this.chain.at(link > first ? link - 1n : link);
+    const after = link === before.index ? before : this.chain.at(link);
+    const comparison = compare(model, before.execution, after.execution);
+    this.#latest = { before, after, comparison, reason: linkReason(comparison) };
+    return this.#latest;
+  }
 }

@@ -1,11 +1,5 @@
-import {
-  type Derivation,
-  length,
-  linksOf,
-  type Parts,
-  partsOf,
-  title,
-} from '../lower-bound/chain/derivation.js';
+import { type Derivation, title } from '../lower-bound/chain/derivation.js';
+import type { ChainPart } from './chain-part.js';
 
 /** What the reader has done to the tree. A part has the same key as its line. */
 export interface TreeState {
@@ -55,163 +49,68 @@ const [TOP, BOTTOM] = [5, 5];
 /** The key with which the reader asks for all levels of a deep path. */
 const LEVELS = 'levels';
 
-/** The divisions of this many lemmas are kept. */
-const REMEMBERED = 5000;
-
 /**
  * The lemmas of a chain as a list of lines. It is open along the path to the current link, and
  * wherever the reader has opened it.
  */
-export class LemmaTree {
-  readonly #divisions = new Map<string, Division>();
-  readonly #root: Node;
-
-  constructor(derivation: Derivation) {
-    this.#root = { key: '', derivation, first: 1n, level: 1, position: 1, siblings: 1 };
-  }
-
-  lines(link: bigint, state: TreeState): readonly TreeLine[] {
-    const path = this.#pathTo(link);
-    const isDeep = path.length > TOP + BOTTOM + 2 && !state.full.has(LEVELS);
-    const gap = isDeep ? gapIn(path) : undefined;
-    const lines: TreeLine[] = [];
-    this.#add(lines, { link, state, gap }, this.#root);
-    return lines;
-  }
-
-  /** The lemmas that contain the link, from the root on, and the link. */
-  #pathTo(link: bigint): readonly Node[] {
-    const path = [this.#root];
-    for (let node = this.#root; node.derivation.kind !== 'link'; path.push(node)) {
-      const division = this.#divide(node);
-      node = partOf(node, division, indexOf(link, division));
+export function treeLines(root: ChainPart, link: bigint, state: TreeState): readonly TreeLine[] {
+  const path = root.pathTo(link);
+  const isDeep = path.length > TOP + BOTTOM + 2 && !state.full.has(LEVELS);
+  const linesOf = (part: ChainPart): readonly TreeLine[] => {
+    const line = lineOf(part, path.includes(part), state);
+    const { key, level } = line;
+    if (isDeep && part === path[TOP]) {
+      const count = path.length - TOP - BOTTOM;
+      return [
+        { kind: 'levels', key: LEVELS, level, position: 1, count },
+        ...linesOf(path.at(-BOTTOM)!),
+      ];
     }
-    return path;
-  }
-
-  #divide({ key, derivation, first }: Node): Division {
-    const known = this.#divisions.get(key);
-    if (known !== undefined) return known;
-    const parts = partsOf(derivation);
-    let next = first;
-    const firsts = Array.from({ length: parts.length }, (_, i) => {
-      const start = next;
-      next += linksOf(parts, i);
-      return start;
-    });
-    if (this.#divisions.size > REMEMBERED) this.#divisions.clear();
-    const division = { parts, firsts };
-    this.#divisions.set(key, division);
-    return division;
-  }
-
-  #add(lines: TreeLine[], query: Query, node: Node): void {
-    const { key, derivation, first, level } = node;
-    const { link, state, gap } = query;
-    if (key === gap?.key) {
-      lines.push({ kind: 'levels', key: LEVELS, level, position: 1, count: gap.count });
-      this.#add(lines, query, gap.below);
-      return;
-    }
-    const isWithin = link >= first && link < first + length(derivation);
-    const isOpen = !state.closed.has(key) && (state.opened.has(key) || isWithin);
-    const isExpanded = derivation.kind !== 'link' && isOpen;
-    lines.push(lineOf(node, isWithin, isExpanded));
-    if (isExpanded) this.#addParts(lines, query, node);
-  }
-
-  #addParts(lines: TreeLine[], query: Query, node: Node): void {
-    const { key, level } = node;
-    const division = this.#divide(node);
+    const lines: TreeLine[] = [line];
     let next = 0;
-    for (const index of listedParts(division, query, key)) {
-      if (index > next) {
-        const count = index - next;
-        lines.push({ kind: 'more', key, level: level + 1, position: next + 1, count });
-      }
-      this.#add(lines, query, partOf(node, division, index));
+    for (const index of line.expanded ? listedParts(part, link, state.full.has(key)) : []) {
+      if (index > next)
+        lines.push({
+          kind: 'more',
+          key,
+          level: level + 1,
+          position: next + 1,
+          count: index - next,
+        });
+      lines.push(...linesOf(part.part(index)));
       next = index + 1;
     }
-  }
-}
-
-/** What the lines depend on. */
-interface Query {
-  readonly link: bigint;
-  readonly state: TreeState;
-  readonly gap: Gap | undefined;
-}
-
-/** The levels of a deep path that are left out, from the lemma `key` on until `below`. */
-interface Gap {
-  readonly key: string;
-  readonly count: number;
-  readonly below: Node;
-}
-
-function gapIn(path: readonly Node[]): Gap {
-  const count = path.length - TOP - BOTTOM;
-  return { key: path[TOP]!.key, count, below: path.at(-BOTTOM)! };
-}
-
-interface Node {
-  readonly key: string;
-  readonly derivation: Derivation;
-  readonly first: bigint;
-  readonly level: number;
-  readonly position: number;
-  readonly siblings: number;
-}
-
-/**
- * Where the parts of a lemma begin. On the way to one link of a hundred processes there are
- * thousands of parts, so that only those are made that are listed.
- */
-interface Division {
-  readonly parts: Parts;
-  /** The number of the first link of each part. */
-  readonly firsts: readonly bigint[];
-}
-
-function partOf({ key, level }: Node, { parts, firsts }: Division, index: number): Node {
-  return {
-    key: key === '' ? String(index) : `${key}.${index}`,
-    derivation: parts.at(index)!,
-    first: firsts[index]!,
-    level: level + 1,
-    position: index + 1,
-    siblings: parts.length,
+    return lines;
   };
-}
-
-/** Which part contains a link, or is the nearest one. */
-function indexOf(link: bigint, { firsts }: Division): number {
-  return Math.max(
-    0,
-    firsts.findLastIndex((first) => first <= link),
-  );
+  return linesOf(root);
 }
 
 /** Of many parts: the first two, the last one, and those around the current link. */
-function listedParts(division: Division, { link, state }: Query, key: string): readonly number[] {
-  const current = indexOf(link, division);
-  const indices = [...division.firsts.keys()];
-  if (indices.length <= FEW || state.full.has(key)) return indices;
+function listedParts(lemma: ChainPart, link: bigint, isFull: boolean): readonly number[] {
+  const current = lemma.indexOf(link);
+  const indices = [...lemma.firsts.keys()];
+  if (indices.length <= FEW || isFull) return indices;
   return indices.filter(
     (index) => index < 2 || index === indices.length - 1 || Math.abs(index - current) <= 1,
   );
 }
 
-function lineOf(node: Node, isWithin: boolean, isExpanded: boolean): LemmaLine {
-  const { derivation, ...place } = node;
-  const isLink = derivation.kind === 'link';
+function lineOf(part: ChainPart, isWithin: boolean, { opened, closed }: TreeState): LemmaLine {
+  const indices: number[] = [];
+  for (let it = part; it.parent; it = it.parent) indices.unshift(it.index);
+  const key = indices.join('.');
+  const isLink = part.derivation.kind === 'link';
   return {
     kind: 'part',
-    ...place,
-    title: outlineTitle(derivation),
-    length: length(derivation),
-    expanded: isLink ? undefined : isExpanded,
+    key,
+    level: indices.length + 1,
+    title: outlineTitle(part.derivation),
+    first: part.first,
+    length: part.length,
+    expanded: isLink ? undefined : !closed.has(key) && (opened.has(key) || isWithin),
     current: isWithin ? (isLink ? 'here' : 'within') : undefined,
+    position: part.index + 1,
+    siblings: part.parent?.firsts.length ?? 1,
   };
 }
 

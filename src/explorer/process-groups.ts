@@ -1,3 +1,4 @@
+import { groupBy } from '../collections/groups.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
 import { faultyWords } from '../lower-bound/chain/explain-standing.js';
 import type { Comparison } from '../lower-bound/link/comparison.js';
@@ -9,14 +10,13 @@ export interface ProcessGroup {
   readonly words: string;
 }
 
-/**
- * All processes by their role in a link. Those that see a difference are grouped by what `explain`
- * says, and the faulty ones by what they do wrong.
- */
-export function processGroups(
-  { standings, first, second }: Comparison,
-  explain: (process: number) => string = () => 'correct in both, but sees a difference',
-): readonly ProcessGroup[] {
+/** All processes by their role in a link. The faulty ones are grouped by what they do wrong. */
+export function processGroups({
+  standings,
+  witnesses,
+  first,
+  second,
+}: Comparison): readonly ProcessGroup[] {
   const those = (isMeant: (it: ProcessComparison) => boolean): readonly number[] =>
     standings.filter(isMeant).map((it) => it.process);
   const differing = those((it) => it.faulty === undefined && !it.witness);
@@ -24,12 +24,8 @@ export function processGroups(
     those((it) => it.faulty === side),
   );
   return [
-    ...grouped(
-      'witness',
-      those((it) => it.witness),
-      () => 'correct in both, and sees the same',
-    ),
-    ...grouped('differs', differing, explain),
+    ...grouped('witness', witnesses, () => 'correct in both, and sees the same'),
+    ...grouped('differs', differing, () => 'correct in both, but sees a difference'),
     ...grouped('faulty', faulty, (p) => faultyWords(p, first.execution, second.execution)),
   ];
 }
@@ -39,12 +35,7 @@ function grouped(
   processes: readonly number[],
   wordsOf: (process: number) => string,
 ): readonly ProcessGroup[] {
-  const groups = new Map<string, number[]>();
-  for (const process of processes) {
-    const words = wordsOf(process);
-    groups.set(words, [...(groups.get(words) ?? []), process]);
-  }
-  return [...groups].map(([words, members]) => ({
+  return [...groupBy(processes, wordsOf)].map(([words, members]) => ({
     role,
     processes: members,
     words: members.length === 1 ? words : ofSeveral(words),

@@ -1,10 +1,5 @@
-import {
-  type Derivation,
-  linksOf,
-  type Parts,
-  partsOf,
-  title,
-} from '../lower-bound/chain/derivation.js';
+import { type Derivation, title } from '../lower-bound/chain/derivation.js';
+import type { ChainPart } from './chain-part.js';
 import { positionWords } from './position.js';
 
 /**
@@ -12,12 +7,12 @@ import { positionWords } from './position.js';
  * link that it will notice, and speaks again afterwards. Undefined for other links. `noun` is what
  * the sentence calls a link.
  */
-export function purposeOf(derivation: Derivation, link: bigint, noun: string): string | undefined {
-  const path = pathTo(derivation, link);
-  const own = path.length === 0 ? undefined : messageOf(path.at(-1)!.part);
+export function purposeOf(root: ChainPart, link: bigint, noun: string): string | undefined {
+  const path = root.pathTo(link);
+  const own = messageOf(path.at(-1)!.derivation);
   if (own === undefined) return undefined;
-  for (const level of path.toReversed()) {
-    const noticed = noticedIn(level, own);
+  for (const lemma of path.toReversed()) {
+    const noticed = noticedIn(lemma, own);
     if (noticed.length === 0) continue;
     const goal = own.isLost
       ? noticed.find(({ at }) => at > link)
@@ -33,30 +28,11 @@ export function purposeOf(derivation: Derivation, link: bigint, noun: string): s
 }
 
 /** The recursion around a link, from the outside in: `silence p0`, `silence p3`. */
-export function recursionAt(derivation: Derivation, link: bigint): readonly string[] {
-  const names = pathTo(derivation, link).flatMap(
-    ({ part }) => /^(?:silence|restore) p\d+(?= from)/.exec(title(part)) ?? [],
-  );
+export function recursionAt(root: ChainPart, link: bigint): readonly string[] {
+  const names = root
+    .pathTo(link)
+    .flatMap((it) => /^(?:silence|restore) p\d+(?= from)/.exec(title(it.derivation)) ?? []);
   return names.filter((name, i) => name !== names[i - 1]);
-}
-
-/** The parts of a lemma, the number of its first link, and the part in which the path goes on. */
-interface Level {
-  readonly parts: Parts;
-  readonly first: bigint;
-  readonly part: Derivation;
-}
-
-function pathTo(derivation: Derivation, link: bigint): readonly Level[] {
-  const path: Level[] = [];
-  for (let [part, next] = [derivation, 1n]; part.kind !== 'link'; ) {
-    const [parts, first] = [partsOf(part), next];
-    let i = 0;
-    while (next + linksOf(parts, i) <= link) next += linksOf(parts, i++);
-    part = parts.at(i)!;
-    path.push({ parts, first, part });
-  }
-  return path;
 }
 
 interface ChangedMessage {
@@ -78,13 +54,11 @@ function messageOf(part: Derivation): ChangedMessage | undefined {
 }
 
 /** The links among the parts of a lemma that the sender of a message notices before it sends. */
-function noticedIn({ parts, first }: Level, own: ChangedMessage): { at: bigint; event: string }[] {
-  const found = [];
-  for (let [i, at] = [0, first]; i < parts.length; at += linksOf(parts, i++)) {
-    const event = linksOf(parts, i) === 1n ? eventOf(parts.at(i)!, own) : undefined;
-    if (event !== undefined) found.push({ at, event });
-  }
-  return found;
+function noticedIn(lemma: ChainPart, own: ChangedMessage): { at: bigint; event: string }[] {
+  return lemma.links().flatMap(({ derivation, first }) => {
+    const event = eventOf(derivation, own);
+    return event === undefined ? [] : [{ at: first, event }];
+  });
 }
 
 function eventOf(part: Derivation, { from, round }: ChangedMessage): string | undefined {

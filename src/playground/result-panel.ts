@@ -1,4 +1,5 @@
 import { properties } from '../draw/svg-style.js';
+import { button } from '../explorer/browser/controls.js';
 import { fill, h, set } from '../explorer/browser/dom.js';
 import type { ProgramOutput } from './program.js';
 
@@ -95,4 +96,24 @@ function withColoursOfPage(svg: string): string {
       style.replace(/@media \(prefers-color-scheme:dark\)\{.*(?=<\/style>)/s, ''),
     ),
   );
+}
+
+/** Shows a page of the explorer in front of this one. It can be saved as a file of its own. */
+export class ExplorerDialog {
+  readonly #frame = h('iframe', { title: 'Explorer' });
+  readonly #save = h('a', { download: 'sameview.html' }, 'Save this page');
+  readonly #close = button('Close', 'Close (Escape)', () => this.element.close());
+  readonly element: HTMLDialogElement = h(
+    'dialog',
+    { 'aria-label': 'Explorer' },
+    h('div', {}, this.#save, this.#close),
+    this.#frame,
+  );
+
+  show(html: string): void {
+    const address = URL.createObjectURL(new Blob([html], { type: 'text/html' }));
+    this.#frame.src = address;
+    this.#save.href = address;
+    this.element.showModal();
+  }
 }

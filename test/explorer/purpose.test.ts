@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { ChainPart } from '../../src/explorer/chain-part.js';
 import { newsOf } from '../../src/explorer/lesson/step-words.js';
 import { purposeOf, recursionAt } from '../../src/explorer/purpose.js';
 import { at } from '../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { compare } from '../../src/lower-bound/link/comparison.js';
 
-const { derivation } = textbook({ n: 4, f: 2, rounds: 2 });
+const lemmas = new ChainPart(textbook({ n: 4, f: 2, rounds: 2 }).derivation);
 
 test.each([
   [4n, 'p3 is falling silent: in link 6 it will miss p0, and must not tell everybody.'],
@@ -13,7 +14,7 @@ test.each([
   [7n, 'p3 may speak again: the change of link 6 is done.'],
   [19n, undefined],
 ])('the purpose of link %d is: %s', (link, words) => {
-  expect(purposeOf(derivation, link, 'link')).toBe(words);
+  expect(purposeOf(lemmas, link, 'link')).toBe(words);
 });
 
 test('with three rounds, what a purpose announces happens in the link that it names', () => {
@@ -21,7 +22,7 @@ test('with three rounds, what a purpose announces happens in the link that it na
   const events = { miss: 'misses', hear: 'now hears', propose: 'now proposes' };
   const announced = Array.from({ length: 361 }, (_, i) =>
     /^(p\d) .* link (\d+) it will (\w+) (\w+)/.exec(
-      purposeOf(chain.derivation, BigInt(i + 1), 'link') ?? '',
+      purposeOf(new ChainPart(chain.derivation), BigInt(i + 1), 'link') ?? '',
     ),
   ).filter((it) => it !== null);
   expect(announced).toHaveLength(180);
@@ -34,7 +35,7 @@ test('with three rounds, what a purpose announces happens in the link that it na
 });
 
 test('the recursion names each process once, from the outside in', () => {
-  expect(recursionAt(derivation, 1n)).toEqual(['silence p0']);
-  expect(recursionAt(derivation, 4n)).toEqual(['silence p0', 'silence p3']);
-  expect(recursionAt(derivation, 7n)).toEqual(['silence p0', 'restore p3']);
+  expect(recursionAt(lemmas, 1n)).toEqual(['silence p0']);
+  expect(recursionAt(lemmas, 4n)).toEqual(['silence p0', 'silence p3']);
+  expect(recursionAt(lemmas, 7n)).toEqual(['silence p0', 'restore p3']);
 });

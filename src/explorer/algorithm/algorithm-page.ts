@@ -6,16 +6,15 @@ import { compare } from '../../lower-bound/link/comparison.js';
 import { runCommand } from '../../present/refute/again.js';
 import { count, groupedCount } from '../../words/count.js';
 import { BoardView } from '../browser/board-view.js';
-import { button } from '../browser/button.js';
-import { fill, h, set } from '../browser/dom.js';
+import { button, textButton } from '../browser/controls.js';
+import { each, fill, h, set } from '../browser/dom.js';
+import { arrowKeys, listenTo } from '../browser/keys.js';
 import { withMessageToggled, withNextInput } from './edits.js';
+import type { AlgorithmSubject } from './place.js';
 import { inModel, type RunPlace, readRun } from './place.js';
 import type { ShownRun } from './questions.js';
 import { RoundTable } from './round-table.js';
 import { AlgorithmRunner } from './runner.js';
-import type { AlgorithmSubject } from './subject.js';
-
-const KEYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 /** An algorithm in one execution, which the reader steps through and changes. */
 export class AlgorithmPage {
@@ -29,11 +28,7 @@ export class AlgorithmPage {
   readonly #notice = h('p', { class: 'notice', role: 'status' });
   readonly #round = h('h2', { 'aria-live': 'polite' });
   readonly #command = h('code');
-  readonly #stop = h(
-    'button',
-    { type: 'button', hidden: true, onclick: () => this.tell('Stopped.') },
-    'Stop',
-  );
+  readonly #stop = textButton('Stop', () => this.tell('Stopped.'), { hidden: true });
   readonly #notation: HTMLInputElement = h('input', {
     spellcheck: 'false',
     onchange: () => this.#edit(readRun(this.#notation.value, this.subject.model)),
@@ -66,16 +61,11 @@ export class AlgorithmPage {
       h('nav', {}, tools),
     );
     this.element = h('div', { class: 'algorithm' }, header, this.#main());
-    document.addEventListener('keydown', (event) => {
-      const isTaken =
-        event.defaultPrevented || event.altKey || event.metaKey || event.target === this.#notation;
-      if (!isTaken && this.element.isConnected && event.key in KEYS) this.#step(KEYS[event.key]!);
-    });
+    const keys = arrowKeys((by) => this.#step(by));
+    listenTo(this.element, keys);
   }
 
   #main(): HTMLElement {
-    const search = (words: string, question: 'fromHere' | 'anywhere') =>
-      h('button', { type: 'button', onclick: () => this.#search(question) }, words);
     const scrolling = (name: string, content: HTMLElement) =>
       h('section', { 'aria-label': name, tabindex: 0 }, content);
     const board = [
@@ -89,8 +79,8 @@ export class AlgorithmPage {
       button('←', 'Previous round (←)', () => this.#step(-1)),
       this.#round,
       button('→', 'Next round (→)', () => this.#step(1)),
-      search('Find a failure from here', 'fromHere'),
-      search('Search all executions', 'anywhere'),
+      textButton('Find a failure from here', () => this.#search('fromHere')),
+      textButton('Search all executions', () => this.#search('anywhere')),
       this.#stop,
       this.#notice,
     );
@@ -131,16 +121,12 @@ export class AlgorithmPage {
 
   #failed(error: string): ShownRun {
     const { execution, coin } = this.place;
-    const [sentences, decisions] = [
-      [`The algorithm cannot run here: ${error}`],
-      execution.inputs.map(() => '?'),
-    ];
     return {
       name: this.subject.reference,
       coin,
       holds: false,
-      sentences,
-      decisions,
+      sentences: [`The algorithm cannot run here: ${error}`],
+      decisions: execution.inputs.map(() => '?'),
       trace: [],
       sent: [],
     };
@@ -150,10 +136,7 @@ export class AlgorithmPage {
     const { reference, model, demands } = this.subject;
     document.title = this.#title.textContent = coin === undefined ? name : `${name}, coin ${coin}`;
     set(this.#verdict, 'data-holds', holds);
-    fill(
-      this.#verdict,
-      sentences.map((it) => h('p', {}, it)),
-    );
+    fill(this.#verdict, each('p', sentences));
     this.#command.textContent = runCommand(reference, { ...demands, ...this.place, model, coin });
   }
 

@@ -1,11 +1,12 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { AddressBar } from '../browser/address-bar.js';
+import { textButton, themeButton } from '../browser/controls.js';
 import { h } from '../browser/dom.js';
 import { save } from '../browser/download.js';
-import { themeButton } from '../browser/theme.js';
+import { embeddedText } from '../browser/embedded.js';
 import { AlgorithmPage } from './algorithm-page.js';
+import type { AlgorithmSubject } from './place.js';
 import { hashOf, placeAt, readRun } from './place.js';
-import type { AlgorithmSubject } from './subject.js';
 
 /*
  * The script of an algorithm's page. If the proof refutes the algorithm, the file also has the page
@@ -17,8 +18,8 @@ declare const ASSETS: { readonly worker: string; readonly style: string };
 
 const TIPPING_POINT = '#tour=tipping-point';
 
-const subject: AlgorithmSubject = JSON.parse(document.getElementById('front')!.textContent!);
-const chainScript = document.getElementById('behind')?.textContent;
+const subject: AlgorithmSubject = JSON.parse(embeddedText('front'));
+const chainScript = embeddedText('behind');
 const untouched = document.documentElement.cloneNode(true) as HTMLElement;
 const start = {
   execution: readRun(subject.start, subject.model) as Execution,
@@ -28,7 +29,7 @@ const start = {
 let addressBar = new AddressBar();
 const tools = [
   ...(chainScript ? [h('a', { href: TIPPING_POINT, onclick: toChain }, 'Why it must fail')] : []),
-  h('button', { type: 'button', onclick: saveCopy }, 'Save this run'),
+  textButton('Save this run', saveCopy),
   themeButton(),
 ];
 const page = new AlgorithmPage(subject, ASSETS.worker, start, tools, (place, isEdit) =>
@@ -39,7 +40,7 @@ let showsChain = false;
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(ASSETS.style);
 document.adoptedStyleSheets = [sheet];
-// `onChange` would take the links of the chain's page away from its own address bar.
+// `AddressBar.follow` would take the links of the chain's page away from its own address bar.
 window.addEventListener('hashchange', () => {
   addressBar = new AddressBar();
   follow();

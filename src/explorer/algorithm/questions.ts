@@ -1,3 +1,4 @@
+import type { Model } from '../../kernel/model/model.js';
 import { crashRound, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm } from '../../lower-bound/refute/algorithm.js';
 import { COINS, withCoin } from '../../lower-bound/refute/coin.js';
@@ -18,8 +19,7 @@ import {
 } from '../../present/refute/judgement.js';
 import { grouped } from '../../words/grouped.js';
 import type { Work } from '../../work.js';
-import type { RunPlace } from './place.js';
-import type { AlgorithmSubject } from './subject.js';
+import type { AlgorithmSubject, RunPlace } from './place.js';
 
 /** What an algorithm does in an execution, as the page shows it. */
 export interface ShownRun {
@@ -51,14 +51,7 @@ function* run(
 ): Work<ShownRun> {
   const { execution } = place;
   const coin = coinOf(algorithm, place);
-  const rounds = trace(
-    new Simulator(
-      withCoin(algorithm, () => coin),
-      model,
-    ),
-    execution,
-    describeAtLength,
-  );
+  const rounds = trace(simulatorOf(algorithm, model, coin), execution, describeAtLength);
   const sent = rounds
     .flatMap(({ round, steps }) =>
       steps.flatMap(({ process: from, sends }) =>
@@ -97,10 +90,7 @@ function* fromHere(
 ): Work<SearchReply> {
   const { execution, round } = place;
   const coin = coinOf(algorithm, place);
-  const simulator = new Simulator(
-    withCoin(algorithm, () => coin),
-    model,
-  );
+  const simulator = simulatorOf(algorithm, model, coin);
   const found = yield* failureAfter(simulator, problemFor(simulator, demands), execution, round);
   const past = round === 0 ? 'has these inputs' : `begins like this up to round ${round}`;
   if (found === 'none')
@@ -140,6 +130,11 @@ function* anywhere(
     default:
       throw new RangeError('not a model');
   }
+}
+
+function simulatorOf(algorithm: Algorithm, model: Model, coin: number | undefined) {
+  const tossing = withCoin(algorithm, () => coin);
+  return new Simulator(tossing, model);
 }
 
 function coinOf({ usesCoin }: Algorithm, { coin = COINS[0] }: RunPlace): number | undefined {

@@ -4,7 +4,8 @@ import { crashRound, lossAt, type MessageSlot } from '../../lower-bound/failures
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { TracedRound } from '../../lower-bound/refute/trace.js';
 import { messageTexts } from '../../present/refute/trace.js';
-import { fill, h } from '../browser/dom.js';
+import { textButton } from '../browser/controls.js';
+import { each, fill, h, headRow } from '../browser/dom.js';
 import { withCrash, withMessageToggled, withNextInput } from './edits.js';
 
 const HEADS = ['Process', 'Sends', 'Receives', 'State afterwards', 'Decides', 'Reaches', 'Change'];
@@ -13,20 +14,7 @@ const HEADS = ['Process', 'Sends', 'Receives', 'State afterwards', 'Decides', 'R
 export class RoundTable {
   readonly #body = h('tbody');
   readonly #opened = new Set<string>();
-  readonly element = h(
-    'table',
-    {},
-    h(
-      'thead',
-      {},
-      h(
-        'tr',
-        {},
-        HEADS.map((it) => h('th', { scope: 'col' }, it)),
-      ),
-    ),
-    this.#body,
-  );
+  readonly element = h('table', {}, h('thead', {}, headRow(HEADS)), this.#body);
 
   constructor(
     readonly model: Model,
@@ -51,25 +39,10 @@ export class RoundTable {
         messageTexts(receives, this.model.n),
         [state ?? (crash <= round ? `crashed in round ${crash}` : '')],
         [decides ?? ''],
-      ].map((texts, column) =>
-        h(
-          'td',
-          {},
-          texts.map((text, i) => this.#value(text, `${p} ${column} ${i}`)),
-        ),
-      );
-      return h(
-        'tr',
-        {},
-        h('th', { scope: 'row' }, `p${p}`),
-        cells,
-        h(
-          'td',
-          {},
-          receivers.map((to) => this.#delivery(run, { from: p, to, round })),
-        ),
-        h('td', {}, this.#change(run, p, round)),
-      );
+      ].map((texts, column) => texts.map((text, i) => this.#value(text, `${p} ${column} ${i}`)));
+      const deliveries = receivers.map((to) => this.#delivery(run, { from: p, to, round }));
+      const all = each('td', [...cells, deliveries, this.#change(run, p, round)]);
+      return h('tr', {}, h('th', { scope: 'row' }, `p${p}`), all);
     });
     fill(this.#body, rows);
     if (focused) document.getElementById(focused)?.focus();
@@ -91,22 +64,16 @@ export class RoundTable {
   /** Among many processes this is easier to hit than the message on the board. */
   #delivery(run: Execution, slot: MessageSlot): HTMLElement {
     const { from, to } = slot;
-    return h(
-      'button',
-      {
-        type: 'button',
-        id: `reach-${from}-${to}`,
-        'aria-label': `p${from} reaches p${to}`,
-        'aria-pressed': String(!lossAt(run, slot)),
-        onclick: () => this.onEdit(withMessageToggled(run, slot, this.model)),
-      },
-      `p${to}`,
-    );
+    return textButton(`p${to}`, () => this.onEdit(withMessageToggled(run, slot, this.model)), {
+      id: `reach-${from}-${to}`,
+      'aria-label': `p${from} reaches p${to}`,
+      'aria-pressed': String(!lossAt(run, slot)),
+    });
   }
 
   #change(run: Execution, p: number, round: number): HTMLElement | undefined {
     const offer = (words: string, next: Execution) =>
-      h('button', { type: 'button', id: `change-${p}`, onclick: () => this.onEdit(next) }, words);
+      textButton(words, () => this.onEdit(next), { id: `change-${p}` });
     const other = withNextInput(run, p, this.model);
     if (round === 0) return offer(`Let p${p} propose ${other.inputs[p]}`, other);
     if (failuresOf(this.model).mostFailing(this.model) === 0) return undefined;

@@ -1,6 +1,5 @@
-import type { RunPlace } from './place.js';
+import type { AlgorithmSubject, RunPlace } from './place.js';
 import type { QUESTIONS, SearchReply, ShownRun } from './questions.js';
-import type { AlgorithmSubject } from './subject.js';
 
 type Question = keyof typeof QUESTIONS;
 

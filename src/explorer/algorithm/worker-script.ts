@@ -8,9 +8,9 @@ import { NoAnswer } from '../../lower-bound/refute/fault.js';
 import { guarded } from '../../lower-bound/refute/guarded.js';
 import type { Exports } from '../../lower-bound/refute/import-module.js';
 import { assertModule } from './assert.js';
+import type { AlgorithmSubject } from './place.js';
 import { QUESTIONS } from './questions.js';
 import type { RunnerReply, RunnerRequest } from './runner.js';
-import type { AlgorithmSubject } from './subject.js';
 
 /* The worker in which the page runs the algorithm. It answers one question. */
 

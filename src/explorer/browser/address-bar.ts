@@ -42,21 +42,22 @@ export class AddressBar {
     history.replaceState(null, '', this.#written);
   }
 
-  /** Listens to addresses that the reader types or chooses, and to Back and Forward. */
-  onChange(follow: () => void): void {
+  /** Calls `show` now, after Back and Forward, and when the reader types or chooses an address. */
+  follow(show: () => void): void {
     // In the frame of a playground that was opened as a file, the browser refuses to follow links.
     document.addEventListener('click', (event) => {
       const link = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#"]');
       if (link === null || event.defaultPrevented || location.protocol !== 'blob:') return;
       event.preventDefault();
       this.push(link.hash);
-      follow();
+      show();
     });
     window.addEventListener('hashchange', () => {
       if (location.hash === this.#written) return;
       window.clearTimeout(this.#timer);
       this.#latest = this.#written = location.hash;
-      follow();
+      show();
     });
+    show();
   }
 }

@@ -3,10 +3,9 @@ import { boardDiagram, boardLegend } from '../../draw/board/board-diagram.js';
 import { BoardLayout } from '../../draw/board/board-layout.js';
 import { boardFigure, boardSvg } from '../../draw/board/board-svg.js';
 import type { Figure } from '../../draw/figure.js';
-import { fill, h, set } from './dom.js';
+import { fill, h, pointIn, set } from './dom.js';
 import { legendItem, legendList } from './drawing.js';
-
-const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+import { arrowKeys, onKeys } from './keys.js';
 
 /** A board that fills its room, and its legend. It reports the names of touched handles. */
 export class BoardView {
@@ -15,16 +14,14 @@ export class BoardView {
     onclick: (event: MouseEvent) => this.onTouch?.(this.#nearest(event) ?? nameOf(event.target)),
     onpointermove: (event: PointerEvent) => this.#light(this.#nearest(event)),
     onpointerleave: () => this.#light(undefined),
-    onkeydown: (event: KeyboardEvent) => {
-      const name = nameOf(event.target);
-      const by = ARROWS[event.key];
-      if (by) {
+    onkeydown: onKeys({
+      ...arrowKeys((by) => {
         const buttons = this.#buttons();
-        buttons[buttons.findIndex((it) => nameOf(it) === name) + by]?.focus();
-      } else if (event.key === 'Enter' || event.key === ' ') this.onTouch?.(name);
-      else return;
-      event.preventDefault();
-    },
+        buttons[buttons.indexOf(document.activeElement as SVGElement) + by]?.focus();
+      }),
+      Enter: () => this.onTouch?.(nameOf(document.activeElement)),
+      ' ': () => this.onTouch?.(nameOf(document.activeElement)),
+    }),
   });
   readonly legend = legendList();
   #board: Board | undefined;
@@ -75,9 +72,8 @@ export class BoardView {
     return [...this.element.querySelectorAll<SVGElement>('[data-handle]')];
   }
 
-  #nearest({ clientX, clientY }: MouseEvent): string | undefined {
-    const matrix = this.element.querySelector('svg')?.getScreenCTM()?.inverse();
-    const touch = new DOMPoint(clientX, clientY).matrixTransform(matrix);
+  #nearest(event: MouseEvent): string | undefined {
+    const touch = pointIn(this.element.querySelector('svg'), event);
     const handle = this.#layout?.nearest(this.#board?.handles ?? [], touch);
     return handle && handleName(handle);
   }

@@ -1,46 +1,86 @@
 import { linkCount } from '../../draw/outline.js';
 import { count } from '../../words/count.js';
-import { abbreviated } from '../../words/grouped.js';
 import { formatAddress, type PageAddress, parseAddress } from '../address.js';
-import type { CheckProgress } from '../chain-check.js';
-import { ComparedLinks } from '../compared-links.js';
-import { embeddedChain } from '../embedded-chain.js';
+import { embeddedChain, refutedIn, rejectionOf } from '../embedded-chain.js';
+import type { ComparedLink, IndexedChain } from '../indexed-chain.js';
+import { ComparedLinks } from '../indexed-chain.js';
 import { hasLesson } from '../lesson/scenes.js';
-import { clamp } from '../position.js';
-import { rejectedLink } from '../rejected-link.js';
-import type { GeneratedChain, GivenChain, VerdictWords } from '../subject/subject.js';
+import { clamp, positionWords } from '../position.js';
+import type { ChainSubject, PageRejection } from '../subject/subject.js';
 import type { AddressBar, Movement } from './address-bar.js';
-import { fill, h, label, set } from './dom.js';
-import { fillScreen } from './fill-screen.js';
-import { header } from './header.js';
-import { listenTo, openHelp } from './help.js';
-import type { Mode } from './mode-switch.js';
-import type { ChainContext } from './panel.js';
-import { ProofView } from './proof-view.js';
-import { startCheck } from './worker.js';
+import { each, fill, h, label, set } from './dom.js';
+import { listenTo, presenterKeys } from './keys.js';
+import { LinkView, LONGEST_NAME } from './link-view.js';
+import { OutlinePanel } from './outline-panel.js';
+import type { Mode } from './page-frame.js';
+import { header, mainPane } from './page-frame.js';
+import type { ChainContext, Panel, ShownLink } from './panel.js';
+import { Tabs } from './panel.js';
+import { PositionBar } from './position-bar.js';
+import { ReasonPanel } from './reason-panel.js';
+import type { Track } from './slider.js';
+import { verdictLine } from './verdict-line.js';
+import { counterexamplePanel } from './views/counterexample-panel.js';
+import { GraphView } from './views/graph-view.js';
+import { lengthPanel } from './views/length-panel.js';
+import { linkSentence, motionPanel } from './views/motion-panel.js';
+import { ViewPanel } from './views/view-panel.js';
+import { WhoKnows } from './views/who-knows.js';
 
-/** The proof: one link of a chain, with the reason why it holds. */
-export class ChainPage implements Mode {
-  readonly element = h('div', { class: 'mode' });
-  readonly #context: ChainContext;
-  readonly #proof: ProofView;
+/** The proof link by link: the outline of its lemmas, one link in pictures, and why it holds. */
+export class ChainPage implements Mode, ChainContext {
+  readonly element: HTMLElement;
+  readonly chain: IndexedChain;
+  readonly #links: ComparedLinks;
+  readonly #bar: PositionBar;
+  readonly #outline: OutlinePanel | undefined;
+  readonly #reason: ReasonPanel;
+  readonly #tabs: Tabs;
+  readonly #linkView = new LinkView();
+  readonly #linkTitle = h('h2', { class: 'link-title' });
+  /** Where the reason stands below the pictures, its gist stands above them. */
+  readonly #gist = h('p', { class: 'gist' });
+  readonly #announcement = h('p', { class: 'hidden', role: 'status' });
+  /** Chooses the process whose view is lit. */
+  readonly #viewer: HTMLSelectElement = h('select', {
+    onchange: () => {
+      const index = this.#viewer.selectedIndex;
+      this.go({ process: index === 0 ? undefined : index - 1 });
+    },
+  });
+  readonly #viewerLabel = h(
+    'label',
+    { class: 'viewer' },
+    h('span', {}, 'as seen by '),
+    this.#viewer,
+  );
   #address: PageAddress;
 
   constructor(
-    readonly subject: GeneratedChain | GivenChain,
-    readonly addressBar: AddressBar,
+    readonly subject: ChainSubject,
+    readonly addressBar: Pick<AddressBar, 'read' | Movement>,
   ) {
-    const chain = embeddedChain(subject);
-    const links = new ComparedLinks(chain);
-    this.#context = { subject, chain, links, go: (to, how) => this.#go(to, how) };
-    this.#proof = new ProofView(this.#context);
-    this.#address = { link: this.#opened(), process: undefined, tab: undefined };
-    this.#build();
+    this.chain = embeddedChain(subject);
+    this.#links = new ComparedLinks(this.chain);
+    this.#address = { link: this.#opened() };
+    const { lemmas, model } = this.chain;
+    const goToLink = (link: bigint, how?: Movement): void => this.go({ link }, how);
+    this.#bar = new PositionBar(this.#track(), goToLink);
+    this.#outline = lemmas && new OutlinePanel(lemmas, goToLink);
+    const isTextbook = subject.kind === 'generated' && subject.strategy === 'textbook';
+    this.#reason = new ReasonPanel(isTextbook ? lemmas : undefined, (process) =>
+      this.go({ process, tab: 'process' }),
+    );
+    this.#tabs = new Tabs(this.#panels(), (tab) => this.go({ tab }));
+    const names = Array.from({ length: model.n }, (_, p) => `p${p}`);
+    fill(this.#viewer, each('option', ['the witness', ...names]));
+    this.element = this.#build();
     listenTo(this.element, {
-      ...this.#proof.keys,
-      p: () => this.#present(!this.element.hasAttribute('data-presented')),
-      Escape: () => this.#present(false),
-      '?': () => openHelp('chain'),
+      ...this.#bar.keys,
+      w: () => this.go({ process: undefined }),
+      v: () => this.go({ tab: this.#address.tab === 'process' ? undefined : 'process' }),
+      // A presenter sees the picture that moves, one sentence, and nothing else.
+      ...presenterKeys(this.element, (isPresented) => isPresented && this.go({ tab: 'motion' })),
     });
   }
 
@@ -48,65 +88,123 @@ export class ChainPage implements Mode {
     return this.#address.link;
   }
 
-  /** A presenter sees the picture that moves, one sentence, and nothing else. */
-  #present(isPresented: boolean): void {
-    if (isPresented === this.element.hasAttribute('data-presented')) return;
-    fillScreen(isPresented);
-    set(this.element, 'data-presented', isPresented);
-    if (isPresented) this.#go({ tab: 'motion' });
+  /** An address without a link leaves the link as it is. */
+  follow(): void {
+    const { link = this.link, process, tab } = parseAddress(this.addressBar.read());
+    this.#show({ link, process, tab });
   }
 
-  /** What the address leaves out stays as it is, except for the process and the tab. */
-  readonly follow = (): void => {
-    const { link = this.#address.link, process, tab } = parseAddress(this.addressBar.read());
-    this.#address = this.#existing({ link, process, tab });
-    this.#proof.show(this.#address);
+  readonly go: ChainContext['go'] = (to, how = 'push') => {
+    this.#show({ ...this.#address, ...to });
+    this.addressBar[how](formatAddress(this.#address));
   };
 
   /** A rejected chain opens at the wrong link, or else at the last execution that is accepted. */
   #opened(): bigint {
-    const { first, last } = this.#context.links.range;
-    const { subject } = this;
-    const isRejected = subject.kind === 'given' && subject.verdict.kind === 'rejected';
-    return isRejected ? (rejectedLink(subject) ?? last) : first;
+    const { first, last } = this.#links.range;
+    const rejection = rejectionOf(this.subject);
+    return rejection ? BigInt(rejection.link ?? last) : first;
   }
 
-  /** The address, or the nearest one that exists. */
-  #existing({ link, process, tab }: PageAddress): PageAddress {
-    const isProcess = process !== undefined && process < this.#context.chain.model.n;
+  #track(): Track {
+    const { samples = [], tipping } = refutedIn(this.subject) ?? {};
+    const { first: start, milestones } = this.chain;
+    const marks = { milestones, samples, tipping: tipping && BigInt(tipping.link) };
+    return { ...this.#links.range, start, noun: 'link', ...marks };
+  }
+
+  /** The tabs that have something to show for this chain. */
+  #panels(): readonly Panel[] {
+    const { graph, algorithm } = this.subject.kind === 'generated' ? this.subject : {};
+    return [
+      this.#linkView,
+      motionPanel(this),
+      new WhoKnows(),
+      new ViewPanel(),
+      lengthPanel(this),
+      graph && new GraphView(graph, (link) => this.go({ link })),
+      algorithm && counterexamplePanel(algorithm, this.chain.model),
+    ].filter((it) => it !== undefined);
+  }
+
+  get #panel(): Panel {
+    return this.#tabs.panels.find(({ name }) => name === this.#address.tab) ?? this.#linkView;
+  }
+
+  #build(): HTMLElement {
+    const { subject } = this;
+    const head = [this.#linkTitle, this.#tabs.element, this.#viewerLabel];
+    const main = mainPane(head, this.#gist, this.#tabs.elements, this.#announcement);
+    const kind = this.#outline === undefined ? 'columns bare' : 'columns';
+    const columns = h('div', { class: kind }, this.#outline?.element, main, this.#reason.element);
+    return h(
+      'div',
+      { class: 'mode' },
+      h('a', { class: 'skip', href: '#stage', onclick: skip }, 'To the pictures'),
+      header({
+        title: subject.kind === 'generated' ? subject.theorem : subject.file,
+        verdict: verdictLine(subject),
+        facts: factsOf(subject, this.chain.last),
+        help: 'chain',
+        picture: () => ({
+          name: `link-${positionWords(this.link).replaceAll(',', '').replace('…', '--')}`,
+          figure: this.#panel.figure?.() ?? this.#linkView.figure(),
+        }),
+        hasLesson: subject.kind === 'generated' && hasLesson(subject.model),
+      }),
+      h('div', { class: 'proof' }, columns, this.#bar.element),
+    );
+  }
+
+  /** Shows the place of an address, or the nearest one that exists. */
+  #show(asked: PageAddress): void {
+    const link = clamp(asked.link, this.#links.range);
+    const process = (asked.process ?? 0) < this.chain.model.n ? asked.process : undefined;
+    this.#address = { ...asked, link, process };
+    const [shown, panel] = [this.#shownLink(this.#links.at(link), process), this.#panel];
+    this.#showHead(shown, panel);
+    fill(this.#gist, panel === this.#linkView ? label(linkSentence(shown)) : undefined);
+    // Both executions are always drawn: a step back to them, or the menu for files, finds them.
+    this.#linkView.show(shown);
+    if (panel !== this.#linkView) panel.show(shown);
+    this.#reason.show(shown, faultAt(link, rejectionOf(this.subject)));
+    this.#outline?.show(link);
+    this.#bar.show(link);
+  }
+
+  #shownLink(compared: ComparedLink, process: number | undefined): ShownLink {
+    const { after, comparison } = compared;
+    const tipping = refutedIn(this.subject)?.tipping;
     return {
-      link: clamp(link, this.#context.links.range),
-      process: isProcess ? process : undefined,
-      tab,
+      ...compared,
+      process,
+      witness: after.witness ?? comparison.witnesses[0],
+      decisions: tipping?.link === String(after.index) ? tipping : undefined,
     };
   }
 
-  #go(to: Partial<PageAddress>, how: Movement = 'push'): void {
-    this.#address = this.#existing({ ...this.#address, ...to });
-    this.#proof.show(this.#address);
-    this.addressBar[how](formatAddress(this.#address));
-  }
-
-  #build(): void {
-    const { subject } = this;
-    const title = subject.kind === 'generated' ? subject.theorem : subject.file;
-    document.title = `sameview: ${title}`;
-    this.element.append(
-      h('a', { class: 'skip', href: '#stage', onclick: skip }, 'To the pictures'),
-      header({
-        title,
-        verdict: new VerdictLine(subject).element,
-        facts: factsOf(subject, this.#context.chain.last),
-        help: 'chain',
-        picture: () => this.#proof.picture(),
-        hasLesson: subject.kind === 'generated' && hasLesson(subject.model),
-      }),
-      this.#proof.element,
-    );
+  #showHead({ before, after, process }: ShownLink, panel: Panel): void {
+    const { index, name = '' } = after;
+    const words = `Link ${positionWords(index)}`;
+    fill(this.#linkTitle, label(before.index === index ? 'The only execution' : words));
+    set(this.#linkTitle, 'title', String(index));
+    this.#announcement.textContent = `${words} ${name.length <= LONGEST_NAME ? name : ''}`;
+    this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
+    this.#tabs.show(panel);
+    set(this.#viewerLabel, 'hidden', !panel.hasViewer);
   }
 }
 
-function factsOf(subject: GeneratedChain | GivenChain, links: bigint): readonly string[] {
+/** Why the checker rejects this link; undefined if it does not. */
+function faultAt(link: bigint, rejection: PageRejection | undefined): string | undefined {
+  if (rejection?.link !== Number(link)) return undefined;
+  const { message, hint } = rejection;
+  // The page shows both executions already.
+  const reason = message.replace(/^link \d+, .*? ~ .*?: /s, '');
+  return hint === undefined ? `${reason}.` : `${reason}. Hint: ${hint}.`;
+}
+
+function factsOf(subject: ChainSubject, links: bigint): readonly string[] {
   const { n, f, rounds, failures = 'crash', values = 2 } = subject.model;
   const strategy = subject.kind === 'generated' ? subject.strategy : 'textbook';
   return [
@@ -123,74 +221,4 @@ function factsOf(subject: GeneratedChain | GivenChain, links: bigint): readonly 
 function skip(event: Event): void {
   event.preventDefault();
   document.getElementById('stage')?.focus();
-}
-
-/** The check begins after this many milliseconds, so that it does not delay the first picture. */
-const AFTER_FIRST_PICTURE = 400;
-
-/**
- * The verdict on a chain: what it proves, or why it is rejected. A chain that was not rejected is
- * checked once more by the page itself.
- */
-class VerdictLine {
-  readonly element = h('div', { class: 'verdict' });
-  readonly #check = h('p', { class: 'check', role: 'status' });
-
-  constructor(subject: GeneratedChain | GivenChain) {
-    fill(this.element, ...verdictOf(subject), this.#check);
-    const isRejected = subject.kind === 'given' && subject.verdict.kind === 'rejected';
-    set(this.element, 'data-tone', isRejected ? 'bad' : 'good');
-    if (isRejected) return;
-    // The text stands there from the start, so that the page does not move when the check begins.
-    this.#check.textContent = 'Checking …';
-    const check = (): void => startCheck(subject, (progress) => this.#show(progress));
-    setTimeout(check, AFTER_FIRST_PICTURE);
-  }
-
-  #show(progress: CheckProgress): void {
-    set(this.#check, 'data-done', progress.isDone ? 'true' : undefined);
-    if (progress.fault !== undefined) set(this.element, 'data-tone', 'bad');
-    fill(this.#check, ...label(progressWords(progress)));
-  }
-}
-
-function progressWords({ checked, of, isWhole, isDone, fault }: CheckProgress): string {
-  const [done, all] = [abbreviated(BigInt(checked)), abbreviated(BigInt(of))];
-  if (fault !== undefined) return `✗ Link ${fault} does not hold.`;
-  if (isWhole && isDone) {
-    const links = checked === 1 ? 'The only link was' : `All ${done} links were`;
-    return `✓ ${links} checked just now, on this page, by the kernel.`;
-  }
-  if (isWhole) return `Checking: ${done} of ${all} links …`;
-  const some = `${done} links all along the ${all}`;
-  return isDone
-    ? `✓ ${some} were checked just now, on this page, by the kernel; so is every one you look at.`
-    : `Checking ${some} …`;
-}
-
-function verdictOf(subject: GeneratedChain | GivenChain): readonly HTMLElement[] {
-  if (subject.kind === 'given') return [...verdictParagraphs(subject.verdict), ...partOf(subject)];
-  return subject.algorithm === undefined
-    ? []
-    : [h('p', { class: 'refuted' }, subject.algorithm.verdict)];
-}
-
-function verdictParagraphs(verdict: VerdictWords): readonly HTMLElement[] {
-  if (verdict.kind === 'accepted')
-    return [h('p', {}, h('strong', {}, 'accepted: '), ...label(verdict.words.join(' ')))];
-  const { place, code, message, hint } = verdict;
-  const at = h('code', {}, `${place}: ${code}`);
-  const reason = h('p', {}, h('strong', {}, 'rejected: '), at, ' ', ...label(message));
-  return hint === undefined
-    ? [reason]
-    : [reason, h('p', { class: 'hint' }, ...label(`hint: ${hint}`))];
-}
-
-/** Says so if the page holds only a part of the chain. */
-function partOf({ total, executions, from }: GivenChain): readonly HTMLElement[] {
-  if (executions.length === total) return [];
-  const numbers = [total, from, from + executions.length - 1];
-  const [all, first, last] = numbers.map((it) => abbreviated(BigInt(it)));
-  const words = `Of ${all} executions ${first} to ${last} are on this page.`;
-  return [h('p', { class: 'part' }, words)];
 }

@@ -2,7 +2,9 @@ import { labelParts } from '../../draw/label.js';
 
 export type Child = Node | string | undefined | readonly Child[];
 
-type Attribute = string | number | boolean | undefined | ((event: never) => void);
+type Value = string | number | boolean | undefined;
+
+export type DomAttributes = Readonly<Record<string, Value | ((event: never) => void)>>;
 
 /**
  * An HTML element. An attribute that is true has no value, one that is false or undefined is left
@@ -10,27 +12,35 @@ type Attribute = string | number | boolean | undefined | ((event: never) => void
  */
 export function h<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
-  attributes: Readonly<Record<string, Attribute>> = {},
+  attributes: DomAttributes = {},
   ...children: readonly Child[]
 ): HTMLElementTagNameMap[Tag] {
-  const element = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) {
-    if (typeof value === 'function')
-      element.addEventListener(name.slice(2), value as EventListener);
-    else set(element, name, value);
-  }
-  element.append(...nodes(children));
-  return element;
+  return built(document.createElement(tag), attributes, children);
 }
 
-/** An SVG element. */
-export function svgElement(
-  tag: string,
-  attributes: Readonly<Record<string, string>> = {},
-): SVGElement {
-  const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
-  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
-  return element;
+/** The same for SVG. */
+export function svgElement<Tag extends keyof SVGElementTagNameMap>(
+  tag: Tag,
+  attributes: DomAttributes = {},
+  ...children: readonly Child[]
+): SVGElementTagNameMap[Tag] {
+  return built(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+}
+
+function built<E extends HTMLElement | SVGElement>(it: E, all: DomAttributes, children: Child): E {
+  for (const [name, value] of Object.entries(all)) {
+    if (typeof value === 'function') it.addEventListener(name.slice(2), value as EventListener);
+    // The security policy forbids the attribute, but not the property.
+    else if (name === 'style') it.style.cssText = String(value);
+    else set(it, name, value);
+  }
+  it.append(...nodes(children));
+  return it;
+}
+
+/** Where the pointer is, in the coordinates of a picture. */
+export function pointIn(svg: SVGSVGElement | null, { clientX, clientY }: MouseEvent): DOMPoint {
+  return new DOMPoint(clientX, clientY).matrixTransform(svg?.getScreenCTM()?.inverse());
 }
 
 /** A path of an SVG picture; the style sheet knows its class. */
@@ -38,12 +48,12 @@ export function path(kind: string, d: string): SVGElement {
   return svgElement('path', { class: kind, d });
 }
 
+export function isShown(element: Element): boolean {
+  return element.isConnected && element.closest('[hidden]') === null;
+}
+
 /** Sets an attribute, or removes it if the value is false or undefined. */
-export function set(
-  element: Element,
-  name: string,
-  value: string | number | boolean | undefined,
-): void {
+export function set(element: Element, name: string, value: Value): void {
   if (value === undefined || value === false) {
     if (element.hasAttribute(name)) element.removeAttribute(name);
     return;
@@ -67,14 +77,19 @@ export function fill(element: Element, ...children: readonly Child[]): void {
   }
 }
 
-function nodes(children: readonly Child[]): (Node | string)[] {
-  const flat: (Node | string)[] = [];
-  for (const child of children) {
-    if (child === undefined) continue;
-    if (typeof child === 'string' || child instanceof Node) flat.push(child);
-    else flat.push(...nodes(child as readonly Child[]));
-  }
-  return flat;
+function nodes(child: Child): (Node | string)[] {
+  if (child === undefined) return [];
+  return typeof child === 'string' || child instanceof Node ? [child] : child.flatMap(nodes);
+}
+
+/** An element around each of these contents. */
+export function each(tag: keyof HTMLElementTagNameMap, contents: readonly Child[]): HTMLElement[] {
+  return contents.map((it) => h(tag, {}, it));
+}
+
+/** The first row of a table. */
+export function headRow(heads: readonly Child[]): HTMLElement {
+  return h('tr', {}, ...heads.map((it) => h('th', { scope: 'col' }, it)));
 }
 
 /** Text in which symbols have their indices and exponents: α_1^0, p2, 10^6. */

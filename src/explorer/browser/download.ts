@@ -1,12 +1,14 @@
 import type { Figure } from '../../draw/figure.js';
 import { svg } from '../../draw/svg.js';
 import { tikz } from '../../draw/tikz.js';
-import { h } from './dom.js';
+import { textButton } from './controls.js';
+import { h, set } from './dom.js';
+import { onKeys } from './keys.js';
 
-/** The name of a picture, and a function that makes it on demand. */
+/** A picture, and the name of its file without the ending. */
 export interface Downloadable {
   readonly name: string;
-  readonly figure: () => Figure;
+  readonly figure: Figure;
 }
 
 /** A PNG has this many pixels per pixel of the screen, in each direction. */
@@ -24,28 +26,23 @@ const FORMATS: Readonly<Record<string, (name: string, figure: Figure) => void>> 
 };
 
 /** The menu that saves the current picture as a file. */
-export function downloadMenu(current: () => Downloadable): HTMLElement {
-  const menu = h('details', { class: 'menu' });
-  const close = (): void => {
-    menu.open = false;
-  };
+export function downloadMenu(current: () => Downloadable, title = 'Picture'): HTMLElement {
+  const close = (): void => set(menu, 'open', false);
+  const menu = h('details', { class: 'menu', onkeydown: onKeys({ Escape: close }) });
   const entries = Object.entries(FORMATS).map(([format, write]) => {
     const onclick = (): void => {
       close();
       const { name, figure } = current();
-      write(name, figure());
+      write(name, figure);
     };
-    return h('button', { type: 'button', onclick }, format);
+    return textButton(format, onclick);
   });
   menu.append(
-    h('summary', { title: 'Download the picture' }, 'Picture'),
+    h('summary', { title: 'Download the picture' }, title),
     h('div', { class: 'entries' }, ...entries),
   );
   document.addEventListener('click', ({ target }) => {
     if (target instanceof Node && !menu.contains(target)) close();
-  });
-  menu.addEventListener('keydown', ({ key }) => {
-    if (key === 'Escape') close();
   });
   return menu;
 }

@@ -4,6 +4,7 @@ import { layOut } from '../../draw/layout.js';
 import { KEY, type LegendEntry, type LegendWords, legendOf } from '../../draw/legend.js';
 import { METRICS } from '../../draw/metrics.js';
 import { elements } from '../../draw/svg.js';
+import type { DomAttributes } from './dom.js';
 import { fill, h, path, svgElement } from './dom.js';
 
 /** How much a diagram may be scaled to fit into the page. */
@@ -19,8 +20,8 @@ export class Drawing {
   readonly element = h('div', {}, this.#panels, this.#legend);
   #redraw: (() => void) | undefined;
 
-  /** A diagram that would be smaller than `smallest` takes several panels. */
-  constructor(readonly smallest = SMALLEST) {
+  /** A diagram that would be smaller than `SMALLEST` takes several panels. */
+  constructor() {
     new ResizeObserver(() => requestAnimationFrame(() => this.#redraw?.())).observe(this.element);
   }
 
@@ -29,9 +30,9 @@ export class Drawing {
     this.#redraw = room ? undefined : () => this.show(diagram, description);
     const width = room ?? this.element.clientWidth;
     if (width === 0) return;
-    const panels = layOut(diagram, METRICS.full, width / this.smallest);
+    const panels = layOut(diagram, METRICS.full, width / SMALLEST);
     const fitting = width / Math.max(...panels.map((it) => it.width));
-    const scale = Math.min(LARGEST, Math.max(this.smallest, fitting));
+    const scale = Math.min(LARGEST, Math.max(SMALLEST, fitting));
     fill(this.#panels, panelElements(panels, description, scale));
     fill(this.#legend, legendOf([diagram], WORDS).map(legendItem));
   }
@@ -56,20 +57,18 @@ export function legendItem({ items, words }: LegendEntry): HTMLElement {
 /** A legend for a picture of paths, whose looks are in the style sheet: words for each class. */
 export function pathLegend(shape: string, words: Readonly<Record<string, string>>): HTMLElement {
   const items = Object.entries(words).map(([kind, meaning]) => {
-    const sign = svgElement('svg', { viewBox: '0 0 24 16', 'aria-hidden': 'true' });
-    sign.append(path(kind, shape));
+    const sign = svgElement(
+      'svg',
+      { viewBox: '0 0 24 16', 'aria-hidden': 'true' },
+      path(kind, shape),
+    );
     return h('li', {}, sign, meaning);
   });
   return legendList(...items);
 }
 
-function blockElement(
-  { width, height, items }: Block,
-  scale: number,
-  role: Readonly<Record<string, string>>,
-): SVGElement {
-  const size = { width: `${width * scale}`, height: `${height * scale}` };
-  const svg = svgElement('svg', { ...role, ...size, viewBox: `0 0 ${width} ${height}` });
-  svg.innerHTML = elements(items);
-  return svg;
+/** A block as a picture on the page. */
+export function blockElement({ width, height, items }: Block, scale: number, more: DomAttributes) {
+  const size = { width: width * scale, height: height * scale, viewBox: `0 0 ${width} ${height}` };
+  return Object.assign(svgElement('svg', { ...size, ...more }), { innerHTML: elements(items) });
 }

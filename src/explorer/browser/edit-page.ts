@@ -1,12 +1,13 @@
 import type { Editor, Remark } from '../../editor/editor.js';
-import type { Position } from '../../input/diagnostic.js';
-import type { GeneratedChain, GivenChain } from '../subject/subject.js';
-import { AddressBar } from './address-bar.js';
+import type { Diagnostic } from '../../input/diagnostic.js';
+import { rejectionOf } from '../embedded-chain.js';
+import type { ChainSubject, GivenChain } from '../subject/subject.js';
+import type { AddressBar } from './address-bar.js';
 import { ChainPage } from './chain-page.js';
 import { fill, h, set } from './dom.js';
 import { editorParts } from './embedded.js';
-import { modeLink } from './header.js';
-import type { Mode } from './mode-switch.js';
+import type { Mode } from './page-frame.js';
+import { modeLink } from './page-frame.js';
 
 /** Milliseconds without a key after which the chain is checked. */
 const PAUSE = 250;
@@ -26,7 +27,7 @@ export class EditPage implements Mode {
 
   /** `linkInProof`: where the reader was before editing. */
   constructor(
-    readonly subject: GeneratedChain | GivenChain,
+    readonly subject: ChainSubject,
     readonly addressBar: AddressBar,
     readonly linkInProof: () => bigint | undefined,
   ) {
@@ -62,20 +63,20 @@ export class EditPage implements Mode {
 
   /** What cannot be shown leaves the page as it was before. */
   async #check(text: string, link = this.#page?.link): Promise<void> {
-    const bytes = new Blob([text]).arrayBuffer();
-    const chunks = (async function* () {
-      yield new Uint8Array(await bytes);
-    })();
-    const result = await this.#parts.givenChainSubject(chunks, 'mine.chain');
+    const result = await this.#parts.givenChainSubject(
+      [new TextEncoder().encode(text)],
+      'mine.chain',
+    );
     if (text !== this.#editor.text) return;
-    if (result.kind === 'invalid') this.#show(remarkOf(result.diagnostic));
+    if (result.kind === 'invalid') this.#show(result.diagnostic);
     else if (result.subject.kind === 'given') {
-      this.#show(remarkIn(result.subject));
+      this.#show(rejectionOf(result.subject));
       this.#open(result.subject, link);
     }
   }
 
-  #show(remark: Remark | undefined): void {
+  #show(fault: Diagnostic | undefined): void {
+    const remark = fault && remarkOf(fault);
     this.#editor.mark(remark === undefined ? [] : [remark]);
     fill(this.#remark, remark === undefined ? '' : `Line ${remark.line}: ${remark.message}`);
     set(this.#result, 'data-old', remark !== undefined && this.#page !== undefined);
@@ -84,35 +85,15 @@ export class EditPage implements Mode {
   /** A chain that is rejected opens at its fault. */
   #open(subject: GivenChain, link: bigint | undefined): void {
     const place = subject.verdict.kind === 'accepted' ? `#link=${link ?? ''}` : '';
-    this.#page = new ChainPage(subject, new NoAddress(() => place));
+    // The page beside the editor has no address of its own.
+    this.#page = new ChainPage(subject, { read: () => place, write() {}, push() {} });
     set(this.#result, 'data-old', undefined);
     fill(this.#result, this.#page.element);
     this.#page.follow();
   }
 }
 
-/** The page beside the editor has no address of its own. */
-class NoAddress extends AddressBar {
-  override write(): void {}
-  override push(): void {}
-}
-
-/** What a diagnostic and a verdict have in common. */
-interface Reason {
-  readonly at?: Position | undefined;
-  readonly code: string;
-  readonly message: string;
-  readonly hint?: string | undefined;
-}
-
-function remarkOf({ at = { line: 1, column: 1 }, code, message, hint }: Reason): Remark {
+function remarkOf({ at = { line: 1, column: 1 }, code, message, hint }: Diagnostic): Remark {
   const words = `${code}: ${message}`;
   return { ...at, message: hint === undefined ? words : `${words}. Hint: ${hint}` };
-}
-
-/** Why a chain is rejected, at its place: `mine.chain:6:2`. */
-function remarkIn({ verdict }: GivenChain): Remark | undefined {
-  if (verdict.kind === 'accepted') return undefined;
-  const [, line, column] = /:(\d+):(\d+)$/.exec(verdict.place) ?? [];
-  return remarkOf({ ...verdict, at: { line: Number(line ?? 1), column: Number(column ?? 1) } });
 }

@@ -1,4 +1,6 @@
-import { h, label } from './dom.js';
+import { button, textButton } from './controls.js';
+import { each, h, label } from './dom.js';
+import { listenTo } from './keys.js';
 
 type KeyRow = readonly [keys: string, meaning: string];
 
@@ -11,8 +13,6 @@ const CHAIN_KEYS: readonly KeyRow[] = [
   ['w', 'show what the witness sees'],
   ['v', 'both executions, or the view of one process'],
   ['p', 'present: one picture and one sentence'],
-  ['g', 'what the words mean'],
-  ['?', 'this help'],
 ];
 
 const RUN_KEYS: readonly KeyRow[] = [
@@ -21,8 +21,6 @@ const RUN_KEYS: readonly KeyRow[] = [
   ['Home End', 'to the first step, to the last one'],
   ['space', 'play, pause'],
   ['/', 'jump to a number, to 50%'],
-  ['g', 'what the words mean'],
-  ['?', 'this help'],
 ];
 
 const LESSON_KEYS: readonly KeyRow[] = [
@@ -32,6 +30,9 @@ const LESSON_KEYS: readonly KeyRow[] = [
   ['s u r', 'show a step, undo, restart the scene'],
   ['p', 'present: one picture and one sentence'],
   ['b', 'hide the picture, show it again'],
+];
+
+const ON_EVERY_PAGE: readonly KeyRow[] = [
   ['g', 'what the words mean'],
   ['?', 'this help'],
 ];
@@ -45,57 +46,27 @@ const OUTLINE_HELP =
   'In the outline, the arrow keys go through the tree, and Enter goes to the first link of a ' +
   'part. ';
 
-/** Says in a dialog what the keys do on a page. */
-export function openHelp(page: HelpPage): void {
+/** The button that says what the keys do on a page. The key ? does the same. */
+export function helpButton(page: HelpPage): HTMLElement {
+  const it = button('?', 'Keys (?)', () => openHelp(page));
+  listenTo(it, { '?': () => openHelp(page) });
+  return it;
+}
+
+function openHelp(page: HelpPage): void {
   const outline = page === 'chain' ? OUTLINE_HELP : '';
   const onclose = (): void => dialog.remove();
   const dialog = h('dialog', { class: 'help', 'aria-label': 'Keys', onclose });
   dialog.append(
     h('h2', {}, 'Keys'),
-    h('dl', {}, ...KEYS[page].map(keyRow)),
+    h('dl', {}, [...KEYS[page], ...ON_EVERY_PAGE].map(keyRow)),
     h('p', {}, `${outline}The address of the page always leads back to where you are.`),
-    h('button', { type: 'button', onclick: () => dialog.close() }, 'Close'),
+    textButton('Close', () => dialog.close()),
   );
   document.body.append(dialog);
   dialog.showModal();
 }
 
 function keyRow([keys, meaning]: KeyRow): HTMLElement {
-  const names = keys.split(' ').map((key) => h('kbd', {}, key));
-  return h('div', {}, h('dt', {}, ...names), h('dd', {}, ...label(meaning)));
-}
-
-/** What each key does; `ShiftArrowLeft` is the left arrow with Shift. */
-export type Keys = Readonly<Record<string, () => void>>;
-
-/** Listens to keys on the whole page while `element`, a mode of the page, is shown. */
-export function listenTo(element: HTMLElement, keys: Keys): void {
-  document.addEventListener('keydown', (event) => {
-    const { key, shiftKey } = event;
-    if (
-      !element.isConnected ||
-      element.closest('[hidden]') !== null ||
-      event.defaultPrevented ||
-      event.altKey ||
-      event.ctrlKey ||
-      event.metaKey ||
-      isUsed(event)
-    )
-      return;
-    const act = keys[shiftKey && key.startsWith('Arrow') ? `Shift${key}` : key];
-    if (act === undefined) return;
-    event.preventDefault();
-    act();
-  });
-}
-
-/** Whether the focused element needs the key itself. */
-function isUsed({ target, key }: KeyboardEvent): boolean {
-  if (!(target instanceof Element)) return false;
-  if (document.querySelector('dialog[open]') !== null) return true;
-  if (target.matches('input, select, textarea, .editor')) return true;
-  return (
-    (key === 'Enter' && target.matches('button, summary, a')) ||
-    (key === ' ' && target.matches('button, summary'))
-  );
+  return h('div', {}, h('dt', {}, each('kbd', keys.split(' '))), h('dd', {}, label(meaning)));
 }

@@ -1,9 +1,10 @@
 import type { Diagram } from '../../draw/diagram.js';
-import type { Decisions } from '../../draw/execution-diagram.js';
+import type { Figure } from '../../draw/figure.js';
+import { layOutPicture } from '../../draw/lay-out-picture.js';
 import { layOut } from '../../draw/layout.js';
 import { legendOf } from '../../draw/legend.js';
 import { defaultMessages, linkDiagrams } from '../../draw/link-diagrams.js';
-import { type Picture, picture } from '../../draw/picture.js';
+import { picture } from '../../draw/picture.js';
 import { type DrawnRelation, signOf } from '../../draw/relation.js';
 import {
   defaultZoom,
@@ -14,13 +15,12 @@ import {
 } from '../../draw/viewport.js';
 import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { executionSummary } from '../../lower-bound/link/execution-summary.js';
-import type { ComparedLink } from '../compared-links.js';
 import { arrange } from '../pair-arrangement.js';
 import { positionWords } from '../position.js';
 import { fill, h, label, set } from './dom.js';
 import { legendItem, legendList, panelElements } from './drawing.js';
-import { Minimap } from './minimap.js';
-import { ZoomControls } from './zoom-controls.js';
+import type { Panel, ShownLink } from './panel.js';
+import { Minimap, ZoomControls } from './zoom-controls.js';
 
 /** A longer name of an execution stands only in the reason. */
 export const LONGEST_NAME = 24;
@@ -28,20 +28,14 @@ export const LONGEST_NAME = 24;
 /** The height of the legend below the diagrams, and that of the notes, in pixels. */
 const NOTES = 34;
 
-/** A link of the chain as it is shown. */
-export interface ShownLink extends ComparedLink {
-  readonly witness: number | undefined;
-  /** The process whose view is lit, if it is not the witness. */
-  readonly process: number | undefined;
-  /** What an algorithm decides in both executions, if that is known. */
-  readonly decisions: { readonly before: Decisions; readonly after: Decisions } | undefined;
-}
-
 /**
  * The space-time diagrams of both executions of a link, with their differences marked. If there are
  * too many processes or rounds, only a part is drawn, with a map of the whole.
  */
-export class LinkView {
+export class LinkView implements Panel {
+  readonly name = 'link';
+  readonly title = 'Both executions';
+  readonly hasViewer = true;
   readonly element: HTMLElement;
   readonly #drawings = [0, 1].map(() => h('div', { class: 'drawing' }));
   readonly #legend = legendList();
@@ -81,9 +75,8 @@ export class LinkView {
     this.#draw();
   }
 
-  /** The current picture, for a file. */
-  picture(): Picture {
-    const { before, after } = this.shown;
+  figure(): Figure {
+    const { before, after } = this.#link;
     const [first, second] = this.#diagrams(this.#viewport());
     const names = [before, after].map(({ index }) => `execution ${positionWords(index)}`);
     const cells = [
@@ -91,7 +84,8 @@ export class LinkView {
       { diagram: second, name: names[1], relation: this.#relationOf() },
     ];
     const summaries = [before, after].map(({ execution }) => executionSummary(execution));
-    return picture(names.join(' and '), summaries.join(' and '), cells, undefined, {});
+    const both = picture(names.join(' and '), summaries.join(' and '), cells, undefined, {});
+    return layOutPicture(both, { size: 'full', width: 1400 });
   }
 
   /**
@@ -130,18 +124,18 @@ export class LinkView {
   }
 
   /** @throws if nothing is shown yet */
-  get shown(): ShownLink {
+  get #link(): ShownLink {
     if (this.#shown === undefined) throw new Error('nothing is shown yet');
     return this.#shown;
   }
 
   #currentZoom(): Zoom {
-    return this.#zoom ?? defaultZoom(this.shown.comparison.model);
+    return this.#zoom ?? defaultZoom(this.#link.comparison.model);
   }
 
   /** The part that is drawn stays the same until a link does not fit into it. */
   #viewport(): Viewport {
-    const { comparison, reason, process, witness } = this.shown;
+    const { comparison, reason, process, witness } = this.#link;
     const zoom = this.#currentZoom();
     const pinned = process === undefined ? zoom.pinned : [process, ...zoom.pinned];
     const key = JSON.stringify({ ...zoom, pinned });
@@ -154,7 +148,7 @@ export class LinkView {
   }
 
   #diagrams(viewport: Viewport): readonly [Diagram, Diagram] {
-    const { comparison, reason, process, witness, decisions } = this.shown;
+    const { comparison, reason, process, witness, decisions } = this.#link;
     const usual = defaultMessages(comparison.model.n);
     const messages = this.#allMessages.checked ? 'all' : usual;
     set(this.#messages, 'hidden', usual === 'all');
@@ -164,7 +158,7 @@ export class LinkView {
 
   /** The map and the controls are there only if not everything is drawn. */
   #showZoom(viewport: Viewport): void {
-    const { comparison, witness } = this.shown;
+    const { comparison, witness } = this.#link;
     const { n, rounds } = comparison.model;
     const isWhole = viewport.processes.length === n && viewport.to - viewport.from + 1 === rounds;
     set(this.#minimap.element, 'hidden', isWhole);
@@ -186,7 +180,7 @@ export class LinkView {
   }
 
   #relationOf(): Exclude<DrawnRelation, { kind: 'asked' }> {
-    const { comparison, witness } = this.shown;
+    const { comparison, witness } = this.#link;
     const isSimilar = witness !== undefined && comparison.witnesses.includes(witness);
     return { kind: isSimilar ? 'similar' : 'different', witness };
   }
@@ -198,7 +192,7 @@ export class LinkView {
     fill(
       this.#relation,
       h('span', { class: 'sign' }, sign),
-      h('span', { class: 'who' }, ...label(witness)),
+      h('span', { class: 'who' }, label(witness)),
     );
   }
 }
@@ -210,7 +204,7 @@ function captionOf({ index, execution, name }: NumberedStep): readonly Node[] {
   const isNotation = /^\d/.test(summary) && !summary.includes(';');
   return [
     h('span', { class: 'name', title: String(index) }, ...title),
-    isNotation ? h('code', {}, summary) : h('span', { class: 'brief' }, ...label(summary)),
+    isNotation ? h('code', {}, summary) : h('span', { class: 'brief' }, label(summary)),
   ];
 }
 

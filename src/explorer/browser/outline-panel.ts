@@ -1,24 +1,25 @@
-import type { Derivation } from '../../lower-bound/chain/derivation.js';
 import { abbreviated } from '../../words/grouped.js';
-import { type LemmaLine, LemmaTree, type TreeLine } from '../lemma-tree.js';
+import type { ChainPart } from '../chain-part.js';
+import { type LemmaLine, type TreeLine, treeLines } from '../lemma-tree.js';
+import { sidePane } from './controls.js';
 import { fill, h, label, set } from './dom.js';
-import { foldableHeading } from './fold-button.js';
 import { KeyedList } from './keyed-list.js';
+import type { Keys } from './keys.js';
+import { onKeys } from './keys.js';
 
 /** Deeper levels are not indented further. */
 const MOST_INDENTED = 6;
 
 /** The lemmas of the chain as a tree, which is open along the path to the current link. */
 export class OutlinePanel {
-  readonly element: HTMLElement;
   readonly #list = h('div', {
     role: 'tree',
     class: 'tree',
     'aria-label': 'The lemmas of the chain',
-    onkeydown: (event: KeyboardEvent) => this.#onKey(event),
+    onkeydown: (event: KeyboardEvent) => onKeys(this.#keys())(event),
   });
+  readonly element = sidePane('left', 'Outline', this.#list);
   readonly #items = new KeyedList<TreeLine>((line) => this.#item(line));
-  readonly #tree: LemmaTree;
   readonly #opened = new Set<string>();
   readonly #closed = new Set<string>();
   readonly #full = new Set<string>();
@@ -27,17 +28,9 @@ export class OutlinePanel {
   #focused: string | undefined;
 
   constructor(
-    derivation: Derivation,
+    readonly lemmas: ChainPart,
     readonly onGo: (link: bigint) => void,
-  ) {
-    this.#tree = new LemmaTree(derivation);
-    this.element = h(
-      'nav',
-      { class: 'outline', 'aria-labelledby': 'outline-title' },
-      foldableHeading('outline-title', 'Outline'),
-      this.#list,
-    );
-  }
+  ) {}
 
   /**
    * Opens the path to a link, one frame after its pictures. Parts that the reader has closed open
@@ -56,14 +49,14 @@ export class OutlinePanel {
 
   #render(): void {
     const state = { opened: this.#opened, closed: this.#closed, full: this.#full };
-    this.#lines = this.#tree.lines(this.#link, state);
+    this.#lines = treeLines(this.lemmas, this.#link, state);
     const hadFocus = this.#list.contains(document.activeElement);
     this.#keepFocusable();
     const items = this.#items.of(this.#lines);
     for (const [i, line] of this.#lines.entries())
       set(items[i]!, 'tabindex', idOf(line) === this.#focused ? 0 : -1);
     fill(this.#list, ...items);
-    if (hadFocus) this.#focusedItem()?.focus();
+    if (hadFocus) items.find((it) => it.tabIndex === 0)?.focus();
   }
 
   /** One item always can have the focus: the same as before, or else the current link. */
@@ -84,20 +77,15 @@ export class OutlinePanel {
       this.#list.scrollTop = top - clientHeight / 2;
   }
 
-  #focusedItem(): HTMLElement | undefined {
-    const at = this.#lines.findIndex((line) => idOf(line) === this.#focused);
-    return this.#list.children[at] as HTMLElement | undefined;
-  }
-
   #item(line: TreeLine): HTMLElement {
     const item = h('div', {
       role: 'treeitem',
       'data-id': idOf(line),
       'aria-level': line.level,
       class: `line ${line.kind}`,
+      style: `--level: ${Math.min(line.level - 1, MOST_INDENTED)}`,
       onclick: () => this.#choose(line),
     });
-    item.style.setProperty('--level', String(Math.min(line.level - 1, MOST_INDENTED)));
     if (line.kind === 'part') this.#fillPart(item, line);
     else {
       const words = line.kind === 'more' ? 'more' : 'levels between';
@@ -115,7 +103,7 @@ export class OutlinePanel {
     set(item, 'aria-selected', String(isHere));
     set(item, 'aria-current', isHere ? 'true' : undefined);
     if (current === 'within') item.classList.add('within');
-    const title = h('span', { class: 'title' }, ...label(line.title));
+    const title = h('span', { class: 'title' }, label(line.title));
     fill(item, this.#twist(line), title, expanded === undefined ? undefined : lengthLabel(line));
   }
 
@@ -147,34 +135,22 @@ export class OutlinePanel {
     this.#render();
   }
 
-  #onKey(event: KeyboardEvent): void {
-    if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const at = this.#lines.findIndex((line) => idOf(line) === this.#focused);
-    const line = this.#lines[at];
-    if (line === undefined || !this.#act(event.key, line, at)) return;
-    event.preventDefault();
-    event.stopPropagation();
-  }
-
-  /**
-   * The usual keys of a tree: up and down, right to open, left to close or to go to the parent, and
-   * Enter to choose. Gives whether the key means something.
-   */
-  #act(key: string, line: TreeLine, at: number): boolean {
-    const last = this.#lines.length - 1;
-    const moves: Readonly<Record<string, number>> = {
-      ArrowDown: Math.min(last, at + 1),
-      ArrowUp: Math.max(0, at - 1),
-      Home: 0,
-      End: last,
+  /** The usual keys of a tree: right opens, left closes or goes to the parent. */
+  #keys(): Keys {
+    const lines = this.#lines;
+    const at = lines.findIndex((line) => idOf(line) === this.#focused);
+    const line = lines[at];
+    if (line === undefined) return {};
+    return {
+      ArrowDown: () => this.#focus(lines[at + 1]),
+      ArrowUp: () => this.#focus(lines[at - 1]),
+      Home: () => this.#focus(lines[0]),
+      End: () => this.#focus(lines.at(-1)),
+      ArrowRight: () => this.#enter(line, at),
+      ArrowLeft: () => this.#leave(line, at),
+      Enter: () => this.#choose(line),
+      ' ': () => this.#choose(line),
     };
-    const move = moves[key];
-    if (move !== undefined) this.#focus(this.#lines[move]);
-    else if (key === 'Enter' || key === ' ') this.#choose(line);
-    else if (key === 'ArrowRight') this.#enter(line, at);
-    else if (key === 'ArrowLeft') this.#leave(line, at);
-    else return false;
-    return true;
   }
 
   #enter(line: TreeLine, at: number): void {
@@ -192,12 +168,11 @@ export class OutlinePanel {
     if (line === undefined) return;
     this.#focused = idOf(line);
     this.#render();
-    this.#focusedItem()?.focus();
   }
 }
 
 function lengthLabel({ length }: LemmaLine): HTMLElement {
-  return h('span', { class: 'length', title: `${length} links` }, ...label(shortNumber(length)));
+  return h('span', { class: 'length', title: `${length} links` }, label(shortNumber(length)));
 }
 
 /** Of a long number only the first two digits. */

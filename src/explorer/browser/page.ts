@@ -1,15 +1,14 @@
-import { currentAddress } from '../lesson/earlier-address.js';
+import { currentAddress, modeOf } from '../address.js';
+import { refutedIn } from '../embedded-chain.js';
 import { hasLesson } from '../lesson/scenes.js';
-import type { GeneratedChain, GivenChain } from '../subject/subject.js';
+import type { ChainSubject } from '../subject/subject.js';
 import { AddressBar } from './address-bar.js';
 import { ChainPage } from './chain-page.js';
-import { h } from './dom.js';
+import { set } from './dom.js';
 import { EditPage } from './edit-page.js';
-import { hasEditor, modeLink } from './header.js';
 import { LessonPage } from './lesson/lesson-page.js';
-import { type Mode, type ModeBuilders, ModeSwitch } from './mode-switch.js';
-import { openPage } from './open-page.js';
-import { serve } from './worker.js';
+import { hasEditor, type Mode, modeLink, openPage } from './page-frame.js';
+import { serve } from './verdict-line.js';
 
 /*
  * The script of a page about a chain. It also runs in the worker, where there is no document.
@@ -18,36 +17,39 @@ import { serve } from './worker.js';
 if (typeof document === 'undefined') serve();
 else open();
 
+/** Shows one mode at a time: the one that the address names. It is built when it is first shown. */
 function open(): void {
   const subject = openPage();
   if ('steps' in subject) return;
   const addressBar = new AddressBar((hash) => currentAddress(hash, caughtAt(subject)));
-  new ModeSwitch(modesOf(subject, addressBar), addressBar);
+  const builders = modesOf(subject, addressBar);
+  const built = new Map<string, Mode>();
+  addressBar.follow(() => {
+    const name = modeOf(addressBar.read(), Object.keys(builders));
+    const mode = built.get(name) ?? builders[name]!();
+    if (!built.has(name)) document.body.append(mode.element);
+    built.set(name, mode);
+    for (const other of built.values()) set(other.element, 'hidden', other !== mode);
+    mode.follow();
+  });
 }
 
-/** A page about the lower bound opens with the lesson, every other one with its subject. */
-function modesOf(subject: GeneratedChain | GivenChain, addressBar: AddressBar): ModeBuilders {
+/** A page opens with its first mode: the lesson, if it is about the lower bound. */
+function modesOf(subject: ChainSubject, addressBar: AddressBar): Record<string, () => Mode> {
   let page: ChainPage | undefined;
-  const proof = (): Mode => (page = new ChainPage(subject, addressBar));
-  const edit: readonly (readonly [string, () => Mode])[] = hasEditor()
-    ? [['edit', () => new EditPage(subject, addressBar, () => page?.link)]]
-    : [];
-  if (subject.kind !== 'generated' || !hasLesson(subject.model))
-    return new Map([['proof', proof], ...edit]);
   const links = [modeLink('proof', 'Full proof')];
-  if (subject.algorithm !== undefined)
-    links.push(
-      h(
-        'a',
-        { class: 'to-mode', href: caughtAt(subject) },
-        `Where ${subject.algorithm.name} fails`,
-      ),
-    );
-  return new Map([['lesson', () => new LessonPage(addressBar, links)], ['proof', proof], ...edit]);
+  const algorithm = refutedIn(subject);
+  if (algorithm) links.push(modeLink(caughtAt(subject)!.slice(1), `Where ${algorithm.name} fails`));
+  const teaches = subject.kind === 'generated' && hasLesson(subject.model);
+  return {
+    ...(teaches && { lesson: () => new LessonPage(addressBar, links) }),
+    proof: () => (page = new ChainPage(subject, addressBar)),
+    ...(hasEditor() && { edit: () => new EditPage(subject, addressBar, () => page?.link) }),
+  };
 }
 
 /** The address at which the algorithm of the page breaks a rule. */
-function caughtAt(subject: GeneratedChain | GivenChain): string | undefined {
+function caughtAt(subject: ChainSubject): string | undefined {
   if (subject.kind !== 'generated' || subject.algorithm === undefined) return undefined;
   const { tipping } = subject.algorithm;
   return tipping === undefined ? '#tab=counterexample' : `#link=${tipping.link}`;

@@ -1,12 +1,14 @@
+import type { Decisions } from '../../draw/execution-diagram.js';
 import type { Figure } from '../../draw/figure.js';
 import type { PageAddress } from '../address.js';
-import type { ComparedLinks } from '../compared-links.js';
-import type { IndexedChain } from '../indexed-chain.js';
-import type { GeneratedChain, GivenChain } from '../subject/subject.js';
+import type { ComparedLink, IndexedChain } from '../indexed-chain.js';
+import type { ChainSubject } from '../subject/subject.js';
 import type { Movement } from './address-bar.js';
-import type { ShownLink } from './link-view.js';
+import { textButton } from './controls.js';
+import { fill, h, set } from './dom.js';
+import { arrowKeys, onKeys } from './keys.js';
 
-/** One tab of the proof view, and what it shows of the current link. `panels.ts` lists them. */
+/** One tab of the page of a chain, and what it shows of the current link. */
 export interface Panel {
   /** Stands in the address of the page. */
   readonly name: string;
@@ -20,11 +22,61 @@ export interface Panel {
   figure?(): Figure;
 }
 
+/** A link of the chain as it is shown. */
+export interface ShownLink extends ComparedLink {
+  readonly witness: number | undefined;
+  /** The process whose view is lit, if it is not the witness. */
+  readonly process: number | undefined;
+  /** What an algorithm decides in both executions, if that is known. */
+  readonly decisions: { readonly before: Decisions; readonly after: Decisions } | undefined;
+}
+
 /** What a panel knows of its page. */
 export interface ChainContext {
-  readonly subject: GeneratedChain | GivenChain;
+  readonly subject: ChainSubject;
   readonly chain: IndexedChain;
-  readonly links: ComparedLinks;
   /** Goes to another place; what is left out stays as it is. Back undoes a jump (the default). */
   readonly go: (to: Partial<PageAddress>, how?: Movement) => void;
+}
+
+/** Tabs, and their panels, of which one is shown. */
+export class Tabs {
+  readonly element = h('div', { class: 'tabs', role: 'tablist', 'aria-label': 'What to show' });
+  readonly elements: readonly HTMLElement[];
+  readonly #buttons: readonly HTMLElement[];
+
+  constructor(
+    readonly panels: readonly Panel[],
+    onChoose: (name: string) => void,
+  ) {
+    const choose = (i: number): void => {
+      onChoose(panels.at(i % panels.length)!.name);
+      this.#buttons.at(i % panels.length)!.focus();
+    };
+    this.#buttons = panels.map(({ name, title }, i) =>
+      textButton(title, () => onChoose(name), {
+        role: 'tab',
+        id: `tab-${name}`,
+        'aria-controls': `panel-${name}`,
+        onkeydown: onKeys(arrowKeys((by) => choose(i + by))),
+      }),
+    );
+    fill(this.element, this.#buttons);
+    this.elements = panels.map(({ name, element }) =>
+      h(
+        'div',
+        { role: 'tabpanel', id: `panel-${name}`, 'aria-labelledby': `tab-${name}` },
+        element,
+      ),
+    );
+  }
+
+  show(chosen: Panel): void {
+    for (const [i, button] of this.#buttons.entries()) {
+      const isChosen = this.panels[i] === chosen;
+      set(button, 'aria-selected', String(isChosen));
+      button.tabIndex = isChosen ? 0 : -1;
+      set(this.elements[i]!, 'hidden', !isChosen);
+    }
+  }
 }

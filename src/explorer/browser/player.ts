@@ -1,6 +1,4 @@
-import { button } from './button.js';
-import { set } from './dom.js';
-import { icon } from './icon.js';
+import { button, icon, relabel } from './controls.js';
 
 /** What a player plays. */
 interface Playable {
@@ -28,7 +26,7 @@ export class Player {
   toggle(): void {
     if (this.#timer !== undefined) this.stop();
     else if (this.played.begin()) {
-      this.#label('pause', 'Pause');
+      relabel(this.button, icon('pause'), `Pause${this.key}`);
       this.#wait();
     }
   }
@@ -36,7 +34,7 @@ export class Player {
   stop(): void {
     window.clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.#label('play', this.name);
+    relabel(this.button, icon('play'), this.name + this.key);
   }
 
   #wait(): void {
@@ -44,11 +42,5 @@ export class Player {
       this.#wait();
       this.played.step();
     }, this.played.pause());
-  }
-
-  #label(sign: 'play' | 'pause', name: string): void {
-    this.button.replaceChildren(icon(sign));
-    set(this.button, 'aria-label', name);
-    set(this.button, 'title', name + this.key);
   }
 }

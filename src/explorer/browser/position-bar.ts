@@ -1,13 +1,14 @@
 import { abbreviated } from '../../words/grouped.js';
+import type { Milestone } from '../position.js';
 import { clamp, parsePosition } from '../position.js';
 import type { Movement } from './address-bar.js';
-import { button } from './button.js';
+import { button, icon, menu, textButton } from './controls.js';
 import { h, label, set } from './dom.js';
-import type { Keys } from './help.js';
-import { icon } from './icon.js';
+import type { Keys } from './keys.js';
+import { arrowKeys } from './keys.js';
 import { Player } from './player.js';
+import type { Track } from './slider.js';
 import { Slider } from './slider.js';
-import type { Track } from './track.js';
 
 /** Steps per second. */
 const SPEEDS = [1, 2, 5, 10, 25];
@@ -45,15 +46,18 @@ export class PositionBar {
   }
 
   #controls(): HTMLElement {
-    const { tipping, samples } = this.track;
+    const { tipping, samples, milestones } = this.track;
+    const jump = ({ index }: Milestone): void => this.#go(index);
     return h(
       'div',
       { class: 'controls' },
       this.#stepButtons(),
       this.#speed,
       this.#jump.element,
-      this.#milestoneSelect(),
-      tipping === undefined ? undefined : this.#tippingButton(tipping),
+      milestones[1] && menu('Jump to', 'Jump to …', milestones, (it) => it.name, jump),
+      tipping === undefined
+        ? undefined
+        : textButton('◆ Tipping point', () => this.#go(tipping), { class: 'tip' }),
       samples.length === 0 ? undefined : decisionLegend(),
     );
   }
@@ -81,8 +85,7 @@ export class PositionBar {
   /** What the keys do, wherever the focus is. */
   get keys(): Keys {
     return {
-      ArrowLeft: () => this.#step(-1n),
-      ArrowRight: () => this.#step(1n),
+      ...arrowKeys((by) => this.#step(BigInt(by))),
       ShiftArrowLeft: () => this.#leap(-1),
       ShiftArrowRight: () => this.#leap(1),
       PageUp: () => this.#leap(-1),
@@ -112,27 +115,6 @@ export class PositionBar {
         : positions.findLast((it) => it < this.#position);
     const twentieth = (last - first) / 20n || 1n;
     this.#go(found ?? this.#position + BigInt(direction) * twentieth);
-  }
-
-  #milestoneSelect(): HTMLElement | undefined {
-    const { milestones } = this.track;
-    if (milestones.length < 2) return undefined;
-    const select = h(
-      'select',
-      { 'aria-label': 'Jump to' },
-      h('option', { value: '', selected: true }, 'Jump to …'),
-      ...milestones.map(({ index, name }) => h('option', { value: String(index) }, name)),
-    );
-    select.addEventListener('change', () => {
-      this.#go(BigInt(select.value));
-      select.value = '';
-    });
-    return select;
-  }
-
-  #tippingButton(tipping: bigint): HTMLElement {
-    const act = { onclick: () => this.#go(tipping) };
-    return h('button', { type: 'button', class: 'tip', ...act }, '◆ Tipping point');
   }
 }
 
@@ -168,7 +150,7 @@ class JumpForm {
       'form',
       { class: 'jump', onsubmit: (event: Event) => this.#submit(event) },
       h('label', {}, track.noun, this.#input),
-      h('span', { class: 'of' }, ...label(`of ${abbreviated(track.last)}`)),
+      h('span', { class: 'of' }, label(`of ${abbreviated(track.last)}`)),
       h('button', { type: 'submit' }, 'Go'),
       h('span', { id: 'jump-help', class: 'hidden' }, 'A number of any size, α^2, or 50%'),
       this.#error,

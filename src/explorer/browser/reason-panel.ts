@@ -1,15 +1,15 @@
-import type { Derivation } from '../../lower-bound/chain/derivation.js';
 import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
 import { processNames } from '../../words/process-names.js';
-import { brokenConclusion, conclusion } from '../decision-sentences.js';
+import type { ChainPart } from '../chain-part.js';
 import { positionWords } from '../position.js';
 import { type ProcessGroup, processGroups } from '../process-groups.js';
 import { purposeOf, recursionAt } from '../purpose.js';
+import { brokenConclusion, conclusion } from '../views/decisions.js';
 import { endWords } from '../views/spread.js';
+import { sidePane, textButton } from './controls.js';
 import { fill, h, label } from './dom.js';
-import { foldableHeading } from './fold-button.js';
 import { KeyedList } from './keyed-list.js';
-import type { ShownLink } from './link-view.js';
+import type { ShownLink } from './panel.js';
 import { explained } from './views/glossary-panel.js';
 
 /** A group of more processes than this has no button for each. */
@@ -28,16 +28,11 @@ export class ReasonPanel {
   readonly #body = h('div', { class: 'body' });
   readonly #groups = new KeyedList<ShownGroup>((group) => this.#group(group));
   readonly #list = h('ul', { class: 'groups' });
-  readonly element = h(
-    'aside',
-    { class: 'reason', 'aria-labelledby': 'reason-title' },
-    foldableHeading('reason-title', 'Why'),
-    this.#body,
-  );
+  readonly element = sidePane('right', 'Why', this.#body);
 
-  /** `derivation`: the lemmas of the textbook's recursion, if the chain is made of them. */
+  /** `lemmas`: those of the textbook's recursion, if the chain is made of them. */
   constructor(
-    readonly derivation: Derivation | undefined,
+    readonly lemmas: ChainPart | undefined,
     readonly onChoose: (process: number) => void,
   ) {}
 
@@ -50,10 +45,10 @@ export class ReasonPanel {
     const follows = fault === undefined ? conclusionOf(link) : faultWords(fault);
     fill(
       this.#body,
-      h('p', { class: 'change' }, ...label(changeSentences(reason).join(' '))),
+      h('p', { class: 'change' }, label(changeSentences(reason).join(' '))),
       paragraph(newsSentences(reason)),
       follows,
-      this.derivation && purposeBox(this.derivation, link),
+      this.lemmas && purposeBox(this.lemmas, link),
       this.#list,
       after.name === undefined ? undefined : nameWords(after.name),
     );
@@ -63,29 +58,24 @@ export class ReasonPanel {
     const names =
       processes.length <= MOST_BUTTONS
         ? h('span', { class: 'who' }, ...processes.map((p) => this.#button(p, p === chosen)))
-        : h('span', {}, ...label(processNames(processes)));
-    return h('li', { class: role }, names, h('span', { class: 'words' }, ...label(words)));
+        : h('span', {}, label(processNames(processes)));
+    return h('li', { class: role }, names, h('span', { class: 'words' }, label(words)));
   }
 
   #button(process: number, isPressed: boolean): HTMLElement {
     const state = { title: `Show what p${process} sees`, 'aria-pressed': String(isPressed) };
-    const act = { onclick: () => this.onChoose(process) };
-    return h(
-      'button',
-      { type: 'button', class: 'process', ...state, ...act },
-      ...label(`p${process}`),
-    );
+    return textButton(label(`p${process}`), () => this.onChoose(process), {
+      class: 'process',
+      ...state,
+    });
   }
 }
 
 /** What a link is for, and how deep in the recursion it stands. */
-function purposeBox(
-  derivation: Derivation,
-  { after, comparison }: ShownLink,
-): HTMLElement | undefined {
-  const purpose = purposeOf(derivation, after.index, 'link');
+function purposeBox(lemmas: ChainPart, { after, comparison }: ShownLink): HTMLElement | undefined {
+  const purpose = purposeOf(lemmas, after.index, 'link');
   if (purpose === undefined) return undefined;
-  const levels = recursionAt(derivation, after.index);
+  const levels = recursionAt(lemmas, after.index);
   const shown = levels.length > MOST_LEMMAS ? [levels[0], '…', ...levels.slice(-3)] : levels;
   return h(
     'div',
@@ -101,7 +91,7 @@ function purposeBox(
 }
 
 function paragraph(sentences: readonly string[]): HTMLElement | undefined {
-  return sentences.length === 0 ? undefined : h('p', {}, ...explained(sentences.join(' ')));
+  return sentences.length === 0 ? undefined : h('p', {}, explained(sentences.join(' ')));
 }
 
 function conclusionOf({ before, after, comparison, witness, decisions }: ShownLink): HTMLElement {
@@ -110,7 +100,7 @@ function conclusionOf({ before, after, comparison, witness, decisions }: ShownLi
   const why = comparison.standings[witness]?.faulty ? 'is faulty' : 'sees a difference';
   if (!comparison.witnesses.includes(witness))
     return faultWords(`p${witness} is not a witness: it ${why}.`);
-  if (decisions === undefined) return h('p', {}, ...explained(conclusion(witness)));
+  if (decisions === undefined) return h('p', {}, explained(conclusion(witness)));
   const [first, second] = [before, after].map(({ index }) => `execution ${positionWords(index)}`);
   const words = brokenConclusion(comparison, witness, [
     { name: first!, decisions: decisions.before },
@@ -120,21 +110,20 @@ function conclusionOf({ before, after, comparison, witness, decisions }: ShownLi
 }
 
 function faultWords(words: string): HTMLElement {
-  return h('p', { class: 'fault' }, ...label(words));
+  return h('p', { class: 'fault' }, label(words));
 }
 
 /** The middle of a name that is a long path through the lemmas is shown when it is asked for. */
 function nameWords(name: string): HTMLElement {
   const lemmas = name.split(' · ');
-  if (lemmas.length <= MOST_LEMMAS)
-    return h('p', { class: 'place' }, 'This is ', ...label(name), '.');
+  if (lemmas.length <= MOST_LEMMAS) return h('p', { class: 'place' }, 'This is ', label(name), '.');
   const more = `… ${lemmas.length - 6} more …`;
   const short = [...lemmas.slice(0, 3), more, ...lemmas.slice(-3)].join(' · ');
   const full = h('p');
   return h(
     'details',
-    { class: 'place', ontoggle: () => fill(full, ...label(name)) },
-    h('summary', {}, 'This is ', ...label(short)),
+    { class: 'place', ontoggle: () => fill(full, label(name)) },
+    h('summary', {}, 'This is ', label(short)),
     full,
   );
 }

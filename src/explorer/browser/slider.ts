@@ -1,8 +1,20 @@
 import { abbreviated } from '../../words/grouped.js';
-import { clamp, type PositionRange, positionAt, positionWords, shareBefore } from '../position.js';
+import type { Milestone, PositionRange } from '../position.js';
+import { clamp, positionAt, positionWords, shareBefore } from '../position.js';
+import type { DecisionSample } from '../subject/subject.js';
 import type { Movement } from './address-bar.js';
 import { h, label, set } from './dom.js';
-import type { Track } from './track.js';
+
+/** What the position bar shows: positions that are each a `noun`, a link or a step. */
+export interface Track extends PositionRange {
+  /** Where the slider begins: before link 1 there is execution 0. */
+  readonly start: bigint;
+  readonly noun: string;
+  readonly milestones: readonly Milestone[];
+  readonly samples: readonly DecisionSample[];
+  /** The link at which the decision of an algorithm changes. */
+  readonly tipping?: bigint | undefined;
+}
 
 /** At most this many milestones have their name below the slider. */
 const MOST_NAMES = 12;
@@ -77,18 +89,19 @@ function milestoneMarks(track: Track): readonly HTMLElement[] {
   return milestones.map(({ index, name }, i) => {
     const isFree = i === 0 || last - i >= every / 2;
     const isNamed = i === last || (i % every === 0 && isFree);
-    const text = isNamed ? h('span', {}, ...label(name)) : undefined;
-    const mark = h('span', { class: isNamed ? 'mark named' : 'mark' }, text);
-    mark.style.left = percent(shareBefore(index, scaleOf(track)));
-    return mark;
+    const text = isNamed ? h('span', {}, label(name)) : undefined;
+    return h('span', { class: isNamed ? 'mark named' : 'mark', style: placed(index, track) }, text);
   });
 }
 
 function tippingMark(track: Track): HTMLElement | undefined {
   if (track.tipping === undefined) return undefined;
-  const mark = h('span', { class: 'mark tipping', title: 'the decision changes here' }, '◆');
-  mark.style.left = percent(shareBefore(track.tipping, scaleOf(track)));
-  return mark;
+  const style = placed(track.tipping, track);
+  return h('span', { class: 'mark tipping', title: 'the decision changes here', style }, '◆');
+}
+
+function placed(position: bigint, track: Track): string {
+  return `left: ${percent(shareBefore(position, scaleOf(track)))}`;
 }
 
 function scaleOf({ start, last }: Track): PositionRange {

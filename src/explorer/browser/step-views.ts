@@ -3,14 +3,14 @@ import type { Figure } from '../../draw/figure.js';
 import { layOutPicture } from '../../draw/lay-out-picture.js';
 import { picture } from '../../draw/picture.js';
 import { nodeName, ringDrawing, ringFigure } from '../../draw/ring.js';
-import { elements } from '../../draw/svg.js';
 import { list } from '../../words/list.js';
 import type { AnnotatedRun, RingSubject } from '../subject/subject.js';
 import { stepDiagram } from '../views/step-diagram.js';
 import type { Child } from './dom.js';
-import { fill, h, label, set, svgElement } from './dom.js';
+import { each, fill, h, label } from './dom.js';
+import { blockElement, SMALLEST } from './drawing.js';
 import { explained } from './views/glossary-panel.js';
-import { Dominoes, READABLE, RunDrawing } from './views/run-drawing.js';
+import { Dominoes, RunDrawing } from './views/run-drawing.js';
 import { SlotView } from './views/slot-table.js';
 /** What a page shows of its subject in each step. */
 export interface StepView {
@@ -33,11 +33,11 @@ export function runView(subject: AnnotatedRun): StepView {
       dominoes.element,
       slots?.element,
       hasDiagram ? h('figure', {}, drawing.element) : undefined,
-      remarks.map((remark) => h('p', { class: 'notes' }, ...explained(remark))),
+      remarks.map((remark) => h('p', { class: 'notes' }, explained(remark))),
     ],
     show: (step) => dominoes.show(step),
     draw(step, room) {
-      width = room / READABLE + MARGINS;
+      width = room / SMALLEST + MARGINS;
       slots?.show(step, room);
       if (hasDiagram) drawing.show(step, room);
     },
@@ -68,29 +68,22 @@ const WINDOW =
   'others in its head, and sends what they would send (dashed).';
 
 export function ringView({ ring }: RingSubject): StepView {
-  const picture = svgElement('svg', { role: 'img', width: '100%', height: '360' });
+  const picture = h('figure');
   const words = h('div', { 'aria-live': 'polite' });
   return {
-    elements: [h('figure', {}, picture), words],
+    elements: [picture, words],
     show(step) {
       const lit = ring.windows[step - 1];
-      const { width, height, items } = ringDrawing(ring, lit?.members ?? []);
+      const drawing = ringDrawing(ring, lit?.members ?? []);
       const heard = ring.nodes.map(
         (it) => `${nodeName(it)} hears ${list(it.hears.map((i) => nodeName(ring.nodes[i]!)))}.`,
       );
-      set(picture, 'viewBox', `0 0 ${width} ${height}`);
-      set(
-        picture,
-        'aria-label',
-        heard.filter((_, i) => lit?.members.includes(i) ?? true).join(' '),
-      );
-      picture.innerHTML = elements(items);
+      const name = heard.filter((_, i) => lit?.members.includes(i) ?? true).join(' ');
+      const look = { role: 'img', 'aria-label': name, width: '100%', height: 360 };
+      fill(picture, blockElement(drawing, 1, look));
       // The windows of a rejected proof have no note, and need not be executions.
       const sentences = lit?.note ? [WINDOW, lit.note] : [DOUBLES];
-      fill(
-        words,
-        sentences.map((it) => h('p', {}, ...label(it))),
-      );
+      fill(words, each('p', sentences.map(label)));
     },
     figure: (step) =>
       ringFigure(step === 0 ? ring : { ...ring, windows: [ring.windows[step - 1]!] }),

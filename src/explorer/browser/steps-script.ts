@@ -1,14 +1,75 @@
+import { formatAddress, parseAddress } from '../address.js';
+import { clamp } from '../position.js';
+import type { SteppedSubject } from '../subject/subject.js';
+import type { Movement } from './address-bar.js';
 import { AddressBar } from './address-bar.js';
-import { ModeSwitch } from './mode-switch.js';
-import { openPage } from './open-page.js';
-import { StepPage } from './step-page.js';
+import { textButton } from './controls.js';
+import { each, fill, h, label, set } from './dom.js';
+import { listenTo } from './keys.js';
+import { header, mainPane, openPage } from './page-frame.js';
+import { PositionBar } from './position-bar.js';
+import type { StepView } from './step-views.js';
 import { ringView, runView } from './step-views.js';
+import { explained } from './views/glossary-panel.js';
 
 /* The script of a page about a run or a ring. A page about a chain has page.ts instead. */
 
+/** Left and right of the diagram, in pixels. */
+const PADDING = 40;
+
+/** Up to this width the style sheet sets everything below each other, and the page scrolls. */
+const NARROW = 960;
+
 const subject = openPage();
-if ('steps' in subject) {
+if ('steps' in subject)
+  showSteps(subject, subject.kind === 'run' ? runView(subject) : ringView(subject));
+
+function showSteps({ title, file, verdict, steps }: SteppedSubject, view: StepView): void {
   const addressBar = new AddressBar();
-  const view = subject.kind === 'run' ? runView(subject) : ringView(subject);
-  new ModeSwitch(new Map([['proof', () => new StepPage(subject, view, addressBar)]]), addressBar);
+  const range = { first: 0n, last: BigInt(steps.length - 1) };
+  const bar = new PositionBar(
+    { ...range, start: 0n, noun: 'step', milestones: [], samples: [] },
+    go,
+  );
+  const buttons = steps.map(({ words }, i) => textButton(label(words), () => go(BigInt(i))));
+  const list = h('ol', { class: 'steps', start: 0 }, each('li', buttons));
+  const outline = h('nav', { class: 'outline', 'aria-label': 'Steps' }, h('h2', {}, 'Steps'), list);
+  const heading = h('h2', { class: 'link-title', 'aria-live': 'polite' });
+  const main = mainPane(heading, view.elements);
+  const words = h('p', {}, explained(verdict.words));
+  let current = 0;
+  document.body.append(
+    header({
+      title,
+      verdict: h('div', { class: 'verdict', 'data-tone': verdict.tone }, words),
+      facts: [file],
+      help: 'run',
+      picture: () => ({ name: `step-${current}`, figure: view.figure(current) }),
+    }),
+    h('div', { class: 'columns run' }, outline, main),
+    bar.element,
+  );
+  listenTo(main, bar.keys);
+  new ResizeObserver(draw).observe(main);
+  addressBar.follow(() => show(clamp(parseAddress(addressBar.read()).link ?? 0n, range)));
+
+  function go(step: bigint, how: Movement = 'push'): void {
+    show(step);
+    addressBar[how](formatAddress({ link: step }));
+  }
+
+  function show(step: bigint): void {
+    current = Number(step);
+    fill(heading, label(steps[current]!.words));
+    view.show(current);
+    for (const [i, it] of buttons.entries()) set(it, 'aria-current', i === current && 'step');
+    bar.show(step);
+    draw();
+    // In a narrow window this would scroll the whole page away from the diagram.
+    if (window.innerWidth > NARROW) buttons[current]!.scrollIntoView({ block: 'nearest' });
+  }
+
+  function draw(): void {
+    if (main.clientWidth > PADDING) view.draw?.(current, main.clientWidth - PADDING);
+  }
 }

@@ -2,7 +2,8 @@ import { type Board, type Handle, handleName } from '../../draw/board/board.js';
 import { isSame } from '../../lower-bound/chain/same-execution.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { moved } from './move.js';
-import type { Play, Puzzle, SceneReply } from './scene.js';
+import type { Play, Puzzle, Scene, SceneReply, Solutions } from './scene.js';
+import { SCENES } from './scenes.js';
 
 /** The rules that all puzzles share. An action is `undo`, or the name of a handle. */
 export class Game {
@@ -114,4 +115,51 @@ function replied(play: Play, reply: SceneReply): Play {
   return typeof reply === 'string'
     ? { ...play, words: reply }
     : { ...play, words: reply.done, isDone: true };
+}
+
+/**
+ * What the reader has done in each scene, as in `witness=021-d1&trick=322`. Only actions are kept:
+ * they are played and judged again, so a text from elsewhere cannot make a wrong proof.
+ */
+export class LessonProgress {
+  readonly #actions: URLSearchParams;
+
+  constructor(text = '') {
+    this.#actions = new URLSearchParams(text);
+  }
+
+  toString(): string {
+    return String(this.#actions);
+  }
+
+  actions({ name }: Scene): readonly string[] {
+    return this.#actions.get(name)?.match(/\w+/g) ?? [];
+  }
+
+  /** A puzzle that continues this scene begins anew. */
+  keep(scene: Scene, actions: readonly string[]): void {
+    this.#actions.set(scene.name, actions.join('-'));
+    for (const other of SCENES)
+      if ('continues' in other && other.continues === scene) this.#actions.delete(other.name);
+  }
+
+  isDone(scene: Scene): boolean {
+    const actions = this.actions(scene);
+    return 'chain' in scene
+      ? actions.includes('done')
+      : actions.length > 0 && this.play(scene).isDone;
+  }
+
+  game(puzzle: Puzzle): Game {
+    return new Game(puzzle, puzzle.continues ? this.solutions(puzzle.continues) : []);
+  }
+
+  play(puzzle: Puzzle): Play {
+    return this.game(puzzle).replay(this.actions(puzzle));
+  }
+
+  readonly solutions: Solutions = (puzzle) => {
+    const play = this.play(puzzle);
+    return (play.isDone ? play : this.game(puzzle).solved()).moves;
+  };
 }

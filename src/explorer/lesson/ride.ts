@@ -41,7 +41,7 @@ export class ChainRide {
 
   /** Steps count from 1. */
   words(step: number): string {
-    const { model, derivation } = this.chain;
+    const { model, lemmas } = this.#indexed;
     if (step === this.steps) {
       const limits = `${count(model.f, 'crash', 'crashes')} in ${count(model.rounds, 'round')}`;
       return (
@@ -51,7 +51,7 @@ export class ChainRide {
     }
     const { comparison } = this.board(step);
     const isLate = firstToNotice(comparison)?.round === model.rounds;
-    const purpose = isLate ? purposeOf(derivation, BigInt(step), 'step') : undefined;
+    const purpose = isLate ? purposeOf(lemmas!, BigInt(step), 'step') : undefined;
     return `${stillZero(comparison)} ${purpose ?? newsOf(comparison)}`;
   }
 

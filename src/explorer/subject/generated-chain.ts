@@ -63,12 +63,10 @@ function refutedAlgorithm(refuted: Refuted): RefutedAlgorithm {
 }
 
 /** The counterexample that was made as small as possible. */
-function counterexampleOf({ model, shrunk }: Refuted): RefutedAlgorithm['counterexample'] {
+function counterexampleOf({ shrunk }: Refuted): RefutedAlgorithm['counterexample'] {
   const { counterexample } = shrunk;
   return {
     execution: formatExecution(counterexample.execution),
-    rounds: model.rounds,
-    f: model.f,
     decisions: decisionsOf(counterexample),
     violation: `${explainViolation(counterexample)}.`,
   };
@@ -106,6 +104,7 @@ function connectedPart(graph: SimilarityGraph, chain: Chain): ExecutionGraph | u
   return {
     nodes: connected.map((facet) => notationOf(graph, facet)),
     views: viewsOf(graph, nodeOf),
+    distances: connected.map((facet) => distances[facet]!),
     of: graph.facetCount,
     chain: executions.map((execution) => nodeOf.get(facetOf(graph, execution))!),
     shortest: shortest.map(({ facet }) => nodeOf.get(facet)!),
@@ -114,14 +113,10 @@ function connectedPart(graph: SimilarityGraph, chain: Chain): ExecutionGraph | u
 
 /** Every view that several nodes share. */
 function viewsOf(
-  { views, viewCount, first: firsts, facets, tree }: SimilarityGraph,
+  { viewCount, first, facets }: SimilarityGraph,
   nodeOf: ReadonlyMap<number, number>,
 ): ExecutionGraph['views'] {
-  const { n } = tree.model;
-  return Array.from({ length: viewCount }, (_, view) => {
-    const members = Array.from(facets.subarray(firsts[view], firsts[view + 1]));
-    const first = members[0]! * n;
-    const process = views.subarray(first, first + n).indexOf(view);
-    return { process, nodes: members.flatMap((facet) => nodeOf.get(facet) ?? []) };
-  }).filter(({ nodes }) => nodes.length > 1);
+  return Array.from({ length: viewCount }, (_, view) =>
+    [...facets.subarray(first[view], first[view + 1])].flatMap((facet) => nodeOf.get(facet) ?? []),
+  ).filter((nodes) => nodes.length > 1);
 }

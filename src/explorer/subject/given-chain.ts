@@ -1,15 +1,16 @@
-import type { Diagnostic, Position } from '../../input/diagnostic.js';
+import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Chunks } from '../../input/input.js';
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
+import type { Step } from '../../lower-bound/chain/chain.js';
 import { explainRejection } from '../../lower-bound/chain/explain-rejection.js';
 import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink, ReadResult } from '../../lower-bound/chain/format/result.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { conclusion } from '../../present/chain/conclusion.js';
-import { refused, type SubjectResult } from './result.js';
-import type { GivenChain, VerdictWords } from './subject.js';
+import type { VerdictWords } from './subject.js';
+import { refused, type SubjectResult } from './subject.js';
 
 /** A page holds at most this many executions, and this many characters of them. */
 const [MOST, MOST_CHARACTERS] = [20_000, 6_000_000];
@@ -26,31 +27,23 @@ export async function givenChainSubject(chunks: Chunks, file: string): Promise<S
   if (fault !== undefined && !isShowable(result, checker)) return refused(fault);
   if (checker === undefined) throw new Error('a chain without a model was accepted');
   const verdict = verdictOf(file, fault, checker);
-  return { kind: 'subject', subject: chainOf(file, checker.model, verdict, collector) };
-}
-
-function chainOf(
-  file: string,
-  model: Model,
-  verdict: VerdictWords,
-  { firsts, lasts, count: total }: Collector,
-): GivenChain {
-  if (verdict.kind === 'accepted')
-    return { kind: 'given', file, model, verdict, total, from: 0, ...onPage(firsts, false) };
-  const shown = onPage(lasts, true);
-  const from = total - shown.executions.length;
-  return { kind: 'given', file, model, verdict, total, from, ...shown };
-}
-
-interface Read {
-  readonly execution: Execution;
-  readonly witness: number | undefined;
+  const { firsts, lasts, count: total } = collector;
+  const shown = fault ? onPage(lasts.toReversed()).reverse() : onPage(firsts);
+  const part = {
+    from: fault ? total - shown.length : 0,
+    executions: shown.map((it) => it.text),
+    witnesses: shown.map((it) => it.witness ?? null),
+  };
+  return {
+    kind: 'subject',
+    subject: { kind: 'given', file, model: checker.model, verdict, total, ...part },
+  };
 }
 
 /** Checks what is read, and keeps the first and the last of it. */
 class Collector implements ChainSink {
-  readonly firsts: Read[] = [];
-  readonly #ring: Read[] = [];
+  readonly firsts: Step[] = [];
+  readonly #ring: Step[] = [];
   checker: Checker | undefined;
   /** How many executions of the model there were; a link that does not hold leads to one, too. */
   count = 0;
@@ -68,11 +61,9 @@ class Collector implements ChainSink {
     return fault?.path;
   }
 
-  get lasts(): readonly Read[] {
+  get lasts(): readonly Step[] {
     const start = this.count % MOST;
-    return this.count <= MOST
-      ? this.#ring
-      : [...this.#ring.slice(start), ...this.#ring.slice(0, start)];
+    return [...this.#ring.slice(start), ...this.#ring.slice(0, start)];
   }
 }
 
@@ -97,31 +88,19 @@ function verdictOf(file: string, fault: Diagnostic | undefined, checker: Checker
     return { kind: 'accepted', words: conclusion(verdict) };
   if (fault === undefined) throw new Error('a chain is rejected without a reason');
   const isLink = verdict.kind === 'rejected' && verdict.fault.code.startsWith('link.');
-  const { code, at, message, hint } = fault;
-  const link = isLink ? verdict.index : undefined;
-  return { kind: 'rejected', code, place: placeOf(file, at), message, hint, link };
+  const place = fault.at === undefined ? file : `${file}:${fault.at.line}:${fault.at.column}`;
+  return { ...fault, kind: 'rejected', place, link: isLink ? verdict.index : undefined };
 }
 
-function placeOf(file: string, at: Position | undefined): string {
-  return at === undefined ? file : `${file}:${at.line}:${at.column}`;
-}
-
-/** As many as there is space for, from the beginning, or up to the end. */
-function onPage(
-  read: readonly Read[],
-  fromEnd: boolean,
-): Pick<GivenChain, 'executions' | 'witnesses'> {
-  const order = fromEnd ? read.toReversed() : read;
-  const [executions, witnesses]: [string[], (number | null)[]] = [[], []];
+/** The first of these steps, as many as there is space for. */
+function onPage(steps: readonly Step[]) {
+  const shown = [];
   let characters = 0;
-  for (const { execution, witness } of order) {
+  for (const { execution, witness } of steps) {
     const text = formatExecution(execution);
     characters += text.length;
-    if (characters > MOST_CHARACTERS && executions.length > 2) break;
-    executions.push(text);
-    witnesses.push(witness ?? null);
+    if (characters > MOST_CHARACTERS && shown.length > 2) break;
+    shown.push({ text, witness });
   }
-  return fromEnd
-    ? { executions: executions.toReversed(), witnesses: witnesses.toReversed() }
-    : { executions, witnesses };
+  return shown;
 }

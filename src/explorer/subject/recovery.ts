@@ -1,5 +1,4 @@
 import { MOST_MESSAGES as MOST_DRAWN_MESSAGES } from '../../draw/diagram.js';
-import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import { labelled, nameRemarks, recoveryStages } from '../../present/rollback-recovery/picture.js';
 import { EXTENT_WORDS, shortList, verdictWords } from '../../present/rollback-recovery/words.js';
 import { type Recovery, recover } from '../../rollback-recovery/recovery.js';
@@ -9,8 +8,8 @@ import type { NamedRun } from '../../run/named-run.js';
 import { groupedCount } from '../../words/count.js';
 import { grouped } from '../../words/grouped.js';
 import { sentence } from '../../words/sentence.js';
-import { refused, type SubjectResult } from './result.js';
 import type { RunStep } from './subject.js';
+import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
 /**
  * The recovery of a run as the subject of a page. The steps are what happened, and the dominoes.
@@ -18,36 +17,30 @@ import type { RunStep } from './subject.js';
 export function recoverySubject(subject: NamedRun, file: string): SubjectResult {
   const recovery = recover(subject.run);
   const { extent, steps } = recovery;
-  const fault = sizeFault(steps.length, subject.run.messages.length);
-  if (fault !== undefined) return refused(fault);
+  const { length: messages } = subject.run.messages;
+  if (steps.length > MOST_STEPS || messages > MOST_MESSAGES)
+    return tooLarge(steps.length, messages);
   const verdict = { tone: TONES[extent], words: sentence(verdictWords(subject, recovery)) };
-  return {
-    kind: 'subject',
-    subject: {
-      kind: 'run',
-      file,
-      title: `Recovery: ${EXTENT_WORDS[extent]}`,
-      verdict,
-      run: labelled(subject.run),
-      names: subject.first ? subject.names : undefined,
-      steps: stepsOf(subject, recovery),
-      remarks: [
-        ...nameRemarks(subject),
-        ...messageRemarks(subject),
-        ...uselessRemarks(subject, recovery),
-      ],
-    },
-  };
+  return runSubject({
+    file,
+    title: `Recovery: ${EXTENT_WORDS[extent]}`,
+    verdict,
+    run: labelled(subject.run),
+    names: subject.first ? subject.names : undefined,
+    steps: stepsOf(subject, recovery),
+    remarks: [
+      ...nameRemarks(subject),
+      ...messageRemarks(subject),
+      ...uselessRemarks(subject, recovery),
+    ],
+  });
 }
 
 /** With more than this, each step of the page takes seconds. */
 const [MOST_STEPS, MOST_MESSAGES] = [1000, 5000];
 
-function sizeFault(steps: number, messages: number): Diagnostic | undefined {
-  if (steps <= MOST_STEPS && messages <= MOST_MESSAGES) return undefined;
-  return diagnosticOf(
-    'picture.too-large',
-    undefined,
+function tooLarge(steps: number, messages: number): SubjectResult {
+  return tooLargeForPage(
     `cannot show ${groupedCount(messages, 'message')} and ${groupedCount(steps, 'rollback')}: at ` +
       `most ${grouped(MOST_MESSAGES)} and ${grouped(MOST_STEPS)}`,
     'the recovery as text or JSON can be of any size',

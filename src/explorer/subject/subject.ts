@@ -1,5 +1,6 @@
 import type { Decisions } from '../../draw/execution-diagram.js';
 import type { Ring } from '../../draw/ring.js';
+import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { SlotHistory, SlotStep } from '../../present/replication/slot-grid.js';
@@ -9,7 +10,9 @@ import type { Run } from '../../run/run.js';
  * What a page is about. The page holds it as plain JSON, so long numbers are their decimal digits,
  * and executions stand in their notation.
  */
-export type PageSubject = GeneratedChain | GivenChain | AnnotatedRun | RingSubject;
+export type PageSubject = ChainSubject | AnnotatedRun | RingSubject;
+
+export type ChainSubject = GeneratedChain | GivenChain;
 
 /** A chain that the page generates itself, each part of it when it is shown. */
 export interface GeneratedChain {
@@ -27,10 +30,10 @@ export interface GeneratedChain {
  */
 export interface ExecutionGraph {
   readonly nodes: readonly string[];
-  /**
-   * Each view that a process has in several nodes in which it is correct: they look alike to it.
-   */
-  readonly views: readonly { readonly process: number; readonly nodes: readonly number[] }[];
+  /** For each view that a correct process has in several nodes: these nodes. */
+  readonly views: readonly (readonly number[])[];
+  /** How many links each node is away from α^0. */
+  readonly distances: readonly number[];
   /** The number of all classes, connected or not. */
   readonly of: number;
   /** The node of each execution of the chain. */
@@ -60,15 +63,15 @@ export interface GivenChain {
 /** The checker's verdict on a chain, in words. */
 export type VerdictWords =
   | { readonly kind: 'accepted'; readonly words: readonly string[] }
-  | {
-      readonly kind: 'rejected';
-      readonly code: string;
-      readonly place: string;
-      readonly message: string;
-      readonly hint: string | undefined;
-      /** The link that does not hold, if a link is the reason. */
-      readonly link: number | undefined;
-    };
+  | PageRejection;
+
+export interface PageRejection extends Diagnostic {
+  readonly kind: 'rejected';
+  /** As in `mine.chain:6:2`. */
+  readonly place: string;
+  /** The link that does not hold, if a link is the reason. */
+  readonly link: number | undefined;
+}
 
 /** An algorithm that fails on the chain: what it decides along the chain, and where it fails. */
 export interface RefutedAlgorithm {
@@ -82,8 +85,6 @@ export interface RefutedAlgorithm {
     | undefined;
   readonly counterexample: {
     readonly execution: string;
-    readonly rounds: number;
-    readonly f: number;
     readonly decisions: Decisions;
     readonly violation: string;
   };
@@ -124,5 +125,22 @@ export interface RunStep extends SlotStep {
   /** How many events of each process are lit in this step. */
   readonly kept: readonly number[];
   /** The message that is the reason for this step. */
-  readonly blamed: number | undefined;
+  readonly blamed?: number | undefined;
+}
+
+/** The subject of a page, or why there can be no page about an input. */
+export type SubjectResult =
+  | { readonly kind: 'subject'; readonly subject: PageSubject }
+  | { readonly kind: 'invalid'; readonly diagnostic: Diagnostic };
+
+export function refused(diagnostic: Diagnostic): SubjectResult {
+  return { kind: 'invalid', diagnostic };
+}
+
+export function tooLargeForPage(message: string, hint: string): SubjectResult {
+  return refused({ code: 'picture.too-large', at: undefined, message, hint });
+}
+
+export function runSubject(run: Omit<AnnotatedRun, 'kind'>): SubjectResult {
+  return { kind: 'subject', subject: { kind: 'run', ...run } };
 }

@@ -1,36 +1,34 @@
+import type { SlotStep } from '../../present/replication/slot-grid.js';
+import { slotsByEvent } from '../../present/replication/story-slots.js';
 import { traceConclusion } from '../../present/replication/trace-answer.js';
 import { traceSlots } from '../../present/replication/trace-slots.js';
+import { SAFETY_WORDS, violationWords } from '../../present/replication/words.js';
+import { recordStory, runOf } from '../../replication/story/run-of.js';
+import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
+import type { Prefix } from '../../run/causal.js';
+import { count, plural } from '../../words/count.js';
+import { grouped } from '../../words/grouped.js';
 import { sentence } from '../../words/sentence.js';
-import { logFault, refused, type SubjectResult } from './result.js';
-import type { AnnotatedRun } from './subject.js';
+import type { AnnotatedRun, RunStep } from './subject.js';
+import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
 /** A log of replication as the subject of a page: a step for each event, up to a broken rule. */
 export function traceSubject(trace: RecordedTrace, file: string): SubjectResult {
-  const fault = logFault(trace.steps.length);
-  if (fault !== undefined) return refused(fault);
+  if (trace.steps.length > MOST_STEPS) return tooLong(trace.steps.length);
   const { run, names } = trace.run;
   const { title, words, steps } = traceSlots(trace);
-  const lengths = [names.map(() => 0), ...trace.steps.map(({ kept }) => kept)];
-  return {
-    kind: 'subject',
-    subject: {
-      kind: 'run',
-      file,
-      title,
-      verdict: verdictOf(trace.verdict),
-      run,
-      steps: steps.map((it, i) => ({
-        learned: [],
-        ...it,
-        kept: lengths[i] ?? lengths.at(-1)!,
-        blamed: undefined,
-      })),
-      slotWords: words,
-      names,
-      remarks: [...(trace.raft ? [] : [GUESSED]), ...(trace.verdict.remarks ?? [])],
-    },
-  };
+  const lengths = trace.steps.map(({ kept }) => kept);
+  return runSubject({
+    file,
+    title,
+    verdict: verdictOf(trace.verdict),
+    run,
+    steps: logSteps(steps, names.length, lengths),
+    slotWords: words,
+    names,
+    remarks: [...(trace.raft ? [] : [GUESSED]), ...(trace.verdict.remarks ?? [])],
+  });
 }
 
 const GUESSED =
@@ -41,4 +39,59 @@ function verdictOf(verdict: RecordedTrace['verdict']): AnnotatedRun['verdict'] {
   return verdict.kind === 'accepted'
     ? { tone: 'good', words: sentence(traceConclusion(verdict)[0]!) }
     : { tone: 'bad', words: `Line ${verdict.diagnostic.at?.line}: ${verdict.diagnostic.message}` };
+}
+
+/**
+ * A story of replication as the subject of a page: each step, how far every server has come, and
+ * what the servers know of each slot.
+ */
+export function replicationSubject(
+  { story, found }: { readonly story: Story; readonly found: StoryOutcome },
+  file: string,
+): SubjectResult {
+  if (found.events.length > MOST_STEPS) return tooLong(found.events.length);
+  return runSubject({
+    file,
+    title: story.title ?? 'State machine replication',
+    verdict: storyVerdict(found),
+    run: runOf(story, found),
+    steps: logSteps(
+      slotsByEvent(story, found).steps,
+      story.start.length,
+      recordStory(story, found).lengths(),
+    ),
+    remarks: [LEGEND],
+  });
+}
+
+const LEGEND =
+  'Lit is what has happened by now. Messages: 1a and 1b are phase 1 and its answer, 2a is a ' +
+  'proposal of phase 2 with its slot and command, and @4 is ballot 4.';
+
+function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verdict'] {
+  if (violation !== undefined)
+    return { tone: 'bad', words: `Violated: ${violationWords(violation)}.` };
+  const rest =
+    underway.length === 0
+      ? 'No message is'
+      : `${count(underway.length, 'message')} ${plural(underway.length, 'is', 'are')}`;
+  return { tone: 'good', words: `Safe so far: ${SAFETY_WORDS}. ${rest} still underway.` };
+}
+
+/** `lengths`: how many events each server has had after each step but the first. */
+function logSteps(
+  steps: readonly SlotStep[],
+  servers: number,
+  lengths: Iterable<Prefix>,
+): readonly RunStep[] {
+  const all = [new Array<number>(servers).fill(0), ...lengths];
+  return steps.map((it, i) => ({ learned: [], ...it, kept: all[i] ?? all.at(-1)! }));
+}
+
+/** A page with more steps opens too slowly. */
+const MOST_STEPS = 5000;
+
+function tooLong(steps: number): SubjectResult {
+  const message = `a page cannot show ${grouped(steps)} steps: at most ${grouped(MOST_STEPS)}`;
+  return tooLargeForPage(message, 'cut off what comes after the part in question');
 }

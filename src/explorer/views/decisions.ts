@@ -1,6 +1,10 @@
+import { groupBy } from '../../collections/groups.js';
 import type { Board, WrongDecisions } from '../../draw/board/board.js';
 import type { Decisions } from '../../draw/execution-diagram.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
+import { plural } from '../../words/count.js';
+import { processNames } from '../../words/process-names.js';
 import type { RefutedAlgorithm } from '../subject/subject.js';
 
 /** What the processes decide in an execution, and which decisions break a rule. */
@@ -57,4 +61,54 @@ function wrongDecisions(
   const processes = decisions.flatMap((it, p) => (it === right || faulty.has(p) ? [] : [p]));
   if (processes.length === 0) return undefined;
   return { processes, demanded: right };
+}
+
+/** One execution of a link: its number in words, and what each process decides in it. */
+export interface DecidedExecution {
+  readonly name: string;
+  readonly decisions: Decisions;
+}
+
+/** What follows from a link for every algorithm that solves consensus. */
+export function conclusion(witness: number): string {
+  return (
+    `p${witness} is correct in both and sees the same, so it decides the same. ` +
+    `Everybody who is correct must decide like p${witness}.`
+  );
+}
+
+/**
+ * What follows from a link for an algorithm that does not solve consensus: the witness decides the
+ * same in both executions, so in one of them another process does not decide the same.
+ */
+export function brokenConclusion(
+  { first, second }: Comparison,
+  witness: number,
+  [before, after]: readonly [DecidedExecution, DecidedExecution],
+): string {
+  const decided = before.decisions[witness]?.value;
+  const breaches = [...breachesOf(first, before, witness), ...breachesOf(second, after, witness)];
+  const same = `p${witness} is correct in both and sees the same`;
+  if (decided === undefined) return `${same}, but it never decides: this breaks termination.`;
+  return [`${same}, so it decides ${decided} in both.`, ...breaches].join(' ');
+}
+
+/** Which processes are correct in an execution, but do not decide like the witness. */
+function breachesOf(
+  { pattern }: ComparedExecution,
+  { name, decisions }: DecidedExecution,
+  witness: number,
+): readonly string[] {
+  const decided = (p: number) => decisions[p]?.value;
+  const others = [...decisions.keys()].filter(
+    (p) => !pattern.isFaulty(p) && decided(p) !== decided(witness),
+  );
+  return [...groupBy(others, decided)].map(([value, processes]) => {
+    const one = processes.length;
+    const [outcome, property] =
+      value === undefined
+        ? [`${plural(one, 'does', 'do')} not decide`, 'termination']
+        : [`${plural(one, 'decides', 'decide')} ${value}`, 'agreement'];
+    return `But ${processNames(processes)} ${outcome} in ${name}: this breaks ${property}.`;
+  });
 }

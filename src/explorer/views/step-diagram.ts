@@ -1,9 +1,9 @@
 import { type Diagram, diagram } from '../../draw/diagram.js';
+import type { Spot } from '../../draw/grid.js';
 import { withNames } from '../../present/rollback-recovery/row-names.js';
 import type { Prefix } from '../../run/causal.js';
 import type { Event, Run } from '../../run/run.js';
-import type { AnnotatedRun } from '../subject/subject.js';
-import { logPart } from './log-part.js';
+import type { AnnotatedRun, RunStep } from '../subject/subject.js';
 
 /**
  * The diagram of a run at one of its steps: what is kept is lit, and the reason of the step is
@@ -33,11 +33,7 @@ function partAround({ run, steps }: AnnotatedRun, step: number): RunExcerpt {
 }
 
 /** The messages that are sent or received in the events between two steps. */
-function messagesOf(
-  run: Run,
-  before: readonly number[],
-  after: readonly number[],
-): ReadonlySet<number> {
+function messagesOf(run: Run, before: Prefix, after: Prefix): ReadonlySet<number> {
   const events = run.events.flatMap((log, p): readonly Event[] => log.slice(before[p], after[p]));
   return new Set(events.flatMap((event) => ('message' in event ? [event.message] : [])));
 }
@@ -53,8 +49,7 @@ export interface RunExcerpt {
  * only received, is there as a whole, so the excerpt is a run itself. Messages keep their numbers.
  */
 export function runExcerpt(run: Run, from: Prefix, to: Prefix): RunExcerpt {
-  const within = run.events.flatMap((log, p): readonly Event[] => log.slice(from[p], to[p]));
-  const messages = new Set(within.flatMap((event) => ('message' in event ? [event.message] : [])));
+  const messages = messagesOf(run, from, to);
   const places = run.events.map((log, p) =>
     log.flatMap((event, i) => {
       const isWithin = i >= from[p]! && i < to[p]!;
@@ -65,4 +60,42 @@ export function runExcerpt(run: Run, from: Prefix, to: Prefix): RunExcerpt {
     run: { ...run, events: places.map((own, p) => own.map((i) => run.events[p]![i]!)) },
     lengthsOf: (prefix) => places.map((own, p) => own.filter((i) => i < prefix[p]!).length),
   };
+}
+
+/** A log is shown in parts of so many steps, each with some of the steps before and after it. */
+const [PART, MARGIN] = [60, 20];
+
+/** The first and the last step of the part that is shown with a step: a short log as a whole. */
+export function logPart(
+  steps: readonly RunStep[],
+  step: number,
+): { readonly first: number; readonly last: number } {
+  const last = steps.length - 1;
+  const isLog = steps[0]!.learned !== undefined;
+  if (!isLog || steps.length <= PART + 2 * MARGIN) return { first: 0, last };
+  const start = step - (step % PART);
+  return { first: Math.max(0, start - MARGIN), last: Math.min(last, start + PART + MARGIN) };
+}
+
+type Line = NonNullable<Diagram['cut']>;
+
+/**
+ * The recovery line on its way from where it is in one diagram of a run to where it is in another;
+ * `share` grows from 0 to 1. Without a line everything is kept, and it is at the end.
+ */
+export function sweepingLine(from: Diagram, to: Diagram, share: number): Line {
+  const last = to.columns.length - 1;
+  const columnOf = (place: Line[number] | undefined): number => {
+    if (place === undefined || place === 'after') return last;
+    return place === 'before' ? -1 : place.column;
+  };
+  return to.rows.map((_, row): Spot => {
+    const [start, end] = [columnOf(from.cut?.[row]), columnOf(to.cut?.[row])];
+    return { row, column: start + (end - start) * share, side: 'right' };
+  });
+}
+
+/** Whether a step undoes events that the step before it keeps: a domino falls. */
+export function isFall(before: readonly number[] | undefined, kept: readonly number[]): boolean {
+  return before !== undefined && kept.some((count, p) => count < before[p]!);
 }

@@ -1,5 +1,5 @@
 import type { Comparison } from '../../lower-bound/link/comparison.js';
-import { viewRows } from '../view-table.js';
+import { viewRows } from './view-table.js';
 
 /**
  * What a process has seen by the end of a round, as a tree (theory: view(p,k) is view(p,k−1) and
@@ -47,11 +47,7 @@ function lastRound({ model, first, second }: Comparison, process: number): numbe
 }
 
 /** A node that is not unfolded yet. */
-interface Seed {
-  readonly process: number;
-  readonly round: number;
-  readonly side: ViewNode['side'];
-  readonly differs: boolean;
+interface Seed extends Pick<ViewNode, 'process' | 'round' | 'side' | 'differs'> {
   parts?: readonly Seed[];
 }
 

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { assertModule } from '../../../explorer/algorithm/assert.js';
-import { type AlgorithmSubject, MOST_EXPLORED } from '../../../explorer/algorithm/subject.js';
+import { type AlgorithmSubject, MOST_EXPLORED } from '../../../explorer/algorithm/place.js';
 import { explorerPage } from '../../../explorer/html.js';
 import { generatedChainSubject } from '../../../explorer/subject/generated-chain.js';
 import { diagnosticOf } from '../../../input/diagnostic.js';

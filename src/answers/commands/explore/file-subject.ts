@@ -1,10 +1,8 @@
 import { basename } from 'node:path';
 import { givenChainSubject } from '../../../explorer/subject/given-chain.js';
 import { recoverySubject } from '../../../explorer/subject/recovery.js';
-import { replicationSubject } from '../../../explorer/subject/replication.js';
-import type { SubjectResult } from '../../../explorer/subject/result.js';
-import type { PageSubject } from '../../../explorer/subject/subject.js';
-import { traceSubject } from '../../../explorer/subject/trace.js';
+import type { PageSubject, SubjectResult } from '../../../explorer/subject/subject.js';
+import { replicationSubject, traceSubject } from '../../../explorer/subject/trace.js';
 import { renumbered } from '../../../input/diagnostic.js';
 import { type Chain, stepsFrom } from '../../../lower-bound/chain/chain.js';
 import { chainWriter } from '../../../lower-bound/chain/format/write.js';

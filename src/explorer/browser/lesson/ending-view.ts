@@ -1,13 +1,14 @@
 import { handleName } from '../../../draw/board/board.js';
 import { CONTRADICTION, stripPoster } from '../../../draw/board/strip-svg.js';
+import type { LessonProgress } from '../../lesson/game.js';
 import { chainFile } from '../../lesson/own-chain.js';
-import type { LessonProgress } from '../../lesson/progress.js';
 import { ChainRide } from '../../lesson/ride.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
 import { ENDING, LARGER } from '../../lesson/scenes.js';
+import { textButton } from '../controls.js';
 import { type Child, h } from '../dom.js';
 import { save, svgBlob } from '../download.js';
-import { type LessonStage, type SceneView, StripView, textButton } from './stage.js';
+import { type LessonStage, type SceneView, StripView } from './stage.js';
 
 const CLAIM = 'No algorithm agrees in 2 rounds if 2 of 4 processes may crash';
 
@@ -30,19 +31,9 @@ export function endingView(
     link(`lesson=chain&${moves}`, 'Walk through it'),
   );
   const summary = `${origin(progress, isShared)}: ${steps} steps, each with a witness. ${CLAIM}.`;
+  const proof = [h('p', {}, summary), poster.element, h('p', {}, CONTRADICTION)];
   return {
-    content: [
-      h(
-        'div',
-        { class: 'ending' },
-        h('p', {}, summary),
-        poster.element,
-        h('p', {}, CONTRADICTION),
-        tools,
-        note,
-        waysOn(steps),
-      ),
-    ],
+    content: [h('div', { class: 'ending' }, proof, tools, note, waysOn(steps))],
     buttons: [],
     open() {
       stage.say(ENDING.task, false);

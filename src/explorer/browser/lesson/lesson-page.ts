@@ -1,19 +1,18 @@
-import { LessonProgress } from '../../lesson/progress.js';
+import { LessonProgress } from '../../lesson/game.js';
 import { ChainRide } from '../../lesson/ride.js';
 import type { Scene } from '../../lesson/scene.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
 import { ENDING, LARGER, SCENES } from '../../lesson/scenes.js';
 import type { AddressBar } from '../address-bar.js';
-import { button } from '../button.js';
+import { textButton, themeButton } from '../controls.js';
 import { type Child, fill, h, set } from '../dom.js';
-import { fillScreen } from '../fill-screen.js';
-import { listenTo, openHelp } from '../help.js';
-import type { Mode } from '../mode-switch.js';
-import { themeButton } from '../theme.js';
+import { helpButton } from '../help.js';
+import { listenTo, presenterKeys } from '../keys.js';
+import type { Mode } from '../page-frame.js';
 import { endingView } from './ending-view.js';
 import { PuzzleView } from './puzzle-view.js';
 import { RideView } from './ride-view.js';
-import { type LessonStage, type SceneView, textButton } from './stage.js';
+import type { LessonStage, SceneView } from './stage.js';
 
 /** The lesson: one scene at a time, with one sentence. */
 export class LessonPage implements Mode, LessonStage {
@@ -32,7 +31,6 @@ export class LessonPage implements Mode, LessonStage {
   #scene = SCENES[0]!;
   #view: SceneView | undefined;
   #isDone = false;
-  #isPresented = false;
   #timer: number | undefined;
 
   /** `links` lead to the other parts of the page. */
@@ -40,14 +38,9 @@ export class LessonPage implements Mode, LessonStage {
     readonly addressBar: AddressBar,
     links: readonly HTMLElement[],
   ) {
-    const present = (): void => this.#present(!this.#isPresented);
-    const help = (): void => openHelp('lesson');
-    const forKeys = h(
-      'span',
-      { class: 'for-keys' },
-      textButton('Present', present),
-      button('?', 'Keys (?)', help),
-    );
+    const presenter = presenterKeys(this.element, () => this.#go(this.#scene));
+    const present = textButton('Present', presenter.p);
+    const forKeys = h('span', { class: 'for-keys' }, present, helpButton('lesson'));
     this.element.append(
       h('header', { class: 'lesson-row' }, this.#scenes, links, forKeys, themeButton()),
       h(
@@ -74,9 +67,7 @@ export class LessonPage implements Mode, LessonStage {
         this.follow();
       },
       b: () => this.element.classList.toggle('blank'),
-      p: present,
-      Escape: () => this.#present(false),
-      '?': help,
+      ...presenter,
     });
   }
 
@@ -86,8 +77,7 @@ export class LessonPage implements Mode, LessonStage {
     const named = [...SCENES, ...LARGER].find((it) => it.name === name) ?? SCENES[Number(name) - 1];
     this.#scene = named ?? (name === '' ? this.#scene : SCENES[0]!);
     this.#shared = address.has(trick.name) ? new LessonProgress(String(address)) : undefined;
-    this.#isPresented = address.has('present');
-    set(this.element, 'data-presented', this.#isPresented);
+    set(this.element, 'data-presented', address.has('present'));
     this.#showHead();
     // Inside another page, the lesson does not take the keyboard unasked.
     if (window === top || document.hasFocus()) this.#title.focus();
@@ -168,11 +158,8 @@ export class LessonPage implements Mode, LessonStage {
     this.#go(index < 0 ? ENDING : (SCENES[index + by] ?? this.#scene));
   }
 
-  #present(isPresented: boolean): void {
-    if (isPresented === this.#isPresented) return;
-    fillScreen(isPresented);
-    this.#isPresented = isPresented;
-    this.#go(this.#scene);
+  get #isPresented(): boolean {
+    return this.element.hasAttribute('data-presented');
   }
 
   #go({ name }: Scene): void {

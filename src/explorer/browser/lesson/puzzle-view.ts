@@ -1,8 +1,9 @@
 import type { Game } from '../../lesson/game.js';
 import type { Play } from '../../lesson/scene.js';
 import { BoardView } from '../board-view.js';
+import { textButton } from '../controls.js';
 import { set } from '../dom.js';
-import { type LessonStage, type SceneView, StripView, textButton } from './stage.js';
+import { type LessonStage, type SceneView, StripView } from './stage.js';
 
 /** How long a small step of a shortcut stays, in milliseconds. */
 const SMALL_STEP = 800;

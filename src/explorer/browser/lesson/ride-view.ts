@@ -1,9 +1,9 @@
 import { grouped } from '../../../words/grouped.js';
 import type { ChainRide } from '../../lesson/ride.js';
 import { BoardView } from '../board-view.js';
-import { button } from '../button.js';
+import { button, textButton } from '../controls.js';
 import { h } from '../dom.js';
-import { type LessonStage, type SceneView, StripView, textButton } from './stage.js';
+import { type LessonStage, type SceneView, StripView } from './stage.js';
 
 /** A chain is played in at most this many pictures, each for this many milliseconds. */
 const [PICTURES, PAUSE] = [24, 350];

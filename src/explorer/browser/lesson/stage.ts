@@ -22,10 +22,6 @@ export interface LessonStage {
   later(next: () => void, pause: number): void;
 }
 
-export function textButton(words: string, onclick: () => void): HTMLButtonElement {
-  return h('button', { type: 'button', onclick }, words);
-}
-
 /** A strip that is as wide as the page. */
 export class StripView {
   readonly element = h('div', { class: 'chain-strip' });

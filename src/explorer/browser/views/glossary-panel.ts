@@ -1,7 +1,9 @@
 import source from '../../../../docs/explanation/glossary.md';
+import { once } from '../../../collections/once.js';
 import { Explainer, parseGlossary, type Term } from '../../views/glossary.js';
-import { button } from '../button.js';
+import { button, textButton } from '../controls.js';
 import { h, label } from '../dom.js';
+import { onKeys } from '../keys.js';
 
 const GROUPS = parseGlossary(source);
 
@@ -23,16 +25,14 @@ class GlossaryPanel {
         h('dl', {}, ...terms.map((term) => this.#entry(term))),
       ]),
     );
-    this.#element.addEventListener('keydown', ({ key }) => {
-      if (key === 'Escape') this.close();
-    });
+    this.#element.addEventListener('keydown', onKeys({ Escape: () => this.close() }));
     document.body.append(this.#element);
   }
 
   #entry({ names, meaning }: Term): HTMLElement {
-    const name = h('dt', { tabindex: -1 }, ...label(names.join(', ')));
+    const name = h('dt', { tabindex: -1 }, label(names.join(', ')));
     this.#entries.set(names[0]!, name);
-    return h('div', {}, name, h('dd', {}, ...label(meaning)));
+    return h('div', {}, name, h('dd', {}, label(meaning)));
   }
 
   toggle(): void {
@@ -56,21 +56,10 @@ class GlossaryPanel {
   }
 }
 
-let panel: GlossaryPanel | undefined;
-
-function thePanel(): GlossaryPanel {
-  panel ??= new GlossaryPanel();
-  return panel;
-}
+const thePanel = once(() => new GlossaryPanel());
 
 export function toggleGlossary(): void {
   thePanel().toggle();
-}
-
-export function wordsButton(): HTMLElement {
-  const words = button('Words', 'Words: the glossary (g)', toggleGlossary);
-  words.className = 'words';
-  return words;
 }
 
 const EXPLAINER = new Explainer(GROUPS.flatMap(({ terms }) => terms));
@@ -83,6 +72,6 @@ export function explained(text: string): readonly Node[] {
   return EXPLAINER.parts(text).flatMap(({ text: words, term }) => {
     if (term === undefined) return label(words);
     const onclick = (): void => thePanel().open(term.names[0]);
-    return [h('button', { type: 'button', class: 'term', title: term.meaning, onclick }, words)];
+    return [textButton(words, onclick, { class: 'term', title: term.meaning })];
   });
 }

@@ -2,9 +2,8 @@ import type { Figure } from '../../../draw/figure.js';
 import { changeSentences } from '../../../lower-bound/link/reason-sentences.js';
 import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
 import { BoardView } from '../board-view.js';
-import { fill, h, label } from '../dom.js';
-import type { ShownLink } from '../link-view.js';
-import type { ChainContext, Panel } from '../panel.js';
+import { each, fill, h, label } from '../dom.js';
+import type { ChainContext, Panel, ShownLink } from '../panel.js';
 
 /** The board of a larger model is unreadable. */
 const MOST_DRAWN = { n: 8, rounds: 5 } as const;
@@ -25,12 +24,7 @@ class MotionView implements Panel {
   readonly hasViewer = true;
   readonly #sentence = h('p', { class: 'sentence' });
   readonly #board = new BoardView();
-  readonly #choice = h(
-    'select',
-    { onchange: () => this.#draw() },
-    h('option', { value: '0' }, '0'),
-    h('option', { value: '1' }, '1'),
-  );
+  readonly #choice = h('select', { onchange: () => this.#draw() }, each('option', ['0', '1']));
   readonly element: HTMLElement;
   #link: ShownLink | undefined;
 
@@ -55,7 +49,7 @@ class MotionView implements Panel {
   #draw(): void {
     if (this.#link === undefined) return;
     const { after, before, comparison, process } = this.#link;
-    fill(this.#sentence, ...label(linkSentence(this.#link)));
+    fill(this.#sentence, label(linkSentence(this.#link)));
     const marks = before.index === after.index ? 'none' : 'step';
     this.#board.show({ comparison, marks, viewer: process, ...this.#decisions(this.#link) });
   }

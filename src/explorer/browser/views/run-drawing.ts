@@ -1,20 +1,15 @@
 import type { Diagram } from '../../../draw/diagram.js';
 import type { AnnotatedRun } from '../../subject/subject.js';
-import { stepDiagram } from '../../views/step-diagram.js';
-import { isFall, sweepingLine } from '../../views/sweep.js';
+import { isFall, stepDiagram, sweepingLine } from '../../views/step-diagram.js';
 import { h, set } from '../dom.js';
 import { Drawing } from '../drawing.js';
-import { Motion } from './motion.js';
-
-/** A page scrolls anyway, so a diagram takes several panels before it becomes hard to read. */
-export const READABLE = 0.92;
 
 /** With more messages than this, a frame takes too long to draw. */
 const MOST_MOVING = 300;
 
 /** The diagram of a run. Where a step undoes something, the recovery line sweeps over it. */
 export class RunDrawing {
-  readonly #drawing = new Drawing(READABLE);
+  readonly #drawing = new Drawing();
   readonly element = this.#drawing.element;
   readonly #motion = new Motion();
   #step: number | undefined;
@@ -62,5 +57,31 @@ export class Dominoes {
 
   show(current: number): void {
     for (const { step, tile } of this.#tiles) set(tile, 'data-fallen', step <= current);
+  }
+}
+
+/** How long a movement takes, in milliseconds. */
+const DURATION = 650;
+
+/** One movement at a time. For readers who want no motion, everything is at its end at once. */
+class Motion {
+  #frame: number | undefined;
+
+  /** Draws again and again; `share` grows from 0 to 1. */
+  start(draw: (share: number) => void): void {
+    this.stop();
+    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const begin = performance.now() - (isStill ? DURATION : 0);
+    const next = (now: number): void => {
+      const share = Math.min(1, Math.max(0, now - begin) / DURATION);
+      this.#frame = share < 1 ? requestAnimationFrame(next) : undefined;
+      draw(share);
+    };
+    next(performance.now());
+  }
+
+  stop(): void {
+    if (this.#frame !== undefined) cancelAnimationFrame(this.#frame);
+    this.#frame = undefined;
   }
 }

@@ -1,34 +1,27 @@
 import type { Figure } from '../../../draw/figure.js';
 import { slotFigure } from '../../../draw/slots/slot-figure.js';
 import { cellWords, type SlotTables } from '../../../draw/slots/slot-tables.js';
-import { elements } from '../../../draw/svg.js';
 import { PAXOS_WORDS, slotTables } from '../../../present/replication/slot-grid.js';
 import type { AnnotatedRun } from '../../subject/subject.js';
-import { logPart } from '../../views/log-part.js';
-import { fill, h, set, svgElement } from '../dom.js';
+import { logPart } from '../../views/step-diagram.js';
+import { each, fill, h, headRow } from '../dom.js';
 import { downloadMenu } from '../download.js';
+import { blockElement } from '../drawing.js';
 
 /** A figure is laid out for print. On a wide screen it is this much larger. */
 const ZOOM = 1.25;
 
 /** Slots by servers: the figure that can be saved, and a table for screen readers. */
 export class SlotView {
-  readonly #picture = svgElement('svg', { 'aria-hidden': 'true' });
-  readonly #table = h('table', { class: 'slots' });
-  readonly element = h(
-    'figure',
-    { class: 'slot-table' },
-    this.#picture,
-    h('div', { class: 'hidden' }, this.#table),
+  readonly element = h('figure', { class: 'slot-table' });
+  readonly #menu = downloadMenu(
+    () => ({ name: `slots-${this.#step}`, figure: this.figure() }),
+    'Save the table',
   );
   #step = 0;
   #width: number | undefined;
 
-  constructor(readonly subject: AnnotatedRun) {
-    const menu = downloadMenu(() => ({ name: `slots-${this.#step}`, figure: () => this.figure() }));
-    menu.querySelector('summary')!.textContent = 'Save the table';
-    this.element.append(menu);
-  }
+  constructor(readonly subject: AnnotatedRun) {}
 
   show(step: number, room: number): void {
     const zoom = room < 600 ? 1 : ZOOM;
@@ -36,11 +29,10 @@ export class SlotView {
     const tables = this.#tables();
     // The page has the caption as its heading.
     const bare = { ...tables, tables: [{ ...tables.tables[0]!, caption: '' }] };
-    const { width, height, items } = slotFigure(bare, this.#width);
-    set(this.#picture, 'viewBox', `0 0 ${width} ${height}`);
-    set(this.#picture, 'width', Math.min(room, width * zoom));
-    this.#picture.innerHTML = elements(items);
-    fill(this.#table, ...rowsOf(tables));
+    const figure = slotFigure(bare, this.#width);
+    const scale = Math.min(zoom, room / figure.width);
+    const table = h('div', { class: 'hidden' }, h('table', { class: 'slots' }, rowsOf(tables)));
+    fill(this.element, blockElement(figure, scale, { 'aria-hidden': 'true' }), table, this.#menu);
   }
 
   figure(): Figure {
@@ -56,10 +48,9 @@ export class SlotView {
 }
 
 function rowsOf({ words, servers, columns, tables }: SlotTables): readonly HTMLElement[] {
-  const heads = [words.slot, ...columns].map((it) => h('th', { scope: 'col' }, it));
   const rows = tables[0]!.rows.map(({ standing, cells }, server) => [
     h('th', { scope: 'row' }, `${servers[server]} ${standing}`),
     ...cells.map((it) => h('td', { class: `${it.kind} ${it.mark ?? ''}` }, cellWords(it, words))),
   ]);
-  return [heads, ...rows].map((cells) => h('tr', {}, ...cells));
+  return [headRow([words.slot, ...columns]), ...each('tr', rows)];
 }

@@ -1,19 +1,31 @@
+import type { Figure } from '../../../draw/figure.js';
 import { Geometry } from '../../../draw/geometry.js';
+import { layOutPicture } from '../../../draw/lay-out-picture.js';
 import { METRICS } from '../../../draw/metrics.js';
-import { type Picture, type PictureCell, picture } from '../../../draw/picture.js';
+import { type PictureCell, picture } from '../../../draw/picture.js';
 import { defaultZoom, firstDifference, viewportOf } from '../../../draw/viewport.js';
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
-import { type Leak, leakOf } from '../../views/leak.js';
-import { endWords, hidingWords, spreadDiagram, spreadWords } from '../../views/spread.js';
+import {
+  endWords,
+  hidingWords,
+  type Leak,
+  leakOf,
+  spreadDiagram,
+  spreadWords,
+} from '../../views/spread.js';
 import { fill, h, label, set } from '../dom.js';
 import { Drawing, LARGEST, SMALLEST } from '../drawing.js';
+import type { Panel, ShownLink } from '../panel.js';
 import { Player } from '../player.js';
 
 /**
  * Which processes can tell the two executions of a link apart, round by round: once as the link
  * hides the difference, and once as it leaks.
  */
-export class WhoKnows {
+export class WhoKnows implements Panel {
+  readonly name = 'who-knows';
+  readonly title = 'Who knows';
+  readonly hasViewer = false;
   readonly #hidden = new Spread();
   readonly #leaking = new Spread();
   readonly #when = h('output');
@@ -43,7 +55,7 @@ export class WhoKnows {
   #last = 0;
   #shown: { readonly comparison: Comparison; readonly leak: Leak | undefined } | undefined;
 
-  show(comparison: Comparison): void {
+  show({ comparison }: ShownLink): void {
     if (this.#shown?.comparison === comparison) return;
     const leak = leakOf(comparison);
     this.#shown = { comparison, leak };
@@ -56,15 +68,11 @@ export class WhoKnows {
     this.#go(this.#last);
   }
 
-  picture(): Picture {
-    const shown = [this.#hidden, this.#leaking].filter((it) => !it.element.hidden);
-    return picture(
-      LEAD,
-      LEAD,
-      shown.map((it) => it.cell!),
-      this.#when.value,
-      {},
+  figure(): Figure {
+    const cells = [this.#hidden, this.#leaking].flatMap((it) =>
+      it.element.hidden ? [] : it.cell!,
     );
+    return layOutPicture(picture(LEAD, LEAD, cells, this.#when.value, {}));
   }
 
   /** A difference spreads within one round, so nothing new comes after the last step. */
@@ -105,7 +113,7 @@ class Spread {
     const centre = firstDifference(comparison) + 1;
     const viewport = viewportOf(comparison, { ...defaultZoom(model), rounds: ROUNDS, centre });
     const words = spreadWords(comparison, round);
-    fill(this.#title, ...label(title));
+    fill(this.#title, label(title));
     const diagram = spreadDiagram(comparison, round, viewport);
     // Below each other, if their texts would be too small beside each other.
     const { width } = new Geometry(diagram, { ...METRICS.full, tail: 20 });
@@ -114,6 +122,6 @@ class Spread {
     this.cell = { diagram, name: title, relation: undefined };
     this.#figure.show(diagram, words);
     const end = round < model.rounds ? '' : ` ${endWords(comparison)}`;
-    fill(this.#words, ...label(words + end));
+    fill(this.#words, label(words + end));
   }
 }

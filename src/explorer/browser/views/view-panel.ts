@@ -1,8 +1,17 @@
-import type { Comparison } from '../../lower-bound/link/comparison.js';
-import { count } from '../../words/count.js';
-import { processNames } from '../../words/process-names.js';
-import { type HeardProcess, proposesDifferently, type ViewRow, viewRows } from '../view-table.js';
-import { fill, h, label } from './dom.js';
+import type { Comparison } from '../../../lower-bound/link/comparison.js';
+import { count } from '../../../words/count.js';
+import { processNames } from '../../../words/process-names.js';
+import {
+  type HeardProcess,
+  proposesDifferently,
+  type ViewRow,
+  viewRows,
+} from '../../views/view-table.js';
+import { type ViewNode, viewTree } from '../../views/view-tree.js';
+import { menu, textButton } from '../controls.js';
+import type { Child } from '../dom.js';
+import { each, fill, h, headRow, label } from '../dom.js';
+import type { Panel, ShownLink } from '../panel.js';
 
 /**
  * Up to this many processes that are heard have a button each. Of more, only those whose message is
@@ -14,13 +23,17 @@ const MOST_BUTTONS = 10;
  * The views of one process in both executions, side by side. The message that it hears from another
  * process can be unfolded: it is the view of that process.
  */
-export class ViewPanel {
+export class ViewPanel implements Panel {
+  readonly name = 'process';
+  readonly title = 'One process';
+  readonly hasViewer = true;
   readonly element = h('section', { class: 'process-view', 'aria-live': 'off' });
   /** The messages that are unfolded, by the path to each. */
   readonly #unfolded = new Set<string>();
   #shown: { readonly comparison: Comparison; readonly process: number } | undefined;
 
-  show(comparison: Comparison, process: number): void {
+  show(link: ShownLink): void {
+    const { comparison, process = link.witness ?? 0 } = link;
     if (this.#shown?.comparison === comparison && this.#shown.process === process) return;
     this.#shown = { comparison, process };
     this.#unfolded.clear();
@@ -43,8 +56,9 @@ export class ViewPanel {
     tag.textContent = verdictWords(round);
     fill(
       this.element,
-      h('h3', {}, ...label(`What p${process} sees`), tag),
+      h('h3', {}, label(`What p${process} sees`), tag),
       this.#table(comparison, process, comparison.model.rounds, String(process)),
+      viewTrees(comparison, process),
     );
   }
 
@@ -57,7 +71,7 @@ export class ViewPanel {
       'table',
       { class: 'view' },
       h('caption', { class: 'hidden' }, `The view of p${process}`),
-      h('thead', {}, tableHead()),
+      h('thead', {}, headRow([h('span', { class: 'hidden' }, 'when'), 'first', 'second'])),
       h('tbody', {}, startRow(comparison, process), ...rows),
     );
   }
@@ -69,8 +83,8 @@ export class ViewPanel {
     const isAlike =
       heard.every((it) => it.side === 'both' && !it.differs) && (dead ?? 'both') === 'both';
     const at = `${path}/${to}`;
-    const cell = (side: 'first' | 'second'): readonly Node[] =>
-      dead === side || dead === 'both' ? text('crashed') : this.#heard(row, side, at);
+    const cell = (side: 'first' | 'second'): Child =>
+      dead === side || dead === 'both' ? 'crashed' : this.#heard(row, side, at);
     const unfolded = heard.filter((it) => this.#unfolded.has(`${at}:${it.process}`));
     return [
       tableRow('', status, when, isAlike ? [cell('first')] : [cell('first'), cell('second')]),
@@ -89,16 +103,16 @@ export class ViewPanel {
     const cell = h(
       'td',
       { colspan: 3, class: 'nested' },
-      h('p', {}, ...label(`What p${process} tells in round ${round}${note}:`)),
+      h('p', {}, label(`What p${process} tells in round ${round}${note}:`)),
       this.#table(comparison, process, round - 1, path),
     );
     return h('tr', {}, cell);
   }
 
-  #heard({ heard, missed }: ViewRow, side: 'first' | 'second', at: string): readonly Node[] {
+  #heard({ heard, missed }: ViewRow, side: 'first' | 'second', at: string): Child {
     const isHeard = (it: HeardProcess): boolean => it.side === 'both' || it.side === side;
     const here = heard.filter(isHeard);
-    if (here.length === 0) return text('hears nobody');
+    if (here.length === 0) return 'hears nobody';
     const isFew = heard.length <= MOST_BUTTONS;
     const isTelling = (it: HeardProcess): boolean => isFew || it.side !== 'both' || it.differs;
     const buttons = here.filter(isTelling).map((it) => this.#button(it, at));
@@ -106,8 +120,8 @@ export class ViewPanel {
     const silent = heard.filter((it) => !isHeard(it)).map((it) => it.process);
     const absent = [...silent, ...missed];
     return [
-      ...text('hears '),
-      ...buttons.flatMap((it) => [it, ...text(' ')]),
+      'hears ',
+      buttons.map((it) => [it, ' ']),
       ...(others.length === 0 ? [] : [this.#select(others, at, buttons.length > 0)]),
       ...(absent.length === 0 || isFew ? [] : label(`, but not ${processNames(absent)}`)),
     ];
@@ -116,14 +130,8 @@ export class ViewPanel {
   /** Of many processes whose messages are the same, one can be chosen from a list. */
   #select(processes: readonly number[], at: string, isMore: boolean): HTMLElement {
     const title = isMore ? `and ${processes.length} more` : count(processes.length, 'other');
-    const select = h(
-      'select',
-      { 'aria-label': 'Unfold what a process tells' },
-      h('option', { value: '' }, title),
-      ...processes.map((p) => h('option', { value: p }, `p${p}`)),
-    );
-    select.addEventListener('change', () => this.#toggle(`${at}:${select.value}`));
-    return select;
+    const unfold = (p: number): void => this.#toggle(`${at}:${p}`);
+    return menu('Unfold what a process tells', title, processes, (p) => `p${p}`, unfold);
   }
 
   #button({ process, side, differs }: HeardProcess, at: string): HTMLElement {
@@ -132,29 +140,20 @@ export class ViewPanel {
     const sign = side !== 'both' ? ' only here' : differs ? ' ≠' : '';
     const act = `${isUnfolded ? 'fold' : 'unfold'} what it tells`;
     const name = `p${process}${sign}: ${act}${differs ? ', which is not the same in both' : ''}`;
-    return h(
-      'button',
-      {
-        type: 'button',
-        class: `process${side !== 'both' ? ' only' : differs ? ' differs' : ''}`,
-        title: name,
-        'aria-label': name,
-        'aria-expanded': String(isUnfolded),
-        'data-key': key,
-        onclick: () => this.#toggle(key),
-      },
-      ...label(`p${process}`),
-      sign,
-    );
+    return textButton([label(`p${process}`), sign], () => this.#toggle(key), {
+      class: `process${side !== 'both' ? ' only' : differs ? ' differs' : ''}`,
+      title: name,
+      'aria-label': name,
+      'aria-expanded': String(isUnfolded),
+      'data-key': key,
+    });
   }
 
   #toggle(key: string): void {
     const isFocused = document.activeElement?.getAttribute('data-key') === key;
     if (!this.#unfolded.delete(key)) this.#unfolded.add(key);
     this.#render();
-    if (!isFocused) return;
-    const buttons = [...this.element.querySelectorAll('button')];
-    buttons.find((it) => it.dataset['key'] === key)?.focus();
+    if (isFocused) this.element.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus();
   }
 }
 
@@ -170,11 +169,6 @@ const MEANINGS = {
   after: 'it has seen a difference before',
 } as const;
 
-function tableHead(): HTMLElement {
-  const when = h('span', { class: 'hidden' }, 'when');
-  return h('tr', {}, ...[when, 'first', 'second'].map((it) => h('th', { scope: 'col' }, it)));
-}
-
 function startRow(comparison: Comparison, process: number): HTMLElement {
   const isDifferent = proposesDifferently(comparison, process);
   const executions = [comparison.first, comparison.second].slice(0, isDifferent ? 2 : 1);
@@ -187,14 +181,52 @@ function tableRow(
   kind: string,
   status: ViewRow['status'],
   when: string,
-  cells: readonly (readonly (string | Node)[])[],
+  cells: readonly Child[],
 ): HTMLElement {
   const meaning = h('span', { class: 'hidden' }, MEANINGS[status]);
   const sign = h('span', { class: 'sign', title: MEANINGS[status] }, SIGNS[status], meaning);
-  const columns = cells.map((cell) => h('td', { colspan: cells.length === 1 ? 2 : 1 }, ...cell));
+  const columns = cells.map((cell) => h('td', { colspan: cells.length === 1 ? 2 : 1 }, cell));
   return h('tr', { class: `${kind} ${status}` }, h('th', { scope: 'row' }, sign, when), ...columns);
 }
 
-function text(content: string): readonly Node[] {
-  return [document.createTextNode(content)];
+/** A tree with more leaves than this does not fit on the screen. */
+const MOST_LEAVES = 18;
+
+/**
+ * The views of a process in both executions as trees beside each other. The same part stands at the
+ * same height in both.
+ */
+function viewTrees(comparison: Comparison, process: number): Child {
+  const tree = viewTree(comparison, process, MOST_LEAVES);
+  // Among many processes not even the first branches fit.
+  if (tree.isFolded) return undefined;
+  const sides = (['first', 'second'] as const).map((side) => [
+    h('figcaption', {}, label(`p${process} in the ${side} execution`)),
+    h('ul', {}, nodeElement(tree, side)),
+  ]);
+  return [
+    h('div', { class: 'view-trees beside' }, each('figure', sides)),
+    h('p', { class: 'notes' }, EXPLANATION),
+  ];
+}
+
+const EXPLANATION =
+  'On the left stands the process after its last round. To the right of each process stands what ' +
+  'it knows it from: itself and those that it hears, one round earlier, down to the inputs.';
+
+function nodeElement(node: ViewNode, side: 'first' | 'second'): HTMLElement {
+  const { process, inputs, parts, differs, isFolded } = node;
+  const isAbsent = node.side !== 'both' && node.side !== side;
+  const isNews = differs || node.side === side;
+  const value = inputs?.[side === 'first' ? 0 : 1];
+  const words = [
+    label(`p${process}`),
+    value === undefined ? undefined : h('b', {}, String(value)),
+    isFolded ? ' …' : undefined,
+    isAbsent ? h('span', { class: 'hidden' }, ' is not heard') : undefined,
+  ];
+  const kind = isAbsent ? 'absent' : isNews ? 'news' : 'same';
+  const below = parts.map((part) => nodeElement(part, side));
+  const list = below[0] && h('ul', { 'aria-hidden': isAbsent && 'true' }, below);
+  return h('li', { class: kind }, h('span', { class: 'node' }, words), list);
 }

@@ -1,5 +1,5 @@
-import { heard } from '../kernel/model/view.js';
-import type { Comparison } from '../lower-bound/link/comparison.js';
+import { heard } from '../../kernel/model/view.js';
+import type { Comparison } from '../../lower-bound/link/comparison.js';
 
 /**
  * A process whose message is received in a round, in both executions or in one of them. `differs`:

@@ -1,9 +1,25 @@
-import { button } from './button.js';
-import { h, label } from './dom.js';
+import type { PageSubject } from '../subject/subject.js';
+import { button, themeButton } from './controls.js';
+import type { Child } from './dom.js';
+import { each, h, label } from './dom.js';
 import { type Downloadable, downloadMenu } from './download.js';
-import { type HelpPage, openHelp } from './help.js';
-import { themeButton } from './theme.js';
-import { wordsButton } from './views/glossary-panel.js';
+import { embeddedText } from './embedded.js';
+import { type HelpPage, helpButton } from './help.js';
+import { listenTo } from './keys.js';
+import { toggleGlossary } from './views/glossary-panel.js';
+
+/** Sets up what every page has, and reads its subject from the element #subject. */
+export function openPage(): PageSubject {
+  listenTo(document.body, { g: toggleGlossary });
+  return JSON.parse(embeddedText('subject')) as PageSubject;
+}
+
+/** A part of the page that fills the window, like the lesson and the proof. */
+export interface Mode {
+  readonly element: HTMLElement;
+  /** Shows what the address of the page asks for. */
+  readonly follow: () => void;
+}
 
 /** Whether the page has the script of the editor. */
 export function hasEditor(): boolean {
@@ -23,14 +39,15 @@ export interface Heading {
 
 /** What the page is about and the verdict; on the right the tools for the whole page. */
 export function header({ title, verdict, facts, help, picture, hasLesson }: Heading): HTMLElement {
-  const list = facts.map((fact) => h('li', {}, ...label(fact)));
+  document.title = `sameview: ${title}`;
+  const list = each('li', facts.map(label));
   const tools = [
     ...(hasEditor() ? [modeLink('edit', 'Edit')] : []),
     ...(hasLesson ? [modeLink('lesson', 'Lesson')] : []),
     downloadMenu(picture),
-    wordsButton(),
+    button('Words', 'Words: the glossary (g)', toggleGlossary),
     themeButton(),
-    button('?', 'Keys (?)', () => openHelp(help)),
+    helpButton(help),
   ];
   return h(
     'header',
@@ -39,11 +56,16 @@ export function header({ title, verdict, facts, help, picture, hasLesson }: Head
       'div',
       { class: 'claim' },
       h('div', { class: 'brand' }, 'sameview', h('ul', { class: 'facts' }, ...list)),
-      h('h1', {}, ...label(title)),
+      h('h1', {}, label(title)),
       verdict,
     ),
     h('div', { class: 'tools' }, ...tools),
   );
+}
+
+/** The pane in the middle, with the pictures. */
+export function mainPane(head: Child, ...content: readonly Child[]): HTMLElement {
+  return h('main', { id: 'stage', tabindex: -1 }, h('div', { class: 'head' }, head), content);
 }
 
 /** Leads to another mode of the page. */

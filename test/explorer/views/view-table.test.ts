@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
-import { viewRows } from '../../src/explorer/view-table.js';
-import { compare } from '../../src/lower-bound/link/comparison.js';
-import { unfold } from '../../src/run/unfold.js';
-import { sameView } from '../../src/run/view.js';
-import { pairs, smallVariant } from '../arbitraries.js';
-import { law } from '../law.js';
+import { viewRows } from '../../../src/explorer/views/view-table.js';
+import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { unfold } from '../../../src/run/unfold.js';
+import { sameView } from '../../../src/run/view.js';
+import { pairs, smallVariant } from '../../arbitraries.js';
+import { law } from '../../law.js';
 
 describe('what a process sees in both executions', () => {
   law([pairs(smallVariant), fc.nat(5)])(

@@ -1,0 +1,105 @@
+import type { Child, DomAttributes } from './dom.js';
+import { each, fill, h, set, svgElement } from './dom.js';
+
+export function textButton(
+  content: Child,
+  onclick: () => void,
+  more: DomAttributes = {},
+): HTMLButtonElement {
+  return h('button', { type: 'button', onclick, ...more }, content);
+}
+
+/** A button with a character or an icon on it. `name` says what it does, its key in parentheses. */
+export function button(content: Child, name: string, onclick: () => void): HTMLButtonElement {
+  return relabel(textButton('', onclick), content, name);
+}
+
+export function relabel(it: HTMLButtonElement, content: Child, name: string): HTMLButtonElement {
+  fill(it, content);
+  set(it, 'title', name);
+  set(it, 'aria-label', name.replace(/ \(.*\)$/, ''));
+  return it;
+}
+
+/** A list that does something with the chosen entry, and then shows its title again. */
+export function menu<Entry>(
+  name: string,
+  title: string,
+  entries: readonly Entry[],
+  wordsOf: (entry: Entry) => string,
+  onChoose: (entry: Entry) => void,
+): HTMLElement {
+  const onchange = (): void => {
+    onChoose(entries[list.selectedIndex - 1]!);
+    list.selectedIndex = 0;
+  };
+  const options = each('option', [title, ...entries.map(wordsOf)]);
+  const list = h('select', { 'aria-label': name, onchange }, options);
+  return list;
+}
+
+/** A pane at the side. Its heading folds it away, and opens it again. */
+export function sidePane(side: 'left' | 'right', title: string, body: HTMLElement): HTMLElement {
+  const [tag, kind] =
+    side === 'left' ? (['nav', 'outline'] as const) : (['aside', 'reason'] as const);
+  const fold = (): void => {
+    const isFolded = pane.toggleAttribute('data-folded');
+    set(heading, 'aria-expanded', String(!isFolded));
+    set(pane.parentElement!, `data-folded-${side}`, isFolded);
+  };
+  const heading = textButton(title, fold, { class: 'fold', 'aria-expanded': 'true' });
+  const pane = h(tag, { class: kind, 'aria-label': title }, h('h2', {}, heading), body);
+  return pane;
+}
+
+const THEMES = ['auto', 'light', 'dark'] as const;
+
+type Theme = (typeof THEMES)[number];
+
+const NAMES: Readonly<Record<Theme, string>> = {
+  auto: 'As the system',
+  light: 'Light',
+  dark: 'Dark',
+};
+
+/** The button that goes from the system's colours to light to dark. */
+export function themeButton(): HTMLElement {
+  let theme: Theme = 'auto';
+  const it = textButton('', () => choose(THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length]!));
+  const choose = (next: Theme): void => {
+    theme = next;
+    set(document.documentElement, 'data-theme', theme === 'auto' ? undefined : theme);
+    relabel(it, icon(theme), `Colours: ${NAMES[theme]}`);
+  };
+  choose('auto');
+  return it;
+}
+
+/** The icons are drawn, because not every font has these characters. All are 16 by 16. */
+const PATHS = {
+  first: 'M4 3v10M13 3 6 8l7 5z',
+  previous: 'M11 3 4 8l7 5z',
+  play: 'M4 2.5 13 8l-9 5.5z',
+  pause: 'M4.5 3v10h2V3zM9.5 3v10h2V3z',
+  next: 'M5 3l7 5-7 5z',
+  last: 'M12 3v10M3 3l7 5-7 5z',
+  auto: 'M8 2a6 6 0 0 0 0 12z',
+  light:
+    'M8 5a3 3 0 1 0 0 6 3 3 0 0 0 0-6zM8 1v2M8 13v2M1 8h2M13 8h2M3 3l1.4 1.4M11.6 11.6 ' +
+    '13 13M13 3l-1.4 1.4M4.4 11.6 3 13',
+  dark: 'M12.5 10.5A6 6 0 0 1 5.5 2.6a6 6 0 1 0 7 7.9z',
+  minus: 'M3 8h10',
+  plus: 'M3 8h10M8 3v10',
+  centre: 'M8 4a4 4 0 1 0 0 8 4 4 0 0 0 0-8zM8 1v4M8 11v4M1 8h4M11 8h4',
+} as const;
+
+export type IconName = keyof typeof PATHS;
+
+/** An icon without a name of its own: the button around it says what it does. */
+export function icon(name: IconName): SVGElement {
+  const size = { viewBox: '0 0 16 16', width: '16', height: '16' };
+  const svg = svgElement('svg', { ...size, class: `icon ${name}`, 'aria-hidden': 'true' });
+  svg.append(svgElement('path', { d: PATHS[name] }));
+  if (name === 'auto') svg.append(svgElement('circle', { cx: '8', cy: '8', r: '6', fill: 'none' }));
+  return svg;
+}

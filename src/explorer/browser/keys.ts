@@ -1,0 +1,55 @@
+import { isShown } from './dom.js';
+
+/** What each key does; `ShiftArrowLeft` is the left arrow with Shift. */
+export type Keys = Readonly<Record<string, () => void>>;
+
+/** A listener for these keys. It leaves alone the browser's shortcuts, and keys that are taken. */
+export function onKeys(keys: Keys): (event: KeyboardEvent) => void {
+  return (event) => {
+    const { key, shiftKey, altKey, ctrlKey, metaKey, defaultPrevented, target } = event;
+    const act = (shiftKey && keys[`Shift${key}`]) || keys[key];
+    if (act === undefined || defaultPrevented || altKey || ctrlKey || metaKey) return;
+    // A section has the focus so that the arrows scroll it.
+    if ((target as Element).localName !== 'section') event.preventDefault();
+    act();
+  };
+}
+
+/** The left and the right arrow go one step back, and one step on. */
+export function arrowKeys(step: (by: -1 | 1) => void): Keys {
+  return { ArrowLeft: () => step(-1), ArrowRight: () => step(1) };
+}
+
+/**
+ * The keys that begin and end a presentation, in which a mode fills the screen. If the browser
+ * refuses that, it fills the window.
+ */
+export function presenterKeys(mode: HTMLElement, onChange: (isPresented: boolean) => void) {
+  const toggle = (): void => {
+    const isPresented = mode.toggleAttribute('data-presented');
+    const refused = (): void => {};
+    if (isPresented) document.documentElement.requestFullscreen?.().catch(refused);
+    else if (document.fullscreenElement) document.exitFullscreen().catch(refused);
+    onChange(isPresented);
+  };
+  return { p: toggle, Escape: () => mode.hasAttribute('data-presented') && toggle() };
+}
+
+/** Listens to keys on the whole page while `element`, a mode of the page, is shown. */
+export function listenTo(element: HTMLElement, keys: Keys): void {
+  const listener = onKeys(keys);
+  document.addEventListener('keydown', (event) => {
+    if (isShown(element) && !isUsed(event)) listener(event);
+  });
+}
+
+/** Whether the focused element needs the key itself. */
+function isUsed({ target, key }: KeyboardEvent): boolean {
+  if (!(target instanceof Element)) return false;
+  if (document.querySelector('dialog[open]') !== null) return true;
+  if (target.matches('input, select, textarea, .editor')) return true;
+  return (
+    (key === 'Enter' && target.matches('button, summary, a')) ||
+    (key === ' ' && target.matches('button, summary'))
+  );
+}

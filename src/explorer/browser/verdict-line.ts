@@ -1,0 +1,94 @@
+import { abbreviated } from '../../words/grouped.js';
+import type { CheckProgress } from '../chain-check.js';
+import { checkEmbedded, rejectionOf } from '../embedded-chain.js';
+import type { ChainSubject, GivenChain, VerdictWords } from '../subject/subject.js';
+import { fill, h, label, set } from './dom.js';
+
+/** The check begins after this many milliseconds, so that it does not delay the first picture. */
+const AFTER_FIRST_PICTURE = 400;
+
+/**
+ * The verdict on a chain: what it proves, or why it is rejected. A chain that was not rejected is
+ * checked once more by the page itself.
+ */
+export function verdictLine(subject: ChainSubject): HTMLElement {
+  if (rejectionOf(subject))
+    return h('div', { class: 'verdict', 'data-tone': 'bad' }, verdictOf(subject));
+  // The text stands there from the start, so that the page does not move when the check begins.
+  const check = h('p', { class: 'check', role: 'status' }, 'Checking …');
+  const line = h('div', { class: 'verdict', 'data-tone': 'good' }, verdictOf(subject), check);
+  const show = (progress: CheckProgress): void => {
+    set(check, 'data-done', progress.isDone);
+    if (progress.fault !== undefined) set(line, 'data-tone', 'bad');
+    fill(check, label(progressWords(progress)));
+  };
+  setTimeout(() => startCheck(subject, show), AFTER_FIRST_PICTURE);
+  return line;
+}
+
+function progressWords({ checked, of, isWhole, isDone, fault }: CheckProgress): string {
+  const [done, all] = [abbreviated(BigInt(checked)), abbreviated(BigInt(of))];
+  if (fault !== undefined) return `✗ Link ${fault} does not hold.`;
+  if (isWhole && isDone) {
+    const links = checked === 1 ? 'The only link was' : `All ${done} links were`;
+    return `✓ ${links} checked just now, on this page, by the kernel.`;
+  }
+  if (isWhole) return `Checking: ${done} of ${all} links …`;
+  const some = `${done} links all along the ${all}`;
+  return isDone
+    ? `✓ ${some} were checked just now, on this page, by the kernel; so is every one you look at.`
+    : `Checking ${some} …`;
+}
+
+function verdictOf(subject: ChainSubject): readonly HTMLElement[] {
+  if (subject.kind === 'given') return [...verdictParagraphs(subject.verdict), ...partOf(subject)];
+  return subject.algorithm === undefined
+    ? []
+    : [h('p', { class: 'refuted' }, subject.algorithm.verdict)];
+}
+
+function verdictParagraphs(verdict: VerdictWords): readonly HTMLElement[] {
+  if (verdict.kind === 'accepted')
+    return [h('p', {}, h('strong', {}, 'accepted: '), label(verdict.words.join(' ')))];
+  const { place, code, message, hint } = verdict;
+  const at = h('code', {}, `${place}: ${code}`);
+  const reason = h('p', {}, h('strong', {}, 'rejected: '), at, ' ', label(message));
+  return hint === undefined
+    ? [reason]
+    : [reason, h('p', { class: 'hint' }, label(`hint: ${hint}`))];
+}
+
+/** Says so if the page holds only a part of the chain. */
+function partOf({ total, executions, from }: GivenChain): readonly HTMLElement[] {
+  if (executions.length === total) return [];
+  const numbers = [total, from, from + executions.length - 1];
+  const [all, first, last] = numbers.map((it) => abbreviated(BigInt(it)));
+  const words = `Of ${all} executions ${first} to ${last} are on this page.`;
+  return [h('p', { class: 'part' }, words)];
+}
+
+/** The text of this script, which the worker runs, too; undefined in the worker. */
+const SOURCE = typeof document === 'undefined' ? undefined : document.currentScript?.textContent;
+
+/** Checks a chain in a thread of its own. If the browser allows no worker, there is no answer. */
+function startCheck(chain: ChainSubject, onProgress: (progress: CheckProgress) => void): void {
+  if (!SOURCE) return;
+  const url = URL.createObjectURL(new Blob([SOURCE], { type: 'text/javascript' }));
+  try {
+    const worker = new Worker(url);
+    worker.onmessage = ({ data }: MessageEvent<CheckProgress>) => {
+      onProgress(data);
+      if (data.isDone) worker.terminate();
+    };
+    worker.postMessage(chain);
+  } catch {
+    URL.revokeObjectURL(url);
+  }
+}
+
+/** Runs in the worker: checks the chain that it is sent. */
+export function serve(): void {
+  self.onmessage = ({ data }: MessageEvent<ChainSubject>) => {
+    for (const progress of checkEmbedded(data)) self.postMessage(progress);
+  };
+}

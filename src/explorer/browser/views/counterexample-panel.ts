@@ -1,0 +1,50 @@
+import { executionDiagram } from '../../../draw/execution-diagram.js';
+import { layOutPicture } from '../../../draw/lay-out-picture.js';
+import { picture } from '../../../draw/picture.js';
+import { defaultZoom, viewportOf } from '../../../draw/viewport.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { compare } from '../../../lower-bound/link/comparison.js';
+import { embeddedExecution } from '../../embedded-chain.js';
+import type { RefutedAlgorithm } from '../../subject/subject.js';
+import { h, label } from '../dom.js';
+import { Drawing } from '../drawing.js';
+import type { Panel } from '../panel.js';
+
+/** The execution in which an algorithm fails, with all decisions, and how it was found. */
+export function counterexamplePanel(algorithm: RefutedAlgorithm, model: Model): Panel {
+  const { words, counterexample, verdict } = algorithm;
+  const { execution: name, violation } = counterexample;
+  const [drawing, diagram] = [new Drawing(), diagramOf(counterexample, model)];
+  const cells = [{ diagram, name, relation: undefined }];
+  return {
+    name: 'counterexample',
+    title: 'Counterexample',
+    element: h(
+      'section',
+      { class: 'counterexample' },
+      h('h3', {}, verdict),
+      h('p', { class: 'fault' }, label(violation)),
+      h(
+        'figure',
+        { class: 'execution' },
+        h('figcaption', {}, h('code', {}, name)),
+        drawing.element,
+      ),
+      words.map((sentence) => h('p', {}, label(sentence))),
+    ),
+    hasViewer: false,
+    show: () => drawing.show(diagram, `Space-time diagram of the counterexample ${name}`),
+    figure: () => layOutPicture(picture(verdict, violation, cells, violation, {})),
+  };
+}
+
+function diagramOf(
+  { execution, decisions }: RefutedAlgorithm['counterexample'],
+  { f, rounds }: Model,
+) {
+  const parsed = embeddedExecution(execution);
+  const model = { n: parsed.inputs.length, f, rounds };
+  const comparison = compare(model, parsed, parsed);
+  const viewport = viewportOf(comparison, defaultZoom(model));
+  return executionDiagram({ model, shown: comparison.first, viewport, decisions });
+}

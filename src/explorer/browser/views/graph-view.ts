@@ -1,0 +1,155 @@
+import type { Point } from '../../../draw/figure.js';
+import { text } from '../../../draw/items.js';
+import { linkCount } from '../../../draw/outline.js';
+import { distance, moved } from '../../../draw/plane.js';
+import { disc } from '../../../draw/signs.js';
+import { elements } from '../../../draw/svg.js';
+import { grouped } from '../../../words/grouped.js';
+import type { ExecutionGraph } from '../../subject/subject.js';
+import { fill, h, label, path, pointIn, set, svgElement } from '../dom.js';
+import { pathLegend } from '../drawing.js';
+import type { Panel, ShownLink } from '../panel.js';
+
+/**
+ * All executions of a small model that are connected with α^0. A dot is a class of executions that
+ * no process tells apart; thin lines lead to each view that classes share. The chain of the page, a
+ * shortest chain and the current link are marked.
+ */
+export class GraphView implements Panel {
+  readonly name = 'graph';
+  readonly title = 'All executions';
+  readonly hasViewer = false;
+  readonly element: HTMLElement;
+  readonly #picture: SVGSVGElement;
+  readonly #words = h('p', { class: 'notes', 'aria-live': 'polite' });
+  #layout: GraphLayout | undefined;
+  readonly #here = path('here', '');
+
+  constructor(
+    readonly graph: ExecutionGraph,
+    readonly onGo: (link: bigint) => void,
+  ) {
+    const summary = summaryOf(graph);
+    const viewBox = `-20 -30 ${GRAPH_SIZE.width + 40} ${GRAPH_SIZE.height + 40}`;
+    const onclick = (event: MouseEvent) => this.#choose(pointIn(this.#picture, event));
+    this.#picture = svgElement('svg', { role: 'img', 'aria-label': summary, viewBox, onclick });
+    this.element = h(
+      'figure',
+      { class: 'graph' },
+      this.#picture,
+      pathLegend('M5 8h14', {
+        chain: 'the chain of this page',
+        shortest: 'a shortest chain',
+        here: 'this link',
+        spokes: 'to a view that executions share',
+      }),
+      this.#words,
+      h('p', { class: 'notes' }, label(summary)),
+    );
+  }
+
+  /** Marks a link. The graph is laid out when it is shown for the first time. */
+  show({ after: { index: link } }: ShownLink): void {
+    const { nodes, chain } = this.graph;
+    const [from, to] = [chain[Math.max(0, Number(link) - 1)]!, chain[Number(link)]!];
+    const target = from === to ? 'the same class: no process tells them apart' : nodes[to];
+    fill(this.#words, label(`This link leads from ${nodes[from]} to ${target}.`));
+    this.#layout ??= this.#draw();
+    set(this.#here, 'd', way(this.#layout.nodes[from]!, this.#layout.nodes[to]!));
+  }
+
+  #draw(): GraphLayout {
+    const layout = layOutGraph(this.graph);
+    const { views, chain, shortest } = this.graph;
+    const at = (node: number): Point => layout.nodes[node]!;
+    const spokes = views.flatMap((nodes, i) => nodes.map((it) => way(layout.views[i]!, at(it))));
+    const ends = svgElement('g');
+    ends.innerHTML = elements(
+      [chain[0]!, chain.at(-1)!].flatMap((node, value) => [
+        ...disc(at(node), `${value}`, { pill: 10, small: 12 }),
+        text(moved(at(node), 0, -22), 'middle', value ? 'α^n' : 'α^0', 17, 'name'),
+      ]),
+    );
+    this.#picture.append(
+      path('spokes', spokes.join('')),
+      path('dots', layout.nodes.map((it) => way(it, it)).join('')),
+      path('chain', way(...chain.map(at))),
+      path('shortest', way(...shortest.map(at))),
+      this.#here,
+      ends,
+    );
+    return layout;
+  }
+
+  /** Goes to the first execution of the chain that is in the class nearest to the click. */
+  #choose(click: Point): void {
+    const distances = this.graph.chain.map((node) => distance(this.#layout!.nodes[node]!, click));
+    this.onGo(BigInt(distances.indexOf(Math.min(...distances))));
+  }
+}
+
+function summaryOf({ nodes, of, chain, shortest }: ExecutionGraph): string {
+  const links = (path: readonly number[]) => linkCount(BigInt(path.length - 1));
+  return (
+    `${grouped(of)} classes of executions that no correct process tells apart; ` +
+    `${grouped(nodes.length)} of them are connected with α^0 and drawn. The chain of this page ` +
+    `goes ${links(chain)} through ${grouped(new Set(chain).size)} of these; a shortest chain ` +
+    `has ${links(shortest)}. From left to right: the distance from α^0.`
+  );
+}
+
+function way(...points: readonly Point[]): string {
+  return `M${points.map(({ x, y }) => [x.toFixed(1), y.toFixed(1)]).join('L')}`;
+}
+
+const GRAPH_SIZE = { width: 700, height: 400 } as const;
+
+/** Where the nodes and the views of a graph stand, within `GRAPH_SIZE`. */
+export interface GraphLayout {
+  readonly nodes: readonly Point[];
+  readonly views: readonly Point[];
+}
+
+const SWEEPS = 6;
+
+/** The room that a node needs. */
+const DOT = 5;
+
+/**
+ * A column for each distance from α^0, which is on the left. A view stands amid its nodes. Each
+ * column is sorted by the height of its nodes' views, a few times, so that few lines cross.
+ */
+function layOutGraph(graph: ExecutionGraph): GraphLayout {
+  const { distances } = graph;
+  const last = Math.max(1, ...distances);
+  const nodes = distances.map((it) => ({
+    x: (GRAPH_SIZE.width * it) / last,
+    y: GRAPH_SIZE.height / 2,
+    views: [] as Point[][],
+  }));
+  const views = graph.views.map((view) => view.map((node) => nodes[node]!));
+  for (const view of views) for (const node of view) node.views.push(view);
+  const columns = Array.from({ length: last + 1 }, (_, d) =>
+    nodes.filter((_, i) => distances[i] === d),
+  );
+  const most = Math.max(...columns.map((it) => it.length));
+  const stepOf = ({ length }: readonly Point[]) => GRAPH_SIZE.height / Math.sqrt(length * most);
+  for (let sweep = 0; sweep < SWEEPS; sweep++)
+    for (const column of columns) {
+      const wishes = column.map((node) => ({ node, y: middle(node.views.map(middle)).y }));
+      for (const [i, { node }] of wishes.sort((a, b) => a.y - b.y).entries())
+        node.y = GRAPH_SIZE.height / 2 + (i - (column.length - 1) / 2) * stepOf(column);
+    }
+  // In a crowded column, neighbours step aside.
+  for (const column of columns) {
+    const abreast = Math.ceil(DOT / stepOf(column));
+    for (const [i, node] of column.sort((a, b) => a.y - b.y).entries())
+      node.x += DOT * ((i % abreast) - (abreast - 1) / 2);
+  }
+  return { nodes, views: views.map(middle) };
+}
+
+function middle(points: readonly Point[]): Point {
+  const mean = (axis: 'x' | 'y') => points.reduce((sum, it) => sum + it[axis] / points.length, 0);
+  return { x: mean('x'), y: mean('y') };
+}

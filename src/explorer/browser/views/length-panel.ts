@@ -1,0 +1,64 @@
+import { linkCount } from '../../../draw/outline.js';
+import { title } from '../../../lower-bound/chain/derivation.js';
+import { count } from '../../../words/count.js';
+import { abbreviated, grouped } from '../../../words/grouped.js';
+import type { ChainPart } from '../../chain-part.js';
+import { shareBefore } from '../../position.js';
+import { textButton } from '../controls.js';
+import { fill, h, label } from '../dom.js';
+import type { ChainContext, Panel, ShownLink } from '../panel.js';
+import { explained } from './glossary-panel.js';
+
+/** Of many levels, this many are shown at the top and at the bottom. */
+const [TOP, BOTTOM] = [4, 4];
+
+/** A part that is narrower than this has no title on it. */
+const NARROWEST = 0.09;
+
+/**
+ * The chain as a bar, and below it the part that is opened, and so on, down to the current link. It
+ * says why a chain of 10^192 links fits on a page. A chain that the user wrote has no parts.
+ */
+export function lengthPanel({ chain: { lemmas }, go }: ChainContext): Panel | undefined {
+  if (lemmas === undefined) return undefined;
+  const element = h('section');
+  const show = ({ after: { index } }: ShownLink): void => {
+    const levels = lemmas.pathTo(index).slice(0, -1);
+    const bars = (some: readonly ChainPart[]) => some.map((it) => bar(it, it.indexOf(index), go));
+    const hidden = levels.length - TOP - BOTTOM;
+    const gap = h('p', { class: 'notes' }, `… ${hidden} more levels …`);
+    fill(
+      element,
+      h('p', { class: 'lead' }, explained(explanation(levels))),
+      hidden > 1 ? [bars(levels.slice(0, TOP)), gap, bars(levels.slice(-BOTTOM))] : bars(levels),
+    );
+  };
+  return { name: 'length', title: 'Length', element, hasViewer: false, show };
+}
+
+function bar(lemma: ChainPart, opened: number, go: ChainContext['go']): HTMLElement {
+  const buttons = lemma.firsts.map((link, i) => {
+    const { derivation, length } = lemma.part(i);
+    const [name, links] = [title(derivation), linkCount(length)];
+    const share = shareBefore(length, { first: 0n, last: lemma.length });
+    const [shown, unseen] = share < NARROWEST ? ['', name] : [name, ''];
+    const words = [label(shown), h('span', { class: 'hidden' }, `${unseen}: ${links}`)];
+    return textButton(words, () => go({ link }), {
+      title: `${name}: ${links}`,
+      'aria-current': i === opened && 'true',
+      style: `flex-grow: ${share}`,
+    });
+  });
+  const heading = h('span', { class: 'length' }, label(linkCount(lemma.length)));
+  return h('div', { class: 'level' }, heading, h('div', { class: 'lemma-parts' }, buttons));
+}
+
+function explanation(levels: readonly ChainPart[]): string {
+  const parts = levels.reduce((sum, level) => sum + level.firsts.length, 0);
+  const links = abbreviated(levels[0]?.length ?? 1n);
+  return (
+    `The chain has ${links} links, but they need not be listed. It is made of lemmas inside ` +
+    `lemmas: ${count(levels.length, 'level')} with ${grouped(parts)} parts lead to this link. ` +
+    'Choose a part to zoom into it.'
+  );
+}
