@@ -36,21 +36,18 @@ export function* timed(
   matches: Iterator<RegExpExecArray>,
   { start, end }: { readonly start: number; readonly end: number },
 ): Generator<RegExpExecArray> {
-  let reached = start;
+  let [reached, isOver] = [start, false];
   const slice = () => {
     const found: RegExpExecArray[] = [];
     const until = Date.now() + SLICE;
     do {
       const { done, value } = matches.next();
+      isOver = done === true;
       if (done) break;
       found.push(value);
       reached = value.index + value[0].length;
     } while (found.length < MOST_MATCHES && Date.now() < until);
     return found;
   };
-  for (;;) {
-    const found = withinTime(end - reached, slice, () => reached);
-    if (found.length === 0) return;
-    yield* found;
-  }
+  while (!isOver) yield* withinTime(end - reached, slice, () => reached);
 }
