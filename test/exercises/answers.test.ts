@@ -9,7 +9,7 @@ import type { Model } from '../../src/kernel/model/model.js';
 import { judgeChain } from '../../src/lower-bound/chain/chain-judge.js';
 import { formatExecution } from '../../src/lower-bound/chain/notation.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
-import { law, tried } from '../law.js';
+import { IN_CI, law, tried } from '../law.js';
 import { x } from '../notation.js';
 import { everyExecution } from '../oracle/enumerate.js';
 import { witnessesOf } from '../oracle/similar.js';
@@ -97,7 +97,7 @@ law([anySeed, fc.constantFrom(...DIFFICULTIES)])(
   },
 );
 
-law([anySeed], { numRuns: 40 })(
+law([anySeed], { numRuns: IN_CI ? 40 : 12 })(
   'every execution that is similar to both ends is the missing one, and no other',
   async (seed) => {
     const { solution, isRightChain, model } = exerciseOf('missing', seed)!;
@@ -140,7 +140,7 @@ function isLostIn({ crashes }: Execution, from: number, to: number, round: numbe
   return round > crash.round || !crash.reaches.includes(to);
 }
 
-law([anySeed], { numRuns: 60 })(
+law([anySeed], { numRuns: IN_CI ? 60 : 16 })(
   'every execution with the told changes comes next, and no other',
   async (seed) => {
     const { task, solution, isRightChain, model } = exerciseOf('next', seed)!;

@@ -4,7 +4,7 @@ import { DIFFICULTIES, isRight, listQuestion } from '../../src/exercises/exercis
 import { choicesIn } from '../../src/exercises/grading/mark-form.js';
 import { EXERCISE_NAMES } from '../../src/exercises/worksheet.js';
 import { law } from '../law.js';
-import { graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
+import { type FileTree, graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 const CLASS = { 'class.csv': 'name\nada\nbob\n' };
 
@@ -116,10 +116,41 @@ test.each([
   expect((await graded(files, line)).totals).toEqual([0]);
 });
 
-test('a part of an assignment can give shares, too', async () => {
-  const parts = [{ name: 'a', points: 3, partial: true, model: { n: 3, f: 1, rounds: 1 } }];
+/** Grades files by an assignment with these parts. */
+function assigned(files: FileTree, ...changes: readonly object[]) {
+  const parts = changes.map((it) => ({ name: 'a', model: { n: 3, f: 1, rounds: 1 }, ...it }));
   const sheet = JSON.stringify({ format: 'sameview/assignment', version: 1, title: 'A', parts });
-  expect((await graded({ sheet, 'in/ada/a.chain': WRONG }, 'grade sheet in')).totals).toEqual([2]);
+  return graded({ ...files, sheet }, 'grade sheet in --format csv');
+}
+
+test('a part of an assignment can give shares, too', async () => {
+  const { totals } = await assigned({ 'in/ada/a.chain': WRONG }, { points: 3, partial: true });
+  expect(totals).toEqual([2]);
+});
+
+test('points of tenths have no other digits in their sum', async () => {
+  const files = { 'in/ada/a.chain': ONE, 'in/ada/b.chain': ONE };
+  const { stdout } = await assigned(files, { points: 0.1 }, { name: 'b', points: 0.2 });
+  expect(stdout.split('\n')[1]).toBe(',ada,0.3,0.3,,,0.1,0.2');
+});
+
+test('a file is for the part with the longest fitting name, in any order of parts', async () => {
+  const files = { 'in/ada/long-a.chain': ONE, 'in/bob-long-a.chain': ONE, 'in/bob-a.chain': ONE };
+  const long = { name: 'long-a' };
+  expect((await assigned(files, {}, long)).points).toEqual({ ada: [0, 1], bob: [1, 1] });
+  expect((await assigned(files, long, {})).points).toEqual({ ada: [1, 0], bob: [1, 1] });
+});
+
+test.each([
+  [[{ to: '000 p3@1' }], 'execution.process-range: there is no p3'],
+  [[{ to: '000 p0@1–p2' }], '– is an en dash (U+2013): write -'],
+  [[{}, {}], 'format.duplicate-key: two parts are called a'],
+  [[{ model: { n: 0, f: 1, rounds: 1 } }], 'model.processes'],
+  [[{ name: '../a' }], 'format.schema: name '],
+])('an assignment with the parts %j is refused', async (parts, reason) => {
+  const { exit, stderr } = await assigned({}, ...parts);
+  expect([exit, stderr]).toEqual([2, expect.stringMatching(/^sheet:1:\d+: /)]);
+  expect(stderr).toContain(reason);
 });
 
 const THREE = {

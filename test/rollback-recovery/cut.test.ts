@@ -27,3 +27,13 @@ law([aCase], { numRuns: 300 })(
     }
   },
 );
+
+law([aCase], { numRuns: 400 })(
+  'a state is not listed a second time because a replay leads to it, too',
+  ({ run, logged }) => {
+    for (const states of patternOf(run, logged).states) {
+      const kept = states.slice(0, -1).map((state) => state.kept);
+      expect(kept).toEqual([...new Set(kept)]);
+    }
+  },
+);

@@ -1,15 +1,17 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { withCrashes } from '../../src/rollback-recovery/crash.js';
-import { garbage } from '../../src/rollback-recovery/garbage.js';
-import type { CheckpointPattern } from '../../src/rollback-recovery/pattern.js';
-import { patternOf } from '../../src/rollback-recovery/pattern.js';
+import { eachUndoing, garbage } from '../../src/rollback-recovery/garbage.js';
+import { reach } from '../../src/rollback-recovery/graph.js';
+import { type CheckpointPattern, patternOf } from '../../src/rollback-recovery/pattern.js';
 import { recover } from '../../src/rollback-recovery/recovery.js';
+import { lastInterval, rollbackGraph } from '../../src/rollback-recovery/rollback-graph.js';
+import { simulate } from '../../src/rollback-recovery/simulate.js';
+import { workload } from '../../src/rollback-recovery/workload.js';
+import type { Run } from '../../src/run/run.js';
 import { law } from '../law.js';
-import { aCase } from './runs.js';
+import { aCase, always } from './runs.js';
 
-const RUNS = { numRuns: 1500 };
-
-law([aCase], RUNS)('garbage is exactly what no crash now would restore', ({ run }) => {
+always('garbage is exactly what no crash now would restore', ({ run }) => {
   const thrown = garbage(patternOf(run)).checkpoints.map(
     ({ process, checkpoint }) => `${process}.${checkpoint}`,
   );
@@ -26,7 +28,7 @@ law([aCase], RUNS)('garbage is exactly what no crash now would restore', ({ run 
   expect(thrown).toEqual(stored.filter((it) => !restored.has(it)));
 });
 
-law([aCase], RUNS)(
+always(
   'what is garbage once is restored by no later crash, and no logged message that is ' +
     'garbage is received again',
   (it) => {
@@ -43,7 +45,7 @@ law([aCase], RUNS)(
   },
 );
 
-law([aCase], RUNS)(
+always(
   'a logged message is garbage exactly if no single crash causes it to be received again',
   ({ run, logged }) => {
     const pattern = patternOf(run, logged);
@@ -73,3 +75,32 @@ function isReceivedAgain(
     pattern.sentAt[message]! < pattern.states[from]![line[from]!]!.kept
   );
 }
+
+/** What the crash of each process undoes must be what its last interval reaches. */
+function expectReached(run: Run): void {
+  const graph = rollbackGraph(patternOf(run));
+  const undone: number[][] = [];
+  eachUndoing(graph, (undoing, first) => {
+    for (let p = first; p < Math.min(first + 32, run.events.length); p++)
+      undone[p] = Array.from(
+        { length: graph.nodes },
+        (_, node) => (undoing(node) >> (p - first)) & 1,
+      );
+  });
+  const reached = run.events.map((_, p) => {
+    const marked = new Uint8Array(graph.nodes);
+    reach(graph, [lastInterval(graph, p)], marked);
+    return [...marked];
+  });
+  expect(undone).toEqual(reached);
+}
+
+law([aCase], { numRuns: 1000 })(
+  'a crash undoes the intervals that the last interval of its process reaches',
+  ({ run }) => expectReached(run),
+);
+
+test('the same holds for more processes than a number has bits', () => {
+  const load = workload({ processes: 70, messages: 150, interval: 2, seed: 1 });
+  expectReached(simulate(load, 'uncoordinated').run);
+});

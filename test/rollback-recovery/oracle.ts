@@ -10,11 +10,22 @@ export function isLeft(run: Run, kept: Kept, kind: 'send' | 'receive', message: 
   );
 }
 
-/** Whether every message that is received on the left is sent there. */
-export function isConsistent(run: Run, kept: Kept): boolean {
-  return run.messages.every(
-    ({ control }, m) => control || !isLeft(run, kept, 'receive', m) || isLeft(run, kept, 'send', m),
+/** The combinations in which every message that is received on the left is sent there. */
+export function consistentCuts(run: Run, choices = checkpoints(run, () => true)): readonly Kept[] {
+  const messages = received(run);
+  return [...combinations(choices)].filter((kept) =>
+    messages.every(({ from, to, sent, got }) => got >= kept[to]! || sent < kept[from]!),
   );
+}
+
+/** The messages of the application that arrive, each with the numbers of its two events. */
+export function received({ events, messages }: Run) {
+  return messages.flatMap(({ from, to, control }, message) => {
+    const [sent = -1, got = -1] = [from, to].map((p) =>
+      events[p]!.findIndex((event) => 'message' in event && event.message === message),
+    );
+    return control || got < 0 ? [] : [{ message, from, to, sent, got }];
+  });
 }
 
 /** Every way to choose one of the numbers for each process. */
@@ -42,7 +53,7 @@ export function checkpoints(
 
 /** The consistent combination in which all processes have done as much as in any other. */
 export function maximum(run: Run, choices: readonly (readonly number[])[]): Kept {
-  const consistent = [...combinations(choices)].filter((kept) => isConsistent(run, kept));
+  const consistent = consistentCuts(run, choices);
   const best = run.events.map((_, p) => Math.max(...consistent.map((kept) => kept[p]!)));
   if (!consistent.some((kept) => kept.every((count, p) => count === best[p])))
     throw new Error('there is no maximum');

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import type { Event, Message, Run } from '../../src/run/run.js';
+import { law } from '../law.js';
 
 /**
  * One thing that may happen next: a process sends to another one, receives what is on its way to
@@ -11,13 +12,14 @@ interface Action {
   readonly pick: number;
 }
 
-const KINDS = [
-  { weight: 8, arbitrary: fc.constant('send' as const) },
-  { weight: 9, arbitrary: fc.constant('receive' as const) },
-  { weight: 6, arbitrary: fc.constant('checkpoint' as const) },
-  { weight: 1, arbitrary: fc.constant('control' as const) },
-  { weight: 1, arbitrary: fc.constant('lose' as const) },
-];
+const KINDS = Object.entries({ send: 8, receive: 9, checkpoint: 6, control: 1, lose: 1 }).flatMap(
+  ([kind, weight]) => Array<Action['kind']>(weight).fill(kind as Action['kind']),
+);
+
+/** Drawing one of a list is much quicker than drawing its three fields. */
+const ACTIONS = KINDS.flatMap((kind) =>
+  Array.from({ length: 24 }, (_, i) => ({ kind, process: i % 4, pick: i >> 2 })),
+);
 
 /** What comes of actions among n processes; fewer of them make a run that is a beginning of it. */
 function play(n: number, actions: readonly Action[], hasStates: boolean): Run {
@@ -66,21 +68,17 @@ export const aCase: fc.Arbitrary<Case> = fc
   .record({
     n: fc.constantFrom(1, 2, 2, 3, 3, 3, 4),
     hasStates: fc.boolean(),
-    actions: fc.array(
-      fc.record({ kind: fc.oneof(...KINDS), process: fc.nat(3), pick: fc.nat(5) }),
-      {
-        minLength: 12,
-        maxLength: 22,
-        size: 'max',
-      },
-    ),
+    actions: fc.array(fc.noBias(fc.constantFrom(...ACTIONS)), { minLength: 12, maxLength: 22 }),
     until: fc.nat(22),
     crashes: fc.oneof(fc.constantFrom(1, 2, 4, 8), fc.nat(15)),
-    logs: fc.array(fc.boolean(), { minLength: 22, maxLength: 22 }),
+    logs: fc.nat(2 ** 22 - 1),
   })
   .map(({ n, hasStates, actions, until, crashes, logs }) => {
     const run = play(n, actions, hasStates);
     const crashed = run.events.flatMap((_, p) => ((crashes >> p) & 1 ? [p] : []));
-    const logged = new Set(run.messages.flatMap((_, m) => (logs[m] ? [m] : [])));
+    const logged = new Set(run.messages.flatMap((_, m) => ((logs >> m) & 1 ? [m] : [])));
     return { run, earlier: play(n, actions.slice(0, until), hasStates), crashed, logged };
   });
+
+/** States a law about all of these runs. */
+export const always = law([aCase], { numRuns: 1500 });

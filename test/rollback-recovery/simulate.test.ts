@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { groupBy } from '../../src/collections/groups.js';
 import { Random } from '../../src/random.js';
 import { crashedAt } from '../../src/rollback-recovery/compare.js';
 import { patternOf } from '../../src/rollback-recovery/pattern.js';
@@ -13,7 +14,8 @@ import { uselessCheckpoints } from '../../src/rollback-recovery/useless.js';
 import { type Workload, workload } from '../../src/rollback-recovery/workload.js';
 import { runFault } from '../../src/run/fault.js';
 import type { Event, Run } from '../../src/run/run.js';
-import { seeds } from '../law.js';
+import { IN_CI, seeds } from '../law.js';
+import { received } from './oracle.js';
 
 const NAMES = Object.keys(POLICIES) as PolicyName[];
 
@@ -39,24 +41,20 @@ function applicationOf({ events, messages }: Run): readonly (readonly Event[])[]
 }
 
 describe.each(NAMES)('%s', (name) => {
-  test(
-    'makes runs, on channels that keep the order, in which the application does the same ' +
-      'as under any other policy',
-    () => {
-      for (const seed of seeds(300)) {
-        const load = small(seed);
-        const { run, times } = simulate(load, name);
-        expect(runFault(run)).toBeUndefined();
-        expect(applicationOf(run)).toEqual(applicationOf(simulate(load, 'uncoordinated').run));
-        expect(overtaken(run)).toEqual([]);
-        for (const list of times)
-          expect(list.every((time, i) => i === 0 || time >= list[i - 1]!)).toBe(true);
-      }
-    },
-  );
+  test('makes runs with ordered channels, and does not change what the application does', () => {
+    for (const seed of seeds(IN_CI ? 300 : 120)) {
+      const load = small(seed);
+      const { run, times } = simulate(load, name);
+      expect(runFault(run)).toBeUndefined();
+      expect(applicationOf(run)).toEqual(applicationOf(simulate(load, 'uncoordinated').run));
+      expect(overtaken(run)).toEqual([]);
+      for (const list of times)
+        expect(list.every((time, i) => i === 0 || time >= list[i - 1]!)).toBe(true);
+    }
+  });
 
   test('counts its checkpoints, those that no timer asked for, and its control messages', () => {
-    for (let seed = 0; seed < 50; seed++) {
+    for (const seed of seeds(50)) {
       const load = small(seed);
       const { run, times, checkpoints, forced, controls } = simulate(load, name);
       const taken = run.events.flatMap((log, p) =>
@@ -75,7 +73,7 @@ describe.each(NAMES)('%s', (name) => {
 });
 
 test('a marker takes one unit of time, if no message before it is late or after it early', () => {
-  for (let seed = 0; seed < 100; seed++) {
+  for (const seed of seeds(100)) {
     const simulation = simulate(small(seed), 'coordinated');
     const { messages } = simulation.run;
     const [sent, received] = [timesOf(simulation, 'send'), timesOf(simulation, 'receive')];
@@ -110,7 +108,7 @@ test.each(['index-based', 'fixed-dependency', 'coordinated'] as const)(
   '%s leaves no useless checkpoint',
   (name) => {
     let forced = 0;
-    const some = seeds(10_000);
+    const some = seeds(IN_CI ? 10_000 : 1000);
     for (const seed of some) {
       const simulation = simulate(small(seed), name);
       forced += simulation.forced;
@@ -131,7 +129,7 @@ test('without a policy there are useless checkpoints', () => {
 
 test('coordinated processes never go back past the last complete snapshot', () => {
   let complete = 0;
-  const some = seeds(1000);
+  const some = seeds(IN_CI ? 1000 : 400);
   for (const seed of some) {
     for (const { recovery } of crashes(simulate(small(seed), 'coordinated'), seed)) {
       const { states } = recovery.pattern;
@@ -163,24 +161,11 @@ function timesOf({ run, times }: Simulation, kind: 'send' | 'receive'): readonly
 }
 
 /** Messages that arrive before one that was sent before them on the same channel. */
-function overtaken(run: Run): readonly number[] {
-  const [sent, received] = (['send', 'receive'] as const).map((kind) => byChannel(run, kind)) as [
-    Channels,
-    Channels,
-  ];
-  return [...received].flatMap(([channel, messages]) =>
-    messages.filter((message, i) => sent.get(channel)![i] !== message),
+function overtaken(run: Run) {
+  const all = received({ ...run, messages: run.messages.map((it) => ({ ...it, control: false })) });
+  const channels = [...groupBy(all, ({ from, to }) => `${from} ${to}`).values()];
+  expect(all).toHaveLength(run.messages.length);
+  return channels.flatMap((own) =>
+    own.filter((a) => own.some((b) => b.sent < a.sent && b.got > a.got)),
   );
-}
-
-type Channels = ReadonlyMap<string, readonly number[]>;
-
-function byChannel(run: Run, kind: 'send' | 'receive'): Channels {
-  const channels = new Map<string, number[]>();
-  for (const event of run.events.flat()) {
-    if (event.kind !== kind) continue;
-    const { from, to } = run.messages[event.message]!;
-    channels.set(`${from} ${to}`, [...(channels.get(`${from} ${to}`) ?? []), event.message]);
-  }
-  return channels;
 }

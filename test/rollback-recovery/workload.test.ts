@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { once } from '../../src/collections/once.js';
 import { workload } from '../../src/rollback-recovery/workload.js';
 
 const MESSAGES = 4000;
 
 describe.each([2, 20])('a workload of %i processes', (processes) => {
-  const made = () => workload({ processes, messages: MESSAGES, interval: 5, seed: 1 });
+  const made = once(() => workload({ processes, messages: MESSAGES, interval: 5, seed: 1 }));
   const subjects = (kind: string) =>
     made().events.flatMap((event) => (event.kind === kind ? [event.subject] : []));
   const all = Array.from({ length: MESSAGES }, (_, m) => m);

@@ -1,12 +1,14 @@
+import { deepEqual } from 'node:assert/strict';
 import { expect, test } from 'vitest';
 import { type Checkpoint, patternOf } from '../../src/rollback-recovery/pattern.js';
+import { uselessCheckpoints } from '../../src/rollback-recovery/useless.js';
 import { findZigzagPaths, zigzagPaths } from '../../src/rollback-recovery/zigzag.js';
 import type { Run } from '../../src/run/run.js';
 import { runToEnd } from '../../src/work.js';
 import { law } from '../law.js';
 import { runIn } from '../run/format/run-in.js';
-import { checkpoints, combinations, isConsistent } from './oracle.js';
-import { aCase } from './runs.js';
+import { consistentCuts, received } from './oracle.js';
+import { aCase, always } from './runs.js';
 
 /** Runs of which all paths can be listed. */
 const aSmallRun = aCase.map(({ run }) => run).filter((run) => received(run).length < 7);
@@ -17,9 +19,11 @@ law([aSmallRun], { numRuns: 500 })(
     for (const from of checkpointsOf(run))
       for (const to of checkpointsOf(run)) {
         const found = [...zigzagPaths(patternOf(run), from, to)];
-        const lengths = found.map((path) => path.length);
-        expect(lengths).toEqual(lengths.toSorted((a, b) => a - b));
-        expect(found.map(String).sort()).toEqual(allPaths(run, from, to).map(String).sort());
+        const isSorted = found.every((path, i) => path.length >= (found[i - 1]?.length ?? 0));
+        const [actual, wanted] = [found, allPaths(run, from, to)].map((it) =>
+          it.map(String).sort(),
+        );
+        deepEqual([isSorted, actual], [true, wanted]);
       }
   },
 );
@@ -38,49 +42,32 @@ law([aCase], { numRuns: 400 })(
     'from, or to, either of them',
   ({ run }) => {
     const pattern = patternOf(run);
-    const consistent = [...combinations(checkpoints(run, () => true))].filter((kept) =>
-      isConsistent(run, kept),
-    );
-    const all = pattern.states.flatMap((states, process) =>
-      states.flatMap(({ kind, checkpoint }) =>
-        kind === 'checkpoint' ? [{ process, checkpoint }] : [],
-      ),
-    );
+    const consistent = consistentCuts(run);
+    const all = checkpointsOf(run).filter((it) => it.checkpoint > 0);
     for (const a of all) {
       for (const b of all.filter(({ process }) => process !== a.process)) {
         const kept = (it: typeof a) => pattern.states[it.process]![it.checkpoint]!.kept;
         const together = consistent.some(
           (cut) => cut[a.process] === kept(a) && cut[b.process] === kept(b),
         );
-        const pairs = [
-          [a, a],
-          [a, b],
-          [b, a],
-          [b, b],
-        ] as const;
-        expect(
-          pairs.every(([from, to]) => zigzagPaths(pattern, from, to).next().done === true),
-        ).toBe(together);
+        const hasPath = (from: Checkpoint) =>
+          [a, b].some((to) => !zigzagPaths(pattern, from, to).next().done);
+        expect([a, b].some(hasPath)).toBe(!together);
       }
     }
   },
 );
 
+const from = { process: 0, checkpoint: 0 };
+const to = { process: 1, checkpoint: 1 };
+
 test('messages that lead nowhere do not hide one behind them', async () => {
   const pattern = patternOf(await runIn('p0: a! b! c!\np1: c? []\np2: a? b?\n'));
-  const [from, to] = [
-    { process: 0, checkpoint: 0 },
-    { process: 1, checkpoint: 1 },
-  ];
   expect([...zigzagPaths(pattern, from, to)]).toEqual([[2]]);
 });
 
 test('a long search tells how many messages it has tried, apart from the paths', async () => {
   const run = await runIn('p0: a! b! c! d! e? f? g? h?\np1: e! f! g! h! a? b? c? d? []\n');
-  const [from, to] = [
-    { process: 0, checkpoint: 0 },
-    { process: 1, checkpoint: 1 },
-  ];
   const paths = [...zigzagPaths(patternOf(run), from, to)];
   expect(paths.every(Array.isArray)).toBe(true);
   const tried = [...findZigzagPaths(patternOf(run), { from, to }, Infinity)];
@@ -100,43 +87,23 @@ test('few of many messages are tried to find a few paths', async () => {
   expect(search.next()).toMatchObject({ done: true, value: { complete: false } });
 });
 
-/** A message with the number of checkpoints before its send, and before its receipt. */
-interface Received {
-  readonly message: number;
-  readonly sender: number;
-  readonly receiver: number;
-  readonly sentAfter: number;
-  readonly receivedAfter: number;
-}
-
-function received({ events, messages }: Run): readonly Received[] {
-  const placeOf = (kind: 'send' | 'receive', message: number) => {
-    for (const [process, log] of events.entries()) {
-      const i = log.findIndex((event) => event.kind === kind && event.message === message);
-      const before = log.slice(0, i).filter((event) => event.kind === 'checkpoint').length;
-      if (i >= 0) return { process, before };
-    }
-    return undefined;
-  };
-  return messages.flatMap(({ control }, message) => {
-    const [sent, got] = [placeOf('send', message), placeOf('receive', message)];
-    if (control || sent === undefined || got === undefined) return [];
-    const [sender, receiver] = [sent.process, got.process];
-    return [{ message, sender, receiver, sentAfter: sent.before, receivedAfter: got.before }];
-  });
-}
-
 /** All paths by the definition: tries every message after every other one. */
 function allPaths(run: Run, from: Checkpoint, to: Checkpoint): readonly (readonly number[])[] {
-  const all = received(run);
+  const checkpointsBefore = (p: number, index: number) =>
+    run.events[p]!.slice(0, index).filter((it) => it.kind === 'checkpoint').length;
+  const all = received(run).map((it) => ({
+    ...it,
+    sentAfter: checkpointsBefore(it.from, it.sent),
+    receivedAfter: checkpointsBefore(it.to, it.got),
+  }));
   const onward = (process: number, interval: number, path: readonly number[]): number[][] =>
     all
-      .filter((it) => it.sender === process && it.sentAfter >= interval)
+      .filter((it) => it.from === process && it.sentAfter >= interval)
       .filter((it) => !path.includes(it.message))
       .flatMap((it) => {
         const longer = [...path, it.message];
-        const isEnd = it.receiver === to.process && it.receivedAfter < to.checkpoint;
-        return [...(isEnd ? [longer] : []), ...onward(it.receiver, it.receivedAfter, longer)];
+        const isEnd = it.to === to.process && it.receivedAfter < to.checkpoint;
+        return [...(isEnd ? [longer] : []), ...onward(it.to, it.receivedAfter, longer)];
       });
   return onward(from.process, from.checkpoint, []);
 }
@@ -147,3 +114,25 @@ function checkpointsOf({ events }: Run): readonly Checkpoint[] {
     return Array.from({ length: stored + 1 }, (_, checkpoint) => ({ process, checkpoint }));
   });
 }
+
+always(
+  'a checkpoint is useless exactly if no consistent cut has it, and exactly if it is on ' +
+    'a zigzag cycle',
+  ({ run }) => {
+    const pattern = patternOf(run);
+    const useless = uselessCheckpoints(pattern).map(
+      ({ process, checkpoint }) => `${process}.${checkpoint}`,
+    );
+    const consistent = consistentCuts(run);
+    for (const [process, states] of pattern.states.entries()) {
+      for (const { kind, kept, checkpoint } of states) {
+        if (kind !== 'checkpoint') continue;
+        const inNone = !consistent.some((cut) => cut[process] === kept);
+        const onCycle =
+          zigzagPaths(pattern, { process, checkpoint }, { process, checkpoint }).next().done !==
+          true;
+        expect([useless.includes(`${process}.${checkpoint}`), onCycle]).toEqual([inNone, inNone]);
+      }
+    }
+  },
+);

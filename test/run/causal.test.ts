@@ -1,20 +1,16 @@
 import { expect, test } from 'vitest';
 import { causalPast, columns, linearExtension } from '../../src/run/causal.js';
-import type { Event } from '../../src/run/run.js';
 import { unfold } from '../../src/run/unfold.js';
 import { law } from '../law.js';
 import { x } from '../notation.js';
 import { anyRun } from './any-run.js';
+import { runIn } from './format/run-in.js';
 
-test(
-  'the past of a process that receives a message contains everything up to its send, and ' +
-    'nothing later',
-  () => {
-    const run = unfold(x('000 p0@1:p1'), 1);
-    const [sendsToP1, all, sendsToP0AndP1] = [2, run.events[1]!.length, 3];
-    expect(causalPast(run, 1)).toEqual([sendsToP1, all, sendsToP0AndP1]);
-  },
-);
+test('the past of a receipt has everything up to its send, and nothing later', () => {
+  const run = unfold(x('000 p0@1:p1'), 1);
+  const [sendsToP1, all, sendsToP0AndP1] = [2, run.events[1]!.length, 3];
+  expect(causalPast(run, 1)).toEqual([sendsToP1, all, sendsToP0AndP1]);
+});
 
 test('the past of a process that has received nothing contains only its own events', () => {
   expect(causalPast(unfold(x('000 p0@1'), 1), 0, 1)).toEqual([1, 0, 0]);
@@ -68,20 +64,8 @@ law([anyRun])('columns grow along every process and every message', (run) => {
   }
 });
 
-test('events with a message that is received before it is sent have no linear extension', () => {
-  const messages = [
-    { from: 0, to: 1, lost: false },
-    { from: 1, to: 0, lost: false },
-  ];
-  const events: Event[][] = [
-    [
-      { kind: 'receive', message: 1 },
-      { kind: 'send', message: 0 },
-    ],
-    [
-      { kind: 'receive', message: 0 },
-      { kind: 'send', message: 1 },
-    ],
-  ];
-  expect(() => linearExtension({ events, messages })).toThrow('received before it is sent');
+test('a message that is received before it is sent leaves no linear extension', async () => {
+  const run = await runIn('p0: a! b?\np1: b! a?');
+  const events = run.events.map((log) => log.toReversed());
+  expect(() => linearExtension({ ...run, events })).toThrow('received before it is sent');
 });

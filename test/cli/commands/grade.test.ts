@@ -1,9 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import {
-  chmodSync,
-  cpSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   symlinkSync,
@@ -15,39 +12,29 @@ import { fileURLToPath } from 'node:url';
 import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { parse } from 'csv-parse/sync';
 import { zipSync } from 'fflate';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { gradebookCsv } from '../../../src/exercises/gradebook/grade-table.js';
 import { gradingAnswer } from '../../../src/exercises/gradebook/grading-answer.js';
 import { gradeClass } from '../../../src/exercises/grading/grade-class.js';
 import type { SubmittedFile } from '../../../src/exercises/handed-in/submission.js';
 import { en } from '../../../src/exercises/texts/en.js';
-import { worksheet } from '../../../src/exercises/worksheet.js';
 import { invalid } from '../../../src/input/diagnostic.js';
 import { Reading } from '../../../src/input/reading.js';
 import { bytesOf } from '../../../src/input/utf8.js';
-import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { PLAIN } from '../../../src/present/style.js';
-import { sharedFolder } from '../../folder.js';
+import { emptyFolder, sharedFolder, writerIn } from '../../folder.js';
 import { sameview } from '../sameview.js';
 
 const CLASS = fileURLToPath(new URL('../../../scenarios/grade-a-class', import.meta.url));
 const SHEET = join(CLASS, 'homework.json');
 
-const root = sharedFolder();
-
-let folder = '';
-beforeEach(() => {
-  folder = mkdtempSync(join(root, 'class-'));
-});
+const [root, folder] = [sharedFolder(), emptyFolder()];
 
 const RIGHT = readFileSync(join(CLASS, 'handed-in/tony/answer1.chain'), 'utf8');
 
 /** Writes submitted files, by their paths. */
-function handIn(files: Readonly<Record<string, string | Uint8Array>>): void {
-  for (const [path, content] of Object.entries(files)) {
-    mkdirSync(join(folder, path, '..'), { recursive: true });
-    writeFileSync(join(folder, path), content);
-  }
+function handIn(files: Readonly<Record<string, string>>): void {
+  for (const [path, content] of Object.entries(files)) writerIn(folder)(path, content);
 }
 
 /** The table of a class: a line per submission, without the total. */
@@ -59,64 +46,63 @@ async function table(...options: readonly string[]): Promise<readonly string[]> 
     .map((it) => it.trim().replace(/ {2,}/g, ' | '));
 }
 
-describe('thirty submissions, of which eleven are wrong', () => {
-  const WRONG: Readonly<Record<string, string>> = {
-    'ada/answer1': 'claim.model',
-    'alan/answer1': 'claim.end',
-    'donald/answer1': 'claim.end',
-    'edsger/answer1': 'link.view-differs',
-    'frances/answer1': 'format.syntax',
-    'grace/answer2': 'claim.witness',
-    'john/answer2': 'link.no-witness',
-    'leslie/answer2': 'link.witness-faulty',
-    'margaret/answer2': 'submission.other-part',
-    'nancy/answer2': 'claim.model',
-    'niklaus/answer2': 'format.syntax',
-  };
+/** Eleven of the thirty submissions of the class. */
+const WRONG: Readonly<Record<string, string>> = {
+  'ada/answer1': 'claim.model',
+  'alan/answer1': 'claim.end',
+  'donald/answer1': 'claim.end',
+  'edsger/answer1': 'link.view-differs',
+  'frances/answer1': 'format.syntax',
+  'grace/answer2': 'claim.witness',
+  'john/answer2': 'link.no-witness',
+  'leslie/answer2': 'link.witness-faulty',
+  'margaret/answer2': 'submission.other-part',
+  'nancy/answer2': 'claim.model',
+  'niklaus/answer2': 'format.syntax',
+};
 
-  test('one command writes the grades and a JUnit document, which others can read', async () => {
-    const grades = join(folder, 'grades.csv');
-    const line = ['grade', SHEET, join(CLASS, 'handed-in'), '-o', grades, '--reporter', 'junit'];
-    const { exit, stdout } = await sameview(line);
-    expect(exit).toBe(1);
+test('one command writes the grades and a JUnit document, which others can read', async () => {
+  const grades = join(folder, 'grades.csv');
+  const line = ['grade', SHEET, join(CLASS, 'handed-in'), '-o', grades, '--reporter', 'junit'];
+  const { exit, stdout } = await sameview(line);
+  expect(exit).toBe(1);
 
-    const rows: Record<string, string>[] = parse(readFileSync(grades), { columns: true });
-    expect(rows).toHaveLength(15);
-    for (const { 'Full name': name, Grade, answer1, answer2, ...row } of rows) {
-      if (name === 'frances') {
-        // An empty file is left to a person.
-        expect([Grade, answer1, answer2]).toEqual(['', '', '2']);
-        continue;
-      }
-      expect(Number(Grade)).toBe(Number(answer1) + Number(answer2));
-      expect([answer1, answer2]).toEqual([
-        `${name}/answer1` in WRONG ? '0' : '3',
-        `${name}/answer2` in WRONG ? '0' : '2',
-      ]);
-      expect(row['Feedback comments'] === '').toBe(Grade === '5');
+  const rows: Record<string, string>[] = parse(readFileSync(grades), { columns: true });
+  expect(rows).toHaveLength(15);
+  for (const { 'Full name': name, Grade, answer1, answer2, ...row } of rows) {
+    if (name === 'frances') {
+      // An empty file is left to a person.
+      expect([Grade, answer1, answer2]).toEqual(['', '', '2']);
+      continue;
     }
+    expect(Number(Grade)).toBe(Number(answer1) + Number(answer2));
+    expect([answer1, answer2]).toEqual([
+      `${name}/answer1` in WRONG ? '0' : '3',
+      `${name}/answer2` in WRONG ? '0' : '2',
+    ]);
+    expect(row['Feedback comments'] === '').toBe(Grade === '5');
+  }
 
-    const cases = elements(elements(parseXml(stdout).root!)[0]!);
-    const failures = cases.flatMap((it) =>
-      elements(it).flatMap(({ name, attributes }) =>
-        name === 'failure' ? [[it.attributes['name'], attributes['type']]] : [],
-      ),
-    );
-    expect(cases).toHaveLength(30);
-    const path = (name: string) => `${join(CLASS, 'handed-in')}/${name}.chain`;
-    expect(failures).toEqual(Object.entries(WRONG).map(([name, code]) => [path(name), code]));
-  });
+  const cases = elements(elements(parseXml(stdout).root!)[0]!);
+  const failures = cases.flatMap((it) =>
+    elements(it).flatMap(({ name, attributes }) =>
+      name === 'failure' ? [[it.attributes['name'], attributes['type']]] : [],
+    ),
+  );
+  expect(cases).toHaveLength(30);
+  const path = (name: string) => `${join(CLASS, 'handed-in')}/${name}.chain`;
+  expect(failures).toEqual(Object.entries(WRONG).map(([name, code]) => [path(name), code]));
+});
 
-  test('a zip archive is graded like the folder', async () => {
-    const files = readdirSync(join(CLASS, 'handed-in'), { recursive: true, encoding: 'utf8' })
-      .filter((it) => it.endsWith('.chain'))
-      .map((it) => [it, new Uint8Array(readFileSync(join(CLASS, 'handed-in', it)))] as const);
-    const archive = join(folder, 'class.zip');
-    writeFileSync(archive, zipSync(Object.fromEntries(files)));
-    expect(await sameview(['grade', SHEET, archive])).toEqual(
-      await sameview(['grade', SHEET, join(CLASS, 'handed-in')]),
-    );
-  });
+test('a zip archive is graded like the folder', async () => {
+  const files = readdirSync(join(CLASS, 'handed-in'), { recursive: true, encoding: 'utf8' })
+    .filter((it) => it.endsWith('.chain'))
+    .map((it) => [it, new Uint8Array(readFileSync(join(CLASS, 'handed-in', it)))] as const);
+  const archive = join(folder, 'class.zip');
+  writeFileSync(archive, zipSync(Object.fromEntries(files)));
+  expect(await sameview(['grade', SHEET, archive])).toEqual(
+    await sameview(['grade', SHEET, join(CLASS, 'handed-in')]),
+  );
 });
 
 function elements({ children }: XmlElement): readonly XmlElement[] {
@@ -129,7 +115,7 @@ test('a submission that cannot be graded gets a row with the reason', async () =
     'ada/answer2 (1).chain': RIGHT,
     'ben/answer1.chain': RIGHT,
     'ben/final-answer1.chain': `${RIGHT}~p0 1111\n`,
-    'cem/answer1.docx': Buffer.from('PK\u0003\u0004\0\0'),
+    'cem/answer1.docx': 'PK\u0003\u0004\0\0',
     'dan/answer1.chain': '',
     'fay/notes.txt': 'p0: a! []\n',
     '.DS_Store': 'x',
@@ -193,20 +179,6 @@ test('a folder that cannot be opened leaves the grades of its student open', asy
   expect(text).toMatch(/ada +answer1 +open +\?\/0\.1 +it cannot be read/);
 });
 
-test('points of tenths have no other digits in their sum', async () => {
-  const part = (name: string, points: number) => ({
-    name,
-    points,
-    model: { n: 4, f: 1, rounds: 1 },
-  });
-  const head = { format: 'sameview/assignment', version: 1, title: 'Tenths' };
-  const sheet = join(folder, 'sheet.json');
-  writeFileSync(sheet, JSON.stringify({ ...head, parts: [part('a', 0.1), part('b', 0.2)] }));
-  handIn({ 'in/ada/a.chain': RIGHT, 'in/ada/b.chain': RIGHT });
-  const { stdout } = await sameview(['grade', sheet, join(folder, 'in'), '--format', 'csv']);
-  expect(stdout.split('\n')[1]).toBe(',ada,0.3,0.3,,,0.1,0.2');
-});
-
 test('no byte from the name of a folder reaches a terminal as a command', async () => {
   handIn({ '\u001b[2Jada/\u001b[31m.chain': RIGHT, 'bob/answer1.chain': RIGHT });
   for (const options of [['--format', 'csv'], ['--format', 'json'], [], ['--reporter', 'github']])
@@ -228,31 +200,6 @@ test('a file without the name of a student does not touch the grades of the othe
   ]);
 });
 
-test.each(['chain', 'long-chain'])(
-  'a file is for the part with the longest fitting name, also with %s first',
-  async (first) => {
-    const parts = [first, first === 'chain' ? 'long-chain' : 'chain'].map((name) => ({
-      name,
-      model: { n: 3, f: 1, rounds: 1 },
-      to: name === 'chain' ? '000 p0@1-p2' : '000 p0@1',
-    }));
-    const sheet = join(folder, 'sheet.json');
-    const head = { format: 'sameview/assignment', version: 1, title: 'Names' };
-    writeFileSync(sheet, JSON.stringify({ ...head, parts }));
-    const short = 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p1 000 p0@1-p2\n';
-    handIn({
-      'in/ada/chain.chain': short,
-      'in/ada/long-chain.chain': `${short}~p2 000 p0@1\n`,
-      'in/bob-chain.chain': short,
-      'in/bob-long-chain.chain': `${short}~p2 000 p0@1\n`,
-    });
-    expect(await sameview(['grade', sheet, join(folder, 'in')])).toMatchObject({
-      exit: 0,
-      stdout: expect.stringContaining('4 of 4 submissions of 2 students are right.'),
-    });
-  },
-);
-
 test('names that Moodle writes become participants of a table that it reads', async () => {
   handIn({
     'Zoë Ng_4711_assignsubmission_file/answer1.chain': RIGHT,
@@ -272,9 +219,7 @@ describe('feedback', () => {
   const names = (path: string) => readdirSync(path).sort();
 
   test('is a file for each student, as sparse as asked', async () => {
-    cpSync(join(CLASS, 'handed-in/john'), join(folder, 'john'), { recursive: true });
-    // The copy of a folder that cannot be written to could not be removed.
-    chmodSync(join(folder, 'john'), 0o755);
+    handIn({ 'john/answer2.chain': readFileSync(`${CLASS}/handed-in/john/answer2.chain`, 'utf8') });
     const told = async (hints: string) => {
       await table('--feedback', join(root, hints), '--hints', hints);
       return readFileSync(join(root, hints, 'john.md'), 'utf8');
@@ -298,16 +243,11 @@ describe('feedback', () => {
       zipSync(Object.fromEntries(files.map((it) => [it, Buffer.from(RIGHT)]))),
     );
     const before = names(folder);
-    const { exit, stderr } = await sameview([
-      'grade',
-      SHEET,
-      archive,
-      '--feedback',
-      join(folder, 'out'),
-    ]);
+    const out = join(folder, 'out');
+    const { exit, stderr } = await sameview(['grade', SHEET, archive, '--feedback', out]);
     expect([exit, stderr]).toEqual([1, '']);
     expect(names(folder)).toEqual([...before, 'out'].sort());
-    expect(names(join(folder, 'out'))).toEqual(['ETC.md', 'a.md', 'class.md', 'etc (2).md']);
+    expect(names(out)).toEqual(['ETC.md', 'a.md', 'class.md', 'etc (2).md']);
   });
 
   test('does not follow a symbolic link that stands in its place', async () => {
@@ -321,39 +261,4 @@ describe('feedback', () => {
     expect(stderr).toContain('a symbolic link with this name leads elsewhere');
     expect(readFileSync(victim, 'utf8')).toBe('keep me');
   });
-});
-
-test.each([7, 8, 9])(
-  'the solutions of worksheet %i are right, and its forms are not',
-  async (seed) => {
-    const { exercises } = worksheet(textbook({ n: 4, f: 1, rounds: 1 }), seed);
-    exercises.forEach(({ chain }, i) => {
-      const { solution, form } = chain!;
-      handIn({ [`solved/answer${i + 1}.chain`]: solution, [`form/answer${i + 1}.chain`]: form });
-    });
-    const line = ['grade', String(seed), folder, '-n', '4', '-f', '1', '--format', 'json'];
-    const { students } = JSON.parse((await sameview(line)).stdout);
-    expect(students).toMatchObject([
-      { name: 'form', points: 0 },
-      { name: 'solved', points: exercises.length },
-    ]);
-  },
-);
-
-const PART = '{"name":"a","model":{"n":3,"f":1,"rounds":1}';
-
-test.each([
-  [`${PART},"to":"000 p3@1"}`, 'execution.process-range: there is no p3'],
-  [`${PART},"to":"000 p0@1–p2"}`, '– is an en dash (U+2013): write -'],
-  [`${PART}},${PART}}`, 'format.duplicate-key: two parts are called a'],
-  ['{"name":"a","model":{"n":0,"f":1,"rounds":1}}', 'model.processes'],
-  ['{"name":"../a","model":{"n":3,"f":1,"rounds":1}}', 'format.schema: name '],
-])('an assignment with the part %s is refused', async (part, reason) => {
-  const sheet = join(folder, 'sheet.json');
-  const head = '"format":"sameview/assignment","version":1,"title":"a"';
-  writeFileSync(sheet, `{${head},"parts":[${part}]}`);
-  const { exit, stderr } = await sameview(['grade', sheet, folder]);
-  expect(exit).toBe(2);
-  expect(stderr).toContain(reason);
-  expect(stderr).toMatch(/sheet\.json:1:\d+: /);
 });

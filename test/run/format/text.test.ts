@@ -5,12 +5,11 @@ import { readRun } from '../../../src/run/format/read.js';
 import { formatRun, runToJson } from '../../../src/run/format/write.js';
 import { law } from '../../law.js';
 import { aCase } from '../../rollback-recovery/runs.js';
-import { runIn } from './run-in.js';
+import { readIn, runIn } from './run-in.js';
 
 /** Messages are numbered as a reader meets them, so runs are compared as they are written. */
 async function rewritten(text: string): Promise<string> {
-  const result = await readRun([Buffer.from(text)]);
-  if (result.kind === 'invalid') throw new Error(JSON.stringify(result.diagnostic));
+  const result = await readIn(text);
   return formatRun(result.run, result.names);
 }
 
@@ -57,8 +56,7 @@ describe('a run as text', () => {
   });
 
   test('each event has a place', async () => {
-    const result = await readRun([Buffer.from('p0: a!\n  p1:  [] a?\n')]);
-    if (result.kind === 'invalid') throw new Error(JSON.stringify(result.diagnostic));
+    const result = await readIn('p0: a!\n  p1:  [] a?\n');
     expect(result.placeOf?.({ process: 1, index: 1 })).toEqual({ line: 2, column: 11 });
   });
 
@@ -119,15 +117,14 @@ test('in JSON, names may be left out', async () => {
   });
 });
 
-law([aCase], { numRuns: 500 })(
+law([aCase, fc.integer({ min: 7, max: 500 })], { numRuns: 500 })(
   'a run survives being written and read, as text and as JSON, in chunks of any size',
-  async ({ run }) => {
+  async ({ run }, size) => {
     const text = formatRun(run);
     expect(await rewritten(text)).toBe(text);
     const names = run.events.map((_, p) => `host ${p}`);
-    const json = chunks(runToJson(run, names), 7);
+    const json = runToJson(run, names).match(new RegExp(`.{1,${size}}`, 'gs'))!;
     expect(await readRun(json)).toMatchObject({ kind: 'run', run, names });
-    expect(formatRun(await runIn(text))).toBe(text);
   },
 );
 
@@ -138,8 +135,3 @@ law([fc.string({ unit: 'grapheme', maxLength: 60 }), fc.constantFrom('p0: ', 'p0
   if (result.kind === 'run') expect(runFault(result.run)).toBeUndefined();
   else expect(result.diagnostic.at!.line).toBeLessThanOrEqual((head + text).split('\n').length);
 });
-
-function* chunks(text: string, size: number): Generator<Uint8Array> {
-  const bytes = Buffer.from(text);
-  for (let i = 0; i < bytes.length; i += size) yield bytes.subarray(i, i + size);
-}

@@ -3,11 +3,11 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { LogOptions } from '../../../src/run/format/log/read-log.js';
 import { told } from './run-in.js';
 
-/** The limit is a 25th of the real one. */
+/** The limit is a 50th of the real one. */
 beforeAll(() => {
   const run = Script.prototype.runInContext;
   vi.spyOn(Script.prototype, 'runInContext').mockImplementation(function (this: Script, on, how) {
-    return run.call(this, on, { timeout: Math.ceil(how!.timeout! / 25) });
+    return run.call(this, on, { timeout: Math.ceil(how!.timeout! / 50) });
   });
 });
 afterAll(() => vi.restoreAllMocks());

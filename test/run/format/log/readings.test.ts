@@ -1,7 +1,6 @@
 import type { LogOptions } from '../../../../src/run/format/log/read-log.js';
-import { readRun } from '../../../../src/run/format/read.js';
-import { formatRun } from '../../../../src/run/format/write.js';
 import { wordsStay } from '../../../refusals.js';
+import { wordsOn } from '../run-in.js';
 
 /** An event in the layout of ShiViz: its text, and on the next line its host and clock. */
 const event = (text: string, host: string, clock: string): string => `${text}\n${host} ${clock}\n`;
@@ -165,17 +164,22 @@ const LOGS: readonly (readonly [what: string, log: string, options?: LogOptions]
     `${UPLOADED}\n ---\n---\na {"a":1} x\n---\na {"a":1} x\na {"a":2} y\n`,
     { execution: '2' },
   ],
+  ['a checkpoint that sends comes before its message', 'checkpoint\na {"a":1}\nx\nb {"b":1,"a":1}'],
+  ['a crash comes after its message', 'crash\na {"a":1}\nx\nb {"b":1,"a":1}', { crash: /crash/ }],
+  [
+    'a crash that events follow is over',
+    'crash\na {"a":1}\nup\na {"a":2}\ncrash\nb {"b":1}',
+    { crash: /crash/ },
+  ],
+  [
+    'a missing event that has sent keeps its place',
+    'x\na {"a":1}\ncheckpoint\na {"a":3}\nx\nb {"b":1,"a":2}',
+    { isIncomplete: true },
+  ],
+  ['an outsider sends twice', 'x\na {"a":1,"c":7}\nx\na {"a":2,"c":8}', { isIncomplete: true }],
 ];
 
 wordsStay(
   'readings',
-  LOGS.map(([what, log, options = {}]) => [
-    what,
-    async () => {
-      const result = await readRun([Buffer.from(log)], options);
-      if (result.kind === 'invalid') return `refused: ${JSON.stringify(result.diagnostic)}`;
-      const [, ...lines] = formatRun(result.run, result.names).trimEnd().split('\n');
-      return [...lines, ...result.notes].join('\n  ');
-    },
-  ]),
+  LOGS.map(([what, log, options = {}]) => [what, () => wordsOn(log, options)]),
 );

@@ -8,6 +8,7 @@ import { SpansReader } from '../../../../src/run/format/spans/read-spans.js';
 import { formatRun } from '../../../../src/run/format/write.js';
 import { law } from '../../../law.js';
 import { codesWithoutRow, found, type Refusal, refusals, wordsStay } from '../../../refusals.js';
+import { wordsOn } from '../run-in.js';
 
 const FILES = fileURLToPath(new URL('files/', import.meta.url));
 
@@ -298,14 +299,7 @@ const EXPORTS: readonly (readonly [what: string, text: string, log?: LogOptions]
 
 wordsStay(
   'exports',
-  EXPORTS.map(([what, text, log]) => [
-    what,
-    async () => {
-      const found = await answer(text, log);
-      if ('code' in found) return `refused: ${found.words}`;
-      return [...found.run.trimEnd().split('\n'), ...found.notes].join('\n  ');
-    },
-  ]),
+  EXPORTS.map(([what, text, log]) => [what, () => wordsOn(text, log)]),
 );
 
 const BACKWARDS = trace(

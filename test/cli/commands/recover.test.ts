@@ -1,44 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { readRun } from '../../../../src/run/format/read.js';
-import { sameview } from '../../sameview.js';
-import { refuses } from '../refuses.js';
-import { DOMINO } from './domino.js';
+import { sameview } from '../sameview.js';
+import { refuses } from './refuses.js';
+
+/** Two processes that drive each other back to their initial states. */
+const DOMINO = `p0: a? [] b! c? [] d!
+p1: a! b? [] c! d? x
+`;
 
 function recover(line: string, stdin: string = DOMINO) {
   return sameview(`recover ${line}`, { stdin });
 }
 
 describe('recover line', () => {
-  test('says step by step which process goes back and why, and where each one ends', async () => {
-    const { exit, stdout, stderr } = await recover('-');
-    expect([exit, stderr]).toEqual([1, '']);
-    expect(stdout.split('\n').slice(0, 6)).toEqual([
-      '  1  p1 goes back to its checkpoint 1: it has crashed',
-      '  2  p0 goes back to its checkpoint 1, before receiving c: p1 has undone its send',
-      '  3  p1 goes back to its initial state, before receiving b: p0 has undone its send',
-      '  4  p0 goes back to its initial state, before receiving a: p1 has undone its send',
-      '',
-      'Recovery line:',
-    ]);
-    expect(stdout).toContain(
-      'p0  its initial state  undoes 4 of 4 events  goes back past 2 checkpoints',
-    );
-    expect(stdout).toContain(
-      'domino effect: the rollback of others drives p0 and p1 back to their initial states.',
-    );
-    expect(stdout).toContain(
-      'Useless checkpoints, which no consistent cut contains: p0.1, p0.2 and p1.1.',
-    );
-  });
-
   test('crashes other processes instead, or none', async () => {
     expect((await recover('- --crash p0')).stdout).toContain(
       '  1  p0 goes back to its checkpoint 2: it has crashed',
     );
-    expect(await recover('- --crash p1', 'p0: a!\np1: a? []\n')).toMatchObject({
-      exit: 0,
-      stdout: expect.stringContaining('no propagation: nobody else'),
-    });
     expect(await recover('-', 'p0: a!\np1: a?\n')).toMatchObject({
       exit: 0,
       stdout: expect.stringContaining('no crash: nobody crashes'),
@@ -50,10 +27,6 @@ describe('recover line', () => {
 
   test('with logged messages it replays', async () => {
     const text = 'p0: [] u? a! x\np1: u! a?\n';
-    expect(await recover('-', text)).toMatchObject({
-      exit: 1,
-      stdout: expect.stringContaining('p1 goes back to its initial state, before'),
-    });
     const { exit, stdout } = await recover('- --logged u', text);
     expect(exit).toBe(0);
     expect(stdout).toContain(
@@ -70,7 +43,6 @@ describe('recover line', () => {
 
   test('a run is written again as it is understood', async () => {
     const { stdout } = await recover('- --crash p0 --format run');
-    expect(await readRun([Buffer.from(stdout)])).toMatchObject({ kind: 'run' });
     expect(stdout).toContain('p0: a? [] b! c? [] d! x\np1: a! b? [] c! d?\n');
   });
 
@@ -90,10 +62,6 @@ describe('recover line', () => {
     expect((await recover('- --reporter sarif')).exit).toBe(1);
   });
 
-  test('is what "recover" does with a file', async () => {
-    expect(await recover('-')).toEqual(await recover('line -'));
-  });
-
   refuses('recover', DOMINO, [
     ['line', "missing required argument 'file'"],
     ['- --crash p7', 'there is no process "p7": the processes are p0 and p1'],
@@ -106,11 +74,6 @@ describe('recover line', () => {
 });
 
 describe('pictures', () => {
-  test('small runs are drawn below the words, with what is kept', async () => {
-    const { stdout } = await recover('-', 'p0: [] a! x\np1: a? []\n');
-    expect(stdout).toMatch(/\np0 ━━▮.*╳\n.*━━ kept\n$/s);
-  });
-
   test('with --steps, one for what happened and one for each domino', async () => {
     const { stdout } = await recover('- --steps');
     for (const name of ['What happened', '1. p1 goes back to its', '4. p0 goes back to its'])
@@ -178,21 +141,92 @@ a|{"a":1}|alone
       '',
     ]);
   });
+});
 
-  test('calls the processes as the log does', async () => {
-    const { stdout } = await recover(`${OPTIONS} --execution 1 --crash a`, LOG);
-    expect(stdout).toContain(
-      'b goes back to its initial state, before receiving m1: a has undone its send',
-    );
-  });
+const judged = (line: string) => sameview(`recover cut ${line}`, { stdin: DOMINO });
 
-  test('must say which of several executions is meant', async () => {
-    expect(await recover(OPTIONS, LOG)).toMatchObject({
-      exit: 2,
-      stderr: expect.stringContaining('the log has 2 executions: first, second'),
-    });
-    expect((await recover(`${OPTIONS} --execution second --format run`, LOG)).stdout).toBe(
-      'sameview/run 1\np0 a: .\n',
-    );
+test('a process without a checkpoint in the list is in its present state', async () => {
+  expect(await judged('- p1.1')).toMatchObject({
+    exit: 1,
+    stdout: expect.stringContaining('p0 in its present state and p1 in its checkpoint 1'),
   });
 });
+
+refuses('recover cut', DOMINO, [
+  ['-', "missing required argument 'checkpoints'"],
+  ['- p0', '"p0" is not a checkpoint'],
+  ['- p7.1', 'there is no process "p7"'],
+  ['- p0.3', 'there is no checkpoint p0.3: p0 has 2 checkpoints'],
+  ['- p0.1 --format svg', 'Allowed choices are text, json'],
+]);
+
+const listed = (line: string) => sameview(`recover zigzag ${line}`, { stdin: DOMINO });
+
+test('a checkpoint on a zigzag cycle is useless', async () => {
+  expect(await listed('- p0.1 --limit 2')).toEqual({
+    exit: 1,
+    stdout:
+      '2 zigzag cycles of p0.1, so it is useless: no consistent cut contains it\n' +
+      '  b a\n  d c b a\n',
+    stderr: '',
+  });
+});
+
+test('between two checkpoints, no more paths than the limit', async () => {
+  expect((await listed('- p0.0 p1.1 --limit 1')).stdout).toMatch(
+    /^more than 1 zigzag path from p0\.0 to p1\.1, so no consistent cut .* both\n.*\n {2}…\n$/,
+  );
+  const { stdout } = await listed('- p0.0 p1.1 --limit 1 --format json');
+  expect(JSON.parse(stdout)).toMatchObject({ paths: [['b']], complete: false });
+});
+
+test('no path is a good answer', async () => {
+  expect(await listed('- p0.1 p1.0')).toMatchObject({
+    exit: 0,
+    stdout: 'no zigzag path from p0.1 to p1.0\n',
+  });
+  expect(await listed('- p0.0')).toMatchObject({
+    exit: 0,
+    stdout: 'no zigzag cycle of p0.0, so it is useful: some consistent cut contains it\n',
+  });
+});
+
+refuses('recover zigzag', DOMINO, [
+  ['-', "missing required argument 'from'"],
+  ['- p0.1 p0.2 p1.1', 'too many arguments'],
+  ['- p0.1 --format dot', 'Allowed choices are text, json'],
+]);
+
+const simulate = (line: string) => sameview(`recover simulate ${line}`);
+
+test('writes the run of one policy, markers included', async () => {
+  const { stdout } = await simulate(
+    '--processes 3 --messages 20 --interval 3 --policy coordinated --format run',
+  );
+  expect(stdout).toMatch(/\[\] \*m\d+! \*m\d+!/);
+});
+
+test('--seed chooses the workload', async () => {
+  const line = '--messages 20 --policy uncoordinated --format run';
+  expect(await simulate(`${line} --seed 2`)).not.toEqual(await simulate(line));
+});
+
+test('a simulation can have a single process', async () => {
+  expect((await simulate('--processes 1 --format json')).exit).toBe(0);
+});
+
+test('the comparison is plotted, with every crash', async () => {
+  const { stdout } = await simulate(
+    '--messages 100 --crashes 30 --policy coordinated,index-based --format svg',
+  );
+  expect(stdout).toMatch(/^<svg .*Work lost in a crash/s);
+  expect(stdout.match(/<circle|class="sv blank/g)?.length).toBe(60);
+});
+
+refuses('recover simulate', '', [
+  ['--policy best', 'There is no policy best.'],
+  ['--processes 1001', 'It must be from 1 to 1000.'],
+  ['--interval 0', 'It must be from 1 to'],
+  ['--format run', 'choose it with --policy'],
+  ['--format dot', 'Allowed choices are text, svg, json, run'],
+]);

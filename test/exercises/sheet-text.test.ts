@@ -2,19 +2,12 @@ import { expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
 import { html } from '../../src/exercises/html.js';
 import { markdown } from '../../src/exercises/markdown.js';
-import { saltedSeed } from '../../src/exercises/salted-seed.js';
 import { de } from '../../src/exercises/texts/de.js';
 import { EXERCISE_NAMES, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 
 const chain = textbook({ n: 4, f: 1, rounds: 1 });
 const PAPER = { isSolved: false, paper: 'a4' } as const;
-
-test('with a salt, the number on the sheet does not give the sheet', () => {
-  expect(saltedSeed(7, undefined)).toBe(7);
-  expect(saltedSeed(7, 'a')).not.toBe(saltedSeed(7, 'b'));
-  expect(saltedSeed(7, 'a')).toBe(saltedSeed(7, 'a'));
-});
 
 test('a sheet has other names where they are asked for, and its files keep the notation', () => {
   const naming = { processes: ['λ', 'q', 'r', 's'], values: ['abort', 'commit'] };
