@@ -1,49 +1,39 @@
-import type { Cluster } from './cluster.js';
-import { isAsked, type PaxosMessage, type Vote } from './message.js';
-import { type Reaction, reactionOf, withMessages } from './reaction.js';
-import { type PerSlot, type Server, withSlot } from './server.js';
-
-type Of<K extends PaxosMessage['kind']> = Extract<PaxosMessage, { readonly kind: K }>;
+import { isAsked, type MessageOf, type Vote } from './message.js';
+import type { Reaction } from './reaction.js';
+import { type Server, withSlot } from './server.js';
 
 /**
  * Phase 1b: the server promises to take part in no lower ballot, and reports what it has accepted
  * in the slots of the message. It says nothing about the others, so one message is enough for
  * infinitely many slots (slides). A repeated message is answered again until phase 2 begins.
  */
-export function promise(server: Server, { from, ballot, slots }: Of<'prepare'>): Reaction {
-  const isAgain =
-    ballot === server.promised && !server.votes.some((vote) => vote.ballot === ballot);
-  if (ballot < server.promised || (ballot === server.promised && !isAgain))
-    return reactionOf(server);
-  const votes = server.votes.filter((vote) => isAsked(slots, vote.slot));
-  const answer: PaxosMessage = { from: server.id, to: from, kind: 'promise', ballot, votes };
-  const promised: Server = { ...server, promised: ballot, leading: leadingFrom(server, ballot) };
-  return withMessages(reactionOf(promised, { server: server.id, kind: 'promise', ballot, slots }), [
-    answer,
-  ]);
+export function promise(own: Reaction, { from, ballot, slots }: MessageOf<'prepare'>): void {
+  const { promised, votes } = own.server;
+  if (ballot < promised) return;
+  if (ballot === promised && votes.some((vote) => vote.ballot === ballot)) return;
+  own.change({ promised: ballot, leading: leadingFrom(own.server, ballot) });
+  own.log({ kind: 'promise', ballot, slots });
+  own.send(from, { kind: 'promise', ballot, votes: votes.filter((it) => isAsked(slots, it.slot)) });
 }
 
 /** Phase 2b: the server accepts the value, unless it has promised a higher ballot. */
-export function accept(server: Server, message: Of<'accept'>, cluster: Cluster): Reaction {
-  const { from, ballot, slot, value } = message;
-  if (ballot < server.promised && cluster.broken !== 'accept-any-ballot') return reactionOf(server);
-  const isRaised = cluster.broken !== 'promise-not-raised';
-  const accepted: Server = {
-    ...server,
-    promised: isRaised ? Math.max(ballot, server.promised) : server.promised,
-    votes: withVote(server.votes, { slot, ballot, value }, cluster),
-    leading: leadingFrom(server, ballot),
-  };
-  const answer: PaxosMessage = { from: server.id, to: from, kind: 'accepted', ballot, slot };
-  return withMessages(
-    reactionOf(accepted, { server: server.id, kind: 'accept', ballot, slot, value }),
-    [answer],
-  );
+export function accept(own: Reaction, { from, ballot, slot, value }: MessageOf<'accept'>): void {
+  const { promised } = own.server;
+  const { broken } = own.cluster;
+  if (ballot < promised && broken !== 'accept-any-ballot') return;
+  own.change({
+    promised: broken === 'promise-not-raised' ? promised : Math.max(ballot, promised),
+    leading: leadingFrom(own.server, ballot),
+  });
+  storeVote(own, { slot, ballot, value });
+  own.send(from, { kind: 'accepted', ballot, slot });
 }
 
-/** The votes of an acceptor after another one: it keeps the last one for each slot. */
-export function withVote(votes: PerSlot<Vote>, vote: Vote, { broken }: Cluster): PerSlot<Vote> {
-  return withSlot(votes, broken === 'vote-without-ballot' ? { ...vote, ballot: 0 } : vote);
+/** An acceptor keeps its last vote for each slot. */
+export function storeVote(own: Reaction, { slot, ballot, value }: Vote): void {
+  const stored = { slot, ballot: own.cluster.broken === 'vote-without-ballot' ? 0 : ballot, value };
+  own.change({ votes: withSlot(own.server.votes, stored) });
+  own.log({ kind: 'accept', ballot, slot, value });
 }
 
 /** A server that takes part in a higher ballot than its own stops leading. */

@@ -56,13 +56,11 @@ export function parseValue(text: string): SlotValue | undefined {
   if (text === 'no-op') return text;
   const { client, request, key, sign, value } = COMMAND.exec(text)?.groups ?? {};
   if (client === undefined || key === undefined) return undefined;
-  const operation =
-    sign === undefined ? ({ kind: 'get', key } as const) : change(sign, key, Number(value));
+  const operation: Operation =
+    sign === undefined
+      ? { kind: 'get', key }
+      : { kind: sign === '=' ? 'put' : 'add', key, value: Number(value) };
   return { client, request: Number(request), operation };
-}
-
-function change(sign: string, key: string, value: number): Operation {
-  return { kind: sign === '=' ? 'put' : 'add', key, value };
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Cluster } from './cluster.js';
-import { type Command, commandsOf } from './command.js';
+import { commandsOf } from './command.js';
 import type { BreakableRule } from './rule.js';
 import { newServer, type Server } from './server.js';
 
@@ -17,9 +17,14 @@ export interface Instance {
 
 /** The servers at the start. */
 export function startOf({ cluster, commands }: Instance): readonly Server[] {
-  const waiting = (id: number): readonly Command[] =>
-    id < cluster.leaders ? commandsOf(id, commands) : [];
-  return Array.from({ length: cluster.servers }, (_, id) => newServer(id, waiting(id)));
+  return newServers(cluster, commands);
+}
+
+/** Each server that may lead has this many commands to propose. */
+export function newServers({ servers, leaders }: Cluster, commands: number): readonly Server[] {
+  return Array.from({ length: servers }, (_, id) =>
+    newServer(id, id < leaders ? commandsOf(id, commands) : []),
+  );
 }
 
 /**
@@ -28,18 +33,16 @@ export function startOf({ cluster, commands }: Instance): readonly Server[] {
  */
 export function usualInstance(broken: BreakableRule | undefined): Instance {
   const usual = broken === undefined ? USUAL : { ...LEAST, ...NEEDED[broken] };
-  const { servers, leaders, slots, ...bounds } = { ...usual };
+  const { servers, leaders, slots, ...bounds } = usual;
   return { cluster: { servers, leaders, slots, fill: 'no-op', broken }, ...bounds };
 }
 
-const USUAL = { servers: 3, leaders: 2, slots: 2, ballots: 2, crashes: 1, commands: 2 } as const;
+const USUAL = { servers: 3, leaders: 2, slots: 2, ballots: 2, crashes: 1, commands: 2 };
 
-const LEAST = { servers: 3, leaders: 2, slots: 1, ballots: 2, crashes: 0, commands: 1 } as const;
+const LEAST = { servers: 3, leaders: 2, slots: 1, ballots: 2, crashes: 0, commands: 1 };
 
 /** What an instance must have beyond the least, so that a broken rule violates safety. */
-const NEEDED: Readonly<
-  Partial<Record<BreakableRule, Partial<Record<keyof typeof LEAST, number>>>>
-> = {
+const NEEDED: Partial<Record<BreakableRule, Partial<typeof LEAST>>> = {
   'lowest-ballot': { ballots: 3 },
   'forget-promise': { crashes: 1 },
   'gap-without-phase-1': { slots: 2, commands: 2 },

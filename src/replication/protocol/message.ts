@@ -21,15 +21,12 @@ export interface Vote {
 export type PaxosMessage = { readonly from: number; readonly to: number } & (
   | { readonly kind: 'prepare'; readonly ballot: Ballot; readonly slots: Slots }
   | { readonly kind: 'promise'; readonly ballot: Ballot; readonly votes: readonly Vote[] }
-  | {
-      readonly kind: 'accept';
-      readonly ballot: Ballot;
-      readonly slot: number;
-      readonly value: SlotValue;
-    }
+  | (Vote & { readonly kind: 'accept' })
   | { readonly kind: 'accepted'; readonly ballot: Ballot; readonly slot: number }
   | { readonly kind: 'chosen'; readonly slot: number; readonly value: SlotValue }
 );
+
+export type MessageOf<Kind> = Extract<PaxosMessage, { readonly kind: Kind }>;
 
 /** Whether a phase-1 message is about this slot. */
 export function isAsked(slots: Slots, slot: number): boolean {

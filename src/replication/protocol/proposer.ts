@@ -1,15 +1,9 @@
-import { withVote } from './acceptor.js';
+import { storeVote } from './acceptor.js';
 import { type Ballot, type Cluster, nextBallot, quorum } from './cluster.js';
 import { type Command, isAnswered, type SlotValue, sameValue } from './command.js';
 import { learn } from './learner.js';
-import { isAsked, type PaxosMessage, type Vote } from './message.js';
-import {
-  andThen,
-  type ProposalReason,
-  type Reaction,
-  reactionOf,
-  withMessages,
-} from './reaction.js';
+import { isAsked, type MessageOf, type Vote } from './message.js';
+import type { ProposalReason, Reaction } from './reaction.js';
 import {
   atSlot,
   type Leading,
@@ -34,49 +28,26 @@ export function campaignBallot(
  * Phase 1a: the server asks all others for a promise, in one message for all slots that it does not
  * know. Its own acceptor promises at once.
  */
-export function campaign(
-  server: Server,
-  cluster: Cluster,
-  ballot = campaignBallot(server, cluster),
-): Reaction {
-  const slots = unknownSlots(server, cluster);
-  const found = server.votes.filter((vote) => isAsked(slots, vote.slot));
-  const asking: Server = {
-    ...server,
-    promised: ballot,
-    used: ballot,
-    leading: { phase: 1, ballot, slots, by: [server.id], found },
-  };
-  const { id } = server;
-  const begun = reactionOf(
-    asking,
-    { server: id, kind: 'campaign', ballot, slots },
-    { server: id, kind: 'promise', ballot, slots },
-  );
-  if (cluster.broken === 'skip-phase-1')
-    return andThen(begun, (it) => lead(it, ballot, [], cluster));
-  const prepare = others(id, cluster).map(
-    (to): PaxosMessage => ({ from: id, to, kind: 'prepare', ballot, slots }),
-  );
-  return andThen(withMessages(begun, prepare), (it) => leadWithQuorum(it, cluster));
+export function campaign(own: Reaction, ballot = campaignBallot(own.server, own.cluster)): void {
+  const { id, votes } = own.server;
+  const slots = unknownSlots(own.server, own.cluster);
+  const found = votes.filter((vote) => isAsked(slots, vote.slot));
+  own.change({ promised: ballot, used: ballot });
+  own.log({ kind: 'campaign', ballot, slots });
+  own.log({ kind: 'promise', ballot, slots });
+  if (own.cluster.broken === 'skip-phase-1') lead(own, ballot, []);
+  else {
+    own.broadcast({ kind: 'prepare', ballot, slots });
+    countPromises(own, { phase: 1, ballot, slots, by: [id], found });
+  }
 }
 
-/** The server receives a promise. With the promises of a quorum, phase 2 begins. */
-export function receivePromise(
-  server: Server,
-  from: number,
-  ballot: Ballot,
-  votes: readonly Vote[],
-  cluster: Cluster,
-): Reaction {
-  const { leading } = server;
-  const isStale = leading?.ballot !== ballot && cluster.broken !== 'stale-promises';
-  if (leading?.phase !== 1 || isStale || leading.by.includes(from)) return reactionOf(server);
-  const found = votes.reduce((sum, vote) => withHigherVote(sum, vote, cluster), leading.found);
-  return leadWithQuorum(
-    { ...server, leading: { ...leading, by: withServer(leading.by, from), found } },
-    cluster,
-  );
+export function receivePromise(own: Reaction, { from, ballot, votes }: MessageOf<'promise'>): void {
+  const { leading } = own.server;
+  const isStale = leading?.ballot !== ballot && own.cluster.broken !== 'stale-promises';
+  if (leading?.phase !== 1 || isStale || leading.by.includes(from)) return;
+  const found = votes.reduce((sum, vote) => withHigherVote(sum, vote, own.cluster), leading.found);
+  countPromises(own, { ...leading, by: withServer(leading.by, from), found });
 }
 
 /**
@@ -91,189 +62,104 @@ function withHigherVote(found: PerSlot<Vote>, vote: Vote, { broken }: Cluster): 
   return isBetter ? withSlot(found, vote) : found;
 }
 
-function leadWithQuorum(server: Server, cluster: Cluster): Reaction {
-  const { leading } = server;
-  if (leading?.phase !== 1 || leading.by.length < quorum(cluster)) return reactionOf(server);
-  return lead(server, leading.ballot, leading.found, cluster);
+/** With the promises of a quorum, phase 2 begins. */
+function countPromises(own: Reaction, leading: Extract<Leading, { phase: 1 }>): void {
+  if (leading.by.length < quorum(own.cluster)) own.change({ leading });
+  else lead(own, leading.ballot, leading.found);
 }
 
 /**
  * Breaks the rule that a quorum must answer: the server leads, and takes slots that were not
  * reported yet as empty.
  */
-export function stopWaiting(server: Server, cluster: Cluster): Reaction {
-  const { leading } = server;
-  const isBroken = cluster.broken === 'unanswered-is-empty' && leading?.phase === 1;
-  return isBroken ? lead(server, leading.ballot, leading.found, cluster) : reactionOf(server);
+export function stopWaiting(own: Reaction): void {
+  const { leading } = own.server;
+  if (own.cluster.broken === 'unanswered-is-empty' && leading?.phase === 1)
+    lead(own, leading.ballot, leading.found);
 }
 
-/**
- * Phase 2: proposes the reported values, fills the gaps, and goes on with the clients' commands.
- */
-function lead(server: Server, ballot: Ballot, found: PerSlot<Vote>, cluster: Cluster): Reaction {
-  const leading: Leading = { phase: 2, ballot, proposals: [] };
-  const open = found.filter((vote) => atSlot(server.chosen, vote.slot) === undefined);
-  const reported = open.reduce(
-    (so, vote) => andThen(so, (it) => proposeReported(it, vote, cluster)),
-    reactionOf({ ...server, leading }),
-  );
-  const last = Math.max(lastSlot(server.chosen), lastSlot(found));
-  return andThen(cluster.fill === 'no-op' ? fillGaps(reported, last, cluster) : reported, (it) =>
-    proposeCommands(it, cluster),
-  );
+/** Phase 2: proposes the reported values, fills the gaps, and goes on with waiting commands. */
+function lead(own: Reaction, ballot: Ballot, found: PerSlot<Vote>): void {
+  const { chosen } = own.server;
+  own.change({ leading: { phase: 2, ballot, proposals: [] } });
+  for (const vote of found) if (!atSlot(chosen, vote.slot)) proposeReported(own, vote);
+  const last = Math.max(lastSlot(chosen), lastSlot(found));
+  if (own.cluster.fill === 'no-op')
+    for (let slot = freeSlot(own.server); slot <= last; slot = freeSlot(own.server))
+      propose(own, slot, 'no-op', { kind: 'gap' });
+  proposeCommands(own);
 }
 
-function proposeReported(
-  server: Server,
-  { slot, ballot, value }: Vote,
-  cluster: Cluster,
-): Reaction {
-  const own = cluster.broken === 'own-value' ? nextCommand(server) : undefined;
-  if (own !== undefined) return propose(server, slot, own, { kind: 'command' }, cluster);
-  return propose(server, slot, value, { kind: 'reported', ballot }, cluster);
-}
-
-function fillGaps(reaction: Reaction, last: number, cluster: Cluster): Reaction {
-  let filled = reaction;
-  for (let slot = freeSlot(filled.server); slot <= last; slot = freeSlot(filled.server)) {
-    const gap = slot;
-    filled = andThen(filled, (it) => propose(it, gap, 'no-op', { kind: 'gap' }, cluster));
-  }
-  return filled;
+function proposeReported(own: Reaction, { slot, ballot, value }: Vote): void {
+  const command = own.cluster.broken === 'own-value' ? nextCommand(own.server) : undefined;
+  if (command === undefined) propose(own, slot, value, { kind: 'reported', ballot });
+  else propose(own, slot, command, { kind: 'command' });
 }
 
 /** A leader proposes all waiting commands, each for the next free slot. */
-export function proposeCommands(server: Server, cluster: Cluster): Reaction {
-  let reaction = reactionOf(server);
-  for (
-    let next = nextProposal(server, cluster);
-    next !== undefined;
-    next = nextProposal(reaction.server, cluster)
-  ) {
-    const { slot, command } = next;
-    reaction = andThen(reaction, (it) => propose(it, slot, command, { kind: 'command' }, cluster));
+export function proposeCommands(own: Reaction): void {
+  if (own.server.leading?.phase !== 2) return;
+  for (let command = nextCommand(own.server); command; command = nextCommand(own.server)) {
+    const slot = freeSlot(own.server);
+    if (slot > (own.cluster.slots ?? slot)) return;
+    propose(own, slot, command, { kind: 'command' });
   }
-  return reaction;
-}
-
-function nextProposal(
-  server: Server,
-  { slots }: Cluster,
-): { readonly slot: number; readonly command: Command } | undefined {
-  if (server.leading?.phase !== 2) return undefined;
-  const [slot, command] = [freeSlot(server), nextCommand(server)];
-  return command === undefined || slot > (slots ?? slot) ? undefined : { slot, command };
 }
 
 /** The first slot without a chosen or proposed value. */
-function freeSlot({ chosen, leading }: Server): number {
-  const taken = new Set(
-    [...chosen, ...(leading?.phase === 2 ? leading.proposals : [])].map((it) => it.slot),
-  );
+function freeSlot(server: Server): number {
+  const taken = new Set([...server.chosen, ...pendingOf(server)].map((it) => it.slot));
   let slot = 1;
   while (taken.has(slot)) slot++;
   return slot;
 }
 
 /** The first request that is not yet proposed or chosen. */
-function nextCommand({ waiting, chosen, leading, machine }: Server): Command | undefined {
-  const placed = [...chosen, ...(leading?.phase === 2 ? leading.proposals : [])];
-  return waiting.find(
-    (command) =>
-      !isAnswered(machine, command) && !placed.some(({ value }) => sameValue(value, command)),
+function nextCommand(server: Server): Command | undefined {
+  const placed = [...server.chosen, ...pendingOf(server)];
+  return server.waiting.find(
+    (it) => !isAnswered(server.machine, it) && !placed.some(({ value }) => sameValue(value, it)),
   );
+}
+
+function pendingOf({ leading }: Server): PerSlot<PendingProposal> {
+  return leading?.phase === 2 ? leading.proposals : [];
 }
 
 /** Phase 2a: the leader proposes a value to all others. Its own acceptor accepts at once. */
-function propose(
-  server: Server,
-  slot: number,
-  value: SlotValue,
-  why: ProposalReason,
-  cluster: Cluster,
-): Reaction {
-  const { id, leading } = server;
-  if (leading?.phase !== 2) throw new Error(`p${id} proposes without leading`);
-  const { ballot } = leading;
-  const proposals = withSlot(leading.proposals, { slot, value, by: [id] });
-  const voted: Server = {
-    ...server,
-    votes: withVote(server.votes, { slot, ballot, value }, cluster),
-    leading: { ...leading, proposals },
-  };
-  const asked = others(id, cluster).map(
-    (to): PaxosMessage => ({ from: id, to, kind: 'accept', ballot, slot, value }),
-  );
-  const proposed = reactionOf(
-    voted,
-    { server: id, kind: 'propose', ballot, slot, value, why },
-    { server: id, kind: 'accept', ballot, slot, value },
-  );
-  return andThen(withMessages(proposed, asked), (it) => countVotes(it, slot, cluster));
+function propose(own: Reaction, slot: number, value: SlotValue, why: ProposalReason): void {
+  const vote = { ballot: own.server.leading!.ballot, slot, value };
+  own.log({ kind: 'propose', ...vote, why });
+  storeVote(own, vote);
+  own.broadcast({ kind: 'accept', ...vote });
+  countVotes(own, vote, [own.server.id]);
 }
 
 /** The leader hears that a server has accepted its proposal. */
-export function receiveAccepted(
-  server: Server,
-  from: number,
-  ballot: Ballot,
-  slot: number,
-  cluster: Cluster,
-): Reaction {
-  const { leading } = server;
-  const proposal =
-    leading?.phase === 2 && leading.ballot === ballot ? atSlot(leading.proposals, slot) : undefined;
-  if (leading?.phase !== 2 || proposal === undefined) return reactionOf(server);
-  const proposals = withSlot(leading.proposals, { ...proposal, by: withServer(proposal.by, from) });
-  return countVotes({ ...server, leading: { ...leading, proposals } }, slot, cluster);
+export function receiveVote(own: Reaction, { from, ballot, slot }: MessageOf<'accepted'>): void {
+  const proposal = atSlot(pendingOf(own.server), slot);
+  if (proposal !== undefined && own.server.leading?.ballot === ballot)
+    countVotes(own, { ballot, slot, value: proposal.value }, withServer(proposal.by, from));
 }
 
-/**
- * A value is chosen once a quorum has accepted it with the same ballot. The leader tells the
- * others.
- */
-function countVotes(server: Server, slot: number, cluster: Cluster): Reaction {
-  const { id, leading } = server;
-  const proposal = leading?.phase === 2 ? atSlot(leading.proposals, slot) : undefined;
-  if (leading === undefined || proposal === undefined || proposal.by.length < quorum(cluster))
-    return reactionOf(server);
-  const { value } = proposal;
-  const told = others(id, cluster).map(
-    (to): PaxosMessage => ({ from: id, to, kind: 'chosen', slot, value }),
-  );
-  return withMessages(learn(server, slot, value, leading.ballot, cluster), told);
+/** A value is chosen once a quorum has accepted it in one ballot. The leader tells the others. */
+function countVotes(own: Reaction, { ballot, slot, value }: Vote, by: readonly number[]): void {
+  const proposals = withSlot(pendingOf(own.server), { slot, value, by });
+  own.change({ leading: { phase: 2, ballot, proposals } });
+  if (by.length < quorum(own.cluster)) return;
+  learn(own, slot, value, ballot);
+  own.broadcast({ kind: 'chosen', slot, value });
 }
 
 /** A leader repeats its messages to the servers that have not answered: messages may be lost. */
-export function resend(server: Server, cluster: Cluster): Reaction {
-  const { id, leading } = server;
-  if (leading === undefined) return reactionOf(server);
-  const { ballot } = leading;
-  const to = (by: readonly number[]): readonly number[] =>
-    others(id, cluster).filter((other) => !by.includes(other));
-  if (leading.phase === 1)
-    return withMessages(
-      reactionOf(server),
-      to(leading.by).map((it) => ({
-        from: id,
-        to: it,
-        kind: 'prepare',
-        ballot,
-        slots: leading.slots,
-      })),
-    );
-  const asked = leading.proposals.flatMap(
-    ({ slot, value, by }: PendingProposal & { slot: number }) =>
-      to(by).map((it): PaxosMessage => ({ from: id, to: it, kind: 'accept', ballot, slot, value })),
-  );
-  const told = server.chosen.flatMap(({ slot, value }) =>
-    to([]).map((it): PaxosMessage => ({ from: id, to: it, kind: 'chosen', slot, value })),
-  );
-  return withMessages(reactionOf(server), [...asked, ...told]);
-}
-
-function others(id: number, { servers }: Cluster): readonly number[] {
-  return Array.from({ length: servers }, (_, i) => i).filter((other) => other !== id);
+export function resend(own: Reaction): void {
+  const { leading, chosen } = own.server;
+  if (leading?.phase === 1)
+    own.broadcast({ kind: 'prepare', ballot: leading.ballot, slots: leading.slots }, leading.by);
+  if (leading?.phase !== 2) return;
+  for (const { slot, value, by } of leading.proposals)
+    own.broadcast({ kind: 'accept', ballot: leading.ballot, slot, value }, by);
+  for (const { slot, value } of chosen) own.broadcast({ kind: 'chosen', slot, value });
 }
 
 function withServer(by: readonly number[], server: number): readonly number[] {

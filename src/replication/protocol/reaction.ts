@@ -1,53 +1,49 @@
-import type { Ballot } from './cluster.js';
+import type { Ballot, Cluster } from './cluster.js';
 import type { SlotValue } from './command.js';
-import type { PaxosMessage, Slots } from './message.js';
+import type { PaxosMessage, Slots, Vote } from './message.js';
 import type { Server } from './server.js';
 
 /**
- * What an action does to its server: the server after it, its messages, and its events in order.
+ * What an action does to its server: the roles change the server, send its messages and log its
+ * events here. The server that was passed in stays as it is.
  */
-export interface Reaction {
-  readonly server: Server;
-  readonly sent: readonly PaxosMessage[];
-  readonly events: readonly PaxosEvent[];
+export class Reaction {
+  readonly sent: PaxosMessage[] = [];
+  readonly events: PaxosEvent[] = [];
+
+  constructor(
+    readonly cluster: Cluster,
+    public server: Server,
+  ) {}
+
+  change(part: Partial<Server>): void {
+    this.server = { ...this.server, ...part };
+  }
+
+  log(event: Without<PaxosEvent, 'server'>): void {
+    this.events.push({ server: this.server.id, ...event });
+  }
+
+  send(to: number, content: Content): void {
+    this.sent.push({ from: this.server.id, to, ...content });
+  }
+
+  /** Sends to all other servers, except those that have answered. */
+  broadcast(content: Content, answered: readonly number[] = []): void {
+    for (let to = 0; to < this.cluster.servers; to++)
+      if (to !== this.server.id && !answered.includes(to)) this.send(to, content);
+  }
 }
 
-/** A reaction without messages. */
-export function reactionOf(server: Server, ...events: readonly PaxosEvent[]): Reaction {
-  return { server, sent: [], events };
-}
-
-/** A reaction, and then another one of the same server. */
-export function andThen(first: Reaction, go: (server: Server) => Reaction): Reaction {
-  const second = go(first.server);
-  return {
-    server: second.server,
-    sent: [...first.sent, ...second.sent],
-    events: [...first.events, ...second.events],
-  };
-}
-
-export function withMessages(reaction: Reaction, sent: readonly PaxosMessage[]): Reaction {
-  return { ...reaction, sent: [...reaction.sent, ...sent] };
-}
+type Without<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never;
+type Content = Without<PaxosMessage, 'from' | 'to'>;
 
 /** What a server did. A trace is a log of these events. */
 export type PaxosEvent = { readonly server: number } & (
   | { readonly kind: 'campaign'; readonly ballot: Ballot; readonly slots: Slots }
   | { readonly kind: 'promise'; readonly ballot: Ballot; readonly slots: Slots }
-  | {
-      readonly kind: 'propose';
-      readonly ballot: Ballot;
-      readonly slot: number;
-      readonly value: SlotValue;
-      readonly why: ProposalReason;
-    }
-  | {
-      readonly kind: 'accept';
-      readonly ballot: Ballot;
-      readonly slot: number;
-      readonly value: SlotValue;
-    }
+  | (Vote & { readonly kind: 'propose'; readonly why: ProposalReason })
+  | (Vote & { readonly kind: 'accept' })
   /**
    * The server learns the chosen value of a slot: from a quorum, as the leader of `ballot`, or from
    * a leader.

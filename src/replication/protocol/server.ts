@@ -62,10 +62,7 @@ export function newServer(id: number, waiting: readonly Command[] = []): Server 
 }
 
 /** The item for a slot. */
-export function atSlot<T>(
-  items: PerSlot<T>,
-  slot: number,
-): (T & { readonly slot: number }) | undefined {
+export function atSlot<T>(items: PerSlot<T>, slot: number): PerSlot<T>[number] | undefined {
   return items.find((it) => it.slot === slot);
 }
 
@@ -73,15 +70,7 @@ export function atSlot<T>(
 export function withSlot<T>(items: PerSlot<T>, item: T & { readonly slot: number }): PerSlot<T> {
   const place = items.findIndex((it) => it.slot >= item.slot);
   if (place < 0) return [...items, item];
-  return [
-    ...items.slice(0, place),
-    item,
-    ...items.slice(items[place]?.slot === item.slot ? place + 1 : place),
-  ];
-}
-
-export function withoutSlot<T>(items: PerSlot<T>, slot: number): PerSlot<T> {
-  return items.filter((it) => it.slot !== slot);
+  return items.toSpliced(place, items[place]!.slot === item.slot ? 1 : 0, item);
 }
 
 /** The last slot that has an item; 0 if there is none. */

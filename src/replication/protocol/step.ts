@@ -1,32 +1,31 @@
 import { accept, promise } from './acceptor.js';
 import type { Ballot, Cluster } from './cluster.js';
-import type { Command, SlotValue } from './command.js';
-import { learn } from './learner.js';
+import type { Command } from './command.js';
+import { receiveChosen } from './learner.js';
 import type { PaxosMessage } from './message.js';
 import {
   campaign,
   proposeCommands,
-  receiveAccepted,
   receivePromise,
+  receiveVote,
   resend,
   stopWaiting,
 } from './proposer.js';
-import { andThen, type Reaction, reactionOf } from './reaction.js';
-import { atSlot, type Server } from './server.js';
+import { type PaxosEvent, Reaction } from './reaction.js';
+import type { Server } from './server.js';
 
 /** What a schedule can choose as the next action. Without `ballot`, it begins the next one. */
 export type Action =
   | { readonly kind: 'deliver'; readonly message: PaxosMessage }
-  | {
-      readonly kind: 'crash' | 'recover' | 'resend' | 'stop-waiting';
-      readonly server: number;
-    }
+  | { readonly kind: 'crash' | 'recover' | 'resend' | 'stop-waiting'; readonly server: number }
   | { readonly kind: 'campaign'; readonly server: number; readonly ballot?: Ballot }
   | { readonly kind: 'request'; readonly server: number; readonly command: Command };
 
 /** The servers after an action, with the messages and events of the action. */
-export interface Transition extends Omit<Reaction, 'server'> {
+export interface Transition {
   readonly servers: readonly Server[];
+  readonly sent: readonly PaxosMessage[];
+  readonly events: readonly PaxosEvent[];
 }
 
 /** The server that takes an action. */
@@ -51,64 +50,45 @@ export function step(cluster: Cluster, servers: readonly Server[], action: Actio
  * that is down can only recover.
  */
 export function react(cluster: Cluster, server: Server, action: Action): Reaction {
-  if (action.kind === 'recover') return server.isUp ? reactionOf(server) : recover(server, cluster);
-  if (!server.isUp) return reactionOf(server);
-  switch (action.kind) {
-    case 'deliver':
-      return receive(cluster, server, action.message);
-    case 'campaign':
-      return campaign(server, cluster, action.ballot);
-    case 'request':
-      return request(cluster, server, action.command);
-    case 'resend':
-      return resend(server, cluster);
-    case 'stop-waiting':
-      return stopWaiting(server, cluster);
-    case 'crash':
-      return reactionOf(
-        { ...server, isUp: false, leading: undefined },
-        { server: server.id, kind: 'crash' },
-      );
+  const own = new Reaction(cluster, server);
+  if (server.isUp) act(own, action);
+  else if (action.kind === 'recover') recover(own);
+  return own;
+}
+
+function act(own: Reaction, action: Action): void {
+  if (action.kind === 'deliver') receive(own, action.message);
+  else if (action.kind === 'campaign') campaign(own, action.ballot);
+  else if (action.kind === 'request') request(own, action.command);
+  else if (action.kind === 'resend') resend(own);
+  else if (action.kind === 'stop-waiting') stopWaiting(own);
+  else if (action.kind === 'crash') crash(own);
+}
+
+function receive(own: Reaction, message: PaxosMessage): void {
+  if (message.kind === 'prepare') promise(own, message);
+  else if (message.kind === 'promise') receivePromise(own, message);
+  else if (message.kind === 'accept') accept(own, message);
+  else {
+    if (message.kind === 'accepted') receiveVote(own, message);
+    else receiveChosen(own, message);
+    proposeCommands(own);
   }
+}
+
+function request(own: Reaction, command: Command): void {
+  own.change({ waiting: [...own.server.waiting, command] });
+  proposeCommands(own);
+}
+
+function crash(own: Reaction): void {
+  own.change({ isUp: false, leading: undefined });
+  own.log({ kind: 'crash' });
 }
 
 /** After a crash, a server has what is in its stable storage. */
-function recover(server: Server, { broken }: Cluster): Reaction {
-  const promised = broken === 'forget-promise' ? 0 : server.promised;
-  return reactionOf({ ...server, isUp: true, promised }, { server: server.id, kind: 'recover' });
-}
-
-function receive(cluster: Cluster, server: Server, message: PaxosMessage): Reaction {
-  switch (message.kind) {
-    case 'prepare':
-      return promise(server, message);
-    case 'promise':
-      return receivePromise(server, message.from, message.ballot, message.votes, cluster);
-    case 'accept':
-      return accept(server, message, cluster);
-    case 'accepted':
-      return andThen(
-        receiveAccepted(server, message.from, message.ballot, message.slot, cluster),
-        (it) => proposeCommands(it, cluster),
-      );
-    case 'chosen':
-      return andThen(
-        learn(server, message.slot, told(server, message, cluster), undefined, cluster),
-        (it) => proposeCommands(it, cluster),
-      );
-  }
-}
-
-/** The value that a server takes from the notice that it is chosen. */
-function told(
-  { votes }: Server,
-  { slot, value }: Extract<PaxosMessage, { readonly kind: 'chosen' }>,
-  { broken }: Cluster,
-): SlotValue {
-  const own = broken === 'notice-without-ballot' ? atSlot(votes, slot) : undefined;
-  return own?.value ?? value;
-}
-
-function request(cluster: Cluster, server: Server, command: Command): Reaction {
-  return proposeCommands({ ...server, waiting: [...server.waiting, command] }, cluster);
+function recover(own: Reaction): void {
+  own.change({ isUp: true });
+  if (own.cluster.broken === 'forget-promise') own.change({ promised: 0 });
+  own.log({ kind: 'recover' });
 }

@@ -46,21 +46,14 @@ export function violationOf(
   others: readonly Server[],
   isRequested: (value: SlotValue) => boolean,
 ): SafetyViolation | undefined {
-  return outOfOrder(server) ?? notRequested(server, isRequested) ?? disagreement(server, others);
-}
-
-function outOfOrder({ id, chosen, machine: { executed } }: Server): SafetyViolation | undefined {
-  const place = chosen.findIndex(({ slot }, i) => slot !== i + 1);
-  const missing = (place < 0 ? chosen.length : place) + 1;
-  return executed < missing ? undefined : { kind: 'order', server: id, executed, missing };
-}
-
-function notRequested(
-  { id, chosen }: Server,
-  isRequested: (value: SlotValue) => boolean,
-): SafetyViolation | undefined {
-  const found = chosen.find(({ value }) => value !== 'no-op' && !isRequested(value));
-  return found && { kind: 'validity', slot: found.slot, server: id, value: found.value };
+  const { id, chosen } = server;
+  const { executed } = server.machine;
+  const gap = chosen.findIndex(({ slot }, i) => slot !== i + 1);
+  const missing = (gap < 0 ? chosen.length : gap) + 1;
+  if (executed >= missing) return { kind: 'order', server: id, executed, missing };
+  const invented = chosen.find(({ value }) => value !== 'no-op' && !isRequested(value));
+  if (invented) return { kind: 'validity', slot: invented.slot, server: id, value: invented.value };
+  return disagreement(server, others);
 }
 
 function disagreement(server: Server, others: readonly Server[]): SafetyViolation | undefined {

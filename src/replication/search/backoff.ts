@@ -1,9 +1,8 @@
 import { Random } from '../../random.js';
 import type { Work } from '../../work.js';
 import type { Cluster } from '../protocol/cluster.js';
-import { commandsOf } from '../protocol/command.js';
-import { newServer, type Server } from '../protocol/server.js';
-import { type Action, serverOf, step } from '../protocol/step.js';
+import { newServers } from '../protocol/instance.js';
+import { type Action, react, serverOf } from '../protocol/step.js';
 
 /**
  * When a leader that was pre-empted tries again. All times are in message delays.
@@ -19,7 +18,7 @@ export interface ContestOptions {
   readonly cluster: Cluster;
   readonly backOff: BackOff;
   readonly seed: number;
-  /** After so much time without a decision it is given up. */
+  /** In message delays: a contest without a decision ends then. */
   readonly horizon: number;
 }
 
@@ -42,111 +41,54 @@ const [LEASE, JITTER] = [6, 0.2] as const;
  * Would-be leaders that all begin within one delay, over a network that loses nothing, until a
  * server knows that a value is chosen.
  */
-export function contest(options: ContestOptions): Contest {
-  return new LeaderContest(options).run();
-}
+export function contest({ cluster, backOff, seed, horizon }: ContestOptions): Contest {
+  const random = new Random(seed);
+  const due: { readonly at: number; readonly action: Action }[] = [];
+  // `lease`: until when the server lets another one lead.
+  const peers = newServers(cluster, 1).map((server) => ({ server, tries: 0, lease: 0 }));
+  let decided: number | undefined;
 
-interface PlannedAction {
-  readonly at: number;
-  readonly action: Action;
-}
-
-class LeaderContest {
-  readonly #random: Random;
-  readonly #due: PlannedAction[] = [];
-  readonly #tries: number[];
-  /** Until when each server lets another lead. */
-  readonly #leases: number[];
-  #servers: readonly Server[];
-
-  constructor(readonly options: ContestOptions) {
-    const { servers, leaders } = options.cluster;
-    this.#random = new Random(options.seed);
-    this.#servers = Array.from({ length: servers }, (_, id) =>
-      newServer(id, id < leaders ? commandsOf(id, 1) : []),
-    );
-    this.#tries = this.#servers.map(() => 0);
-    this.#leases = this.#servers.map(() => 0);
-    for (let server = 0; server < leaders; server++)
-      this.#plan(this.#random.fraction(), { kind: 'campaign', server });
-  }
-
-  run(): Contest {
-    for (
-      let next = this.#next();
-      next !== undefined && next.at <= this.options.horizon;
-      next = this.#next()
-    ) {
-      this.#act(next);
-      if (this.#servers.some(({ chosen }) => chosen.length > 0)) return this.#result(next.at);
+  const plan = (at: number, action: Action): void => {
+    due.splice(due.findLastIndex((it) => it.at <= at) + 1, 0, { at, action });
+  };
+  const pauseAfter = (tries: number): number =>
+    backOff === 'random back-off' ? random.fraction() * 2 ** Math.min(tries, 10) : 0;
+  const take = (at: number, action: Action): void => {
+    const peer = peers[serverOf(action)]!;
+    const wasLeading = peer.server.leading !== undefined;
+    const { server, sent, events } = react(cluster, peer.server, action);
+    peer.server = server;
+    if (server.chosen.length > 0) decided = at;
+    for (const message of sent)
+      plan(at + (1 - JITTER + 2 * JITTER * random.fraction()), { kind: 'deliver', message });
+    if (action.kind === 'campaign') peer.tries++;
+    else if (events.some(({ kind }) => kind === 'promise')) {
+      if (backOff === 'leader lease') peer.lease = at + LEASE;
+      if (wasLeading) plan(at + pauseAfter(peer.tries), { kind: 'campaign', server: server.id });
     }
-    return this.#result(undefined);
-  }
+  };
 
-  #result(decided: number | undefined): Contest {
-    return { decided, campaigns: this.#tries.reduce((sum, tries) => sum + tries, 0) };
+  for (let server = 0; server < cluster.leaders; server++)
+    plan(random.fraction(), { kind: 'campaign', server });
+  while (decided === undefined && due[0] !== undefined && due[0].at <= horizon) {
+    const { at, action } = due.shift()!;
+    const { lease } = peers[serverOf(action)]!;
+    if (action.kind === 'campaign' && lease > at) plan(lease, action);
+    else take(at, action);
   }
-
-  #act({ at, action }: PlannedAction): void {
-    const id = serverOf(action);
-    const lease = this.#leases[id]!;
-    if (action.kind === 'campaign' && lease > at) this.#plan(lease, action);
-    else this.#take(at, id, action);
-  }
-
-  #take(at: number, id: number, action: Action): void {
-    const wasLeading = this.#servers[id]?.leading !== undefined;
-    const { servers, sent, events } = step(this.options.cluster, this.#servers, action);
-    this.#servers = servers;
-    for (const message of sent) this.#plan(at + this.#delay(), { kind: 'deliver', message });
-    if (action.kind === 'campaign') this.#tries[id]!++;
-    else if (events.some(({ kind }) => kind === 'promise')) this.#yield(at, id, wasLeading);
-  }
-
-  /** A server has promised something to another leader. */
-  #yield(at: number, id: number, wasLeading: boolean): void {
-    const { backOff } = this.options;
-    if (backOff === 'leader lease') this.#leases[id] = at + LEASE;
-    if (!wasLeading) return;
-    const wait =
-      backOff === 'random back-off'
-        ? this.#random.fraction() * 2 ** Math.min(this.#tries[id]!, 10)
-        : 0;
-    this.#plan(at + wait, { kind: 'campaign', server: id });
-  }
-
-  #delay(): number {
-    return 1 - JITTER + 2 * JITTER * this.#random.fraction();
-  }
-
-  #plan(at: number, action: Action): void {
-    const place = this.#due.findLastIndex((it) => it.at <= at);
-    this.#due.splice(place + 1, 0, { at, action });
-  }
-
-  #next(): PlannedAction | undefined {
-    return this.#due.shift();
-  }
+  return { decided, campaigns: peers.reduce((sum, { tries }) => sum + tries, 0) };
 }
 
-/** All contests of one way to try again. */
+/** All contests with one kind of back-off. */
 export interface Contests {
   readonly backOff: BackOff;
   readonly contests: readonly Contest[];
 }
 
-export interface ContestsOptions {
-  /** How many contests there are of each way to try again. */
-  readonly trials: number;
-  /** In message delays: a contest without a decision ends then. */
-  readonly horizon: number;
-  readonly seed: number;
-}
-
-/** Holds the same contests under every way to try again. Yields how many were held. */
+/** Holds the same `trials` contests with each kind of back-off. Yields how many were held. */
 export function* holdContests(
   cluster: Cluster,
-  { trials, horizon, seed }: ContestsOptions,
+  { trials, horizon, seed }: Readonly<Record<'trials' | 'horizon' | 'seed', number>>,
 ): Work<readonly Contests[]> {
   const all: Contests[] = [];
   for (const backOff of BACK_OFFS) {
@@ -162,8 +104,6 @@ export function* holdContests(
 
 /** The share of contests that were decided by a time. */
 export function decidedBy(contests: readonly Contest[], time: number): number {
-  return (
-    contests.filter(({ decided }) => decided !== undefined && decided <= time).length /
-    contests.length
-  );
+  const done = contests.filter(({ decided }) => decided !== undefined && decided <= time);
+  return done.length / contests.length;
 }

@@ -1,8 +1,8 @@
 import type { Work } from '../../work.js';
-import type { Ballot, Cluster } from '../protocol/cluster.js';
-import { commandsOf } from '../protocol/command.js';
+import type { Cluster } from '../protocol/cluster.js';
+import { newServers } from '../protocol/instance.js';
 import type { PaxosMessage } from '../protocol/message.js';
-import { newServer, type Server } from '../protocol/server.js';
+import type { Server } from '../protocol/server.js';
 import { type Action, step } from '../protocol/step.js';
 
 /** Servers, and the messages between them that are underway, the oldest first; each comes once. */
@@ -24,34 +24,27 @@ export interface Lasso {
   readonly shift: number;
 }
 
-/**
- * Far beyond what six leaders take; every action is remembered with the whole configuration that it
- * leads from.
- */
+/** The most actions to try: far more than six leaders need. Each keeps a whole configuration. */
 export const LONGEST = 10_000;
 
 /**
  * Would-be leaders that pre-empt each other. Messages are delivered in the order of their age, with
  * one exception: before a server can accept a value, another leader's request for a promise with a
- * higher ballot reaches it. Takes at least two would-be leaders and three servers. Undefined where
- * after `limit` actions none has led back to where another did. Tells how many actions were tried.
+ * higher ballot reaches it. Needs at least two leaders and three servers. Returns undefined if no
+ * state repeats within `limit` actions. Yields how many actions were tried.
  */
 export function* duel(cluster: Cluster, limit = LONGEST): Work<Lasso | undefined> {
-  const start = startOf(cluster);
+  const start: Configuration = { servers: newServers(cluster, 1), underway: [] };
   const actions: Action[] = [];
   const seen = new Map<string, { readonly actions: number; readonly base: number }>();
   for (let now = start; actions.length <= limit; ) {
     const base = baseOf(now, cluster);
     const key = JSON.stringify(shifted(now, -base));
     const before = seen.get(key);
-    if (before !== undefined)
-      return {
-        cluster,
-        start,
-        prefix: actions.slice(0, before.actions),
-        loop: actions.slice(before.actions),
-        shift: base - before.base,
-      };
+    if (before !== undefined) {
+      const loop = actions.splice(before.actions);
+      return { cluster, start, prefix: actions, loop, shift: base - before.base };
+    }
     seen.set(key, { actions: actions.length, base });
     const action = adversary(now, cluster);
     actions.push(action);
@@ -59,15 +52,6 @@ export function* duel(cluster: Cluster, limit = LONGEST): Work<Lasso | undefined
     yield actions.length;
   }
   return undefined;
-}
-
-function startOf({ servers, leaders }: Cluster): Configuration {
-  return {
-    servers: Array.from({ length: servers }, (_, id) =>
-      newServer(id, id < leaders ? commandsOf(id, 1) : []),
-    ),
-    underway: [],
-  };
 }
 
 /** What the adversary does next. */
@@ -123,6 +107,6 @@ export function shifted<T>(data: T, by: number): T {
   return JSON.parse(JSON.stringify(data), (key, value: unknown) => {
     const isBallot =
       (key === 'ballot' || key === 'promised' || key === 'used') && typeof value === 'number';
-    return isBallot && value !== 0 ? (value as Ballot) + by : value;
+    return isBallot && value !== 0 ? value + by : value;
   });
 }

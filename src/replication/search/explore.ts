@@ -12,7 +12,7 @@ export interface Exploration {
   readonly instance: Instance;
   readonly outcome:
     | { readonly kind: 'holds' }
-    /** As many states as were allowed have been met, and more may be there. */
+    /** The limit of states was reached, and there may be more. */
     | { readonly kind: 'limit' }
     /** `actions` is a shortest run to a violation, which the last of them brings about. */
     | {
@@ -31,16 +31,16 @@ export interface Exploration {
 export interface ExploreOptions {
   /** Beyond this many states the search ends without an answer. */
   readonly limit: number;
-  /** Are states that differ only in the names of servers that never lead taken as one? */
+  /** Whether states count as one if they differ only in the names of servers that never lead. */
   readonly symmetry: boolean;
 }
 
-/** How many states are looked at in one step, and for how many new ones space is made before. */
+/** How many states one step of work expands, and for how many new ones it reserves space. */
 const [STRETCH, ROOM] = [1 << 8, 1 << 12];
 
 /**
- * Visits all states that can be reached, nearest first, and looks whether safety holds in each.
- * Tells how many states were met.
+ * Visits all states that can be reached, nearest first, and checks safety in each.
+ * Yields how many states were met.
  */
 export function* explore(instance: Instance, options: ExploreOptions): Work<Exploration> {
   return (yield* visit(instance, options)).exploration;
@@ -62,11 +62,9 @@ export function* visit(
     if (violated !== undefined) [depth, outcome] = [depth + 1, violation(graph, violated)];
     else if (graph.size > limit) outcome = { kind: 'limit' };
   }
-  const { size: states, transitions, localStates: places } = graph;
-  return {
-    exploration: { instance, outcome, states, transitions, depth, localStates: places },
-    graph,
-  };
+  const { size: states, transitions } = graph;
+  const localStates = graph.locals.size;
+  return { exploration: { instance, outcome, states, transitions, depth, localStates }, graph };
 }
 
 function violation(graph: StateGraph, state: number): Exploration['outcome'] {

@@ -50,7 +50,7 @@ export class LocalStates {
 
   /** The number of the local state of a server to which these messages have been sent. */
   numberOf(server: Server, messages: readonly PaxosMessage[] = []): number {
-    const inbox = this.#sets.numberOf(inOrder(messages.map((it) => this.#messages.numberOf(it))));
+    const inbox = this.#setOf(messages);
     return this.#states.numberOf({ server: this.#servers.numberOf(server), inbox });
   }
 
@@ -81,74 +81,56 @@ export class LocalStates {
   }
 
   #transitionsFrom({ server, inbox }: LocalState): readonly LocalTransition[] {
-    const deliveries = this.#sets.item(inbox).map((number) => `${number}`);
-    return [...deliveries, ...this.#ownActions(this.#servers.item(server))].flatMap((which) => {
-      const reacted = this.#reaction(server, which);
-      return reacted === undefined
-        ? []
-        : [{ ...reacted, to: this.#states.numberOf({ server: reacted.server, inbox }) }];
+    const triggers = [...this.#sets.item(inbox), ...this.#ownActions(this.#servers.item(server))];
+    return triggers.flatMap((trigger) => {
+      const key = `${server} ${trigger}`;
+      if (!this.#reactions.has(key)) this.#reactions.set(key, this.#react(server, trigger));
+      const reacted = this.#reactions.get(key);
+      if (reacted === undefined) return [];
+      return [{ ...reacted, to: this.#states.numberOf({ server: reacted.server, inbox }) }];
     });
   }
 
-  #ownActions(server: Server): readonly (typeof OWN)[number][] {
+  *#ownActions(server: Server): Generator<Trigger> {
     const { cluster, ballots, crashes } = this.instance;
-    const mayLead = server.id < cluster.leaders && campaignBallot(server, cluster) <= ballots;
-    const isAsking = cluster.broken === 'unanswered-is-empty' && server.leading?.phase === 1;
-    return OWN.filter((kind) =>
-      kind === 'campaign' ? mayLead : kind === 'crash' ? crashes > 0 : isAsking,
-    );
+    if (server.id < cluster.leaders && campaignBallot(server, cluster) <= ballots) yield 'campaign';
+    if (crashes > 0) yield 'crash';
+    if (cluster.broken === 'unanswered-is-empty') yield 'stop-waiting';
   }
 
-  /**
-   * What follows from a message, by its number, or from an action of the server itself; undefined
-   * if nothing changes.
-   */
-  #reaction(number: number, which: string): Reacted | undefined {
-    const key = `${number} ${which}`;
-    if (!this.#reactions.has(key)) this.#reactions.set(key, this.#react(number, which));
-    return this.#reactions.get(key);
-  }
-
-  #react(number: number, which: string): Reacted | undefined {
+  /** Undefined if nothing changes. */
+  #react(number: number, trigger: Trigger): Reacted | undefined {
     const { cluster } = this.instance;
     const server = this.#servers.item(number);
-    const action = this.#action(server, which);
+    const action: Action =
+      typeof trigger === 'number'
+        ? { kind: 'deliver', message: this.#messages.item(trigger) }
+        : { kind: trigger, server: server.id };
+    const restarts = trigger === 'crash';
     const first = react(cluster, server, action);
-    const last =
-      action.kind === 'crash'
-        ? react(cluster, first.server, { kind: 'recover', server: server.id })
-        : first;
-    const after = this.#servers.numberOf(last.server);
+    const last = restarts
+      ? react(cluster, first.server, { kind: 'recover', server: server.id })
+      : first;
+    const after = last.server === server ? number : this.#servers.numberOf(last.server);
     if (after === number && first.sent.length === 0) return undefined;
     const learns = first.events.some(({ kind }) => kind === 'chosen');
-    return {
-      action,
-      server: after,
-      restarts: action.kind === 'crash',
-      sent: this.#sorted(first.sent),
-      learns,
-    };
+    return { action, server: after, restarts, sent: this.#byReceiver(first.sent), learns };
   }
 
-  #action(server: Server, which: string): Action {
-    const kind = OWN.find((it) => it === which);
-    return kind === undefined
-      ? { kind: 'deliver', message: this.#messages.item(Number(which)) }
-      : { kind, server: server.id };
+  #byReceiver(sent: readonly PaxosMessage[]): LocalTransition['sent'] {
+    return inOrder(sent.map(({ to }) => to)).map((receiver) => ({
+      receiver,
+      messages: this.#setOf(sent.filter(({ to }) => to === receiver)),
+    }));
   }
 
-  #sorted(sent: readonly PaxosMessage[]): LocalTransition['sent'] {
-    const receivers = inOrder(sent.map(({ to }) => to));
-    return receivers.map((receiver) => {
-      const numbers = sent
-        .filter(({ to }) => to === receiver)
-        .map((it) => this.#messages.numberOf(it));
-      return { receiver, messages: this.#sets.numberOf(inOrder(numbers)) };
-    });
+  #setOf(messages: readonly PaxosMessage[]): number {
+    return this.#sets.numberOf(inOrder(messages.map((it) => this.#messages.numberOf(it))));
   }
 }
 
-const OWN = ['campaign', 'crash', 'stop-waiting'] as const;
+/** What makes a server act: a message, by its number, or an action of its own. */
+type Trigger = number | 'campaign' | 'crash' | 'stop-waiting';
 
 type Reacted = Omit<LocalTransition, 'to'> & { readonly server: number };
 

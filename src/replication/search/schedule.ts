@@ -2,11 +2,12 @@ import { Random } from '../../random.js';
 import type { Run } from '../../run/run.js';
 import type { Work } from '../../work.js';
 import type { Cluster } from '../protocol/cluster.js';
-import { commandsOf, formatValue } from '../protocol/command.js';
+import { formatValue } from '../protocol/command.js';
+import { newServers } from '../protocol/instance.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import type { PaxosEvent } from '../protocol/reaction.js';
 import { RunRecorder } from '../protocol/run-recorder.js';
-import { newServer, type Server } from '../protocol/server.js';
+import type { Server } from '../protocol/server.js';
 import { type Action, step } from '../protocol/step.js';
 import { type SafetyViolation, violationIn } from '../protocol/violation.js';
 
@@ -25,7 +26,7 @@ export interface Schedule {
   readonly duplication: number;
 }
 
-/** All that can go wrong does, and yet there is progress. */
+/** Chances with which every kind of fault occurs, and the servers still make progress. */
 export const EVERY_FAULT = {
   steps: 200,
   commands: 3,
@@ -35,10 +36,7 @@ export const EVERY_FAULT = {
   duplication: 0.1,
 } as const;
 
-/**
- * What came of a schedule: what the servers did, in the order of time, where it ended, and the
- * first violation if there was one, with which it ends.
- */
+/** The last state of a schedule, and its events in order. It ends at the first violation. */
 export interface Scheduled {
   readonly servers: readonly Server[];
   readonly events: readonly PaxosEvent[];
@@ -47,53 +45,51 @@ export interface Scheduled {
 }
 
 /**
- * Runs the protocol in an order that chance chooses: messages overtake each other, get lost or come
+ * Runs the protocol in a random order: messages overtake each other, get lost or come
  * twice, servers try to lead, crash and recover.
  */
 export function randomSchedule(schedule: Schedule): Scheduled {
-  return new Chance(schedule).play();
+  const recorder = new RunRecorder(schedule.cluster.servers);
+  return { ...new RandomRun(schedule, recorder).play(), run: recorder.run() };
 }
 
-class Chance {
+class RandomRun {
   readonly #random: Random;
-  readonly #recorder: RunRecorder;
   readonly #underway: PaxosMessage[] = [];
-  readonly #events: PaxosEvent[] = [];
   #servers: readonly Server[];
-  readonly #requests: readonly Action[];
-  readonly #requested: ReadonlySet<string>;
-  #violation: SafetyViolation | undefined;
 
-  constructor(readonly schedule: Schedule) {
-    const { servers, leaders } = schedule.cluster;
-    const commands = Array.from({ length: leaders }, (_, id) => commandsOf(id, schedule.commands));
-    this.#requests = commands.flatMap((all, server) =>
-      all.map((command): Action => ({ kind: 'request', server, command })),
-    );
-    this.#requested = new Set(commands.flat().map(formatValue));
+  constructor(
+    readonly schedule: Schedule,
+    readonly recorder?: RunRecorder,
+  ) {
     this.#random = new Random(schedule.seed);
-    this.#recorder = new RunRecorder(servers);
-    this.#servers = Array.from({ length: servers }, (_, id) => newServer(id));
+    this.#servers = newServers(schedule.cluster, 0);
   }
 
-  play(): Scheduled {
-    const later = [...this.#random.shuffled(this.#requests)];
-    for (let i = 0; i < this.schedule.steps && this.#violation === undefined; i++) {
+  play(): Omit<Scheduled, 'run'> {
+    const { cluster, commands, steps } = this.schedule;
+    const requests = newServers(cluster, commands).flatMap(({ id, waiting }) =>
+      waiting.map((command) => ({ kind: 'request', server: id, command }) as const),
+    );
+    const requested = new Set(requests.map(({ command }) => formatValue(command)));
+    const later = [...this.#random.shuffled(requests)];
+    const events: PaxosEvent[] = [];
+    let violation: SafetyViolation | undefined;
+    for (let i = 0; i < steps && violation === undefined; i++) {
       const action = this.#next(later);
-      if (action !== undefined) this.#act(action);
+      if (action === undefined) continue;
+      const after = step(cluster, this.#servers, action);
+      this.recorder?.record(action, after);
+      this.#servers = after.servers;
+      this.#underway.push(...after.sent);
+      events.push(...after.events);
+      if (after.events.some(({ kind }) => kind === 'chosen'))
+        violation = violationIn(after.servers, (value) => requested.has(formatValue(value)));
     }
-    return {
-      servers: this.#servers,
-      events: this.#events,
-      violation: this.#violation,
-      run: this.#recorder.run(),
-    };
+    return { servers: this.#servers, events, violation };
   }
 
-  /**
-   * Crashes, campaigns, requests and repetitions now and then; otherwise some message that is
-   * underway.
-   */
+  /** Now and then a crash, a campaign, a request or a repetition; otherwise a delivery. */
   #next(later: Action[]): Action | undefined {
     const { cluster, campaigns, crashes } = this.schedule;
     const chance = this.#random.fraction();
@@ -115,27 +111,10 @@ class Chance {
     const message = this.#underway[place]!;
     const chance = this.#random.fraction();
     if (chance >= duplication) this.#underway.splice(place, 1);
-    if (chance < duplication || chance < 1 - loss) return { kind: 'deliver', message };
-    this.#recorder.lose(message);
+    const arrives = chance < duplication || chance < 1 - loss;
+    if (arrives && this.#servers[message.to]!.isUp) return { kind: 'deliver', message };
+    this.recorder?.lose(message);
     return undefined;
-  }
-
-  #act(action: Action): void {
-    if (action.kind === 'deliver' && !this.#servers[action.message.to]?.isUp)
-      this.#recorder.lose(action.message);
-    else this.#take(action);
-  }
-
-  #take(action: Action): void {
-    const after = step(this.schedule.cluster, this.#servers, action);
-    this.#recorder.record(action, after);
-    this.#servers = after.servers;
-    if (after.events.some(({ kind }) => kind === 'chosen'))
-      this.#violation = violationIn(this.#servers, (value) =>
-        this.#requested.has(formatValue(value)),
-      );
-    this.#underway.push(...after.sent);
-    this.#events.push(...after.events);
   }
 }
 
@@ -158,30 +137,17 @@ export function* runSchedules(
   cluster: Cluster,
   { count, seed }: { readonly count: number; readonly seed: number },
 ): Work<{ readonly totals: ScheduleTotals; readonly last: readonly PaxosEvent[] }> {
-  let totals: ScheduleTotals = { schedules: 0, crashes: 0, learned: 0, executed: 0 };
+  const totals = { schedules: 0, crashes: 0, learned: 0, executed: 0 };
   let last: readonly PaxosEvent[] = [];
-  while (totals.schedules < count && totals.found === undefined) {
-    const next = seed + totals.schedules;
-    const schedule = randomSchedule({ ...EVERY_FAULT, cluster, seed: next });
-    totals = added(totals, schedule, next);
-    last = schedule.events;
-    yield totals.schedules;
+  for (let next = seed; totals.schedules < count; next++) {
+    const { events, violation } = new RandomRun({ ...EVERY_FAULT, cluster, seed: next }).play();
+    const times = (kind: PaxosEvent['kind']) => events.filter((it) => it.kind === kind).length;
+    totals.crashes += times('crash');
+    totals.learned += times('chosen');
+    totals.executed += times('execute');
+    last = events;
+    yield ++totals.schedules;
+    if (violation) return { totals: { ...totals, found: { seed: next, violation } }, last };
   }
   return { totals, last };
-}
-
-function added(
-  totals: ScheduleTotals,
-  { events, violation }: Scheduled,
-  seed: number,
-): ScheduleTotals {
-  const times = (kind: PaxosEvent['kind']): number =>
-    events.filter((it) => it.kind === kind).length;
-  return {
-    schedules: totals.schedules + 1,
-    crashes: totals.crashes + times('crash'),
-    learned: totals.learned + times('chosen'),
-    executed: totals.executed + times('execute'),
-    ...(violation === undefined ? {} : { found: { seed, violation } }),
-  };
 }

@@ -21,11 +21,9 @@ export interface Liveness {
     | { readonly kind: 'violated' }
     | { readonly kind: 'limit' };
   readonly states: number;
-  /**
-   * In so many of the states a leader is stable, and in so many of these nothing is left to
-   * deliver.
-   */
+  /** The states in which a leader is stable. */
   readonly stable: number;
+  /** Those of them in which nothing is left to deliver. */
   readonly ends: number;
 }
 
@@ -36,7 +34,7 @@ const STRETCH = 1 << 12;
  * Looks at all states of an instance in which a leader is stable. As no delivery leads back to a
  * state, every fair schedule comes to one where deliveries change nothing; in each of these all
  * servers must have executed all that the leader knows to be chosen, and it must have nothing left
- * to propose. Tells how many states were met.
+ * to propose. Yields how many states were met.
  */
 export function* stableLeader(instance: Instance, options: ExploreOptions): Work<Liveness> {
   const { exploration, graph } = yield* visit(instance, options);
@@ -44,59 +42,52 @@ export function* stableLeader(instance: Instance, options: ExploreOptions): Work
   if (outcome.kind !== 'holds')
     return { instance, outcome: { kind: outcome.kind }, states, stable: 0, ends: 0 };
   const isStable = new Uint8Array(states);
+  let [stable, ends] = [0, 0];
+  let stuck: number | undefined;
   for (let state = 0; state < states; state++) {
     if (state % STRETCH === 0) yield states;
-    isStable[state] = leaderOf(graph.servers(state), instance) === undefined ? 0 : 1;
-  }
-  const inside = (state: number): boolean => isStable[state] === 1;
-  const found = yield* judge(graph, inside);
-  return { instance, states, stable: isStable.reduce((sum, it) => sum + it, 0), ...found };
-}
-
-function* judge(
-  graph: StateGraph,
-  isStable: (state: number) => boolean,
-): Work<Pick<Liveness, 'outcome' | 'ends'>> {
-  let ends = 0;
-  for (let state = 0; state < graph.size; state++) {
-    if (state % STRETCH === 0) yield graph.size;
-    if (!isStable(state) || graph.deliveries(state).length > 0) continue;
+    const servers = graph.servers(state);
+    const leader = servers.find(({ leading }) => leading?.ballot === instance.ballots);
+    if (leader === undefined) continue;
+    isStable[state] = 1;
+    stable++;
+    if (stuck !== undefined || graph.deliveries(state).length > 0) continue;
     ends++;
-    if (!isDone(graph.servers(state), graph.instance))
-      return { outcome: { kind: 'stuck', actions: graph.runTo(state).actions }, ends };
+    if (!isDone(servers, leader)) stuck = state;
   }
-  const deliveries = {
-    size: graph.size,
-    inside: isStable,
-    after: (state: number) => graph.deliveries(state),
-  };
-  const cyclic = yield* scaleProgress(onCycle(deliveries), graph.size, graph.size);
-  if (cyclic !== undefined)
-    return { outcome: { kind: 'cycle', actions: graph.runTo(cyclic).actions }, ends };
-  return { outcome: { kind: 'decides' }, ends };
+  return { instance, states, stable, outcome: yield* outcomeOf(graph, isStable, stuck), ends };
 }
 
-function leaderOf(servers: readonly Server[], { ballots }: Instance): Server | undefined {
-  return servers.find(({ leading }) => leading?.ballot === ballots);
+function* outcomeOf(
+  graph: StateGraph,
+  isStable: Uint8Array,
+  stuck: number | undefined,
+): Work<Liveness['outcome']> {
+  if (stuck !== undefined) return { kind: 'stuck', actions: graph.runTo(stuck).actions };
+  const { size } = graph;
+  const inside = (state: number) => isStable[state] === 1;
+  const after = (state: number) => graph.deliveries(state);
+  const cyclic = yield* scaleProgress(onCycle({ size, inside, after }), size, size);
+  if (cyclic === undefined) return { kind: 'decides' };
+  return { kind: 'cycle', actions: graph.runTo(cyclic).actions };
 }
 
-function isDone(servers: readonly Server[], instance: Instance): boolean {
-  const leader = leaderOf(servers, instance);
-  const last = lastSlot(leader?.chosen ?? []);
-  const isIdle = leader?.leading?.phase === 2 && leader.leading.proposals.length === 0;
+function isDone(servers: readonly Server[], { chosen, leading }: Server): boolean {
+  const last = lastSlot(chosen);
+  const isIdle = leading?.phase === 2 && leading.proposals.length === 0;
   return isIdle && last > 0 && servers.every(({ machine }) => machine.executed === last);
 }
 
 /** A graph on the numbers from 0 up to, but not including, `size`; only those `inside` count. */
-export interface Digraph {
+interface Digraph {
   readonly size: number;
   readonly inside: (node: number) => boolean;
   readonly after: (node: number) => readonly number[];
 }
 
 /**
- * A node on a cycle, or behind one; undefined where there is no cycle. Nodes are taken away to
- * which no arrow leads any more; what is left is it.
+ * A node on a cycle, or behind one; undefined if there is no cycle. Such nodes remain when nodes
+ * without incoming arrows are removed one by one.
  */
 export function* onCycle(graph: Digraph): Work<number | undefined> {
   const arriving = yield* countArrows(graph);

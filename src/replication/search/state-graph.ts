@@ -13,7 +13,7 @@ import { Symmetry } from './symmetry.js';
  * of each server, then the number of crashes.
  */
 export class StateGraph {
-  readonly #locals: LocalStates;
+  readonly locals: LocalStates;
   readonly #symmetry: Symmetry | undefined;
   readonly #states: Rows;
   /** For each state the one that it was first reached from; −1 for the first state. */
@@ -21,20 +21,21 @@ export class StateGraph {
   readonly #requested: ReadonlySet<string>;
   readonly #row: Int32Array;
   readonly #next: Int32Array;
-  #transitions = 0;
+  /** How many actions have led from one state to another, counted where they begin. */
+  transitions = 0;
 
   constructor(
     readonly instance: Instance,
     symmetry: boolean,
   ) {
     const start = startOf(instance);
-    this.#locals = new LocalStates(instance);
-    this.#symmetry = symmetry ? new Symmetry(this.#locals) : undefined;
+    this.locals = new LocalStates(instance);
+    this.#symmetry = symmetry ? new Symmetry(this.locals) : undefined;
     this.#states = new Rows(start.length + 1);
     this.#row = new Int32Array(start.length + 1);
     this.#next = new Int32Array(start.length + 1);
     this.#requested = new Set(start.flatMap(({ waiting }) => waiting.map(shortValue)));
-    this.#next.set(start.map((server) => this.#locals.numberOf(server)));
+    this.#next.set(start.map((server) => this.locals.numberOf(server)));
     this.#symmetry?.settle(this.#next);
     this.#add(this.#next, -1);
   }
@@ -43,26 +44,13 @@ export class StateGraph {
     return this.#states.size;
   }
 
-  /** How many different local states occur in the global states. */
-  get localStates(): number {
-    return this.#locals.size;
-  }
-
-  /** How many actions have led from one state to another, counted where they begin. */
-  get transitions(): number {
-    return this.#transitions;
-  }
-
-  /**
-   * Meets all states that one action leads to; gives the number of one in which safety is violated,
-   * if there is any.
-   */
+  /** Adds the states that one action leads to. Returns the first that violates safety, if any. */
   expand(state: number): number | undefined {
     this.#row.set(this.#states.row(state));
     for (let server = 0; server < this.instance.cluster.servers; server++) {
-      for (const transition of this.#locals.transitions(this.#row[server]!)) {
+      for (const transition of this.locals.transitions(this.#row[server]!)) {
         if (!this.#take(this.#row, server, transition)) continue;
-        this.#transitions++;
+        this.transitions++;
         this.#symmetry?.settle(this.#next);
         const isNew = this.#add(this.#next, state);
         if (isNew && transition.learns && this.#violation(this.#next) !== undefined)
@@ -72,7 +60,7 @@ export class StateGraph {
     return undefined;
   }
 
-  /** Puts a state in, unless it is there; whether it is new. */
+  /** Adds a state. Returns true if it is new. */
   #add(row: Int32Array, parent: number): boolean {
     const { size } = this.#states;
     if (this.#states.intern(row) < size) return false;
@@ -80,21 +68,19 @@ export class StateGraph {
     return true;
   }
 
-  /** Makes space for as many states more as are likely to be met soon, in short steps. */
+  /** Reserves space for more states, in short steps. */
   reserve(more: number): Generator<undefined, void> {
     return this.#states.reserve(more);
   }
 
-  /**
-   * Puts the state after a transition into `#next`; whether there is one, and another than before.
-   */
+  /** Writes the state after a transition to `#next`. Returns false if there is no new one. */
   #take(row: Int32Array, server: number, { to, sent, restarts }: LocalTransition): boolean {
     const { servers } = this.instance.cluster;
     const next = this.#next;
     next.set(row);
     next[server] = to;
     for (const { receiver, messages } of sent)
-      next[receiver] = this.#locals.receiving(next[receiver]!, messages);
+      next[receiver] = this.locals.receiving(next[receiver]!, messages);
     if (restarts) next[servers] = row[servers]! + 1;
     if (next[servers]! > this.instance.crashes) return false;
     for (let i = 0; i <= servers; i++) {
@@ -109,7 +95,7 @@ export class StateGraph {
 
   #serversIn(row: Int32Array): readonly Server[] {
     return Array.from({ length: this.instance.cluster.servers }, (_, i) =>
-      this.#locals.server(row[i]!),
+      this.locals.server(row[i]!),
     );
   }
 
@@ -124,7 +110,7 @@ export class StateGraph {
     const found: number[] = [];
     const row = this.#states.row(state);
     for (let server = 0; server < this.instance.cluster.servers; server++) {
-      for (const transition of this.#locals.transitions(row[server]!)) {
+      for (const transition of this.locals.transitions(row[server]!)) {
         if (transition.action.kind !== 'deliver' || !this.#take(row, server, transition)) continue;
         this.#symmetry?.settle(this.#next);
         found.push(this.#numberOf(this.#next));
@@ -141,17 +127,11 @@ export class StateGraph {
     readonly actions: readonly Action[];
     readonly violation: SafetyViolation | undefined;
   } {
-    const path = this.#pathTo(state);
-    const row = this.#states.row(path[0]!).slice();
-    const actions = path.slice(1).flatMap((target) => withRecovery(this.#actionTo(row, target)));
-    return { actions, violation: this.#violation(row) };
-  }
-
-  /** From the first state to this one, each reached from the one before. */
-  #pathTo(state: number): readonly number[] {
     const path: number[] = [];
-    for (let at = state; at >= 0; at = this.#parents.at(at)) path.push(at);
-    return path.reverse();
+    for (let at = state; at > 0; at = this.#parents.at(at)) path.unshift(at);
+    const row = this.#states.row(0).slice();
+    const actions = path.flatMap((target) => withRecovery(this.#actionTo(row, target)));
+    return { actions, violation: this.#violation(row) };
   }
 
   #numberOf(row: Int32Array): number {
@@ -164,7 +144,7 @@ export class StateGraph {
   #actionTo(row: Int32Array, target: number): Action {
     const settled = new Int32Array(row.length);
     for (let server = 0; server < this.instance.cluster.servers; server++) {
-      for (const transition of this.#locals.transitions(row[server]!)) {
+      for (const transition of this.locals.transitions(row[server]!)) {
         if (!this.#take(row, server, transition)) continue;
         settled.set(this.#next);
         this.#symmetry?.settle(settled);

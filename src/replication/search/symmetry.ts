@@ -4,7 +4,7 @@ import type { LocalStates } from './local-states.js';
 
 /**
  * Servers that never lead play the same role: a state in which they have changed places is as good
- * as the other. Of all such states one stands for all: the one whose row comes first.
+ * as the other. The state whose row comes first represents all such states.
  */
 export class Symmetry {
   readonly #renamings: readonly Renaming[];
@@ -19,7 +19,7 @@ export class Symmetry {
     this.#scratch = new Int32Array(servers);
   }
 
-  /** Puts the one that stands for all into the first entries of the row, one per server. */
+  /** Replaces the first entries of the row, one per server, by those of its representative. */
   settle(row: Int32Array): void {
     if (this.#renamings.length === 0) return;
     const original = row.slice(0, this.#scratch.length);
@@ -40,7 +40,7 @@ class Renaming {
   ) {}
 
   apply(row: Int32Array, into: Int32Array): void {
-    for (let i = 0; i < row.length; i++) into[this.names[i] ?? i] = this.#renamed(row[i]!);
+    for (let i = 0; i < row.length; i++) into[this.names[i]!] = this.#renamed(row[i]!);
   }
 
   #renamed(state: number): number {
@@ -53,29 +53,20 @@ class Renaming {
 
   #server(server: Server): Server {
     const { leading } = server;
-    const renamed = { ...server, id: this.#name(server.id) };
+    const renamed = { ...server, id: this.names[server.id]! };
     if (leading === undefined) return renamed;
     if (leading.phase === 1)
       return { ...renamed, leading: { ...leading, by: this.#all(leading.by) } };
-    return {
-      ...renamed,
-      leading: {
-        ...leading,
-        proposals: leading.proposals.map((it) => ({ ...it, by: this.#all(it.by) })),
-      },
-    };
+    const proposals = leading.proposals.map((it) => ({ ...it, by: this.#all(it.by) }));
+    return { ...renamed, leading: { ...leading, proposals } };
   }
 
   #message(message: PaxosMessage): PaxosMessage {
-    return { ...message, from: this.#name(message.from), to: this.#name(message.to) };
+    return { ...message, from: this.names[message.from]!, to: this.names[message.to]! };
   }
 
   #all(servers: readonly number[]): readonly number[] {
-    return servers.map((it) => this.#name(it)).sort((a, b) => a - b);
-  }
-
-  #name(server: number): number {
-    return this.names[server] ?? server;
+    return servers.map((it) => this.names[it]!).sort((a, b) => a - b);
   }
 }
 
