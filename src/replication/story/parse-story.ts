@@ -12,15 +12,15 @@ import {
   EMPTY_MACHINE,
   execute,
   formatValue,
-  type Machine,
   parseValue,
   type SlotValue,
   shortValue,
 } from '../protocol/command.js';
+import type { Vote } from '../protocol/message.js';
 import type { BreakableRule } from '../protocol/rule.js';
-import { atSlot, newServer, type Server } from '../protocol/server.js';
+import { newServer, type Server } from '../protocol/server.js';
 import { MOST_EVENTS } from './play-story.js';
-import { type ImpossibleStart, possibleStart } from './possible-start.js';
+import { possibleStart, type StartPart } from './possible-start.js';
 import type { ImpossibleStep, MessageFilter, Story, StoryStep } from './story.js';
 import { replicationSchema } from './story-schema.js';
 
@@ -36,14 +36,12 @@ interface StateData {
   readonly server: number;
   readonly knows?: readonly string[];
   readonly promised?: number;
-  readonly accepted?: readonly {
-    readonly slot: number;
-    readonly ballot: number;
-    readonly value: string;
-  }[];
+  readonly accepted?: readonly (Omit<Vote, 'value'> & { readonly value: string })[];
   readonly waiting?: readonly string[];
   readonly down?: boolean;
 }
+
+type PlacedState = StateData & { readonly path: Path };
 
 interface StoryData {
   readonly title?: string;
@@ -84,39 +82,27 @@ class StoryReader {
   readonly #data: StoryData;
   /** What each request does, by its short name. */
   readonly #requests = new Map<string, string>();
+  /** Where the parts of the start stand in the file. */
+  readonly #paths = new Map<StartPart, Path>();
 
   constructor(readonly json: Located) {
     this.#data = json.value as StoryData;
   }
 
   read(): StoryResult {
-    const {
-      title,
-      servers,
-      leaders = servers,
-      fill = 'no-op',
-      slots,
-      break: broken,
-      steps,
-    } = this.#data;
+    const { title, servers, leaders = servers, fill = 'no-op', slots, break: broken } = this.#data;
     if (leaders > servers)
       this.#fail('story.server-range', ['leaders'], `there are only ${servers} servers`);
     const cluster: Cluster = { servers, leaders, slots, fill, broken };
     const start = this.#start(cluster);
-    const read = steps.map((it, i) => this.#event(it, i));
+    const steps = this.#data.steps.map((it, i) => this.#step(it, ['steps', i]));
     const isRequested = (value: SlotValue): boolean =>
       value === 'no-op' || this.#requests.has(shortValue(value));
-    const story: Story = {
-      title,
-      cluster,
-      start,
-      steps: read,
-      get events() {
-        return read;
-      },
-      isRequested,
+    return {
+      kind: 'story',
+      story: { title, cluster, start, steps, events: steps, isRequested },
+      impossible: (it) => ({ at: this.json.at(['steps', it.step]), ...IMPOSSIBLE[it.reason] }),
     };
-    return { kind: 'story', story, impossible: (it) => this.#impossible(it) };
   }
 
   #fail(code: Code, path: Path, message: string, hint?: string): never {
@@ -127,27 +113,26 @@ class StoryReader {
     const chosen = this.#chosen();
     const states = this.#states();
     const servers = Array.from({ length: cluster.servers }, (_, id) =>
-      this.#server(id, states.get(id), chosen),
+      this.#server(states.get(id) ?? { server: id, path: [] }, chosen),
     );
     const stated = new Set(
       this.#data.state?.flatMap((it) => (it.promised === undefined ? [] : [it.server])),
     );
     const start = possibleStart({ servers, chosen, stated, leaders: cluster.leaders });
     if (!('code' in start)) return start;
-    return this.#fail(start.code, this.#placeOf(start.at), start.message, start.hint);
+    return this.#fail(start.code, this.#paths.get(start.at)!, start.message, start.hint);
   }
 
   /** The chosen values. For a range of slots, the requests of the client count on. */
   #chosen(): Server['chosen'] {
-    const places = new Map<number, string>();
     const all = Object.entries(this.#data.chosen ?? {}).flatMap(([key, text]) => {
       const path = ['chosen', key];
       const value = this.#value(text, path);
       return this.#slotsIn(key, path).map((slot, i) => {
-        const other = places.get(slot);
+        const other = this.#paths.get(`chosen ${slot}`)?.at(-1);
         if (other !== undefined)
           this.#fail('story.slot-range', path, `slot ${slot} is listed under "${other}", too`);
-        places.set(slot, key);
+        this.#paths.set(`chosen ${slot}`, path);
         return { slot, value: i === 0 ? value : this.#value(later(value, i), path) };
       });
     });
@@ -160,113 +145,66 @@ class StoryReader {
     return Array.from({ length: to - from + 1 }, (_, i) => from + i);
   }
 
-  #placeOf(at: ImpossibleStart['at']): Path {
-    if (at.part === 'chosen') return ['chosen', this.#keyOf(at.slot)];
-    return at.part === 'vote'
-      ? this.#voteAt(at.server, at.slot)
-      : ['state', this.#stateOf(at.server), 'promised'];
-  }
-
-  /** The slot or range of slots under which a chosen value is listed. */
-  #keyOf(slot: number): string {
-    const keys = Object.keys(this.#data.chosen ?? {});
-    return keys.find((key) => this.#slotsIn(key, []).includes(slot)) ?? String(slot);
-  }
-
-  #stateOf(id: number): number {
-    return this.#data.state?.findIndex(({ server }) => server === id) ?? 0;
-  }
-
-  /** The index of the state of each server in the file. */
-  #states(): ReadonlyMap<number, number> {
-    const places = new Map<number, number>();
-    for (const [i, { server }] of (this.#data.state ?? []).entries()) {
-      this.#judgeServer(server, ['state', i, 'server']);
-      if (places.has(server))
-        this.#fail(
-          'story.server-twice',
-          ['state', i, 'server'],
-          `the state of p${server} is given twice`,
-        );
-      places.set(server, i);
+  /** The states that the file gives, by server. */
+  #states(): ReadonlyMap<number, PlacedState> {
+    const states = new Map<number, PlacedState>();
+    for (const [i, state] of (this.#data.state ?? []).entries()) {
+      const at = ['state', i, 'server'];
+      this.#checkServer(state.server, at);
+      if (states.has(state.server))
+        this.#fail('story.server-twice', at, `the state of p${state.server} is given twice`);
+      states.set(state.server, { ...state, path: ['state', i] });
     }
-    return places;
+    return states;
   }
 
-  #server(id: number, place: number | undefined, chosen: Server['chosen']): Server {
-    const state = place === undefined ? undefined : this.#data.state?.[place];
-    if (state === undefined || place === undefined)
-      return { ...newServer(id), chosen, machine: executed(chosen) };
-    const votes = this.#votes(state, place);
-    const known = state.knows === undefined ? chosen : this.#known(state.knows, place, chosen);
+  #server(state: PlacedState, allChosen: Server['chosen']): Server {
+    const votes = this.#votes(state);
+    const chosen = this.#known(state, allChosen);
     const last = Math.max(0, ...votes.map(({ ballot }) => ballot));
-    const { promised = last, down = false } = state;
+    const { server: id, path, promised = last, down = false, waiting = [] } = state;
+    const at = [...path, 'promised'];
+    this.#paths.set(`promise of ${id}`, at);
     if (promised < last) {
       const message = `p${id} has accepted with ballot ${last}, but has promised only ${promised}`;
-      this.#fail(
-        'story.vote-promise',
-        ['state', place, 'promised'],
-        message,
-        'who accepts promises as much',
-      );
+      this.#fail('story.vote-promise', at, message, 'who accepts promises as much');
     }
-    const waiting = (state.waiting ?? []).map((text, i) =>
-      this.#command(text, ['state', place, 'waiting', i]),
-    );
-    return {
-      ...newServer(id, waiting),
-      isUp: !down,
-      promised,
-      votes,
-      chosen: known,
-      machine: executed(known),
-    };
+    const commands = waiting.map((text, i) => this.#command(text, [...path, 'waiting', i]));
+    const machine = chosen
+      .filter(({ slot }, i) => slot === i + 1)
+      .reduce((it, { slot, value }) => execute(it, slot, value), EMPTY_MACHINE);
+    return { ...newServer(id, commands), isUp: !down, promised, votes, chosen, machine };
   }
 
-  #votes({ server, accepted = [] }: StateData, place: number): Server['votes'] {
+  #votes({ server, path, accepted = [] }: PlacedState): Server['votes'] {
     const votes = accepted.map(({ slot, ballot, value }, i) => {
-      const path = ['state', place, 'accepted', i];
-      if (accepted.findIndex((it) => it.slot === slot) < i) {
+      const at = [...path, 'accepted', i];
+      if (this.#paths.has(`vote of ${server} in ${slot}`)) {
         const message = `p${server} has two values for slot ${slot}`;
-        this.#fail(
-          'story.vote-twice',
-          [...path, 'slot'],
-          message,
-          'an acceptor keeps the last value that it has accepted',
-        );
+        const hint = 'an acceptor keeps the last value that it has accepted';
+        this.#fail('story.vote-twice', [...at, 'slot'], message, hint);
       }
-      return { slot, ballot, value: this.#value(value, [...path, 'value']) };
+      this.#paths.set(`vote of ${server} in ${slot}`, at);
+      return { slot, ballot, value: this.#value(value, [...at, 'value']) };
     });
     return votes.sort((a, b) => a.slot - b.slot);
   }
 
-  #known(knows: readonly string[], place: number, chosen: Server['chosen']): Server['chosen'] {
-    const slots = knows.flatMap((range, i) => {
-      const path = ['state', place, 'knows', i];
-      const all = this.#slotsIn(range, path);
-      const missing = all.find((slot) => atSlot(chosen, slot) === undefined);
-      if (missing !== undefined)
-        this.#fail(
-          'story.slot-unknown',
-          path,
-          `nothing is chosen for slot ${missing}`,
-          'list it under "chosen"',
-        );
-      return all;
+  #known({ knows, path }: PlacedState, chosen: Server['chosen']): Server['chosen'] {
+    const slots = knows?.flatMap((range, i) => {
+      const at = [...path, 'knows', i];
+      const all = this.#slotsIn(range, at);
+      const missing = all.find((slot) => !this.#paths.has(`chosen ${slot}`));
+      if (missing === undefined) return all;
+      const message = `nothing is chosen for slot ${missing}`;
+      return this.#fail('story.slot-unknown', at, message, 'list it under "chosen"');
     });
-    return chosen.filter(({ slot }) => slots.includes(slot));
+    return slots ? chosen.filter(({ slot }) => slots.includes(slot)) : chosen;
   }
 
-  #voteAt(id: number, slot: number): Path {
-    const place = this.#stateOf(id);
-    const votes = this.#data.state?.[place]?.accepted;
-    return ['state', place, 'accepted', votes?.findIndex((it) => it.slot === slot) ?? 0];
-  }
-
-  #event(data: StepData, i: number): StoryStep {
+  #step(data: StepData, path: Path): StoryStep {
     const kinds = Object.keys(data).filter((key) => key !== 'to' && key !== 'ballot');
     const [kind = ''] = kinds;
-    const path = ['steps', i];
     const isWhole = (kind === 'request') === 'to' in data;
     if (kinds.length !== 1 || !isWhole || (kind !== 'campaign' && 'ballot' in data))
       this.#fail(
@@ -276,12 +214,12 @@ class StoryReader {
           'have a "ballot"',
       );
     const what = data[kind] ?? 0;
-    if (typeof what === 'object') this.#judgeMatch(what, [...path, kind]);
+    if (typeof what === 'object') this.#checkFilter(what, [...path, kind]);
     if (kind === 'deliver' || kind === 'lose')
       return { kind, which: what as MessageFilter | 'all' };
     if (kind === 'duplicate') return { kind, which: what as MessageFilter };
     const server = Number(kind === 'request' ? data['to'] : what);
-    this.#judgeServer(server, [...path, kind === 'request' ? 'to' : kind]);
+    this.#checkServer(server, [...path, kind === 'request' ? 'to' : kind]);
     if (kind === 'request')
       return { kind, server, command: this.#command(String(what), [...path, kind]) };
     if (kind === 'campaign' && 'ballot' in data)
@@ -294,26 +232,20 @@ class StoryReader {
     const owner = ownerOf(ballot, leaders);
     if (owner === server) return ballot;
     const own = [1, 1 + leaders, 1 + 2 * leaders].map((it) => it + server).join(', ');
-    return this.#fail(
-      'story.ballot-choice',
-      [...path, 'ballot'],
-      `ballot ${ballot} belongs to p${owner}; those of p${server} are ${own} …`,
-    );
+    const message = `ballot ${ballot} belongs to p${owner}; those of p${server} are ${own} …`;
+    return this.#fail('story.ballot-choice', [...path, 'ballot'], message);
   }
 
-  #judgeMatch({ from = 0, to = 0 }: MessageFilter, path: Path): void {
-    this.#judgeServer(from, [...path, 'from']);
-    this.#judgeServer(to, [...path, 'to']);
+  #checkFilter({ from = 0, to = 0 }: MessageFilter, path: Path): void {
+    this.#checkServer(from, [...path, 'from']);
+    this.#checkServer(to, [...path, 'to']);
   }
 
-  #judgeServer(server: number, path: Path): void {
+  #checkServer(server: number, path: Path): void {
     const { servers } = this.#data;
-    if (server >= servers)
-      this.#fail(
-        'story.server-range',
-        path,
-        `there is no p${server}: ${range('server', 0, servers - 1)}`,
-      );
+    if (server < servers) return;
+    const message = `there is no p${server}: ${range('server', 0, servers - 1)}`;
+    this.#fail('story.server-range', path, message);
   }
 
   #command(text: string, path: Path): Command {
@@ -339,10 +271,6 @@ class StoryReader {
     this.#requests.set(shortValue(value), formatValue(value));
     return value;
   }
-
-  #impossible({ step: event, reason }: ImpossibleStep): Diagnostic {
-    return { at: this.json.at(['steps', event]), ...IMPOSSIBLE[reason] };
-  }
 }
 
 const IMPOSSIBLE = {
@@ -359,21 +287,9 @@ const IMPOSSIBLE = {
     message: `with this step the story has more than ${grouped(MOST_EVENTS)} events`,
     hint: 'take fewer servers, or fewer slots without a chosen value',
   },
-} as const satisfies Record<
-  ImpossibleStep['reason'],
-  { readonly code: Code; readonly message: string; readonly hint?: string }
->;
+} as const satisfies Record<ImpossibleStep['reason'], Omit<Diagnostic, 'at'>>;
 
 /** The value with a later request of the same client. */
 function later(value: SlotValue, by: number): string {
   return formatValue(value === 'no-op' ? value : { ...value, request: value.request + by });
-}
-
-/** The state machine after all slots that can be executed. */
-function executed(chosen: Server['chosen']): Machine {
-  const next = (machine: Machine): Machine => {
-    const found = atSlot(chosen, machine.executed + 1);
-    return found === undefined ? machine : next(execute(machine, found.slot, found.value));
-  };
-  return next(EMPTY_MACHINE);
 }

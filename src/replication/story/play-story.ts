@@ -120,6 +120,5 @@ class Player {
 }
 
 function matches(message: PaxosMessage, filter: MessageFilter): boolean {
-  const parts: Record<string, unknown> = { ...message };
-  return Object.entries(filter).every(([key, wanted]) => parts[key] === wanted);
+  return Object.entries(filter).every(([key, wanted]) => Reflect.get(message, key) === wanted);
 }

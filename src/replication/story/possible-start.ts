@@ -1,3 +1,4 @@
+import { bisect } from '../../collections/bisect.js';
 import type { Code } from '../../input/codes.js';
 import { list } from '../../words/list.js';
 import { type Ballot, ownerOf } from '../protocol/cluster.js';
@@ -7,15 +8,18 @@ import { atSlot, type Server } from '../protocol/server.js';
 import { type Acceptor, haveHistory } from './vote-history.js';
 
 /** Why no run of the protocol leads to a state, and which part of the state shows it. */
-export interface ImpossibleStart {
+interface ImpossibleStart {
   readonly code: Code;
-  readonly at:
-    | { readonly part: 'chosen'; readonly slot: number }
-    | { readonly part: 'vote'; readonly slot: number; readonly server: number }
-    | { readonly part: 'promised'; readonly server: number };
+  readonly at: StartPart;
   readonly message: string;
   readonly hint: string;
 }
+
+/** A chosen slot, the vote of a server in a slot, or the promise of a server. */
+export type StartPart =
+  | `chosen ${number}`
+  | `vote of ${number} in ${number}`
+  | `promise of ${number}`;
 
 interface Start {
   readonly servers: readonly Server[];
@@ -45,10 +49,8 @@ export function possibleStart(start: Start): readonly Server[] | ImpossibleStart
   const raisers = whyImpossible(raised(silent, most)) === undefined ? silent : open;
   const wrong = whyImpossible(raised(raisers, most));
   if (wrong !== undefined) return wrong;
-  return raised(
-    raisers,
-    lowest(ballots, (it) => whyImpossible(raised(raisers, it)) === undefined),
-  ).servers;
+  const isEnough = (i: number) => whyImpossible(raised(raisers, ballots[i]!)) === undefined;
+  return raised(raisers, ballots[bisect(0, ballots.length - 1, isEnough)]!).servers;
 }
 
 /** These servers promise at least a ballot. */
@@ -64,17 +66,6 @@ function withPromises(
       : server,
   );
   return { ...start, servers };
-}
-
-/** The lowest ballot that will do. Above one that does, all do, and the last one does. */
-function lowest(ascending: readonly Ballot[], isEnough: (ballot: Ballot) => boolean): Ballot {
-  let [low, high] = [0, ascending.length - 1];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (isEnough(ascending[middle]!)) high = middle;
-    else low = middle + 1;
-  }
-  return ascending[high]!;
 }
 
 /** The highest ballot of a server that the story has: the server has begun it, and so promised. */
@@ -96,10 +87,7 @@ function whyImpossible(start: Start): ImpossibleStart | undefined {
   );
 }
 
-function first<T>(
-  all: readonly T[],
-  judge: (it: T) => ImpossibleStart | undefined,
-): ImpossibleStart | undefined {
+function first<T, Fault>(all: readonly T[], judge: (it: T) => Fault): Fault | undefined {
   for (const it of all) {
     const found = judge(it);
     if (found !== undefined) return found;
@@ -128,7 +116,7 @@ function twoValues({ servers }: Start): ImpossibleStart | undefined {
       return (
         other && {
           code: 'story.vote-ballot',
-          at: { part: 'vote', slot, server: id },
+          at: `vote of ${id} in ${slot}`,
           message:
             `with ballot ${ballot}, p${other.server} has accepted ${shortValue(other.value)} ` +
             `for slot ${slot}, and p${id} ${shortValue(value)}`,
@@ -147,7 +135,7 @@ function notBegun({ servers, leaders }: Start): ImpossibleStart | undefined {
     if (owner.promised >= ballot) return undefined;
     return {
       code: 'story.ballot-owner',
-      at: { part: 'promised', server: owner.id },
+      at: `promise of ${owner.id}`,
       message:
         `ballot ${ballot} is in use and belongs to p${owner.id}, but p${owner.id} has promised ` +
         `only ${owner.promised}`,
@@ -172,7 +160,7 @@ function notChosen(
   if (since === undefined)
     return {
       code: 'story.not-chosen',
-      at: { part: 'chosen', slot },
+      at: `chosen ${slot}`,
       message: `${shortValue(value)} is chosen for slot ${slot}, but no quorum has accepted it`,
       hint: 'list the votes of a quorum; if every server knows the value, leave out all votes',
     };
@@ -180,7 +168,7 @@ function notChosen(
   return (
     against && {
       code: 'story.vote-against',
-      at: { part: 'vote', slot, server: against.server },
+      at: `vote of ${against.server} in ${slot}`,
       message:
         `p${against.server} has accepted another value for slot ${slot} than ` +
         `${shortValue(value)}, after that was chosen`,
@@ -202,7 +190,7 @@ function withoutHistory(start: Start, slot: number): ImpossibleStart | undefined
     return isPossible(without) ? left : without;
   }, all);
   const last = conflict.reduce((a, b) => (b.ballot >= a.ballot ? b : a));
-  return { at: { part: 'vote', slot, server: last.server }, ...conflictWords(slot, conflict) };
+  return { at: `vote of ${last.server} in ${slot}`, ...conflictWords(slot, conflict) };
 }
 
 function acceptorsOf(servers: readonly Server[], votes: readonly OwnVote[]): readonly Acceptor[] {
@@ -212,10 +200,7 @@ function acceptorsOf(servers: readonly Server[], votes: readonly OwnVote[]): rea
   });
 }
 
-function conflictWords(
-  slot: number,
-  votes: readonly OwnVote[],
-): Pick<ImpossibleStart, 'code' | 'message' | 'hint'> {
+function conflictWords(slot: number, votes: readonly OwnVote[]): Omit<ImpossibleStart, 'at'> {
   const who = list(
     votes.map((it) => `p${it.server} ${shortValue(it.value)} with ballot ${it.ballot}`),
   );

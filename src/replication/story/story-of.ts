@@ -7,24 +7,11 @@ import type { Action } from '../protocol/step.js';
 export function storyOf(instance: Instance, actions: readonly Action[], title: string): object {
   const { servers, leaders, slots, fill, broken } = instance.cluster;
   const state = startOf(instance).flatMap(({ id, waiting }) =>
-    waiting.length === 0
-      ? []
-      : [{ server: id, waiting: waiting.map((command) => formatValue(command)) }],
+    waiting.length === 0 ? [] : [{ server: id, waiting: waiting.map(formatValue) }],
   );
   const steps = actions.map((action, i) => stepOf(action, actions.slice(i + 1)));
-  const rule = broken === undefined ? {} : { break: broken };
-  return {
-    format: 'sameview/replication',
-    version: 1,
-    title,
-    servers,
-    leaders,
-    slots,
-    fill,
-    ...rule,
-    state,
-    steps,
-  };
+  const head = { format: 'sameview/replication', version: 1, title };
+  return { ...head, servers, leaders, slots, fill, ...(broken && { break: broken }), state, steps };
 }
 
 /** A message that arrives again later is a duplicate: it stays underway. */

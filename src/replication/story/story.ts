@@ -1,5 +1,5 @@
-import type { Ballot, Cluster } from '../protocol/cluster.js';
-import type { Command, SlotValue } from '../protocol/command.js';
+import type { Cluster } from '../protocol/cluster.js';
+import type { SlotValue } from '../protocol/command.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import type { Server } from '../protocol/server.js';
 import type { Action, Transition } from '../protocol/step.js';
@@ -16,12 +16,7 @@ export interface MessageFilter {
 
 /** What a story says happens next. */
 export type StoryStep =
-  | {
-      readonly kind: 'crash' | 'recover' | 'resend' | 'stop-waiting';
-      readonly server: number;
-    }
-  | { readonly kind: 'campaign'; readonly server: number; readonly ballot?: Ballot }
-  | { readonly kind: 'request'; readonly server: number; readonly command: Command }
+  | Exclude<Action, { readonly kind: 'deliver' }>
   | { readonly kind: 'deliver' | 'lose'; readonly which: MessageFilter | 'all' }
   | { readonly kind: 'duplicate'; readonly which: MessageFilter };
 
