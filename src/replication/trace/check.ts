@@ -5,7 +5,6 @@ import { read, WholeReader } from '../../input/reader.js';
 import type { TraceHeader } from './event.js';
 import type { TraceSummary } from './judge.js';
 import type { HeaderResult, ReadTrace, TraceReader, TraceSettings } from './reader.js';
-import type { TraceRecorder } from './recorder.js';
 
 /**
  * The result of checking a trace. `summary` is about the events before the one that breaks a rule.
@@ -47,10 +46,10 @@ export async function judgeTrace(
   return verdictOf(chunks, await newReader(settings));
 }
 
-export async function newReader(settings: TraceSettings, Recorder?: typeof TraceRecorder) {
+export async function newReader(settings: TraceSettings, isRecording = false) {
   // The schema validator takes long to load, so it is loaded only here.
   const { TraceReader } = await import('./reader.js');
-  return new TraceReader(settings, Recorder);
+  return new TraceReader(settings, isRecording);
 }
 
 export async function verdictOf(chunks: TextSource, reader: TraceReader): Promise<TraceVerdict> {

@@ -11,7 +11,7 @@ export interface SlotRange {
   readonly from?: number;
 }
 
-/** The proposal with the highest ballot that the server of a promise has accepted in a slot. */
+/** A proposal. For each slot, a promise reports the highest one that its server has accepted. */
 export interface ReportedProposal {
   readonly slot: number;
   readonly ballot: BallotName;
@@ -32,21 +32,15 @@ export interface PromiseEvent extends SlotRange {
 }
 
 /** `promises` names the quorum that has determined the value. */
-export interface ProposeEvent {
+export interface ProposeEvent extends ReportedProposal {
   readonly event: 'propose';
   readonly server: string;
-  readonly ballot: BallotName;
-  readonly slot: number;
-  readonly value: TraceValue;
   readonly promises?: readonly string[];
 }
 
-export interface AcceptEvent {
+export interface AcceptEvent extends ReportedProposal {
   readonly event: 'accept';
   readonly server: string;
-  readonly ballot: BallotName;
-  readonly slot: number;
-  readonly value: TraceValue;
 }
 
 /** A server learns a chosen value. */

@@ -50,7 +50,7 @@ export const value: Field = {
     description: 'A command, a request of a client, or null for a no-op.',
     if: { type: 'object' },
     // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
-    then: object(REQUEST, []),
+    then: object(REQUEST),
     else: { if: { type: 'null' }, else: { type: 'string' } },
   },
   isValid: (it) => typeof it === 'string' || it === null || isRequest(it),
@@ -63,16 +63,17 @@ export const list = (item: Field, description: string): Field => ({
 
 type Fields = Readonly<Record<string, Field>>;
 
-export interface FieldShape {
+interface FieldShape {
   readonly fields: Fields;
-  readonly optional: readonly string[];
+  readonly optional?: readonly string[];
   /** Two optional fields that mean nothing without each other. */
   readonly pair?: readonly [string, string];
   readonly description: string;
 }
 
 /** What the events of a protocol have, by their names. */
-export type EventShapes = Readonly<Record<string, FieldShape & Pick<Field, 'isValid'>>>;
+export type EventShapes = Readonly<Record<string, EventShape>>;
+type EventShape = FieldShape & Pick<Field, 'isValid'> & { readonly optional: readonly string[] };
 
 const NOTE: Field = {
   schema: { description: 'Text for the reader; never looked at.', type: 'string' },
@@ -87,13 +88,13 @@ export function eventShapes<Kind extends string>(
     Object.entries<FieldShape>(own).map(([kind, shape]) => {
       const event: Field = { schema: { const: kind }, isValid: (it) => it === kind };
       const fields = { event, ...shape.fields, note: NOTE };
-      const optional = [...shape.optional, 'note'];
+      const optional = [...(shape.optional ?? []), 'note'];
       return [kind, { ...shape, fields, optional, isValid: objectTest(fields, optional) }];
     }),
   );
 }
 
-/** Has it the fields of an event, and no others? */
+/** True if it has the fields of an event, and no others. */
 export function isEventOf(shapes: EventShapes, it: object): boolean {
   const { event } = it as { readonly event?: unknown };
   if (typeof event !== 'string' || !Object.hasOwn(shapes, event)) return false;
@@ -101,11 +102,11 @@ export function isEventOf(shapes: EventShapes, it: object): boolean {
   return isValid(it) && (!pair || pair[0] in it === pair[1] in it);
 }
 
-/** Is it a request of a client, with nothing but its three fields? */
-export const isRequest = objectTest(REQUEST, []) as (it: unknown) => it is ClientRequest;
+/** True for a request of a client with exactly its three fields. */
+export const isRequest = objectTest(REQUEST) as (it: unknown) => it is ClientRequest;
 
 /** A test for objects with these fields and no others. */
-export function objectTest(fields: Fields, optional: readonly string[]): Field['isValid'] {
+export function objectTest(fields: Fields, optional: readonly string[] = []): Field['isValid'] {
   const checks = new Map(
     Object.entries(fields).map(([key, { isValid }]) => [
       key,
@@ -125,7 +126,7 @@ export function objectTest(fields: Fields, optional: readonly string[]): Field['
 }
 
 /** The JSON Schema of an object with these fields and no others. */
-export function object(fields: Fields, optional: readonly string[]): object {
+export function object(fields: Fields, optional: readonly string[] = []): object {
   return {
     type: 'object',
     properties: Object.fromEntries(

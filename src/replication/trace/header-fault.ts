@@ -1,10 +1,10 @@
 import { quote } from '../../words/quote.js';
 import type { TraceHeader, TraceVoting } from './event.js';
+import { BallotTable } from './paxos/ballot.js';
 import { doMeet, type Voters, votersOf, weightOf } from './paxos/quorum.js';
 import { EVENT_FIELDS, PAXOS_HEADER } from './paxos/shapes.js';
-import { firstBallotFault, placesOf } from './paxos/state.js';
 import { RAFT_FIELDS, RAFT_HEADER } from './raft/shapes.js';
-import { ownerOf } from './raft/state.js';
+import { serverIn } from './rank.js';
 import { fault, type TraceFault, unknownServer } from './rule.js';
 
 /** The most servers of a trace: more than any system has for one log. */
@@ -22,7 +22,7 @@ export function headerFault(header: TraceHeader): TraceFault | undefined {
     orderFault(header) ??
     parserFault(header) ??
     unknown(servers, header.voters?.flat(), ['voters']) ??
-    unknown(servers, [ownerOf(header.start?.term) ?? []].flat(), ['start', 'term']) ??
+    unknown(servers, [serverIn(header.start?.term) ?? []].flat(), ['start', 'term']) ??
     votersFault(servers, header) ??
     unknown(servers, header.roles?.proposers, ['roles', 'proposers']) ??
     firstBallotFault(header)
@@ -77,6 +77,12 @@ function parserFault({ mapping }: TraceHeader): TraceFault | undefined {
   return undefined;
 }
 
+function firstBallotFault({ servers, firstBallot }: TraceHeader): TraceFault | undefined {
+  if (firstBallot === undefined) return undefined;
+  const found = new BallotTable(servers).find(firstBallot, ['firstBallot']);
+  return 'code' in found ? found : undefined;
+}
+
 function tooManyOrTwice(servers: readonly string[]): TraceFault | undefined {
   if (servers.length > MAX_SERVERS)
     return fault(
@@ -95,8 +101,8 @@ function unknown(
   names: readonly string[] = [],
   path: readonly string[],
 ): TraceFault | undefined {
-  const places = placesOf(servers);
-  const i = names.findIndex((name) => !places.has(name));
+  const known = new Set(servers);
+  const i = names.findIndex((name) => !known.has(name));
   if (i < 0) return undefined;
   return unknownServer(names[i]!, [...path, path[0] === 'weights' ? names[i]! : i]);
 }

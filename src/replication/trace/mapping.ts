@@ -10,7 +10,7 @@ type Getter = (line: unknown) => unknown;
 /** Reads the lines of a log that was not written for this as the events of a protocol. */
 export class Mapper {
   readonly #name: Getter;
-  readonly #kinds: ReadonlyMap<string, (line: unknown) => Entries>;
+  readonly #kinds = new Map<string, (line: unknown) => Entries>();
   readonly #report: (report: unknown) => Entries;
 
   constructor(
@@ -19,15 +19,10 @@ export class Mapper {
   ) {
     this.#name = getterOf(mapping.event ?? 'event');
     this.#report = this.#readerOf('accepted', ['slot', 'ballot', 'value']);
-    this.#kinds = new Map(
-      Object.entries(shapes).map(([kind, { fields }]) => [
-        kind,
-        this.#readerOf(
-          kind,
-          Object.keys(fields).filter((it) => it !== 'note'),
-        ),
-      ]),
-    );
+    for (const [kind, { fields }] of Object.entries(shapes)) {
+      const mapped = Object.keys(fields).filter((it) => it !== 'note');
+      this.#kinds.set(kind, this.#readerOf(kind, mapped));
+    }
   }
 
   /** What the log calls the event in a line; undefined if the line has no such field. */

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import { groupedCount } from '../../words/count.js';
 import { list } from '../../words/list.js';
 import { quote } from '../../words/quote.js';
@@ -45,44 +45,26 @@ export class PassedLines {
 
   /** Why a log has been read to its end without an event, as far as can be told. */
   whyUnchecked({ event = 'event', events = {}, parser }: TraceMapping = {}): Diagnostic {
-    if (this.count === 0 && this.text.count > 0)
-      return {
-        code: 'trace.unchecked',
-        at: { line: this.text.first, column: 1 },
-        message: parser ? 'the parser matches no line' : 'the log is plain text, and has no parser',
-        hint:
-          'a parser is a regular expression whose groups are the fields, as in ' +
+    const { line, fields } = this.#first ?? { line: this.text.first || 1, fields: [] };
+    const because = (message: string, hint: string) =>
+      diagnosticOf('trace.unchecked', { line, column: 1 }, message, hint);
+    if (this.names.size > 0)
+      return because(
+        `no line is an event: the mapping does not know ${some([...this.names])}`,
+        `it knows ${some(Object.keys(events))}`,
+      );
+    if (this.count > 0)
+      return because(
+        `no line has the field ${quote(event)}, which is to name its event`,
+        `this line has ${some(fields)}; the mapping says under "event" which field names an event`,
+      );
+    if (this.text.count > 0)
+      return because(
+        parser ? 'the parser matches no line' : 'the log is plain text, and has no parser',
+        'a parser is a regular expression whose groups are the fields, as in ' +
           '"mapping":{"parser":"(?<server>[a-z0-9]+) (?<event>[a-z]+)"} in the header',
-      };
-    const { line, fields } = this.#first ?? { line: 1, fields: [] };
-    return {
-      code: 'trace.unchecked',
-      at: { line, column: 1 },
-      ...this.#why(event, events, fields),
-    };
-  }
-
-  #why(
-    place: string,
-    events: NonNullable<TraceMapping['events']>,
-    fields: readonly string[],
-  ): Pick<Diagnostic, 'message' | 'hint'> {
-    if (this.count === 0)
-      return {
-        message: 'the log has no event',
-        hint: 'does the system write its events, and to this file?',
-      };
-    if (this.names.size === 0)
-      return {
-        message: `no line has the field ${quote(place)}, which is to name its event`,
-        hint:
-          `this line has ${some(fields)}; the mapping says under "event" which field names an ` +
-          'event',
-      };
-    return {
-      message: `no line is an event: the mapping does not know ${some([...this.names])}`,
-      hint: `it knows ${some(Object.keys(events))}`,
-    };
+      );
+    return because('the log has no event', 'does the system write its events, and to this file?');
   }
 }
 

@@ -15,7 +15,7 @@ import { plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
 import { etcdJudge } from './etcd/checker.js';
 import { etcdEventIn } from './etcd/event.js';
-import type { TraceHeader } from './event.js';
+import type { TraceEvent, TraceHeader } from './event.js';
 import { type EventReader, etcdReader, eventReader } from './event-reader.js';
 import { headerFault } from './header-fault.js';
 import type { TraceJudge } from './judge.js';
@@ -26,7 +26,6 @@ import { TRACE_RULES } from './paxos/reasons.js';
 import { RaftChecker, raftJudge } from './raft/checker.js';
 import { RaftHistory } from './raft/history.js';
 import { type LogRecord, placeIn, RecordCutter } from './record-cutter.js';
-import type { TraceRecorder } from './recorder.js';
 import { isRule } from './rule.js';
 import { headerSchema } from './schema.js';
 
@@ -64,7 +63,7 @@ export class TraceReader implements Reader<ReadTrace> {
   header: TraceHeader | undefined;
   judge: TraceJudge | undefined;
   /** What has happened, if the caller wants to see it: in Multi-Paxos, or in Raft. */
-  recorder: TraceRecorder | undefined;
+  kept: TraceEvent[] | undefined;
   history: RaftHistory | undefined;
   /** The event at which the check has ended. */
   halt: Halt | undefined;
@@ -83,7 +82,7 @@ export class TraceReader implements Reader<ReadTrace> {
 
   constructor(
     readonly settings: TraceSettings,
-    readonly Recorder?: typeof TraceRecorder,
+    readonly isRecording: boolean,
   ) {
     const wrong = settings.header && headerFault(settings.header);
     if (wrong) this.#refusal = invalid(wrong.code, undefined, wrong.message);
@@ -147,11 +146,11 @@ export class TraceReader implements Reader<ReadTrace> {
     this.#records.use(header.mapping);
     this.#events = eventReader(header, this.passedOver);
     if (header.protocol === 'raft') {
-      if (this.Recorder) this.history = new RaftHistory();
+      if (this.isRecording) this.history = new RaftHistory();
       this.judge = raftJudge(header, new RaftChecker(header, this.history));
     } else {
-      if (this.Recorder) this.recorder = new this.Recorder(header);
-      this.judge = paxosJudge(header, this.recorder);
+      if (this.isRecording) this.kept = [];
+      this.judge = paxosJudge(header, this.kept);
     }
   }
 
@@ -160,7 +159,7 @@ export class TraceReader implements Reader<ReadTrace> {
     this.#stray = undefined;
     this.#records.use();
     this.#events = etcdReader(this.passedOver);
-    if (this.Recorder) this.history = new RaftHistory();
+    if (this.isRecording) this.history = new RaftHistory();
     this.judge = etcdJudge(this.header ?? { protocol: 'raft', servers: [] }, this.history);
   }
 

@@ -1,17 +1,19 @@
-import type { Invalid } from '../../input/diagnostic.js';
-import { refused } from '../../input/diagnostic.js';
+import { type Invalid, refused } from '../../input/diagnostic.js';
 import type { TextSource } from '../../input/input.js';
-import type { TraceVerdict } from './check.js';
-import { newReader, verdictOf } from './check.js';
+import type { NamedRun } from '../../run/named-run.js';
+import { RunRecorder } from '../protocol/run-recorder.js';
+import { newReader, type TraceVerdict, verdictOf } from './check.js';
 import type { TraceEvent } from './event.js';
 import type { RaftHistory } from './raft/history.js';
 import type { TraceSettings } from './reader.js';
-import { TraceRecorder } from './recorder.js';
 
 /** What happened in a trace, up to an event that breaks a rule. */
-export interface RecordedTrace extends Pick<TraceRecorder, 'run' | 'steps'> {
+export interface RecordedTrace {
   readonly kind: 'recorded';
   readonly verdict: Extract<TraceVerdict, { kind: 'accepted' | 'rejected' }>;
+  readonly run: NamedRun;
+  /** Each event, and how far each server has come in the run by then. */
+  readonly steps: readonly { readonly event: TraceEvent; readonly kept: readonly number[] }[];
   /** The event of Multi-Paxos that breaks a rule. */
   readonly wrong?: TraceEvent;
   /** A log of Raft tells no messages: it has this, and a run without events. */
@@ -26,20 +28,29 @@ export async function recordTrace(
   chunks: TextSource,
   settings: TraceSettings = {},
 ): Promise<RecordedTrace | Invalid> {
-  const reader = await newReader(settings, TraceRecorder);
+  const reader = await newReader(settings, true);
   const verdict = await verdictOf(chunks, reader);
   if (verdict.kind === 'invalid') return verdict;
   if (verdict.kind === 'incomplete') return refused(verdict.diagnostic);
-  const { recorder, history, halt } = reader;
-  if (recorder !== undefined) {
+  const { header, kept, history, halt } = reader;
+  if (kept !== undefined) {
     const wrong = halt && { wrong: halt.event as TraceEvent };
-    return { kind: 'recorded', verdict, run: recorder.run, steps: recorder.steps, ...wrong };
+    return { kind: 'recorded', verdict, ...recording(header!.servers, kept), ...wrong };
   }
   if (history?.state !== undefined) {
     const names = [...history.state.servers.keys()];
-    const run = { names, run: { events: names.map(() => []), messages: [] } };
-    return { kind: 'recorded', verdict, run, steps: [], raft: history };
+    return { kind: 'recorded', verdict, ...recording(names, []), raft: history };
   }
   if (verdict.kind === 'accepted') throw new Error('a trace was read that has no header');
   return refused(verdict.diagnostic);
+}
+
+function recording(names: readonly string[], events: readonly TraceEvent[]) {
+  const recorder = new RunRecorder(names.length);
+  for (const event of events) {
+    if ('server' in event) recorder.infer(names.indexOf(event.server), event);
+    recorder.endStep();
+  }
+  const steps = recorder.lengths().map((kept, i) => ({ event: events[i]!, kept }));
+  return { run: { run: recorder.run(), names }, steps };
 }

@@ -2,209 +2,151 @@ import {
   type ChosenEvent,
   type ClientRequest,
   type ExecuteEvent,
-  type InstallEvent,
-  type SnapshotEvent,
+  type RecoverEvent,
   sameTraceValue,
   showValue,
   type TraceValue,
-  type TruncateEvent,
 } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
-import type { BallotRecord } from './ballot.js';
 import { quorumWords } from './quorum.js';
 import type { ServerRecord } from './server.js';
-import type { SlotRecord } from './slot.js';
-import type { TraceState } from './state.js';
+import type { ProposalRecord, SlotRecord } from './slot.js';
+import type { PaxosContext, TraceState } from './state.js';
 
 /** A server learns the chosen value of a slot. A quorum must have accepted it before. */
-export function checkChosen(
-  state: TraceState,
-  server: ServerRecord,
-  event: ChosenEvent,
-): TraceFault | undefined {
-  const ballot = event.ballot === undefined ? undefined : state.ballot(event.ballot, ['ballot']);
+export function checkChosen(at: PaxosContext, event: ChosenEvent): TraceFault | undefined {
+  const { state, server } = at;
+  const ballot = event.ballot === undefined ? undefined : state.ballots.find(event.ballot);
   if (ballot !== undefined && 'code' in ballot) return ballot;
   const slot = state.slot(event.slot);
   if ('code' in slot) return slot;
-  const candidates = slot.proposals.filter(
-    (it) => sameTraceValue(it.value, event.value) && (ballot === undefined || it.ballot === ballot),
-  );
-  const quorum = state.voters(event.slot).accepts;
-  if (candidates.some(({ accepts }) => accepts >= quorum)) return undefined;
+  const candidates = slot.proposing(event.value, ballot);
+  if (candidates.some((it) => it.isChosen)) return undefined;
   const words = `${server.name} takes ${showValue(event.value)} as chosen in slot ${event.slot}`;
   if (slot.chosen !== undefined && !sameTraceValue(slot.chosen.value, event.value)) {
-    const message =
-      `${words}, but ${showValue(slot.chosen.value)} was chosen in line ${slot.chosenIn}, ` +
-      `in ballot ${slot.chosen.ballot.name}`;
+    const message = `${words}, but ${choice(slot)}, in ballot ${slot.chosen.ballot.name}`;
     return fault('trace.chosen-differs', ['value'], message);
   }
   const where = ballot === undefined ? '' : ` in ballot ${ballot.name}`;
-  return early(
-    'trace.chosen-without-quorum',
-    ['value'],
-    `${words}${where}, but ${acceptances(state, event.slot, slot, event.value, ballot)}`,
-  );
+  const message = `${words}${where}, but ${acceptances(state, event.slot, candidates)}`;
+  return early('trace.chosen-without-quorum', ['value'], message);
 }
 
-/** The servers that have accepted a value, in each ballot or in the given one. */
-function acceptances(
-  state: TraceState,
-  number: number,
-  slot: SlotRecord,
-  value: TraceValue,
-  ballot?: BallotRecord,
-): string {
-  const found = slot.proposals.filter(
-    (it) =>
-      it.accepts > 0 &&
-      sameTraceValue(it.value, value) &&
-      (ballot === undefined || it.ballot === ballot),
-  );
-  const who = found.map((it) => {
-    const names = it.acceptedIn.flatMap((line, place) =>
-      line > 0 ? [`${state.nameOf(place)} (line ${line})`] : [],
-    );
-    return `${names.join(' and ')} in ballot ${it.ballot.name}`;
+function choice({ chosen, chosenIn }: SlotRecord): string {
+  return `${showValue(chosen!.value)} was chosen in line ${chosenIn}`;
+}
+
+/** Which servers have accepted these proposals, and how many are needed. */
+function acceptances(state: TraceState, slot: number, all: readonly ProposalRecord[]): string {
+  const who = all.flatMap(({ accepts, acceptedIn, ballot }) => {
+    const names = acceptedIn.flatMap((line, i) => (line ? `${state.names[i]} (line ${line})` : []));
+    return accepts > 0 ? `${names.join(' and ')} in ballot ${ballot.name}` : [];
   });
-  const voters = state.voters(number);
-  const quorum = quorumWords(voters, voters.accepts);
-  return who.length === 0
-    ? `no server has accepted it, and ${quorum}`
-    : `only ${who.join(', and ')} accepted it, and ${quorum}`;
+  const voters = state.voters(slot);
+  const subject = who.length === 0 ? 'no server has' : `only ${who.join(', and ')}`;
+  return `${subject} accepted it, and ${quorumWords(voters, voters.accepts)}`;
 }
 
-/**
- * A server executes the command of the next slot, or skips it because it has executed the same
- * request before.
- */
-export function checkExecute(
-  state: TraceState,
-  server: ServerRecord,
-  event: ExecuteEvent,
-  line: number,
-): TraceFault | undefined {
+/** A server executes the next slot, or skips a request in it that it has executed before. */
+export function checkExecute(at: PaxosContext, event: ExecuteEvent): TraceFault | undefined {
+  const { state, server, line } = at;
   const slot = state.slot(event.slot);
   if ('code' in slot) return slot;
-  const broken =
-    isOutOfOrder(state, server, event) ??
-    isNotChosen(state, server, event, slot) ??
-    isNotOnce(state, server, event, slot);
+  const executing = { state, server, line, event, slot };
+  const broken = isOutOfOrder(executing) ?? isNotChosen(executing) ?? checkOnce(executing);
+  return broken ?? server.reach(event.slot, line);
+}
+
+interface Executing extends PaxosContext {
+  readonly event: ExecuteEvent;
+  readonly slot: SlotRecord;
+}
+
+function isOutOfOrder({ state, server, event }: Executing): TraceFault | undefined {
+  const { name, executed, executedIn } = server;
+  if (event.slot === executed + 1) return undefined;
+  const done =
+    executed < state.firstSlot ? 'nothing yet' : `through slot ${executed} in line ${executedIn}`;
+  const message = `${name} executes slot ${event.slot}, but it has executed ${done}`;
+  return event.slot <= executed
+    ? fault('trace.executed-twice', ['slot'], message)
+    : fault('trace.execute-past-gap', ['slot'], `${message}: slot ${executed + 1} comes next`);
+}
+
+function isNotChosen({ state, server, event, slot }: Executing): TraceFault | undefined {
+  if (slot.chosen && sameTraceValue(slot.chosen.value, event.value)) return undefined;
+  const but = `${server.name} executes ${showValue(event.value)} in slot ${event.slot}, but`;
+  if (slot.chosen) return fault('trace.execute-differs', ['value'], `${but} ${choice(slot)}`);
+  const votes = acceptances(state, event.slot, slot.proposing(event.value));
+  return early('trace.execute-unchosen', ['slot'], `${but} nothing is chosen there yet: ${votes}`);
+}
+
+/** The first server that executes a slot decides whether it is skipped. All must do the same. */
+function checkOnce({ state, line, event, slot }: Executing): TraceFault | undefined {
+  const { value, skipped = false } = event;
+  if (slot.isApplied === !skipped) return undefined;
+  if (slot.isApplied !== undefined) {
+    const message = butItWas(
+      event,
+      `${skipped ? 'applied' : 'skipped'} in line ${slot.executedIn}`,
+    );
+    return fault('trace.execution-diverges', [skipped ? 'skipped' : 'slot'], message);
+  }
+  const broken = skipped ? losesRequest(state, event) : repeatsRequest(state, event);
   if (broken) return broken;
-  if (slot.isApplied === undefined) executedFirst(state, event, slot, line);
-  server.executed = event.slot;
-  server.executedIn = line;
+  slot.isApplied = !skipped;
+  slot.executedIn = line;
+  state.executed = event.slot;
+  if (isRequest(value) && !skipped) state.requests.add(value, event.slot);
   return undefined;
 }
 
-/**
- * The first server that executes a slot decides whether it is skipped. All others must do the same.
- */
-function executedFirst(
-  state: TraceState,
-  { slot: number, value, skipped = false }: ExecuteEvent,
-  slot: SlotRecord,
-  line: number,
-): void {
-  slot.isApplied = !skipped;
-  slot.executedIn = line;
-  state.executed = number;
-  if (isRequest(value) && !skipped) state.requests.add(value, number);
+function repeatsRequest({ requests }: TraceState, event: ExecuteEvent): TraceFault | undefined {
+  const before = isRequest(event.value) ? requests.slotOf(event.value) : undefined;
+  if (before === undefined) return undefined;
+  const message = butItWas(event, `applied in slot ${before}`);
+  return fault('trace.request-executed-twice', ['value'], message);
 }
 
-function isRequest(value: ExecuteEvent['value']): value is ClientRequest {
+function losesRequest({ requests }: TraceState, event: ExecuteEvent): TraceFault | undefined {
+  if (isRequest(event.value) && requests.isOutdated(event.value)) return undefined;
+  return fault('trace.request-skipped', ['skipped'], butItWas(event, 'never applied'));
+}
+
+function butItWas({ server, skipped, value, slot }: ExecuteEvent, what: string): string {
+  const does = skipped ? 'skips' : 'applies';
+  return `${server} ${does} ${showValue(value)} in slot ${slot}, but it was ${what}`;
+}
+
+function isRequest(value: TraceValue): value is ClientRequest {
   return typeof value === 'object' && value !== null;
 }
 
-function isOutOfOrder(
-  state: TraceState,
-  server: ServerRecord,
-  { slot }: ExecuteEvent,
-): TraceFault | undefined {
-  if (slot === server.executed + 1) return undefined;
-  const came =
-    server.executed < state.firstSlot
-      ? 'it has executed nothing yet'
-      : `it has executed through slot ${server.executed} in line ${server.executedIn}`;
-  if (slot <= server.executed)
-    return fault(
-      'trace.executed-twice',
-      ['slot'],
-      `${server.name} executes slot ${slot}, but ${came}`,
-    );
-  const message =
-    `${server.name} executes slot ${slot}, but ${came}: slot ${server.executed + 1} comes ` +
-    'next';
-  return fault('trace.execute-past-gap', ['slot'], message);
-}
-
-function isNotChosen(
-  state: TraceState,
-  server: ServerRecord,
-  { slot: number, value }: ExecuteEvent,
-  slot: SlotRecord,
-): TraceFault | undefined {
-  const words = (): string => `${server.name} executes ${showValue(value)} in slot ${number}`;
-  if (slot.chosen === undefined)
-    return early(
-      'trace.execute-unchosen',
-      ['slot'],
-      `${words()}, but nothing is chosen there yet: ${acceptances(state, number, slot, value)}`,
-    );
-  if (sameTraceValue(slot.chosen.value, value)) return undefined;
-  return fault(
-    'trace.execute-differs',
-    ['value'],
-    `${words()}, but ${showValue(slot.chosen.value)} was chosen in line ${slot.chosenIn}`,
-  );
-}
-
-function isNotOnce(
-  state: TraceState,
-  server: ServerRecord,
-  { slot: number, value, skipped = false }: ExecuteEvent,
-  slot: SlotRecord,
-): TraceFault | undefined {
-  const verb = skipped ? 'skips' : 'applies';
-  const words = (): string => `${server.name} ${verb} ${showValue(value)} in slot ${number}`;
-  if (slot.isApplied !== undefined) {
-    if (slot.isApplied === !skipped) return undefined;
-    const message =
-      `${words()}, but it was ${slot.isApplied ? 'applied' : 'skipped'} in line ` +
-      `${slot.executedIn}`;
-    return fault('trace.execution-diverges', skipped ? ['skipped'] : ['slot'], message);
-  }
-  const before = isRequest(value) ? state.requests.slotOf(value) : undefined;
-  if (!skipped && before !== undefined)
-    return fault(
-      'trace.request-executed-twice',
-      ['value'],
-      `${words()}, but it was applied in slot ${before}`,
-    );
-  const isOld = isRequest(value) && (before !== undefined || state.requests.isOutdated(value));
-  if (!skipped || isOld) return undefined;
-  return fault('trace.request-skipped', ['skipped'], `${words()}, but it was never applied`);
+/** `executed`: the state machine of the server is back at this slot. */
+export function checkRecover(at: PaxosContext, { executed }: RecoverEvent): TraceFault | undefined {
+  const { state, server, line } = at;
+  const words = `${server.name} recovers`;
+  if (!server.isDown)
+    return fault('trace.recovered-uncrashed', ['server'], `${words}, but it is not down`);
+  server.isDown = false;
+  if (executed === undefined) return undefined;
+  if (executed <= server.executed)
+    return server.reach(Math.max(executed, state.firstSlot - 1), line);
+  const why = `it had executed through slot ${server.executed}`;
+  const message = `${words} with the state after slot ${executed}, but ${why}`;
+  return fault('trace.recovered-ahead', ['executed'], message);
 }
 
 /** A server installs the state after a slot. Some server must have executed that slot. */
-export function checkInstall(
-  state: TraceState,
-  server: ServerRecord,
-  { slot }: InstallEvent,
-  line: number,
-): TraceFault | undefined {
+export function checkInstall(at: PaxosContext, slot: number): TraceFault | undefined {
+  const { state, server, line } = at;
   if (slot > state.executed)
     return unexecuted(state, `${server.name} installs the state after slot ${slot}`);
-  if (slot <= server.executed) return undefined;
-  server.executed = slot;
-  server.executedIn = line;
-  return undefined;
+  return slot > server.executed ? server.reach(slot, line) : undefined;
 }
 
 /** A server forgets what it has accepted through a slot. It must have executed that slot. */
-export function checkSnapshot(
-  server: ServerRecord,
-  { slot }: SnapshotEvent,
-): TraceFault | undefined {
+export function checkSnapshot(server: ServerRecord, slot: number): TraceFault | undefined {
   if (slot > server.executed) {
     const message =
       `${server.name} keeps only the state after slot ${slot}, but it has executed through ` +
@@ -217,7 +159,7 @@ export function checkSnapshot(
 
 export function checkTruncate(
   state: TraceState,
-  { slot }: TruncateEvent,
+  slot: number,
   line: number,
 ): TraceFault | undefined {
   if (slot > state.executed) return unexecuted(state, `the log is truncated through slot ${slot}`);

@@ -1,4 +1,4 @@
-import type { BallotName, ReportedProposal, TraceEvent, TraceHeader } from '../event.js';
+import type { BallotName, TraceEvent, TraceHeader } from '../event.js';
 import { IF_MERGED, type TraceJudge, UNCHECKED_IF_MERGED } from '../judge.js';
 import {
   asWritten,
@@ -10,19 +10,17 @@ import {
   halting,
   type Logged,
 } from '../order.js';
+import { Rank } from '../rank.js';
 import { fault, type TraceFault } from '../rule.js';
 import { TraceChecker } from './checker.js';
 import { TRACE_RULES } from './reasons.js';
 
-/** Judges a log of Multi-Paxos. `recorder` is told each event that keeps the rules. */
-export function paxosJudge(
-  header: TraceHeader,
-  recorder?: { push(event: TraceEvent): unknown },
-): TraceJudge<TraceEvent> {
+/** Judges a log of Multi-Paxos. `kept` collects each event that keeps the rules. */
+export function paxosJudge(header: TraceHeader, kept?: TraceEvent[]): TraceJudge<TraceEvent> {
   const checker = new TraceChecker(header);
   const check: CheckEvent<TraceEvent> = (event, line) => {
     const broken = checker.push(event, line);
-    if (!broken) recorder?.push(event);
+    if (!broken) kept?.push(event);
     return broken;
   };
   const { order } = header;
@@ -69,7 +67,7 @@ function reordering(
 ): EventOrder<TraceEvent> {
   const isReceived = order === 'received';
   const inner = isReceived
-    ? new AsReceived(servers, check, (server, report) => checker.mayReport(server, report))
+    ? new AsReceived(servers, check, checker)
     : new ByServer<Extract<TraceEvent, { server: string }>>(servers, check);
   return {
     end: () => inner.end(),
@@ -104,8 +102,7 @@ class AsReceived implements EventOrder<TraceEvent> {
   constructor(
     readonly servers: readonly string[],
     readonly check: CheckEvent<TraceEvent>,
-    /** True if a server may report this proposal, as far as the checked events show. */
-    readonly mayReport: (server: string, report: ReportedProposal) => boolean,
+    readonly checker: TraceChecker,
   ) {}
 
   add(logged: Logged<TraceEvent>): Halt | undefined {
@@ -126,8 +123,8 @@ class AsReceived implements EventOrder<TraceEvent> {
 
   end(): Halt | undefined {
     const ballots = [...this.#ballots]
-      .map(([name, messages]) => ({ ...this.#rank(String(name)), messages }))
-      .sort((a, b) => a.round - b.round || a.place - b.place);
+      .map(([name, messages]) => ({ rank: new Rank(name, this.servers), messages }))
+      .sort(({ rank: a }, { rank: b }) => a.round - b.round || a.place - b.place);
     for (const { messages } of ballots) {
       const halt = this.#checkBallot(messages.sort((a, b) => phaseOf(a) - phaseOf(b)));
       if (halt) return halt;
@@ -142,11 +139,6 @@ class AsReceived implements EventOrder<TraceEvent> {
   #of(ballot: BallotName): Message[] {
     if (!this.#ballots.has(ballot)) this.#ballots.set(ballot, []);
     return this.#ballots.get(ballot)!;
-  }
-
-  #rank(ballot: string) {
-    const owner = ballot.slice(ballot.indexOf('.') + 1);
-    return { round: Number.parseInt(ballot, 10), place: this.servers.indexOf(owner) };
   }
 
   /** A late promise may report a proposal of its own ballot, so one pass is not always enough. */
@@ -169,7 +161,8 @@ class AsReceived implements EventOrder<TraceEvent> {
   #checkMessage(message: Message): Halt | undefined {
     const { event, report } = message;
     if (report === undefined || event.event !== 'accept') return halting(this.check, message);
-    const halt = this.mayReport(event.server, event) ? undefined : halting(this.check, message);
+    if (this.checker.mayReport(event.server, event)) return undefined;
+    const halt = halting(this.check, message);
     return halt && { ...halt, fault: { ...halt.fault, path: ['accepted', report] } };
   }
 }

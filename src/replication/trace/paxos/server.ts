@@ -1,39 +1,37 @@
-import { bisect } from '../bisect.js';
-import type { SlotRange } from '../event.js';
-import type { BallotRecord } from './ballot.js';
-import { openFrom } from './range.js';
+import { bisect } from '../../../collections/bisect.js';
+import { fault, type TraceFault } from '../rule.js';
+import { TracedServer } from '../traced-server.js';
+import type { BallotRecord, PromisedSlots } from './ballot.js';
 
-/** One server in the trace so far. Lines count from 1; 0 means that there is none yet. */
-export class ServerRecord {
+/** One server of Multi-Paxos in the trace so far. */
+export class ServerRecord extends TracedServer {
   readonly promised = new Promised();
   /** The slots in which it has accepted a value. */
   readonly accepted = new SlotList();
   /** The highest ballot that it has begun. */
   begun: BallotRecord | undefined;
-  /** The last slot that it has executed, and the line with that event. */
-  executed: number;
-  executedIn = 0;
-  /** It keeps only the state after this slot, and not what it has accepted before. */
-  snapshot: number;
-  isDown = false;
-  crashedIn = 0;
+  /** A server that the header does not let vote can join later. */
+  readonly roles = { proposer: true, acceptor: true };
 
-  constructor(
-    readonly name: string,
-    readonly place: number,
-    /** A server that the header does not let vote can join later. */
-    readonly roles: { readonly isProposer: boolean; isAcceptor: boolean },
-    firstSlot: number,
-  ) {
-    this.executed = firstSlot - 1;
-    this.snapshot = firstSlot - 1;
+  lacksRole(role: 'proposer' | 'acceptor'): TraceFault | undefined {
+    if (this.roles[role]) return undefined;
+    const message = `${this.name} acts as ${role}, but the header does not call it one`;
+    return fault('trace.wrong-role', ['server'], message);
   }
 
-  /** Whether it has crashed after this line. */
-  hasCrashedSince(line: number): boolean {
-    return this.crashedIn > line;
+  /** It goes against an earlier line of its own. If it has crashed since, it has forgotten that. */
+  contradicts(line: number, rule: keyof typeof FORGOTTEN, field: string, how: string): TraceFault {
+    const code = this.hasCrashedSince(line) ? FORGOTTEN[rule] : rule;
+    return fault(code, [field], `${this.name} ${how} ${this.when(line)}`);
   }
 }
+
+const FORGOTTEN = {
+  'trace.promise-not-higher': 'trace.promise-forgotten',
+  'trace.accept-below-promise': 'trace.promise-forgotten',
+  'trace.promise-hides-accepted': 'trace.accepted-forgotten',
+  'trace.accept-below-accepted': 'trace.accepted-forgotten',
+} as const;
 
 /** A promise to accept no lower ballot than this one, and its line in the trace. */
 interface Pledge {
@@ -62,20 +60,19 @@ class Promised {
   }
 
   /** The highest promise for any slot of a range. */
-  over(range: SlotRange): Pledge | undefined {
+  over({ slots, from }: PromisedSlots): Pledge | undefined {
     let found: Pledge | undefined;
-    for (const slot of range.slots ?? []) found = higher(found, this.at(slot));
-    const from = openFrom(range);
+    for (const slot of slots) found = higher(found, this.at(slot));
     if (from === Number.POSITIVE_INFINITY) return found;
     found = higher(found, this.#steps.at(-1));
-    return higher(found, this.#singleFrom(from, found));
+    if (higher(found, this.#highestSingle) === found) return found;
+    for (const [slot, pledge] of this.#single) if (slot >= from) found = higher(found, pledge);
+    return found;
   }
 
   /** Adds a promise. It must not be lower than `over` of its range. */
-  add(range: SlotRange, pledge: Pledge): void {
-    for (const slot of range.slots ?? [])
-      if (isHigher(pledge, this.at(slot))) this.#addSingle(slot, pledge);
-    const from = openFrom(range);
+  add({ slots, from }: PromisedSlots, pledge: Pledge): void {
+    for (const slot of slots) if (isHigher(pledge, this.at(slot))) this.#addSingle(slot, pledge);
     if (from === Number.POSITIVE_INFINITY || !isHigher(pledge, this.#step(from))) return;
     const kept = countBelow(this.#first, from);
     this.#first.splice(kept, Number.POSITIVE_INFINITY, from);
@@ -85,15 +82,6 @@ class Promised {
   #addSingle(slot: number, pledge: Pledge): void {
     this.#single.set(slot, pledge);
     this.#highestSingle = higher(this.#highestSingle, pledge);
-  }
-
-  /** The highest promise for a single slot from `first` on, if it is above `limit`. */
-  #singleFrom(first: number, limit: Pledge | undefined): Pledge | undefined {
-    if (this.#highestSingle === undefined || !isHigher(this.#highestSingle, limit))
-      return undefined;
-    let found: Pledge | undefined;
-    for (const [slot, pledge] of this.#single) if (slot >= first) found = higher(found, pledge);
-    return found;
   }
 
   /** Deletes the promises for single slots below `first`. */
@@ -111,9 +99,7 @@ function higher(a: Pledge | undefined, b: Pledge | undefined): Pledge | undefine
   return b !== undefined && isHigher(b, a) ? b : a;
 }
 
-/**
- * A set of slots in increasing order. They are mostly added in that order, otherwise sorted later.
- */
+/** A set of slots. They are mostly added in increasing order, otherwise sorted later. */
 class SlotList {
   #slots: number[] = [];
   #isSorted = true;
@@ -125,20 +111,16 @@ class SlotList {
   }
 
   /** The slots from `first` on. */
-  *from(first: number): Generator<number> {
-    this.#sort();
-    for (let i = countBelow(this.#slots, first); i < this.#slots.length; i++) yield this.#slots[i]!;
+  from(first: number): number[] {
+    if (first === Number.POSITIVE_INFINITY) return [];
+    if (!this.#isSorted) this.#slots.sort((a, b) => a - b);
+    this.#isSorted = true;
+    return this.#slots.slice(countBelow(this.#slots, first));
   }
 
   /** Deletes the slots below `first`. */
   dropBelow(first: number): void {
-    this.#sort();
-    this.#slots = this.#slots.slice(countBelow(this.#slots, first));
-  }
-
-  #sort(): void {
-    if (!this.#isSorted) this.#slots.sort((a, b) => a - b);
-    this.#isSorted = true;
+    this.#slots = this.from(first);
   }
 }
 

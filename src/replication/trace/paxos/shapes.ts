@@ -19,7 +19,7 @@ const MAX_WEIGHT = 1000;
 const flag: Field = { schema: { type: 'boolean' }, isValid: (it) => typeof it === 'boolean' };
 
 const REPORT = { slot, ballot, value } as const;
-const report: Field = { schema: object(REPORT, []), isValid: objectTest(REPORT, []) };
+const report: Field = { schema: object(REPORT), isValid: objectTest(REPORT) };
 
 const range = {
   slots: list(slot, 'These slots; where both fields are left out, all.'),
@@ -50,10 +50,10 @@ const quorum: Field = {
     description: 'One size for both phases, or one for each. A majority where left out.',
     if: { type: 'object' },
     // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
-    then: object(SIZES, []),
+    then: object(SIZES),
     else: size.schema,
   },
-  isValid: (it) => size.isValid(it) || objectTest(SIZES, [])(it),
+  isValid: (it) => size.isValid(it) || objectTest(SIZES)(it),
 };
 
 const by = { server: name };
@@ -92,7 +92,7 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
     },
     optional: ['promises'],
   },
-  accept: { description: 'An acceptor accepts a value.', fields: proposal, optional: [] },
+  accept: { description: 'An acceptor accepts a value.', fields: proposal },
   chosen: {
     description: 'A server learns what was chosen.',
     fields: proposal,
@@ -105,7 +105,7 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
     fields: { ...by, slot, value, skipped: flag },
     optional: ['skipped'],
   },
-  crash: { description: 'A server crashes.', fields: by, optional: [] },
+  crash: { description: 'A server crashes.', fields: by },
   recover: {
     description: 'A server comes back. Promises and what it accepted stand in stable storage.',
     fields: {
@@ -120,13 +120,11 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
   install: {
     description: 'A server takes over the state after a slot from another.',
     fields: { ...by, slot },
-    optional: [],
   },
   snapshot: {
     description:
       'A server keeps the state after a slot, and forgets what it has accepted through it.',
     fields: { ...by, slot },
-    optional: [],
   },
   reconfigure: {
     description: 'Other servers vote from a slot on, as the chosen command of a lower slot says.',
@@ -139,11 +137,7 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
     },
     optional: ['weights', 'quorum'],
   },
-  truncate: {
-    description: 'Nothing about the slots through this one follows.',
-    fields: { slot },
-    optional: [],
-  },
+  truncate: { description: 'Nothing about the slots through this one follows.', fields: { slot } },
 });
 
 /** The schemas of the fields that only a header of Multi-Paxos has. */
@@ -172,10 +166,5 @@ export const PAXOS_HEADER = {
       'The ballot of a first leader that was agreed beforehand: it needs no promises, and no ' +
       'ballot is lower.',
   },
-  firstSlot: {
-    type: 'integer',
-    minimum: 0,
-    maximum: Number.MAX_SAFE_INTEGER,
-    description: '1 where left out.',
-  },
+  firstSlot: whole(0, '1 where left out.').schema,
 } as const;

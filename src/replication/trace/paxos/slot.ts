@@ -1,4 +1,4 @@
-import type { TraceValue } from '../event.js';
+import { sameTraceValue, showValue, type TraceValue } from '../event.js';
 import type { BallotRecord } from './ballot.js';
 
 /** A proposal in a ballot and a slot, and the servers that have accepted it. */
@@ -9,6 +9,8 @@ export class ProposalRecord {
   readonly acceptedIn: number[];
   /** The weight of the servers that have accepted it. */
   accepts = 0;
+  /** Whether they are a quorum. */
+  isChosen = false;
 
   /** `line` is the first one that mentions the proposal. */
   constructor(
@@ -22,6 +24,11 @@ export class ProposalRecord {
 
   isAcceptedBy(server: number): boolean {
     return this.acceptedIn[server]! > 0;
+  }
+
+  /** Whether a server has accepted it, or can have learnt that it is chosen. */
+  mayBeKnownTo(server: number): boolean {
+    return this.isChosen || this.isAcceptedBy(server);
   }
 }
 
@@ -40,6 +47,13 @@ export class SlotRecord {
     return undefined;
   }
 
+  /** The proposals of a value, in any ballot or in the given one. */
+  proposing(value: TraceValue, ballot?: BallotRecord): readonly ProposalRecord[] {
+    return this.proposals.filter(
+      (it) => sameTraceValue(it.value, value) && (ballot === undefined || it.ballot === ballot),
+    );
+  }
+
   /** The proposal with the highest ballot, below `limit` if given, that a server has accepted. */
   acceptedBy(server: number, limit?: BallotRecord): ProposalRecord | undefined {
     let found: ProposalRecord | undefined;
@@ -51,4 +65,8 @@ export class SlotRecord {
     }
     return found;
   }
+}
+
+export function showVote(value: TraceValue, ballot: BallotRecord, slot: number): string {
+  return `${showValue(value)} in ballot ${ballot.name} in slot ${slot}`;
 }

@@ -1,18 +1,16 @@
-import { actsWhileDown, checkCrash } from '../crash.js';
 import type { RaftEvent, RaftVoters, TermName, TraceHeader } from '../event.js';
 import { IF_MERGED, type TraceJudge, type TraceSummary, UNCHECKED_IF_MERGED } from '../judge.js';
 import { asWritten, ByServer, type CheckEvent } from '../order.js';
+import { serverIn } from '../rank.js';
 import { type TraceFault, unknownServer } from '../rule.js';
 import { checkCommit } from './commitment.js';
 import { checkLead, checkVote } from './election.js';
 import type { RaftTerm } from './entry.js';
 import { checkExecute, checkInstall, checkRecover, checkSnapshot } from './execution.js';
 import type { RaftHistory } from './history.js';
-import { checkReconfigure } from './membership.js';
 import { RAFT_RULES } from './reasons.js';
-import type { RaftServer } from './server.js';
-import { ownerOf, RaftState } from './state.js';
-import { checkAppend, checkRemove } from './storage.js';
+import { type RaftContext, RaftState } from './state.js';
+import { checkAppend, checkReconfigure, checkRemove } from './storage.js';
 
 /**
  * Checks the events of a trace of Raft one by one. An event with an early fault changes nothing,
@@ -34,7 +32,10 @@ export class RaftChecker {
   push(event: RaftEvent, line: number): TraceFault | undefined {
     const server = this.state.servers.get(event.server);
     if (server === undefined) return unknownServer(event.server, ['server']);
-    const broken = unknownName(this.state, event) ?? check(this.state, server, event, line);
+    const broken =
+      unknownName(this.state, event) ??
+      server.actsWhileDown(event.event) ??
+      check({ state: this.state, server, line }, event);
     this.history?.add(this.state, event, line, broken !== undefined);
     if (broken) return broken;
     this.#events++;
@@ -58,34 +59,30 @@ export class RaftChecker {
   }
 }
 
-function check(
-  state: RaftState,
-  server: RaftServer,
-  event: RaftEvent,
-  line: number,
-): TraceFault | undefined {
-  if (event.event === 'crash') return checkCrash(server, line);
-  if (event.event === 'recover') return checkRecover(state, server, event, line);
-  if (server.isDown) return actsWhileDown(server, event.event);
+function check(at: RaftContext, event: RaftEvent): TraceFault | undefined {
   switch (event.event) {
+    case 'crash':
+      return at.server.crash(at.line);
+    case 'recover':
+      return checkRecover(at, event);
     case 'vote':
-      return checkVote(state, server, event, line);
+      return checkVote(at, event);
     case 'lead':
-      return checkLead(state, server, event, line);
+      return checkLead(at, event);
     case 'append':
-      return checkAppend(state, server, event, line);
+      return checkAppend(at, event);
     case 'remove':
-      return checkRemove(state, server, event, line);
+      return checkRemove(at, event);
     case 'commit':
-      return checkCommit(state, server, event.index, 'commits');
+      return checkCommit(at, event.index, 'commits');
     case 'execute':
-      return checkExecute(state, server, event, line);
+      return checkExecute(at, event);
     case 'snapshot':
-      return checkSnapshot(state, server, event);
+      return checkSnapshot(at, event);
     case 'install':
-      return checkInstall(state, server, event, line);
+      return checkInstall(at, event);
     case 'reconfigure':
-      return checkReconfigure(state, server, event, line);
+      return checkReconfigure(at, event);
   }
 }
 
@@ -102,9 +99,9 @@ function unknownName({ servers }: RaftState, event: Naming): TraceFault | undefi
   const voter = event.voters?.flat().find((name) => !servers.has(name));
   return (
     at('candidate', event.candidate) ??
-    at('term', ownerOf(event.term)) ??
-    at('lastTerm', ownerOf(event.lastTerm)) ??
-    at('currentTerm', ownerOf(event.currentTerm)) ??
+    at('term', serverIn(event.term)) ??
+    at('lastTerm', serverIn(event.lastTerm)) ??
+    at('currentTerm', serverIn(event.currentTerm)) ??
     at('voters', voter)
   );
 }

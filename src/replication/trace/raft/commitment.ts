@@ -1,23 +1,20 @@
 import { plural } from '../../../words/count.js';
 import { list } from '../../../words/list.js';
 import { early, fault, type TraceFault } from '../rule.js';
+import { inLine } from '../traced-server.js';
 import { type RaftEntry, showEntry } from './entry.js';
-import { inLine, type RaftServer } from './server.js';
-import type { RaftState } from './state.js';
+import type { RaftContext } from './state.js';
 import { quorumIndex, setWithoutMajority, showVoters } from './voters.js';
 
 /**
  * Commits what a quorum has stored in the term of this server, with all entries before it. A copy
  * that a later leader sends is never counted, so figure 8 of the Raft paper needs no special case.
  */
-export function countCopies(
-  state: RaftState,
-  server: RaftServer,
-  line: number,
-): TraceFault | undefined {
+export function countCopies(at: RaftContext): TraceFault | undefined {
+  const { state, server, line } = at;
   const leader = server.term.leader!;
   const log = server.log.at(quorumIndex(leader.voters, leader.stored)) ?? server.log;
-  const broken = differs(state, server, log, 'completes a majority for');
+  const broken = differs(at, log, 'completes a majority for');
   if (broken || log.index <= state.committed.index) return broken;
   state.commit(log, server.term, line);
   leader.hasCommitted = true;
@@ -25,12 +22,8 @@ export function countCopies(
 }
 
 /** A server takes its entries through an index as committed; `does` says how that shows. */
-export function checkCommit(
-  state: RaftState,
-  server: RaftServer,
-  index: number,
-  does: string,
-): TraceFault | undefined {
+export function checkCommit(at: RaftContext, index: number, does: string): TraceFault | undefined {
+  const { state, server } = at;
   if (!state.hasEntries || index <= server.committed) return undefined;
   const log = server.log.at(index);
   if (log === undefined) {
@@ -38,18 +31,17 @@ export function checkCommit(
     const message = `${server.name} ${does} entry ${index}, but lacks entry ${next}`;
     return fault('trace.commit-past-log', ['index'], message);
   }
-  if (!state.committed.has(log))
-    return differs(state, server, log, does) ?? uncommitted(state, server, log, does);
+  if (!state.committed.has(log)) return differs(at, log, does) ?? uncommitted(at, log, does);
   server.committed = index;
   return undefined;
 }
 
 function differs(
-  { committed }: RaftState,
-  server: RaftServer,
+  { state, server }: RaftContext,
   log: RaftEntry,
   does: string,
 ): TraceFault | undefined {
+  const { committed } = state;
   const index = log.commonIndex(committed) + 1;
   const own = log.at(index);
   const other = own && committed.at(index);
@@ -61,12 +53,7 @@ function differs(
   return fault('trace.commit-differs', ['index'], message);
 }
 
-function uncommitted(
-  state: RaftState,
-  server: RaftServer,
-  entry: RaftEntry,
-  does: string,
-): TraceFault {
+function uncommitted({ state, server }: RaftContext, entry: RaftEntry, does: string): TraceFault {
   const holders = [...state.servers.values()]
     .filter(({ log }) => log.has(entry))
     .map(({ name }) => name);

@@ -1,18 +1,16 @@
 import { list } from '../../../words/list.js';
 import type { RaftEventOf } from '../event.js';
+import { serverIn } from '../rank.js';
 import { early, fault, type TraceFault } from '../rule.js';
+import { inLine } from '../traced-server.js';
 import { isOlder, type RaftTerm, showEntry } from './entry.js';
-import { inLine, type RaftServer } from './server.js';
-import { ownerOf, type RaftState } from './state.js';
+import type { RaftServer } from './server.js';
+import type { RaftContext } from './state.js';
 import { setWithoutMajority } from './voters.js';
 
 /** A server grants its vote. */
-export function checkVote(
-  state: RaftState,
-  server: RaftServer,
-  event: RaftEventOf<'vote'>,
-  line: number,
-): TraceFault | undefined {
+export function checkVote(at: RaftContext, event: RaftEventOf<'vote'>): TraceFault | undefined {
+  const { state, server, line } = at;
   const { candidate } = event;
   const term = state.term(event.term);
   const broken =
@@ -20,7 +18,7 @@ export function checkVote(
     votesTwice(server, term, candidate, `votes for ${candidate} in`, 'candidate');
   // When it repeats a vote, its own log may have become the newer one.
   if (broken || server.votes.has(term)) return broken;
-  const outdated = state.hasEntries ? compareLogs(state, server, term, event) : undefined;
+  const outdated = state.hasEntries ? compareLogs(at, term, event) : undefined;
   if (outdated) return outdated;
   server.enter(term, line);
   server.votes.set(term, { candidate, line });
@@ -28,21 +26,17 @@ export function checkVote(
 }
 
 /** A server becomes leader. It votes for itself, whether or not the trace says so. */
-export function checkLead(
-  state: RaftState,
-  server: RaftServer,
-  event: RaftEventOf<'lead'>,
-  line: number,
-): TraceFault | undefined {
+export function checkLead(at: RaftContext, event: RaftEventOf<'lead'>): TraceFault | undefined {
+  const { state, server, line } = at;
   const term = state.term(event.term);
   if (server.leads(term)) return undefined;
   const { name, log } = server;
   const broken =
     termDecreases(server, term, 'leads', 'term') ??
     votesTwice(server, term, name, 'leads', 'term') ??
-    lacksVotes(state, server, term) ??
+    lacksVotes(at, term) ??
     hasRival(server, term) ??
-    lacksEntry(state, server, term);
+    lacksEntry(at, term);
   if (broken) return broken;
   server.enter(term, line);
   if (!server.votes.has(term)) server.votes.set(term, { candidate: name, line });
@@ -88,8 +82,7 @@ function votesTwice(
 }
 
 function compareLogs(
-  state: RaftState,
-  server: RaftServer,
+  { state, server }: RaftContext,
   term: RaftTerm,
   { candidate, lastIndex, lastTerm }: RaftEventOf<'vote'>,
 ): TraceFault | undefined {
@@ -119,7 +112,7 @@ function compareLogs(
   return early('trace.vote-outdated', ['lastIndex'], message);
 }
 
-function lacksVotes(state: RaftState, server: RaftServer, term: RaftTerm): TraceFault | undefined {
+function lacksVotes({ state, server }: RaftContext, term: RaftTerm): TraceFault | undefined {
   const { name } = server;
   const agrees = (voter: string): boolean =>
     voter === name || state.servers.get(voter)!.votes.get(term)?.candidate === name;
@@ -133,7 +126,7 @@ function lacksVotes(state: RaftState, server: RaftServer, term: RaftTerm): Trace
 }
 
 function hasRival({ name }: RaftServer, term: RaftTerm): TraceFault | undefined {
-  const rival = term.leader?.server ?? ownerOf(term.name) ?? name;
+  const rival = term.leader?.server ?? serverIn(term.name) ?? name;
   if (rival === name) return undefined;
   const why = term.leader ? `does since line ${term.leader.line}` : 'owns this term';
   return fault(
@@ -143,7 +136,7 @@ function hasRival({ name }: RaftServer, term: RaftTerm): TraceFault | undefined 
   );
 }
 
-function lacksEntry(state: RaftState, server: RaftServer, term: RaftTerm): TraceFault | undefined {
+function lacksEntry({ state, server }: RaftContext, term: RaftTerm): TraceFault | undefined {
   const missing = state.committedBy(term, server.log.commonIndex(state.committed) + 1);
   if (missing === undefined) return undefined;
   const message =

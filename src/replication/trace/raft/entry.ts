@@ -1,21 +1,10 @@
-import { bisect } from '../bisect.js';
-import type { TermName, TraceValue } from '../event.js';
+import { bisect } from '../../../collections/bisect.js';
+import type { TraceValue } from '../event.js';
+import { Rank } from '../rank.js';
 import type { VoterSets } from './voters.js';
 
-/** A term. Terms are ordered by number, then by the place of their owner in the header. */
-export class RaftTerm {
+export class RaftTerm extends Rank {
   leader: Leadership | undefined;
-
-  /** `place` counts from 1; it is 0 for a term that is only a number. */
-  constructor(
-    readonly name: TermName,
-    readonly number: number,
-    readonly place: number,
-  ) {}
-
-  isBelow(other: RaftTerm): boolean {
-    return this.number === other.number ? this.place < other.place : this.number < other.number;
-  }
 }
 
 /** What the leader of a term has done in it. */

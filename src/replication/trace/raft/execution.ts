@@ -1,18 +1,17 @@
 import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
+import { inLine } from '../traced-server.js';
 import { checkCommit } from './commitment.js';
-import { inLine, type RaftServer } from './server.js';
-import type { RaftState } from './state.js';
+import type { RaftServer } from './server.js';
+import type { RaftContext } from './state.js';
 
 /** A server executes an entry. It may pass over entries that have no command. */
 export function checkExecute(
-  state: RaftState,
-  server: RaftServer,
+  at: RaftContext,
   { index, value }: RaftEventOf<'execute'>,
-  line: number,
 ): TraceFault | undefined {
-  const broken =
-    isOutOfOrder(state, server, index) ?? checkCommit(state, server, index, 'executes');
+  const { state, server, line } = at;
+  const broken = isOutOfOrder(at, index) ?? checkCommit(at, index, 'executes');
   if (broken) return broken;
   const known = state.valueAt(server.log, index);
   if (value !== undefined && known.value !== undefined && !sameTraceValue(known.value, value)) {
@@ -22,47 +21,42 @@ export function checkExecute(
     return fault('trace.execute-differs', ['value'], message);
   }
   if (known.value === undefined) state.tell(server.log, index, value, line);
-  reach(server, index, line);
-  return undefined;
+  return server.reach(index, line);
 }
 
 /** A server keeps the state after an entry. */
 export function checkSnapshot(
-  state: RaftState,
-  server: RaftServer,
+  at: RaftContext,
   { index }: RaftEventOf<'snapshot'>,
 ): TraceFault | undefined {
-  const broken = checkCommit(state, server, index, 'takes a snapshot through');
+  const { server } = at;
+  const broken = checkCommit(at, index, 'takes a snapshot through');
   if (!broken) server.snapshot = Math.max(server.snapshot, index);
   return broken;
 }
 
 /** A server takes over the state after an entry. If it has that entry, it keeps the later ones. */
 export function checkInstall(
-  state: RaftState,
-  server: RaftServer,
+  at: RaftContext,
   event: RaftEventOf<'install'>,
-  line: number,
 ): TraceFault | undefined {
+  const { state, server, line } = at;
   const { index } = event;
   if (state.hasEntries) {
-    const broken = mayNotInstall(state, server, event);
+    const broken = mayNotInstall(at, event);
     if (broken) return broken;
     const last = state.committed.at(index)!;
     if (!server.log.has(last)) server.store(last, line);
     server.snapshot = index;
     server.committed = Math.max(server.committed, index);
   }
-  reach(server, index, line);
-  return undefined;
+  return server.reach(index, line);
 }
 
 /** A server starts again. Few systems can log their crash, so none is needed before it. */
 export function checkRecover(
-  state: RaftState,
-  server: RaftServer,
+  { state, server, line }: RaftContext,
   { executed }: RaftEventOf<'recover'>,
-  line: number,
 ): TraceFault | undefined {
   if (executed === undefined) server.mayReplay = true;
   else if (
@@ -71,13 +65,13 @@ export function checkRecover(
   ) {
     const message = `${server.name} recovers with the state after entry ${executed}, but `;
     return fault('trace.recovered-ahead', ['executed'], message + progress(server));
-  } else reach(server, executed, line);
+  } else server.reach(executed, line);
   if (!server.isDown) server.crashedIn = line;
   server.isDown = false;
   return undefined;
 }
 
-function isOutOfOrder(state: RaftState, server: RaftServer, index: number): TraceFault | undefined {
+function isOutOfOrder({ state, server }: RaftContext, index: number): TraceFault | undefined {
   const words = (): string => `${server.name} executes entry ${index}, but ${progress(server)}`;
   if (index <= server.executed && !server.mayReplay)
     return fault('trace.executed-twice', ['index'], words());
@@ -87,8 +81,7 @@ function isOutOfOrder(state: RaftState, server: RaftServer, index: number): Trac
 }
 
 function mayNotInstall(
-  state: RaftState,
-  server: RaftServer,
+  { state, server }: RaftContext,
   { index, term }: RaftEventOf<'install'>,
 ): TraceFault | undefined {
   const words = `${server.name} installs the state after entry ${index}`;
@@ -105,12 +98,6 @@ function mayNotInstall(
   if (index >= (mayReplay ? snapshot : executed)) return undefined;
   const why = mayReplay ? `has a snapshot through entry ${snapshot}` : progress(server);
   return fault('trace.snapshot-older', ['index'], `${words}, but ${why}`);
-}
-
-function reach(server: RaftServer, index: number, line: number): void {
-  server.executed = index;
-  server.executedIn = line;
-  server.mayReplay = false;
 }
 
 function progress({ executed, executedIn }: RaftServer): string {

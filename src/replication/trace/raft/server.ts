@@ -1,34 +1,29 @@
-import { bisect } from '../bisect.js';
+import { bisect } from '../../../collections/bisect.js';
+import { TracedServer } from '../traced-server.js';
 import type { RaftEntry, RaftTerm } from './entry.js';
 import type { VoterSets } from './voters.js';
 
-/** One server in the trace so far. Fields that end in `In` are lines; 0 means none yet. */
-export class RaftServer {
+/** One server of Raft in the trace so far. */
+export class RaftServer extends TracedServer {
   readonly votes = new Map<RaftTerm, { readonly candidate: string; readonly line: number }>();
   termIn = 0;
   logIn = 0;
   committed: number;
-  executed: number;
-  executedIn = 0;
-  snapshot: number;
   /** It has restarted with an unknown state, so it may execute entries again. */
   mayReplay = false;
   /** The voters that it uses whatever its log says, if an event has told them. */
   voters: VoterSets | undefined;
-  isDown = false;
-  crashedIn = 0;
   /** Of each term the last entry that it has ever had, by increasing term. */
   readonly #had: RaftEntry[];
 
   constructor(
-    readonly name: string,
-    readonly place: number,
+    name: string,
+    place: number,
     public term: RaftTerm,
     public log: RaftEntry,
   ) {
+    super(name, place, log.index);
     this.committed = log.index;
-    this.executed = log.index;
-    this.snapshot = log.index;
     this.#had = [log];
   }
 
@@ -59,17 +54,12 @@ export class RaftServer {
     return this.#had[this.#termsBelow(term) - 1];
   }
 
-  /** Names an earlier line of this server in a message, and a crash since then. */
-  when(line: number): string {
-    const crash = this.crashedIn > line ? `, before it crashed in line ${this.crashedIn}` : '';
-    return inLine(line) + crash;
+  override reach(index: number, line: number): undefined {
+    super.reach(index, line);
+    this.mayReplay = false;
   }
 
   #termsBelow(term: RaftTerm): number {
     return bisect(0, this.#had.length, (i) => !this.#had[i]!.term.isBelow(term));
   }
-}
-
-export function inLine(line: number): string {
-  return line === 0 ? 'at the start' : `in line ${line}`;
 }

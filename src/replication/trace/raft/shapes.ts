@@ -32,7 +32,7 @@ export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
     optional: ['lastIndex', 'lastTerm'],
     pair: ['lastIndex', 'lastTerm'],
   },
-  lead: { description: 'A server becomes leader.', fields: { ...by, term }, optional: [] },
+  lead: { description: 'A server becomes leader.', fields: { ...by, term } },
   append: {
     description: 'A server has stored an entry; currentTerm is the term that the server is in.',
     fields: { ...by, index, term, value, voters, currentTerm: term },
@@ -46,14 +46,13 @@ export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
   commit: {
     description: 'A server knows that all entries through an index are committed.',
     fields: { ...by, index: through },
-    optional: [],
   },
   execute: {
     description: 'A server executes a command.',
     fields: { ...by, index, value },
     optional: ['value'],
   },
-  crash: { description: 'A server stops.', fields: by, optional: [] },
+  crash: { description: 'A server stops.', fields: by },
   recover: {
     description: 'A server starts, with the state after the entry "executed".',
     fields: { ...by, executed: through },
@@ -62,7 +61,6 @@ export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
   snapshot: {
     description: 'A server keeps the state after an entry, not the entries.',
     fields: { ...by, index: through },
-    optional: [],
   },
   install: {
     description: 'A server takes over the state after an entry.',
@@ -72,7 +70,6 @@ export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
   reconfigure: {
     description: 'A server counts with other voters from now on.',
     fields: { ...by, voters },
-    optional: [],
   },
 });
 
@@ -81,7 +78,7 @@ export const RAFT_HEADER = {
   voters: voters.schema,
   start: {
     description: 'The last entry that all servers have, committed, before the first line.',
-    ...object({ index: through, term }, []),
+    ...object({ index: through, term }),
   },
   without: {
     type: 'array',

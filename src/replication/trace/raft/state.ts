@@ -1,8 +1,15 @@
-import { bisect } from '../bisect.js';
+import { bisect } from '../../../collections/bisect.js';
 import type { TermName, TraceHeader, TraceValue } from '../event.js';
 import { RaftEntry, RaftTerm, type ToldValue } from './entry.js';
 import { RaftServer } from './server.js';
 import { type VoterSets, voterSets } from './voters.js';
+
+/** What a rule looks at: the trace so far, and the server and line of the next event. */
+export interface RaftContext {
+  readonly state: RaftState;
+  readonly server: RaftServer;
+  readonly line: number;
+}
 
 /** All that the checker remembers of a trace of Raft. It grows with entries and terms. */
 export class RaftState {
@@ -45,8 +52,7 @@ export class RaftState {
   term(name: TermName): RaftTerm {
     const known = this.#terms.get(name);
     if (known !== undefined) return known;
-    const place = this.header.servers.indexOf(ownerOf(name) ?? '') + 1;
-    const term = new RaftTerm(name, Number.parseInt(String(name), 10), place);
+    const term = new RaftTerm(name, this.header.servers);
     this.#terms.set(name, term);
     return term;
   }
@@ -109,9 +115,4 @@ export class RaftState {
   #commandsThrough(index: number): number {
     return bisect(0, this.#commands.length, (i) => this.#commands[i]! > index);
   }
-}
-
-/** The server in a term like `5.n1`. */
-export function ownerOf(term: TermName | undefined): string | undefined {
-  return typeof term === 'string' ? term.slice(term.indexOf('.') + 1) : undefined;
 }

@@ -1,22 +1,18 @@
 import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
+import { inLine } from '../traced-server.js';
 import { countCopies } from './commitment.js';
 import { termDecreases } from './election.js';
 import { RaftEntry, type RaftTerm, showEntry } from './entry.js';
-import { unsafeChange } from './membership.js';
-import { inLine, type RaftServer } from './server.js';
-import type { RaftState } from './state.js';
-import { voterSets } from './voters.js';
+import type { RaftServer } from './server.js';
+import type { RaftContext, RaftState } from './state.js';
+import { alwaysMeet, showVoters, type VoterSets, voterSets } from './voters.js';
 
 type Append = RaftEventOf<'append'>;
 
 /** A server stores an entry. Another one at this index goes, with all after it. */
-export function checkAppend(
-  state: RaftState,
-  server: RaftServer,
-  event: Append,
-  line: number,
-): TraceFault | undefined {
+export function checkAppend(at: RaftContext, event: Append): TraceFault | undefined {
+  const { state, server, line } = at;
   const { index, currentTerm } = event;
   const own = state.term(event.term);
   const latest = server.term.isBelow(own) ? own : server.term;
@@ -25,33 +21,31 @@ export function checkAppend(
     termDecreases(server, term, 'stores an entry', 'currentTerm') ??
     isOutOfReach(server, index, own, term) ??
     state.entry(index, own) ??
-    create(state, server, event, own, term);
+    create(at, event, own, term);
   if ('code' in entry) return entry;
   const differs = hasOtherValue(state, entry, event);
   if (differs) return differs;
   if (!server.log.has(entry)) {
     const isTermKnown = currentTerm !== undefined || own === term;
-    const broken =
-      mismatches(server, entry) ?? mayNotRemove(state, server, index, term, isTermKnown);
+    const broken = mismatches(server, entry) ?? mayNotRemove(at, index, term, isTermKnown);
     if (broken) return broken;
     server.store(entry, line);
   }
   state.tell(entry, index, event.value, line);
   server.enter(term, line);
-  return own === term ? acknowledge(state, server, entry, line) : undefined;
+  return own === term ? acknowledge(at, entry) : undefined;
 }
 
 /** A server removes its entries from an index on. */
 export function checkRemove(
-  state: RaftState,
-  server: RaftServer,
+  at: RaftContext,
   { index, currentTerm }: RaftEventOf<'remove'>,
-  line: number,
 ): TraceFault | undefined {
+  const { state, server, line } = at;
   const term = currentTerm === undefined ? server.term : state.term(currentTerm);
   const broken =
     termDecreases(server, term, 'removes entries', 'currentTerm') ??
-    mayNotRemove(state, server, index, term, currentTerm !== undefined);
+    mayNotRemove(at, index, term, currentTerm !== undefined);
   if (broken) return broken;
   if (index <= server.log.index) server.store(server.log.at(index - 1)!, line);
   server.enter(term, line);
@@ -75,16 +69,16 @@ function isOutOfReach(
 
 /** Only a leader creates entries, and only of the term that it is in. */
 function create(
-  state: RaftState,
-  server: RaftServer,
+  at: RaftContext,
   event: Append,
   own: RaftTerm,
   term: RaftTerm,
 ): RaftEntry | TraceFault {
+  const { server } = at;
   const { index } = event;
   if (own === term && server.leads(term)) {
     const voters = event.voters && voterSets(event.voters);
-    const unsafe = voters && unsafeChange(state, server, voters);
+    const unsafe = voters && unsafeChange(at, voters);
     return unsafe ?? new RaftEntry(index, own, server.log.at(index - 1), voters);
   }
   const { leader } = own;
@@ -125,8 +119,7 @@ function mismatches(
 
 /** Unless `isTermKnown`, the server may be in a later term, whose leader is not known. */
 function mayNotRemove(
-  state: RaftState,
-  server: RaftServer,
+  { state, server }: RaftContext,
   index: number,
   term: RaftTerm,
   isTermKnown: boolean,
@@ -156,12 +149,8 @@ function mayNotRemove(
 }
 
 /** The server has stored an entry of the term that it is in. Only such copies count. */
-function acknowledge(
-  state: RaftState,
-  server: RaftServer,
-  entry: RaftEntry,
-  line: number,
-): TraceFault | undefined {
+function acknowledge(at: RaftContext, entry: RaftEntry): TraceFault | undefined {
+  const { server } = at;
   const { leader } = server.term;
   if (leader === undefined) return undefined;
   leader.stored.set(server.name, Math.max(entry.index, leader.stored.get(server.name) ?? 0));
@@ -171,5 +160,43 @@ function acknowledge(
     // An old change that is logged once more does not bring its voters back.
     if (entry === server.log.configuration) leader.voters = entry.voters!;
   }
-  return countCopies(state, server, line);
+  return countCopies(at);
+}
+
+/** A server counts with other voters from now on, whatever its log says. */
+export function checkReconfigure(
+  at: RaftContext,
+  event: RaftEventOf<'reconfigure'>,
+): TraceFault | undefined {
+  const { server } = at;
+  const voters = voterSets(event.voters);
+  const broken = server.leads() ? mayNotMeet(at, voters) : undefined;
+  if (broken) return broken;
+  server.voters = voters;
+  if (!server.leads()) return undefined;
+  server.term.leader!.voters = voters;
+  return countCopies(at);
+}
+
+/** Why a leader may not create an entry with these voters now. */
+function unsafeChange(at: RaftContext, voters: VoterSets): TraceFault | undefined {
+  const { state, server } = at;
+  const tooEarly = (why: string): TraceFault =>
+    early('trace.reconfigured-early', ['voters'], `${server.name} changes the voters, but ${why}`);
+  const present = server.voters ? undefined : server.log.configuration;
+  if (present && !state.committed.has(present))
+    return tooEarly(`the change in entry ${present.index} is not committed`);
+  const isJoint = voters.length > 1 || state.votersOf(server).length > 1;
+  if (!isJoint && !server.term.leader!.hasCommitted)
+    return tooEarly(`has committed nothing in term ${server.term.name}`);
+  return mayNotMeet(at, voters);
+}
+
+function mayNotMeet({ state, server }: RaftContext, after: VoterSets): TraceFault | undefined {
+  const before = state.votersOf(server);
+  if (alwaysMeet(before, after)) return undefined;
+  const message =
+    `${server.name} changes the voters from ${showVoters(before)} to ${showVoters(after)}, ` +
+    'whose majorities need not have a server in common';
+  return fault('trace.quorums-disjoint', ['voters'], message);
 }

@@ -1,0 +1,23 @@
+/** A ballot or a term. They are ordered by round, then by their servers' places in the header. */
+export class Rank {
+  readonly round: number;
+  /** −1 if the name has no server of the header. */
+  readonly place: number;
+
+  constructor(
+    readonly name: string | number,
+    servers: readonly string[],
+  ) {
+    this.round = typeof name === 'number' ? name : Number.parseInt(name, 10);
+    this.place = typeof name === 'number' ? -1 : servers.indexOf(serverIn(name)!);
+  }
+
+  isBelow(other: Rank): boolean {
+    return this.round === other.round ? this.place < other.place : this.round < other.round;
+  }
+}
+
+/** The server in a ballot or term like `5.p1`. */
+export function serverIn(name: Rank['name'] | undefined): string | undefined {
+  return typeof name === 'string' ? name.slice(name.indexOf('.') + 1) : undefined;
+}
