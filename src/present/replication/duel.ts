@@ -1,19 +1,13 @@
 import type { Picture } from '../../draw/picture.js';
-import { replay } from '../../replication/protocol/run-recorder.js';
 import type { Lasso } from '../../replication/search/duel.js';
 import type { Run } from '../../run/run.js';
 import { renderPicture } from '../pictures/render.js';
-import { received, runPicture } from './picture.js';
-import { transitionWords } from './words.js';
+import { replayed, runPicture } from './picture.js';
 
 /** An infinite schedule: the prefix, the loop, what it shows, and both as a picture. */
 export function duelText(lasso: Lasso): string {
   const { cluster, start, prefix, loop, shift } = lasso;
-  const actions = [...prefix, ...loop];
-  const { steps } = replay(cluster, start.servers, actions);
-  const lines = steps.map(
-    (step, i) => `  ${String(i + 1).padStart(3)}  ${transitionWords(actions[i]!, step)}\n`,
-  );
+  const lines = replayed(cluster, start.servers, [...prefix, ...loop]).lines(5);
   const [before, repeated] = [lines.slice(0, prefix.length), lines.slice(prefix.length)];
   return `An infinite schedule: the prefix once, then the loop for ever. Every message is delivered,
 nobody crashes, and nothing is ever chosen.
@@ -33,5 +27,5 @@ export function duelPicture(lasso: Lasso): Picture {
 
 /** The prefix and one round of the loop. */
 export function duelRun({ cluster, start, prefix, loop }: Lasso): Run {
-  return received(replay(cluster, start.servers, [...prefix, ...loop]).run);
+  return replayed(cluster, start.servers, [...prefix, ...loop]).run;
 }

@@ -1,17 +1,15 @@
-import type { Picture } from '../../draw/picture.js';
 import { type Instance, startOf } from '../../replication/protocol/instance.js';
 import { BREAKABLE_RULES } from '../../replication/protocol/rule.js';
-import { replay } from '../../replication/protocol/run-recorder.js';
 import type { Action } from '../../replication/protocol/step.js';
 import type { Exploration } from '../../replication/search/explore.js';
+import type { ScheduleTotals } from '../../replication/search/schedule.js';
 import type { Liveness } from '../../replication/search/stable-leader.js';
 import type { Run } from '../../run/run.js';
 import { count } from '../../words/count.js';
 import { grouped } from '../../words/grouped.js';
-import { renderPicture } from '../pictures/render.js';
 import type { Style } from '../style.js';
-import { fitsText, received, runPicture } from './picture.js';
-import { instanceWords, SAFETY_WORDS, transitionWords, violationWords } from './words.js';
+import { replayed, smallPicture } from './picture.js';
+import { instanceWords, SAFETY_WORDS, violationWords } from './words.js';
 
 /** An exploration that has found a state in which safety is violated. */
 export type Violated = Exploration & {
@@ -30,30 +28,23 @@ export function isViolated(exploration: Exploration): exploration is Violated {
 
 /** A shortest run to a violation. */
 export function counterexampleRun({ instance, outcome }: Violated): Run {
-  return received(replay(instance.cluster, startOf(instance), outcome.actions).run);
+  return replayed(instance.cluster, startOf(instance), outcome.actions).run;
 }
 
-export function counterexamplePicture(exploration: Violated): Picture {
-  const { instance, outcome } = exploration;
-  const name = `${instance.cluster.broken ?? 'Multi-Paxos'}: ${violationWords(outcome.violation)}`;
-  return runPicture(counterexampleRun(exploration), name);
+export function counterexampleName({ instance, outcome }: Violated): string {
+  return `${instance.cluster.broken ?? 'Multi-Paxos'}: ${violationWords(outcome.violation)}`;
 }
 
 /** Which instance is explored, and which rule its servers break. */
 function instanceText(instance: Instance): string {
   const { broken } = instance.cluster;
-  const rule =
-    broken === undefined
-      ? ''
-      : `Broken on purpose: ${broken}, that is, ${BREAKABLE_RULES[broken]}.\n`;
+  const rule = broken ? `Broken on purpose: ${broken}, that is, ${BREAKABLE_RULES[broken]}.\n` : '';
   return `Multi-Paxos: ${instanceWords(instance)}.\n${rule}\n`;
 }
 
 function counterexampleText(exploration: Violated): string {
   const { instance, outcome } = exploration;
-  const picture = fitsText(counterexampleRun(exploration))
-    ? `\n${renderPicture(counterexamplePicture(exploration), { format: 'text' })}`
-    : '';
+  const picture = smallPicture(counterexampleRun(exploration), counterexampleName(exploration));
   return `A shortest run to it:\n${actionList(instance, outcome.actions)}${picture}`;
 }
 
@@ -106,8 +97,21 @@ export function livenessText(liveness: Liveness, style: Style): string {
 
 /** Actions from the start of an instance, and what comes of each, numbered from 1. */
 function actionList(instance: Instance, actions: readonly Action[]): string {
-  const { steps } = replay(instance.cluster, startOf(instance), actions);
-  return steps
-    .map((step, i) => `  ${String(i + 1).padStart(2)}  ${transitionWords(actions[i]!, step)}\n`)
-    .join('');
+  return replayed(instance.cluster, startOf(instance), actions).lines(4).join('');
+}
+
+/** Whether random schedules were safe, and how much happened in them. */
+export function schedulesText(
+  { schedules, crashes, learned, executed, found }: ScheduleTotals,
+  style: Style,
+): string {
+  const verdict =
+    found === undefined
+      ? style.good('safe')
+      : `${style.bad('violated')} with seed ${found.seed}: ${violationWords(found.violation)}`;
+  return (
+    `${verdict}: ${grouped(schedules)} random schedules with ${grouped(crashes)} crashes; ` +
+    `servers learned ${grouped(learned)} times what is chosen, and executed ` +
+    `${grouped(executed)} commands.\n`
+  );
 }

@@ -1,7 +1,9 @@
+import { addToGroup } from '../../collections/groups.js';
 import { shortValue } from '../../replication/protocol/command.js';
-import type { PaxosMessage, Vote } from '../../replication/protocol/message.js';
+import type { MessageOf, PaxosMessage, Vote } from '../../replication/protocol/message.js';
 import type { PaxosEvent } from '../../replication/protocol/reaction.js';
 import type { Server } from '../../replication/protocol/server.js';
+import type { Transition } from '../../replication/protocol/step.js';
 import type { Story, StoryEvent, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
@@ -15,7 +17,8 @@ export function narrative(story: Story, { events }: StoryOutcome): string {
   return new Narrator(story).tell(events);
 }
 
-type Of<K extends PaxosEvent['kind']> = Extract<PaxosEvent, { readonly kind: K }>;
+type ActionEvent = Extract<StoryEvent, { readonly kind: 'action' }>;
+type Proposing = Extract<PaxosEvent, { readonly kind: 'propose' }>;
 
 interface Report extends Vote {
   readonly server: number;
@@ -44,10 +47,9 @@ class Narrator {
     return this.#lines.map((line) => `${line}\n`).join('');
   }
 
-  #goOn({ transition: after }: Extract<StoryEvent, { readonly kind: 'action' }>): void {
+  #goOn({ transition: after }: ActionEvent): void {
     for (const it of after.events)
-      if (it.kind === 'execute')
-        this.#executed.set(it.server, [...(this.#executed.get(it.server) ?? []), it.slot]);
+      if (it.kind === 'execute') addToGroup(this.#executed, it.server, it.slot);
     this.#servers = after.servers;
   }
 
@@ -57,29 +59,20 @@ class Narrator {
     this.#executed.clear();
   }
 
-  #linesOf({
-    action,
-    transition: after,
-  }: Extract<StoryEvent, { readonly kind: 'action' }>): readonly string[] {
-    const { events, sent } = after;
-    const proposals = events.filter((it): it is Of<'propose'> => it.kind === 'propose');
-    const chosen = events.filter(
-      (it): it is Of<'chosen'> => it.kind === 'chosen' && it.ballot !== undefined,
-    );
+  #linesOf(event: ActionEvent): readonly string[] {
+    const { action, transition } = event;
+    const { events } = transition;
     const news =
-      action.kind === 'deliver'
-        ? this.#answer(action.message, events, sent)
-        : this.#begin(events, eventLine(action, after));
-    return [...news, ...this.#proposed(proposals), ...chosen.map((it) => this.#chosen(it))];
+      action.kind === 'deliver' ? this.#answer(action.message, transition) : this.#begin(event);
+    const proposals = this.#proposed(events.filter((it) => it.kind === 'propose'));
+    return [...news, ...proposals, ...events.flatMap(choiceWords)];
   }
 
-  /**
-   * What a server does without a message: it campaigns, crashes, recovers, or receives a request.
-   */
-  #begin(events: readonly PaxosEvent[], otherwise: string): readonly string[] {
-    const campaign = events.find((it): it is Of<'campaign'> => it.kind === 'campaign');
-    const server = this.#servers[campaign?.server ?? -1];
-    if (campaign === undefined || server === undefined) return [`${otherwise}.`];
+  /** What a server does without a message: it campaigns, crashes, recovers or takes a request. */
+  #begin(event: ActionEvent): readonly string[] {
+    const campaign = event.transition.events.find((it) => it.kind === 'campaign');
+    if (campaign === undefined) return [`${storyEventWords(event)}.`];
+    const server = this.#servers[campaign.server]!;
     const { id, chosen, machine } = server;
     const own = server.votes.filter(({ slot }) => !chosen.some((it) => it.slot === slot));
     this.#reports.set(id, { by: [id], votes: own.map((vote) => ({ ...vote, server: id })) });
@@ -98,15 +91,10 @@ class Narrator {
     ];
   }
 
-  #answer(
-    message: PaxosMessage,
-    events: readonly PaxosEvent[],
-    sent: readonly PaxosMessage[],
-  ): readonly string[] {
+  #answer(message: PaxosMessage, { events, sent }: Transition): readonly string[] {
     const { to, from } = message;
     const promise = sent.find((it) => it.kind === 'promise');
-    if (promise?.kind === 'promise')
-      return [`  p${to} promises, and ${votesWords(promise.votes)}.`];
+    if (promise) return [`  p${to} promises, and ${votesWords(promise.votes)}.`];
     if (message.kind === 'prepare' || (message.kind === 'accept' && events.length === 0))
       return [
         `  p${to} does not answer p${from}: it has promised ballot ${this.#servers[to]?.promised}.`,
@@ -115,21 +103,20 @@ class Narrator {
     return [];
   }
 
-  #note({ to, from, votes }: Extract<PaxosMessage, { readonly kind: 'promise' }>): void {
+  #note({ to, from, votes }: MessageOf<'promise'>): void {
     const reports = this.#reports.get(to);
     if (reports === undefined || this.#servers[to]?.leading?.phase !== 1) return;
     reports.by.push(from);
     reports.votes.push(...votes.map((vote) => ({ ...vote, server: from })));
   }
 
-  #proposed(proposals: readonly Of<'propose'>[]): readonly string[] {
+  #proposed(proposals: readonly Proposing[]): readonly string[] {
     const [first] = proposals;
     if (first === undefined) return [];
     const by = this.#reports.get(first.server)?.by ?? [];
     const isNew = this.#servers[first.server]?.leading?.phase !== 2;
-    const head =
-      `Phase 2: p${first.server} has the promises of ${list(by.map((p) => `p${p}`))}, and ` +
-      'proposes';
+    const promisers = list(by.map((p) => `p${p}`));
+    const head = `Phase 2: p${first.server} has the promises of ${promisers}, and proposes`;
     return [
       ...(isNew ? [head] : []),
       ...proposals.map((it) => `  slot ${it.slot}: ${shortValue(it.value)}, ${this.#why(it)}`),
@@ -137,7 +124,7 @@ class Narrator {
   }
 
   /** The reported value with the highest ballot counts (slides); the others are named. */
-  #why({ server, slot, why }: Of<'propose'>): string {
+  #why({ server, slot, why }: Proposing): string {
     if (why.kind !== 'reported') return reasonWords(why);
     const reported = (this.#reports.get(server)?.votes ?? []).filter((vote) => vote.slot === slot);
     const others = reported.filter((vote) => vote.ballot !== why.ballot);
@@ -145,18 +132,10 @@ class Narrator {
     const less = list(others.map((vote) => `${shortValue(vote.value)} with ballot ${vote.ballot}`));
     return `${reasonWords(why)}; also reported: ${less}`;
   }
-
-  #chosen({ slot, value, server }: Of<'chosen'>): string {
-    return (
-      `Slot ${slot}: a quorum has accepted ${shortValue(value)}; p${server} knows that it ` +
-      'is chosen, and tells the others.'
-    );
-  }
 }
 
-function eventLine(
-  action: Extract<StoryEvent, { readonly kind: 'action' }>['action'],
-  after: Extract<StoryEvent, { readonly kind: 'action' }>['transition'],
-): string {
-  return storyEventWords({ kind: 'action', step: 0, action, transition: after });
+function choiceWords(it: PaxosEvent): readonly string[] {
+  if (it.kind !== 'chosen' || it.ballot === undefined) return [];
+  const accepted = `Slot ${it.slot}: a quorum has accepted ${shortValue(it.value)}`;
+  return [`${accepted}; p${it.server} knows that it is chosen, and tells the others.`];
 }

@@ -38,12 +38,8 @@ export function raftSlots(
   const words = before.size > 0 ? `Before line ${moments[0]!.line}` : 'Before';
   const steps: SlotStep[] = [{ words, learned: start, ...grid.standings() }];
   for (const { event, line, after } of moments) {
-    const learned = grid.update(event.server, after);
-    steps.push({
-      words: `Line ${line}: ${event.server} ${eventWords(event)}`,
-      learned,
-      ...grid.standings(),
-    });
+    const did = `Line ${line}: ${event.server} ${eventWords(event)}`;
+    steps.push({ words: did, learned: grid.update(event.server, after), ...grid.standings() });
   }
   if (verdict.kind === 'rejected') {
     const { at, message } = verdict.diagnostic;
@@ -74,10 +70,8 @@ class RaftGrid {
     const learned: Learned[] = [];
     for (let slot = this.first; slot <= this.last; slot++) {
       const state = cellOf(this.state, standing, slot);
-      const [key, shown] = [
-        `${server} ${slot}`,
-        state.kind === 'unknown' ? '' : JSON.stringify(state),
-      ];
+      const key = `${server} ${slot}`;
+      const shown = state.kind === 'unknown' ? '' : JSON.stringify(state);
       if (shown !== (this.#cells.get(key) ?? '')) learned.push({ server, slot, state });
       this.#cells.set(key, shown);
     }

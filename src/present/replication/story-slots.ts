@@ -1,8 +1,10 @@
 import { shortValue } from '../../replication/protocol/command.js';
-import type { PaxosEvent } from '../../replication/protocol/reaction.js';
+import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reaction.js';
 import { atSlot, type Server } from '../../replication/protocol/server.js';
 import type { SafetyViolation } from '../../replication/protocol/violation.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
+import { plural } from '../../words/count.js';
+import { list } from '../../words/list.js';
 import {
   type Learned,
   PAXOS_WORDS,
@@ -10,7 +12,7 @@ import {
   type SlotState,
   type SlotStep,
 } from './slot-grid.js';
-import { storyEventWords, violationWords } from './words.js';
+import { ranges, slotsWords, storyEventWords, violationWords } from './words.js';
 
 /** The slots of a story after each of its events. */
 export function slotsByEvent(story: Story, { events, violation }: StoryOutcome): SlotHistory {
@@ -30,7 +32,7 @@ export function slotsByEvent(story: Story, { events, violation }: StoryOutcome):
 
 /** The start of a story and these steps. The last one shows the violation, if there is one. */
 export function storyHistory(
-  { title = 'State machine replication', start }: Pick<Story, 'title' | 'start'>,
+  { title, start }: Pick<Story, 'title' | 'start'>,
   later: readonly SlotStep[] = [],
   violation?: SafetyViolation,
 ): SlotHistory {
@@ -41,7 +43,12 @@ export function storyHistory(
     const words = `${last.words}. This violates ${violationWords(violation)}`;
     steps.push({ ...last, words, broken: cellsOf(violation) });
   }
-  return { title, names: start.map(({ id }) => `p${id}`), words: PAXOS_WORDS, steps };
+  const names = start.map(({ id }) => `p${id}`);
+  return { title: storyName({ title }), names, words: PAXOS_WORDS, steps };
+}
+
+export function storyName({ title }: Pick<Story, 'title'>): string {
+  return title ?? 'State machine replication';
 }
 
 /** A log begins with slot 1, even if nothing is known of it. */
@@ -74,7 +81,7 @@ export function slotState({ chosen, votes, machine }: Server, slot: number): Slo
 }
 
 /** What an event changes in the slots of its server, which is `after` afterwards. */
-export function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
+function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
   if (!('slot' in event) || event.kind === 'propose') return [];
   const { server, slot, value } = event;
   if (event.kind === 'accept') {
@@ -83,4 +90,89 @@ export function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] 
   }
   const kind = event.kind === 'chosen' ? 'chosen' : 'executed';
   return [{ server, slot, state: { kind, value: shortValue(value) } }];
+}
+
+/**
+ * The slots of a story in the stages of the slides: phase 1, phase 2 for what was reported, no-ops,
+ * new commands, execution. A leader works on all its slots at once. They are independent, so their
+ * events can be sorted into these stages, but never past another ballot, a crash or a recovery.
+ */
+export function slotsByStage(story: Story, found: StoryOutcome): SlotHistory {
+  const standings = story.start.map(standingWords);
+  const stages = stretchesOf(found)
+    .flatMap((stretch) => STAGES.map((stage) => stretch.filter((it) => it.stage === stage)))
+    .filter((stage) => stage.length > 0);
+  const steps = stages.map((stage): SlotStep => {
+    for (const { event, after } of stage)
+      if (stretchOf(event) !== undefined) standings[after.id] = standingWords(after);
+    const events = stage.map(({ event }) => event);
+    return {
+      words: caption(stage[0]!.stage, events),
+      learned: stage.flatMap(({ event, after }) => learnedIn(event, after)),
+      standings: [...standings],
+      asked: events.find((it) => 'slots' in it)?.slots,
+    };
+  });
+  return storyHistory(story, steps, found.violation);
+}
+
+const STAGES = ['failure', 'phase 1', 'reported', 'gap', 'command', 'news', 'execute'] as const;
+type Stage = (typeof STAGES)[number];
+
+interface StagedEvent {
+  readonly event: PaxosEvent;
+  readonly after: Server;
+  readonly stage: Stage;
+}
+
+/** The events, cut wherever the ballot changes, and at crashes and recoveries. */
+function stretchesOf({ events }: StoryOutcome): readonly (readonly StagedEvent[])[] {
+  const stretches: StagedEvent[][] = [[]];
+  const reasons = new Map<string, ProposalReason['kind']>();
+  let current: ReturnType<typeof stretchOf>;
+  for (const { transition } of events.filter((it) => it.kind === 'action'))
+    for (const event of transition.events) {
+      const next = stretchOf(event) ?? current;
+      if (next !== current) stretches.push([]);
+      current = next;
+      const proposal = 'slot' in event ? `${current} ${event.slot} ${shortValue(event.value)}` : '';
+      if (event.kind === 'propose') reasons.set(proposal, event.why.kind);
+      const stage = stageOf(event) ?? reasons.get(proposal) ?? 'news';
+      stretches.at(-1)!.push({ event, after: transition.servers[event.server]!, stage });
+    }
+  return stretches;
+}
+
+/** What the events of one stretch have in common; undefined for one that fits into any. */
+function stretchOf(event: PaxosEvent): number | string | undefined {
+  if ('ballot' in event) return event.ballot;
+  return event.kind === 'execute' ? undefined : event.kind;
+}
+
+/** Undefined for the events of phase 2, which go by the reason for the proposal. */
+function stageOf(event: PaxosEvent): Stage | undefined {
+  if ('slot' in event) return event.kind === 'execute' ? 'execute' : undefined;
+  return 'slots' in event ? 'phase 1' : 'failure';
+}
+
+function caption(stage: Stage, events: readonly PaxosEvent[]): string {
+  const first = events[0]!;
+  const servers = sorted(events.map((it) => it.server)).map((id) => `p${id}`);
+  const they = (one: string, more: string) =>
+    `${list(servers)} ${plural(servers.length, one, more)}`;
+  if (first.kind === 'crash') return they('crashes', 'crash');
+  if (first.kind === 'recover') return they('recovers', 'recover');
+  if (first.kind === 'promise')
+    return `Phase 1: ${they('promises', 'promise')} ballot ${first.ballot}`;
+  if (first.kind === 'campaign') return `Phase 1 for ${slotsWords(first.slots)}`;
+  const numbers = sorted(events.flatMap((it) => ('slot' in it ? [it.slot] : [])));
+  const slots = `${plural(numbers.length, 'slot')} ${ranges(numbers)}`;
+  if (stage === 'reported') return `Phase 2 for ${slots}: what was reported`;
+  if (stage === 'gap') return `Phase 2 for ${slots}: no-ops fill the gaps`;
+  if (stage === 'command') return `Phase 2 for ${slots}: commands of clients`;
+  return `${stage === 'news' ? 'Learned' : 'Executed'}: ${slots}`;
+}
+
+function sorted(numbers: readonly number[]): readonly number[] {
+  return [...new Set(numbers)].sort((a, b) => a - b);
 }

@@ -1,19 +1,18 @@
-import type { Picture } from '../../draw/picture.js';
+import { addToGroup } from '../../collections/groups.js';
 import { type SlotTextOptions, tableText } from '../../draw/slots/slot-text.js';
 import { shortValue } from '../../replication/protocol/command.js';
 import type { Server } from '../../replication/protocol/server.js';
 import { outcomesOf } from '../../replication/story/outcomes.js';
 import { runOf } from '../../replication/story/run-of.js';
-import type { Story, StoryEvent, StoryOutcome } from '../../replication/story/story.js';
+import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { count, plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
 import { visible } from '../../words/visible.js';
-import { renderPicture } from '../pictures/render.js';
 import { PLAIN, type Style } from '../style.js';
 import { narrative } from './narrative.js';
-import { fitsText, runPicture } from './picture.js';
+import { smallPicture } from './picture.js';
 import { slotTables } from './slot-grid.js';
-import { storyHistory } from './story-slots.js';
+import { storyHistory, storyName } from './story-slots.js';
 import { SAFETY_WORDS, storyEventWords, violationWords } from './words.js';
 
 /**
@@ -24,7 +23,7 @@ import { SAFETY_WORDS, storyEventWords, violationWords } from './words.js';
 export function storyText(
   story: Story,
   found: StoryOutcome,
-  { steps, outcomes = false, style }: StoryStyle,
+  { steps, outcomes, style }: StoryStyle,
 ): string {
   const words = steps ? stepByStep(story, found, style) : narrative(story, found);
   const title = story.title === undefined ? '' : `${visible(story.title)}\n\n`;
@@ -32,13 +31,13 @@ export function storyText(
     `${title}Before:\n${slotTable(story.start, style)}` +
     `${outcomes ? outcomeWords(story.start) : ''}\n${words}\n` +
     `After:\n${slotTable(found.servers, style)}${machineWords(found)}\n` +
-    `${verdict(found, style)}${smallPicture(story, found)}`
+    `${verdict(found, style)}${smallPicture(runOf(story, found), storyName(story))}`
   );
 }
 
 interface StoryStyle {
   readonly steps: boolean;
-  readonly outcomes?: boolean;
+  readonly outcomes: boolean;
   readonly style: Style;
 }
 
@@ -48,16 +47,6 @@ function outcomeWords(servers: readonly Server[]): string {
     return `    slot ${slot}: ${values.length === 1 ? 'only ' : ''}${words}\n`;
   });
   return `  What can still be chosen:\n${lines.join('')}    later slots: any value\n`;
-}
-
-/** A story as a picture. */
-export function storyPicture(story: Story, found: StoryOutcome): Picture {
-  return runPicture(runOf(story, found), story.title ?? 'State machine replication');
-}
-
-function smallPicture(story: Story, found: StoryOutcome): string {
-  if (!fitsText(runOf(story, found))) return '';
-  return `\n${renderPicture(storyPicture(story, found), { format: 'text' })}`;
 }
 
 function stepByStep(story: Story, { events }: StoryOutcome, style: Style): string {
@@ -73,11 +62,8 @@ function stepByStep(story: Story, { events }: StoryOutcome, style: Style): strin
 
 function verdict({ violation, underway }: StoryOutcome, style: Style): string {
   if (violation !== undefined) return `${style.bad('violated')}: ${violationWords(violation)}.\n`;
-  const rest =
-    underway.length === 0
-      ? ''
-      : ` ${count(underway.length, 'message')} ` +
-        `${plural(underway.length, 'is', 'are')} still underway.`;
+  const messages = `${count(underway.length, 'message')} ${plural(underway.length, 'is', 'are')}`;
+  const rest = underway.length === 0 ? '' : ` ${messages} still underway.`;
   return `${style.good('safe')} so far: ${SAFETY_WORDS}.${rest}\n`;
 }
 
@@ -89,7 +75,7 @@ function machineWords({ servers }: StoryOutcome): string {
     const words =
       `${count(machine.executed, 'slot')} executed; ` +
       `${state.length === 0 ? 'nothing is stored' : `stored: ${state.join(' ')}`}`;
-    groups.set(words, [...(groups.get(words) ?? []), id]);
+    addToGroup(groups, words, id);
   }
   return [...groups]
     .map(([words, ids]) => `  ${list(ids.map((id) => `p${id}`))}: ${words}\n`)
@@ -97,11 +83,9 @@ function machineWords({ servers }: StoryOutcome): string {
 }
 
 /** A story and its outcome for programs. */
-export function storyData(
-  story: Story,
-  { events, servers, underway, violation }: StoryOutcome,
-): object {
-  const happened = events.map((event: StoryEvent) =>
+export function storyData({ title, start: before }: Story, found: StoryOutcome): object {
+  const { events, servers, underway, violation } = found;
+  const happened = events.map((event) =>
     event.kind === 'loss'
       ? { step: event.step, lost: event.message }
       : {
@@ -111,7 +95,7 @@ export function storyData(
           sent: event.transition.sent,
         },
   );
-  const executed = servers.map(({ id, machine, chosen }) => ({
+  const after = servers.map(({ id, machine, chosen }) => ({
     server: id,
     executed: machine.executed,
     store: machine.store,
@@ -119,15 +103,7 @@ export function storyData(
     log: chosen.map(({ slot, value }) => ({ slot, value: shortValue(value) })),
   }));
   const verdict = violation === undefined ? 'safe' : 'violated';
-  return {
-    title: story.title,
-    verdict,
-    violation,
-    before: story.start,
-    happened,
-    after: executed,
-    underway,
-  };
+  return { title, verdict, violation, before, happened, after, underway };
 }
 
 /** How many slots are shown. The last ones are shown. */

@@ -54,19 +54,12 @@ function findingOf(source: string, verdict: TraceVerdict): Finding {
 }
 
 function dataOf(file: string, verdict: TraceVerdict): object {
-  const summary = 'summary' in verdict ? verdict.summary : undefined;
-  const rest =
-    verdict.kind === 'accepted'
-      ? {
-          conclusion: traceConclusion(verdict).join(' '),
-          diagnostics: [],
-        }
-      : { diagnostics: [verdict.diagnostic] };
   return {
     verdict: verdict.kind,
     file,
-    ...summary,
-    ...rest,
+    ...('summary' in verdict && verdict.summary),
+    ...(verdict.kind === 'accepted' && { conclusion: traceConclusion(verdict).join(' ') }),
+    diagnostics: 'diagnostic' in verdict ? [verdict.diagnostic] : [],
     ...('remarks' in verdict && { remarks: verdict.remarks }),
   };
 }
@@ -75,12 +68,8 @@ function dataOf(file: string, verdict: TraceVerdict): object {
 const MANY = 9;
 
 /** What an accepted trace shows, one sentence per line. */
-export function traceConclusion({
-  summary,
-  passedOver,
-  passedNames,
-  remarks = [],
-}: Extract<TraceVerdict, { readonly kind: 'accepted' }>): readonly string[] {
+export function traceConclusion(verdict: TraceVerdict & { kind: 'accepted' }): readonly string[] {
+  const { summary, passedOver, passedNames, remarks = [] } = verdict;
   const shown = [...conclusion(summary), ...remarks];
   if (passedOver === 0) return shown;
   const lines = groupedCount(passedOver, 'line');

@@ -1,8 +1,8 @@
-import { formatValue, type SlotValue, shortValue } from '../../replication/protocol/command.js';
+import { formatValue, shortValue } from '../../replication/protocol/command.js';
 import type { Instance } from '../../replication/protocol/instance.js';
 import { messageLabel, type Slots, type Vote } from '../../replication/protocol/message.js';
 import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reaction.js';
-import type { Action, Transition } from '../../replication/protocol/step.js';
+import { type Action, serverOf, type Transition } from '../../replication/protocol/step.js';
 import type { SafetyViolation } from '../../replication/protocol/violation.js';
 import type { StoryEvent } from '../../replication/story/story.js';
 import { showValue, type TraceEvent, type TraceValue } from '../../replication/trace/event.js';
@@ -49,17 +49,14 @@ export function storyEventWords(event: StoryEvent): string {
 }
 
 /** An action and its effects in one line. */
-export function transitionWords(
-  action: Action,
-  { events, sent }: Pick<Transition, 'events' | 'sent'>,
-): string {
+export function transitionWords(action: Action, { events, sent }: Transition): string {
   const effects = events.filter((it) => !isImplied(it, events)).map(effectWords);
   const reports = sent.flatMap((it) => (it.kind === 'promise' ? [votesWords(it.votes)] : []));
+  const cause = `p${serverOf(action)} ${actionWords(action)}`;
   const effect = [...effects, ...reports];
-  if (action.kind === 'crash' || action.kind === 'recover') return actionWords(action);
-  if (effect.length === 0)
-    return `${actionWords(action)}${action.kind === 'deliver' ? ': nothing follows' : ''}`;
-  return `${actionWords(action)}: ${effect.join('; ')}`;
+  if (action.kind === 'crash' || action.kind === 'recover') return cause;
+  if (effect.length === 0) return `${cause}${action.kind === 'deliver' ? ': nothing follows' : ''}`;
+  return `${cause}: ${effect.join('; ')}`;
 }
 
 /** A leader always promises its own ballot and accepts its own proposals: this is not said. */
@@ -73,22 +70,19 @@ function isImplied(it: PaxosEvent, all: readonly PaxosEvent[]): boolean {
 function actionWords(action: Action): string {
   switch (action.kind) {
     case 'deliver':
-      return (
-        `p${action.message.to} receives "${messageLabel(action.message)}" from ` +
-        `p${action.message.from}`
-      );
+      return `receives "${messageLabel(action.message)}" from p${action.message.from}`;
     case 'campaign':
-      return `p${action.server} wants to lead`;
+      return 'wants to lead';
     case 'request':
-      return `p${action.server} receives the request ${formatValue(action.command)}`;
+      return `receives the request ${formatValue(action.command)}`;
     case 'resend':
-      return `p${action.server} repeats unanswered messages and chosen values`;
+      return 'repeats unanswered messages and chosen values';
     case 'stop-waiting':
-      return `p${action.server} stops waiting for promises`;
+      return 'stops waiting for promises';
     case 'crash':
-      return `p${action.server} crashes`;
+      return 'crashes';
     case 'recover':
-      return `p${action.server} recovers from its stable storage`;
+      return 'recovers from its stable storage';
   }
 }
 
@@ -104,18 +98,14 @@ function effectWords(it: PaxosEvent): string {
 }
 
 export function violationWords(violation: SafetyViolation): string {
-  const name = (value: SlotValue): string => shortValue(value);
   switch (violation.kind) {
     case 'agreement': {
-      const [[p, q], [a, b]] = [violation.servers, violation.values];
-      return (
-        `agreement: for slot ${violation.slot}, p${p} takes ${name(a)} as chosen, and ` +
-        `p${q} ${name(b)}`
-      );
+      const [[p, q], [a, b]] = [violation.servers, violation.values.map(shortValue)];
+      return `agreement: for slot ${violation.slot}, p${p} takes ${a} as chosen, and p${q} ${b}`;
     }
     case 'validity':
       return (
-        `validity: p${violation.server} takes ${name(violation.value)} as chosen for slot ` +
+        `validity: p${violation.server} takes ${shortValue(violation.value)} as chosen for slot ` +
         `${violation.slot}, which no client has asked for`
       );
     case 'order':

@@ -1,3 +1,4 @@
+import { addToGroup } from '../../collections/groups.js';
 import type { Message as Arrow, Event, Run } from '../../run/run.js';
 import type { TraceEvent } from '../trace/event.js';
 import { shortName, traceEventOf } from '../trace/trace-of.js';
@@ -75,7 +76,7 @@ export class RunRecorder {
   }
 
   /** An action whose messages are known. One that arrives twice is drawn as sent twice. */
-  record(action: Action, { sent, events }: Pick<Transition, 'sent' | 'events'>): void {
+  record(action: Action, { sent, events }: Transition): void {
     const server = serverOf(action);
     if (action.kind === 'deliver') {
       const key = JSON.stringify(action.message);
@@ -145,7 +146,7 @@ export class RunRecorder {
     const message = this.#arrows.push({ from, to, lost: false, ...(label && { label }) }) - 1;
     const original = sent.length > 0 ? this.#originals.get(key) : undefined;
     (original ?? sent).splice(original ? 1 : sent.length, 0, { kind: 'send', message });
-    this.#underway.set(key, [...(this.#underway.get(key) ?? []), message]);
+    addToGroup(this.#underway, key, message);
   }
 
   /** Returns the sender; undefined if no other server has sent this. */

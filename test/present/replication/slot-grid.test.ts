@@ -13,9 +13,9 @@ import {
 import {
   slotState,
   slotsByEvent,
+  slotsByStage,
   standingWords,
 } from '../../../src/present/replication/story-slots.js';
-import { slotsByStage } from '../../../src/present/replication/story-stages.js';
 import { loggedSlots } from '../../../src/present/replication/trace-slots.js';
 import { Random } from '../../../src/random.js';
 import { commandsOf } from '../../../src/replication/protocol/command.js';

@@ -64,16 +64,7 @@ export function instanceCommand(replicate: Command, name: string) {
     );
 }
 
-interface InstanceOptions {
-  readonly break?: BreakableRule | undefined;
-  readonly servers?: number | undefined;
-  readonly leaders?: number | undefined;
-  readonly slots?: number | undefined;
-  readonly ballots?: number | undefined;
-  readonly crashes?: number | undefined;
-  readonly commands?: number | undefined;
-  readonly fill?: 'no-op' | 'commands' | undefined;
-}
+type InstanceOptions = ReturnType<ReturnType<typeof instanceCommand>['opts']>;
 
 /** The usual instance, changed as the options say. Throws Refusal. */
 export function instanceOf(options: InstanceOptions): Instance {

@@ -52,18 +52,15 @@ export const declareDuel: Declare = (replicate, context, answering) => {
 };
 
 function answerTo(lasso: Lasso): Answer {
-  const assertShort = (): void => assertDrawable(duelRun(lasso));
+  const drawable = (): Lasso => {
+    assertDrawable(duelRun(lasso));
+    return lasso;
+  };
   return {
     outcome: 'holds',
-    text: () => {
-      assertShort();
-      return duelText(lasso);
-    },
+    text: () => duelText(drawable()),
     data: lasso,
-    picture: () => {
-      assertShort();
-      return duelPicture(lasso);
-    },
+    picture: () => duelPicture(drawable()),
   };
 }
 

@@ -1,13 +1,14 @@
 import type { Answer } from '../../../present/answer.js';
 import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
 import {
-  counterexamplePicture,
+  counterexampleName,
   counterexampleRun,
   explorationText,
   isViolated,
   type Violated,
 } from '../../../present/replication/exploration.js';
 import { explorationFinding } from '../../../present/replication/findings.js';
+import { runPicture } from '../../../present/replication/picture.js';
 import { violationWords } from '../../../present/replication/words.js';
 import { startOf } from '../../../replication/protocol/instance.js';
 import { replay } from '../../../replication/protocol/run-recorder.js';
@@ -66,19 +67,16 @@ function answerTo(exploration: Exploration, format: string): Answer {
   return {
     outcome: OUTCOMES[exploration.outcome.kind],
     text: ({ style }) => explorationText(exploration, style),
-    data: dataOf(exploration),
+    // The first release said `places`.
+    data: { ...exploration, places: exploration.localStates },
     findings: [explorationFinding(exploration)],
     picture: () => {
-      assertDrawable(counterexampleRun(violated()));
-      return counterexamplePicture(violated());
+      const run = counterexampleRun(violated());
+      assertDrawable(run);
+      return runPicture(run, counterexampleName(violated()));
     },
     documents: { story: () => storyTo(violated()), trace: () => traceTo(violated()) },
   };
-}
-
-/** `localStates` were called `places` in the first release. */
-function dataOf(exploration: Exploration): object {
-  return { ...exploration, places: exploration.localStates };
 }
 
 function storyTo({ instance, outcome: { actions, violation } }: Violated): string {

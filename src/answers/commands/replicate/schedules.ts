@@ -1,5 +1,5 @@
+import { schedulesText } from '../../../present/replication/exploration.js';
 import { schedulesFinding } from '../../../present/replication/findings.js';
-import { schedulesText } from '../../../present/replication/schedules.js';
 import { runSchedules } from '../../../replication/search/schedule.js';
 import { formatTrace, traceOf } from '../../../replication/trace/trace-of.js';
 import { numberBetween, wholeNumber } from '../../options/number.js';

@@ -2,10 +2,10 @@ import { Option } from '@commander-js/extra-typings';
 import type { Answer } from '../../../present/answer.js';
 import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
 import { storyFinding } from '../../../present/replication/findings.js';
+import { runPicture } from '../../../present/replication/picture.js';
 import { changingSteps } from '../../../present/replication/slot-grid.js';
-import { storyData, storyPicture, storyText } from '../../../present/replication/story.js';
-import { slotsByEvent } from '../../../present/replication/story-slots.js';
-import { slotsByStage } from '../../../present/replication/story-stages.js';
+import { storyData, storyText } from '../../../present/replication/story.js';
+import { slotsByEvent, slotsByStage, storyName } from '../../../present/replication/story-slots.js';
 import { lastSlot } from '../../../replication/protocol/server.js';
 import { playStory } from '../../../replication/story/play-story.js';
 import { readStory } from '../../../replication/story/read-story.js';
@@ -101,8 +101,9 @@ function answerTo(
     data: storyData(story, found),
     findings: [storyFinding(source, found)],
     picture: () => {
-      assertDrawable(runOf(story, found));
-      return storyPicture(story, found);
+      const run = runOf(story, found);
+      assertDrawable(run);
+      return runPicture(run, storyName(story));
     },
   };
 }
