@@ -3,15 +3,13 @@ import type { TextDocument } from 'vscode-languageserver-textdocument';
 import type { Diagnostic } from '../input/diagnostic.js';
 import { type Input, openInput } from '../input/input.js';
 import { Reading } from '../input/reading.js';
-import { ProofChecker } from '../kernel/proof/checker.js';
 import { judgeChain } from '../lower-bound/chain/chain-judge.js';
 import { explainFaults } from '../lower-bound/chain/explain-fault.js';
 import { linkName } from '../lower-bound/chain/explain-rejection.js';
-import { explainVerdict } from '../lower-bound/proof/explain.js';
+import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
 import { readRun } from '../run/format/read.js';
 import { countedFrom } from '../words/process-names.js';
-import { repeat } from '../work.js';
 import { lineOf } from './chain-text.js';
 import { inSteps, pieces } from './in-steps.js';
 
@@ -51,12 +49,7 @@ async function ofProof(input: Input, signal: AbortSignal): Promise<readonly Diag
   const read = await readProof(input);
   if (read.kind === 'invalid') return [read.diagnostic];
   if (read.model === undefined) return [];
-  const checker = new ProofChecker(read.proof, read.model);
-  const work = repeat(
-    () => checker.advance(),
-    () => checker.steps,
-  );
-  const verdict = await inSteps(work, signal);
+  const verdict = await inSteps(checkingProof(read.proof, read.model), signal);
   return verdict.kind === 'accepted' ? [] : [explainVerdict(read, read.model, verdict)];
 }
 

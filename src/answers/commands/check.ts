@@ -1,25 +1,35 @@
 import { type Command, Option } from '@commander-js/extra-typings';
+import type { FormatName } from '../../input/format.js';
 import { type Answer, answerToAll } from '../../present/answer.js';
-import { checkAnswer } from '../../present/chain/check-answer.js';
+import { faultAnswer } from '../../present/chain/check-answer.js';
 import type { Context } from '../context.js';
+import { openFile, otherCommand, readFrom } from '../input.js';
 import { strategyOption } from '../options/chain.js';
 import { claimOption } from '../options/claim.js';
 import { withDemands } from '../options/demands.js';
-import type { OrLying } from '../options/model.js';
 import {
   failuresOrLyingOption,
   faultyOption,
+  type OrLying,
   processesOption,
   roundsOption,
   valuesOption,
+  withoutLying,
 } from '../options/model.js';
 import { wholeNumber } from '../options/number.js';
 import { shardOption } from '../options/shard.js';
 import type { Declare } from '../question.js';
 import { usageError } from '../refusal.js';
 import { reporterOption } from '../reporters/report.js';
-import { checkFile } from './check/check-file.js';
-import { assertShardOptions, type CheckOptions } from './check/options.js';
+import { checkChain } from './check/chain-file.js';
+import { assertShardOptions, type CheckFile, type CheckOptions } from './check/options.js';
+
+/** The module that checks each format. A file that names none of them is taken for a chain. */
+const CHECKS: Partial<Record<FormatName, () => Promise<{ readonly check: CheckFile }>>> = {
+  proof: () => import('./check/proof-file.js'),
+  simplices: () => import('./check/simplices-file.js'),
+  windows: () => import('./lying.js'),
+};
 
 const HELP = `
 Without a file, -n and -f say which chain to generate and check. With a proof, they say
@@ -79,13 +89,38 @@ async function check(
   if (files.length > 1 && (options.shard ?? options.result) !== undefined)
     throw usageError('--shard and --result are for one file');
   const [first, ...others] = files;
-  const answers: [Answer, ...Answer[]] = [
-    checkAnswer(
-      first === undefined
-        ? await (await import('./check/generated-chain.js')).checkGeneratedChain(context, options)
-        : await checkFile(context, first, options),
-    ),
-  ];
-  for (const file of others) answers.push(checkAnswer(await checkFile(context, file, options)));
+  if (first === undefined)
+    return (await import('./check/generated-chain.js')).checkGeneratedChain(context, options);
+  refuseGeneratedOptions(options);
+  if (options.result !== undefined) await context.files.assertWritable(options.result);
+  const answers: [Answer, ...Answer[]] = [await checkFile(context, first, options)];
+  for (const file of others) answers.push(await checkFile(context, file, options));
   return answerToAll(answers);
+}
+
+async function checkFile(
+  context: Context,
+  path: string,
+  given: OrLying<CheckOptions>,
+): Promise<Answer> {
+  const file = await openFile(context, path, readFrom(context, path, true));
+  const diagnostic = otherCommand(file, 'check');
+  const expected = 'a chain, a proof or a list of simplices';
+  if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
+  const { format, reading } = file.input;
+  reading.first = given.first ?? 0;
+  const options = withoutLying(given);
+  if (options === undefined) return (await import('./lying.js')).check(file, given);
+  const module = format && (await CHECKS[format.name]?.());
+  return (module?.check ?? checkChain)(file, options, context);
+}
+
+function refuseGeneratedOptions({ strategy, resume }: OrLying<CheckOptions>): void {
+  if (strategy !== undefined)
+    throw usageError('--strategy is for a chain that is generated here, with -n and -f');
+  if (resume)
+    throw usageError(
+      '--resume is for a chain that is generated here, with -n and -f',
+      'a file is read from its beginning',
+    );
 }

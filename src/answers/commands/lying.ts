@@ -2,16 +2,19 @@ import { basename } from 'node:path';
 import type { Ring } from '../../draw/ring.js';
 import type { RingSubject } from '../../explorer/subject/subject.js';
 import { CODES } from '../../input/codes.js';
-import type { Diagnostic } from '../../input/diagnostic.js';
-import { diagnosticOf } from '../../input/diagnostic.js';
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import { bytesOf } from '../../input/utf8.js';
 import type { WindowProof } from '../../kernel/lying/checker.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
 import { lyingProof } from '../../lower-bound/lying/construction.js';
 import { windowsConclusion } from '../../lower-bound/lying/explain.js';
-import type { CheckedWindows } from '../../lower-bound/lying/format.js';
-import { checkWindows, formatWindows } from '../../lower-bound/lying/format.js';
-import type { CheckResult } from '../../present/chain/check-result.js';
+import {
+  type CheckedWindows,
+  checkWindows,
+  formatWindows,
+} from '../../lower-bound/lying/format.js';
+import type { Answer } from '../../present/answer.js';
+import { acceptedAnswer, faultAnswer } from '../../present/chain/check-answer.js';
 import { MOST_ON_RING, windowsPicture } from '../../present/pictures/windows-picture.js';
 import type { InputFile } from '../input.js';
 import { modelOf } from '../options/model.js';
@@ -47,10 +50,8 @@ export function windowsText(options: LyingOptions & { readonly output: string })
   return generated(options);
 }
 
-export async function windowsResult(
-  options: LyingOptions,
-  opened?: InputFile,
-): Promise<CheckResult> {
+/** Checks the proof in a file, or else the generated one. */
+export async function check(opened: InputFile | undefined, options: LyingOptions): Promise<Answer> {
   const file = opened?.name ?? '<generated>';
   try {
     refuseChainOptions(options, ['values', 'all']);
@@ -60,13 +61,15 @@ export async function windowsResult(
       fault && options.hints === 'few'
         ? diagnosticOf(fault.code, fault.at, CODES[fault.code])
         : fault;
-    if (diagnostic) return { kind: 'rejected-windows', file, model, diagnostic };
-    const verdict = { claim: 'bound', model, windows: proof.windows.length };
-    return { kind: 'windows', file, verdict, sentences: windowsConclusion(proof) };
+    if (diagnostic) return faultAnswer({ kind: 'rejected', file, model, diagnostic });
+    const sentences = windowsConclusion(proof);
+    const [windows, conclusion] = [proof.windows.length, sentences.join(' ')];
+    return acceptedAnswer(file, sentences, { claim: 'bound', model, windows, conclusion });
   } catch (error) {
     // A file that cannot be read does not stop the check of others.
     if (!(error instanceof Refusal) || error.source === undefined) throw error;
-    return { kind: 'invalid', file, expected: 'a proof in windows', diagnostic: error.diagnostic };
+    const { diagnostic } = error;
+    return faultAnswer({ kind: 'invalid', file, expected: 'a proof in windows', diagnostic });
   }
 }
 
@@ -91,17 +94,10 @@ export async function windowsSubject(
   const verdict = fault
     ? ({ tone: 'bad', words: `Rejected: ${fault.message}.` } as const)
     : ({ tone: 'good', words: `Accepted: ${windowsConclusion(proof).at(-1)}` } as const);
-  const steps = ['Run all doubles together', ...ring.windows.map((it) => it.title)];
-  return {
-    ...{
-      kind: 'ring',
-      file: file ? basename(file.name) : 'lying',
-      title: ring.title,
-      verdict,
-      ring,
-    },
-    steps: steps.map((words) => ({ words })),
-  };
+  const titles = ['Run all doubles together', ...ring.windows.map((it) => it.title)];
+  const steps = titles.map((words) => ({ words }));
+  const name = file ? basename(file.name) : 'lying';
+  return { kind: 'ring', file: name, title: ring.title, verdict, ring, steps };
 }
 
 function generated({ processes, faulty, strategy = 'textbook' }: LyingOptions): string {

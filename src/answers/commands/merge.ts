@@ -4,8 +4,7 @@ import type { FiledShard } from '../../lower-bound/chain/shard/inconsistent-shar
 import { type Incomplete, type MergeResult, merge } from '../../lower-bound/chain/shard/merge.js';
 import { formatRanges, type Range } from '../../lower-bound/chain/shard/shard.js';
 import type { Answer, Pieces } from '../../present/answer.js';
-import { checkAnswer } from '../../present/chain/check-answer.js';
-import type { CheckResult } from '../../present/chain/check-result.js';
+import { faultAnswer, provenAnswer } from '../../present/chain/check-answer.js';
 import { renderDiagnostic } from '../../present/diagnostic.js';
 import type { AsyncWork } from '../../work.js';
 import type { Context } from '../context.js';
@@ -16,7 +15,7 @@ import { modelArguments } from '../options/model.js';
 import { perform } from '../perform.js';
 import type { Declare } from '../question.js';
 import { reporterOption } from '../reporters/report.js';
-import { readResultFile } from './merge/read-result.js';
+import { readResultFile } from './check/result-file.js';
 
 const EXAMPLE = `
 Examples:
@@ -38,12 +37,11 @@ export const declare: Declare = (command, context, answering) => {
     .option('--missing', 'only list the numbers of the shards that are still missing, one a line')
     .addHelpText('after', EXAMPLE)
     .action(
-      answering(async (paths, { missing, ...options }) => {
-        const merged = await mergeFiles(context, paths, {
-          claim: options.claim,
-          passesOver: missing,
-        });
-        if (!missing) return checkAnswer(resultOf(merged, paths));
+      answering(async (paths, { missing = false, claim }) => {
+        const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();
+        const task = { doing: 'read', unit: 'results', total: files.length };
+        const merged = await perform(context, task, mergeFiles(context, files, claim, missing));
+        if (!missing) return answerOf(merged, paths);
         return { ...missingAnswer(merged, paths), form: {} };
       }),
     );
@@ -53,49 +51,29 @@ export const declare: Declare = (command, context, answering) => {
 function missingAnswer(merged: MergeResult, paths: readonly string[]): Answer {
   if (merged.kind === 'accepted') return { outcome: 'holds' };
   if (merged.kind === 'incomplete') return { outcome: 'holds', document: missingList(merged) };
-  const { text, ...answer } = checkAnswer(resultOf(merged, paths));
+  const { text, ...answer } = answerOf(merged, paths);
   return { ...answer, error: text! };
 }
 
 const EMPTY_HINT = '"sameview check --shard I/K --result FILE" writes a result';
 
-function resultOf(merged: MergeResult, paths: readonly string[]): CheckResult {
+function answerOf(merged: MergeResult, paths: readonly string[]): Answer {
   const place = paths.length === 1 ? paths[0]! : dirname(paths[0]!);
-  if (merged.kind === 'accepted') return { kind: 'accepted', file: place, verdict: merged };
-  const { file = place, diagnostic } = merged;
-  switch (merged.kind) {
+  if (merged.kind === 'accepted') return provenAnswer(place, merged);
+  const { kind, file = place, diagnostic } = merged;
+  switch (kind) {
     case 'invalid': {
       const hint = diagnostic.code === 'merge.empty' ? { hint: EMPTY_HINT } : {};
       const expected = 'the results of one chain';
-      return { kind: 'invalid', file, diagnostic: { ...diagnostic, ...hint }, expected };
+      return faultAnswer({ kind, file, diagnostic: { ...diagnostic, ...hint }, expected });
     }
     case 'incomplete': {
       const hint = missingHint(merged, paths);
-      return { kind: 'incomplete', file, diagnostic: { ...diagnostic, hint } };
+      return faultAnswer({ kind, file, diagnostic: { ...diagnostic, hint } });
     }
-    case 'rejected': {
-      const { model } = merged;
-      return { kind: 'rejected', file, diagnostic, model, rejected: undefined, links: 0 };
-    }
+    case 'rejected':
+      return faultAnswer({ kind, file, diagnostic, model: merged.model, links: 0 });
   }
-}
-
-interface MergeOptions {
-  readonly claim: Claim | undefined;
-  /** Whether a damaged result counts as missing. A person is told of it. */
-  readonly passesOver: boolean | undefined;
-}
-
-/** Reads the results of shards from files and folders, and merges them. */
-async function mergeFiles(
-  context: Context,
-  paths: readonly string[],
-  { claim, passesOver = false }: MergeOptions,
-): Promise<MergeResult> {
-  const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();
-  const task = { doing: 'read', unit: 'results', total: files.length };
-  const read = await perform(context, task, readAll(context, files, passesOver));
-  return read.kind === 'read' ? merge(read.shards, claim) : read;
 }
 
 /** The results in a folder are its files *.json. */
@@ -109,16 +87,16 @@ async function resultsIn(files: Files, path: string): Promise<readonly string[]>
   }
 }
 
-type ReadShards =
-  | { readonly kind: 'read'; readonly shards: readonly FiledShard[] }
-  | Extract<MergeResult, { readonly kind: 'invalid' }>;
-
-/** Reads results, and tells how many are read. An invalid one ends it, or is passed over. */
-async function* readAll(
+/**
+ * Reads results and merges them; tells how many are read. A damaged one ends it, or with
+ * `passesOver` is reported and counts as missing.
+ */
+async function* mergeFiles(
   context: Context,
   files: readonly string[],
+  claim: Claim | undefined,
   passesOver: boolean,
-): AsyncWork<ReadShards> {
+): AsyncWork<MergeResult> {
   const shards: FiledShard[] = [];
   for (const file of files) {
     const read = await readResultFile(await openFile(context, file));
@@ -127,7 +105,7 @@ async function* readAll(
     else await context.note((style) => `${renderDiagnostic(read.diagnostic, file, style)}\n`);
     yield shards.length;
   }
-  return { kind: 'read', shards };
+  return merge(shards, claim);
 }
 
 /** The numbers of the missing shards, one a line. */

@@ -4,122 +4,57 @@ import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { heard } from '../../kernel/model/view.js';
+import type { FaultyChain } from '../../lower-bound/chain/chain-judge.js';
 import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { count, plural } from '../../words/count.js';
 import { exactNumber } from '../../words/json.js';
 import { countedFrom } from '../../words/process-names.js';
-import type { Answer, Finding } from '../answer.js';
+import type { Answer } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
-import { simplicesConclusion, simplicesData } from '../set-agreement/conclusion.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import type { AllFaults, CheckResult, ProvenChain, RejectedFile } from './check-result.js';
-import { chanceData, conclusion } from './conclusion.js';
+import { chanceData, conclusion, type ProvenChain } from './conclusion.js';
 import { renderStandings } from './similarity.js';
 
-/** The result of checking a chain, a proof or simplices. */
-export function checkAnswer(result: CheckResult): Answer {
+/** The answer for a file of any format that was accepted: what it proves, a sentence per line. */
+export function acceptedAnswer(file: string, sentences: readonly string[], data: object): Answer {
   return {
-    outcome: OUTCOMES[result.kind],
-    text: ({ style }) => textOf(result, style),
-    data: dataOf(result),
-    findings: findingsOf(result),
+    outcome: 'holds',
+    text: ({ style }) => `${style.good('accepted')}: ${sentences.join('\n')}\n`,
+    data: { verdict: 'accepted', file, ...data, diagnostics: [] },
+    findings: [{ source: file, conclusion: sentences.join(' ') }],
   };
 }
 
-const OUTCOMES = {
-  accepted: 'holds',
-  simplices: 'holds',
-  windows: 'holds',
-  rejected: 'fails',
-  'rejected-windows': 'fails',
-  invalid: 'invalid',
-  incomplete: 'incomplete',
-} as const;
+/** Why a file of any format proves nothing. */
+export type NotAccepted = { readonly file: string; readonly diagnostic: Diagnostic } & (
+  | { readonly kind: 'rejected'; readonly model: object; readonly links?: number }
+  /** It is not what `expected` names, so nothing was judged. */
+  | { readonly kind: 'invalid'; readonly expected: string }
+  /** A limit was reached before an answer, or parts of the chain have not been checked yet. */
+  | { readonly kind: 'incomplete' }
+);
 
-function textOf(result: CheckResult, style: Style): string {
-  if (result.kind === 'rejected' && result.all) return allFaultsText(result, result.all, style);
-  if ('verdict' in result) return `${style.good('accepted')}: ${sentences(result).join('\n')}\n`;
-  const diagnostic = `${renderDiagnostic(result.diagnostic, result.file, style)}\n`;
-  switch (result.kind) {
-    case 'invalid': {
-      const expected = result.expected ?? 'a chain';
-      return `${diagnostic}${style.bad(`not ${expected}`)}: nothing was judged.\n`;
-    }
-    case 'rejected-windows':
-      return `${diagnostic}${style.bad('rejected')}: nothing is proven.\n`;
-    case 'incomplete':
-      return `${diagnostic}${style.warning('incomplete')}: nothing is proven.\n`;
-    case 'rejected':
-      return diagnostic + countedFrom(result.first, rejectedText(result, style));
-  }
-}
-
-function rejectedText({ rejected, model, links }: RejectedFile, style: Style): string {
-  const detail = rejected ? brokenLink(rejected, model, style) : '';
-  const before =
-    links === 0 ? '' : `${count(links, 'link')} before it ${plural(links, 'holds', 'hold')}, but `;
-  return `${detail}${style.bad('rejected')}: ${before}nothing is proven.\n`;
-}
-
-function allFaultsText(
-  { file, links: right }: RejectedFile,
-  { diagnostics, more, links }: AllFaults,
-  style: Style,
-): string {
-  const lines = diagnostics.map((it) => `${renderDiagnostic(it, file, style)}\n`);
-  const others = more === 0 ? '' : `… and ${count(more, 'more fault', 'more faults')}\n`;
-  const share = links === 0 ? '' : `${right} of ${count(links, 'link')} are right, but `;
-  return `${lines.join('')}${others}${style.bad('rejected')}: ${share}nothing is proven.\n`;
-}
-
-function sentences(result: Extract<CheckResult, { verdict: object }>): readonly string[] {
-  if (result.kind === 'windows') return result.sentences;
-  return result.kind === 'simplices'
-    ? simplicesConclusion(result.verdict)
-    : conclusion(result.verdict, { withChance: true }).map((it) => countedFrom(result.first, it));
-}
-
-function findingsOf(result: CheckResult): readonly Finding[] {
-  const { file: source } = result;
-  return 'verdict' in result
-    ? [{ source, conclusion: sentences(result).join(' ') }]
-    : diagnosticsOf(result).map((diagnostic) => ({ source, diagnostic }));
-}
-
-function diagnosticsOf(
-  result: Exclude<CheckResult, { readonly verdict: object }>,
-): readonly Diagnostic[] {
-  return (result.kind === 'rejected' && result.all?.diagnostics) || [result.diagnostic];
-}
-
-function dataOf(result: CheckResult): object {
-  const { kind: verdict, file } = result;
-  switch (result.kind) {
-    case 'accepted':
-      return { verdict, file, ...provenData(result.verdict), diagnostics: [] };
-    case 'simplices':
-      return { verdict: 'accepted', file, ...simplicesData(result.verdict), diagnostics: [] };
-    case 'windows': {
-      const data = { ...result.verdict, conclusion: result.sentences.join(' ') };
-      return { verdict: 'accepted', file, ...data, diagnostics: [] };
-    }
-    case 'rejected-windows':
-      return { verdict: 'rejected', file, model: result.model, diagnostics: [result.diagnostic] };
-    case 'rejected': {
-      const { model, links, all } = result;
-      const extent = all && { of: all.links, moreDiagnostics: all.more };
-      return { verdict, file, model, links, ...extent, diagnostics: diagnosticsOf(result) };
-    }
-    default:
-      return { verdict, file, diagnostics: [result.diagnostic] };
-  }
-}
-
-function provenData(proven: ProvenChain): object {
-  const { claim, model, links, start, end, shard } = proven;
+export function faultAnswer(result: NotAccepted): Answer {
+  const { kind: verdict, file, diagnostic, ...details } = result;
+  const lastLine = (style: Style): string =>
+    result.kind === 'invalid'
+      ? `${style.bad(`not ${result.expected}`)}: nothing was judged.`
+      : `${style[verdict === 'rejected' ? 'bad' : 'warning'](verdict)}: nothing is proven.`;
   return {
+    outcome: verdict === 'rejected' ? 'fails' : verdict,
+    text: ({ style }) => `${renderDiagnostic(diagnostic, file, style)}\n${lastLine(style)}\n`,
+    data: { verdict, file, ...(verdict === 'rejected' && details), diagnostics: [diagnostic] },
+    findings: [{ source: file, diagnostic }],
+  };
+}
+
+/** The answer for an accepted chain. `first` is the number of the first process in the file. */
+export function provenAnswer(file: string, proven: ProvenChain, first?: number): Answer {
+  const { claim, model, links, start, end, shard } = proven;
+  const sentences = conclusion(proven, { withChance: true }).map((it) => countedFrom(first, it));
+  return acceptedAnswer(file, sentences, {
     ...(shard && { shard: formatShard(shard) }),
     claim,
     model,
@@ -128,6 +63,46 @@ function provenData(proven: ProvenChain): object {
     end: formatExecution(end),
     conclusion: conclusion(proven).join(' '),
     ...(claim === 'bound' && { chance: chanceData(links) }),
+  });
+}
+
+/**
+ * The answer for a chain that was judged up to its first fault, before which `links` hold.
+ * `rejected` is left out where the reader is to find the reason.
+ */
+export function firstFaultAnswer(
+  result: Readonly<{ file: string; diagnostic: Diagnostic; model: Model; links: number }>,
+  rejected: Rejected | undefined,
+  first?: number,
+): Answer {
+  const { file, diagnostic, model, links } = result;
+  const before =
+    links === 0 ? '' : `${count(links, 'link')} before it ${plural(links, 'holds', 'hold')}, but `;
+  return {
+    ...faultAnswer({ kind: 'rejected', ...result }),
+    text: ({ style }) =>
+      `${renderDiagnostic(diagnostic, file, style)}\n` +
+      (rejected ? countedFrom(first, brokenLink(rejected, model, style)) : '') +
+      `${style.bad('rejected')}: ${before}nothing is proven.\n`,
+  };
+}
+
+/** The answer for a chain that was judged to its end; `diagnostics` explain its faults. */
+export function allFaultsAnswer(
+  file: string,
+  { model, more, links, right }: FaultyChain,
+  diagnostics: readonly Diagnostic[],
+): Answer {
+  const others = more === 0 ? '' : `… and ${count(more, 'more fault', 'more faults')}\n`;
+  const share = links === 0 ? '' : `${right} of ${count(links, 'link')} are right, but `;
+  const extent = { links: right, of: links, moreDiagnostics: more };
+  return {
+    outcome: 'fails',
+    text: ({ style }) =>
+      diagnostics.map((it) => `${renderDiagnostic(it, file, style)}\n`).join('') +
+      `${others}${style.bad('rejected')}: ${share}nothing is proven.\n`,
+    data: { verdict: 'rejected', file, model, ...extent, diagnostics },
+    findings: diagnostics.map((diagnostic) => ({ source: file, diagnostic })),
   };
 }
 

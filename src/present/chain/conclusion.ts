@@ -1,12 +1,18 @@
+import type { Accepted } from '../../kernel/chain/verdict.js';
 import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
-import type { Merged } from '../../lower-bound/chain/shard/merge.js';
-import { formatShard } from '../../lower-bound/chain/shard/shard.js';
+import type { AcceptedLong, Merged } from '../../lower-bound/chain/shard/merge.js';
+import { formatShard, type Shard } from '../../lower-bound/chain/shard/shard.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { count } from '../../words/count.js';
 import { exactNumber } from '../../words/json.js';
-import type { ProvenChain } from './check-result.js';
+
+/** An accepted chain, or a proof that stands for one. `shard` says which part of a chain it is. */
+export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
+  readonly shard?: Shard | undefined;
+};
 
 /** What an accepted chain proves, or a proof that stands for one: a sentence per line. */
 export function conclusion(proven: ProvenChain, { withChance = false } = {}): readonly string[] {

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
 import { Checker } from '../../../src/kernel/chain/checker.js';
-import { checkAnswer } from '../../../src/present/chain/check-answer.js';
+import {
+  faultAnswer,
+  firstFaultAnswer,
+  provenAnswer,
+} from '../../../src/present/chain/check-answer.js';
 import { PLAIN } from '../../../src/present/style.js';
 import { x } from '../../notation.js';
 
 const MODEL = { n: 3, f: 1, rounds: 1 };
-const diagnostic = { code: 'link.view-differs', at: undefined, message: 'p2 differs' } as const;
+const diagnostic = { code: 'link.no-witness', at: undefined, message: 'p2 differs' } as const;
 
 test('an accepted chain holds, with the same conclusion for people, programs and tools', () => {
   const checker = new Checker(MODEL);
@@ -13,7 +17,7 @@ test('an accepted chain holds, with the same conclusion for people, programs and
   checker.push(x('000 p0@1-p2'), 1);
   const verdict = checker.verdict();
   if (verdict.kind !== 'accepted') throw new Error('this chain holds');
-  const report = checkAnswer({ kind: 'accepted', file: 'a.chain', verdict });
+  const report = provenAnswer('a.chain', verdict);
   const conclusion = String(report.text?.({ style: PLAIN }))
     .replace('accepted: ', '')
     .trimEnd()
@@ -24,25 +28,20 @@ test('an accepted chain holds, with the same conclusion for people, programs and
 });
 
 test.each([
-  [{ kind: 'invalid' }, 'invalid', 'not a chain: nothing was judged.'],
   [{ kind: 'invalid', expected: 'a proof' }, 'invalid', 'not a proof: nothing was judged.'],
   [{ kind: 'incomplete' }, 'incomplete', 'incomplete: nothing is proven.'],
+  [{ kind: 'rejected', model: MODEL, links: 0 }, 'fails', 'rejected: nothing is proven.'],
   [
-    { kind: 'rejected', model: MODEL, links: 0, rejected: undefined },
-    'fails',
-    'rejected: nothing is proven.',
-  ],
-  [
-    { kind: 'rejected', model: MODEL, links: 2, rejected: undefined },
+    { kind: 'rejected', model: MODEL, links: 2 },
     'fails',
     'rejected: 2 links before it hold, but nothing is proven.',
   ],
 ] as const)('%j: %s', (result, outcome, words) => {
-  const report = checkAnswer({ ...result, file: 'a.chain', diagnostic });
+  const found = { ...result, file: 'a.chain', diagnostic };
+  const report =
+    found.kind === 'rejected' ? firstFaultAnswer(found, undefined) : faultAnswer(found);
   expect(report.outcome).toBe(outcome);
-  expect(report.text?.({ style: PLAIN })).toBe(
-    `a.chain: link.view-differs: p2 differs\n${words}\n`,
-  );
+  expect(report.text?.({ style: PLAIN })).toBe(`a.chain: link.no-witness: p2 differs\n${words}\n`);
   expect(report.data).toMatchObject({ verdict: result.kind, diagnostics: [diagnostic] });
   expect(report.findings).toEqual([{ source: 'a.chain', diagnostic }]);
 });

@@ -16,7 +16,9 @@ import {
   WHOLE,
 } from '../../../lower-bound/chain/shard/shard.js';
 import { StretchCheck } from '../../../lower-bound/chain/shard/stretch-check.js';
-import type { CheckResult, ProvenChain } from '../../../present/chain/check-result.js';
+import type { Answer } from '../../../present/answer.js';
+import { firstFaultAnswer, provenAnswer } from '../../../present/chain/check-answer.js';
+import type { ProvenChain } from '../../../present/chain/conclusion.js';
 import { renderDiagnostic } from '../../../present/diagnostic.js';
 import { PLAIN } from '../../../present/style.js';
 import type { AsyncWork } from '../../../work.js';
@@ -28,8 +30,8 @@ import { modelOf, type OrLying, withoutLying } from '../../options/model.js';
 import { perform } from '../../perform.js';
 import { Refusal, usageError } from '../../refusal.js';
 import { version } from '../../version.js';
-import { readResultFile } from '../merge/read-result.js';
 import { type CheckOptions, demandedOf } from './options.js';
+import { readResultFile } from './result-file.js';
 
 /** What reports say instead of a file's name. */
 const SOURCE = '<generated>';
@@ -38,9 +40,9 @@ const SOURCE = '<generated>';
 export async function checkGeneratedChain(
   context: Context,
   given: OrLying<CheckOptions>,
-): Promise<CheckResult> {
+): Promise<Answer> {
   const options = withoutLying(given);
-  if (options === undefined) return (await import('../lying.js')).windowsResult(given);
+  if (options === undefined) return (await import('../lying.js')).check(undefined, given);
   const chain = chainOf(options);
   const demanded = demandedOf(options);
   if (demanded !== undefined) throw usageError(`${demanded} is for a chain in a file`);
@@ -49,9 +51,14 @@ export async function checkGeneratedChain(
   const generated = { strategy, ...stretch };
   const origin = { tool: version(), model: chain.model, shard, generated };
   const outcome = await checked(context, chain, stretch, origin, options);
-  return outcome.kind === 'rejected'
-    ? rejectedResult(outcome, chain)
-    : { kind: 'accepted', file: SOURCE, verdict: proven(chain, outcome, options) };
+  if (outcome.kind !== 'rejected') return provenAnswer(SOURCE, proven(chain, outcome, options));
+  const { model } = chain;
+  const diagnostic = {
+    code: outcome.fault.code,
+    at: undefined,
+    ...explainRejection(outcome, model),
+  };
+  return firstFaultAnswer({ file: SOURCE, diagnostic, model, links: outcome.index - 1 }, outcome);
 }
 
 function chainOf(options: CheckOptions): Chain {
@@ -132,14 +139,7 @@ function proven(
   const own = claimOf(start, end);
   if (claim === 'bound' && own !== 'bound')
     throw new Error('a generated chain does not prove the bound');
-  const verdict = { kind: 'accepted', claim: claim ?? own, model, links, start, end } as const;
-  return shard === undefined ? verdict : { ...verdict, shard };
-}
-
-function rejectedResult(rejected: Rejected, { model }: Chain): CheckResult {
-  const explanation = explainRejection(rejected, model);
-  const diagnostic = { code: rejected.fault.code, at: undefined, ...explanation };
-  return { kind: 'rejected', file: SOURCE, diagnostic, model, rejected, links: rejected.index - 1 };
+  return { kind: 'accepted', claim: claim ?? own, model, links, start, end, shard };
 }
 
 /**

@@ -2,6 +2,9 @@ import type { Claim } from '../../../kernel/chain/verdict.js';
 import type { Hints } from '../../../lower-bound/chain/explain-fault.js';
 import type { Shard } from '../../../lower-bound/chain/shard/shard.js';
 import type { Strategy } from '../../../lower-bound/chain/strategy.js';
+import type { Answer } from '../../../present/answer.js';
+import type { Context } from '../../context.js';
+import type { InputFile } from '../../input.js';
 import type { DemandOptions } from '../../options/demands.js';
 import type { ModelOptions, OrLying } from '../../options/model.js';
 import { usageError } from '../../refusal.js';
@@ -21,6 +24,13 @@ export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
   readonly all?: true | undefined;
 }
 
+/** Checks a file of one format. @throws Refusal for options that do not apply to it */
+export type CheckFile = (
+  file: InputFile,
+  options: CheckOptions,
+  context: Context,
+) => Promise<Answer>;
+
 /** @throws Refusal for options about shards and results that do not go together */
 export function assertShardOptions(options: OrLying<CheckOptions>): void {
   const { claim, shard, result, resume } = options;
@@ -39,6 +49,17 @@ export function assertShardOptions(options: OrLying<CheckOptions>): void {
     throw usageError(`${demanded} is for whole chains, not for shards`);
   if (resume && result === undefined)
     throw usageError('--resume continues a result: --result says where it is');
+}
+
+/** @throws Refusal for options that apply only to chains */
+export function refuseDemands(options: CheckOptions): void {
+  const demanded = demandedOf(options);
+  if (demanded !== undefined)
+    throw usageError(`${demanded} is for chains: other files do not list executions with links`);
+  if ((options.failures ?? options.values) !== undefined)
+    throw usageError(
+      '--failures and --values are for chains: other files are about crashes and 0 and 1',
+    );
 }
 
 /** The first of the options that are for a whole chain in a file. */

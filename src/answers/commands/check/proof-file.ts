@@ -1,19 +1,18 @@
-import type { Claim } from '../../../kernel/chain/verdict.js';
 import { readProof } from '../../../lower-bound/proof/format/read.js';
-import type { CheckResult } from '../../../present/chain/check-result.js';
-import type { Context } from '../../context.js';
-import { checkProof, type ProofModelOptions, proofModel } from '../proof/check-proof.js';
+import { faultAnswer, provenAnswer } from '../../../present/chain/check-answer.js';
+import { checkProof, proofModel } from '../proof/check-proof.js';
+import { type CheckFile, refuseDemands } from './options.js';
+import { keepResult } from './result-file.js';
 
 /** Reads a proof and checks it in the model of the options, else in its own. */
-export async function checkProofFile(
-  context: Context,
-  file: string,
-  chunks: AsyncIterable<Uint8Array>,
-  claim: Claim | undefined,
-  options: ProofModelOptions,
-): Promise<CheckResult> {
-  const read = await readProof(chunks);
-  if (read.kind === 'invalid')
-    return { kind: 'invalid', expected: 'a proof', file, diagnostic: read.diagnostic };
-  return checkProof(context, file, read, proofModel(read.model, options, file), claim);
-}
+export const check: CheckFile = async ({ name: file, input }, options, context) => {
+  refuseDemands(options);
+  const read = await readProof(input);
+  if (read.kind === 'invalid') return faultAnswer({ ...read, file, expected: 'a proof' });
+  const model = proofModel(read.model, options, file);
+  const result = await checkProof(context, file, read, model, options.claim);
+  if (result.kind === 'rejected') await keepResult(context, options, model, result.diagnostic);
+  if (result.kind !== 'accepted') return faultAnswer(result);
+  await keepResult(context, options, model, result.verdict);
+  return provenAnswer(file, { ...result.verdict, shard: options.shard });
+};

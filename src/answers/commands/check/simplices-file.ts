@@ -1,36 +1,50 @@
-import type { Diagnostic, Position } from '../../../input/diagnostic.js';
+import { type Diagnostic, diagnosticOf, type Position } from '../../../input/diagnostic.js';
+import type { Path } from '../../../kernel/model/model.js';
 import { SimplicesChecker } from '../../../kernel/set-agreement/checker.js';
-import type { ReadResult } from '../../../lower-bound/chain/format/result.js';
+import type { Simplex } from '../../../kernel/set-agreement/verdict.js';
 import { explainSimplicesFault } from '../../../lower-bound/set-agreement/explain.js';
 import { readSimplices, type SimplexSink } from '../../../lower-bound/set-agreement/format.js';
-import type { CheckResult } from '../../../present/chain/check-result.js';
+import { faultAnswer } from '../../../present/chain/check-answer.js';
+import { simplicesAnswer } from '../../../present/set-agreement/conclusion.js';
 import { grouped } from '../../../words/grouped.js';
+import { usageError } from '../../refusal.js';
+import { type CheckFile, type CheckOptions, refuseDemands } from './options.js';
 
 /** This many views and faces take some gigabytes. */
 const MOST_KEPT = 10_000_000;
 
 /** Checks simplices for k-set agreement while they are read. */
-export async function checkSimplicesFile(
-  file: string,
-  chunks: AsyncIterable<Uint8Array>,
-  isHinted: boolean,
-): Promise<CheckResult> {
+export const check: CheckFile = async ({ name: file, input }, options) => {
+  refuseDemands(options);
+  refuseProofOptions(options);
   const sink = new CheckingSink();
-  const read = await readSimplices(chunks, sink);
-  const { checker } = sink;
-  if (read.kind === 'invalid') return invalidResult(file, read.diagnostic, checker);
+  const read = await readSimplices(input, sink);
+  // An execution that does not fit the model is rejected; other bad data was not judged.
+  if (read.kind === 'invalid' && !read.diagnostic.code.startsWith('execution.'))
+    return faultAnswer({ ...read, file, expected: 'simplices' });
+  const { checker, lines, isFull } = sink;
   if (checker === undefined) throw new Error('simplices were read without their model');
-  if (sink.isFull) return { kind: 'incomplete', file, diagnostic: tooLarge(read.at) };
+  const reject = (diagnostic: Diagnostic) =>
+    faultAnswer({ kind: 'rejected', file, diagnostic, model: checker.model, links: 0 });
+  if (read.kind === 'invalid') return reject(read.diagnostic);
+  if (isFull) return faultAnswer({ kind: 'incomplete', file, diagnostic: tooLarge(read.at) });
   const verdict = checker.verdict();
-  if (verdict.kind === 'accepted') return { kind: 'simplices', file, verdict };
+  if (verdict.kind === 'accepted') return simplicesAnswer(file, verdict);
   const { fault, index } = verdict;
   const { message, hint } = explainSimplicesFault(fault, index, checker.model);
-  return rejectedResult(file, checker, {
-    code: fault.code,
-    at: placeOf(verdict, read, sink),
-    message,
-    ...(hint === undefined || !isHinted ? {} : { hint }),
-  });
+  // An open face is found at the end, and belongs to a simplex before.
+  const at = fault.code === 'simplices.open-face' ? { line: lines[index]!, column: 1 } : read.at;
+  return reject(diagnosticOf(fault.code, at, message, options.hints === 'all' ? hint : undefined));
+};
+
+function refuseProofOptions(options: CheckOptions): void {
+  const { processes, faulty, rounds, claim, shard, result } = options;
+  if ((processes ?? faulty ?? rounds) !== undefined)
+    throw usageError('-n, -f and -r are for chains and proofs: simplices name their own model');
+  if ((claim ?? shard ?? result) !== undefined)
+    throw usageError(
+      '--claim, --shard and --result are for chains: simplices have no ends or parts',
+    );
 }
 
 /** Checks each simplex as it comes, and remembers its line. */
@@ -43,9 +57,7 @@ class CheckingSink implements SimplexSink {
     this.checker = new SimplicesChecker(model);
   }
 
-  simplex(
-    ...[simplex, at]: Parameters<SimplexSink['simplex']>
-  ): ReturnType<SimplexSink['simplex']> {
+  simplex(simplex: Simplex, at: Position): Path | undefined {
     const { checker } = this;
     if (checker === undefined) throw new Error('a simplex before the model');
     this.lines.push(at.line);
@@ -54,34 +66,6 @@ class CheckingSink implements SimplexSink {
     this.isFull = checker.size > MOST_KEPT;
     return this.isFull ? [] : undefined;
   }
-}
-
-/** An open face is found at the end, and belongs to a simplex before. */
-function placeOf(
-  { fault, index }: Extract<ReturnType<SimplicesChecker['verdict']>, { kind: 'rejected' }>,
-  { at }: Extract<ReadResult, { readonly at: Position }>,
-  { lines }: CheckingSink,
-): Position {
-  return fault.code === 'simplices.open-face' ? { line: lines[index]!, column: 1 } : at;
-}
-
-/** An execution that does not fit the model is rejected; other bad data was not judged. */
-function invalidResult(
-  file: string,
-  diagnostic: Diagnostic,
-  checker: SimplicesChecker | undefined,
-): CheckResult {
-  return checker !== undefined && diagnostic.code.startsWith('execution.')
-    ? rejectedResult(file, checker, diagnostic)
-    : { kind: 'invalid', expected: 'simplices', file, diagnostic };
-}
-
-function rejectedResult(
-  file: string,
-  { model }: SimplicesChecker,
-  diagnostic: Diagnostic,
-): CheckResult {
-  return { kind: 'rejected', file, diagnostic, model, rejected: undefined, links: 0 };
 }
 
 function tooLarge(at: Position): Diagnostic {

@@ -1,20 +1,13 @@
 import type { Claim } from '../../../kernel/chain/verdict.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { ProofChecker } from '../../../kernel/proof/checker.js';
-import type { ProofAccepted, ProofVerdict } from '../../../kernel/proof/verdict.js';
-import { explainVerdict } from '../../../lower-bound/proof/explain.js';
+import type { ProofAccepted } from '../../../kernel/proof/verdict.js';
+import { checkingProof, explainVerdict } from '../../../lower-bound/proof/check.js';
 import type { ReadProof } from '../../../lower-bound/proof/format/result.js';
-import type { CheckResult } from '../../../present/chain/check-result.js';
-import { repeat } from '../../../work.js';
+import type { NotAccepted } from '../../../present/chain/check-answer.js';
 import type { Context } from '../../context.js';
 import { modelOf } from '../../options/model.js';
 import { perform } from '../../perform.js';
 import { Refusal } from '../../refusal.js';
-
-/** The results that a proof can have. */
-export type CheckedProof =
-  | { readonly kind: 'accepted'; readonly file: string; readonly verdict: ProofAccepted }
-  | Extract<CheckResult, { readonly kind: 'rejected' | 'incomplete' }>;
 
 /** Checks a proof in a model, one case after the other; `file` is where the proof stands. */
 export async function checkProof(
@@ -23,27 +16,14 @@ export async function checkProof(
   read: ReadProof,
   model: Model,
   claim?: Claim,
-): Promise<CheckedProof> {
-  const checker = new ProofChecker(read.proof, model, claim);
-  const work = repeat(
-    () => checker.advance(),
-    () => checker.steps,
-  );
+): Promise<{ readonly kind: 'accepted'; readonly verdict: ProofAccepted } | NotAccepted> {
+  const work = checkingProof(read.proof, model, claim);
   const verdict = await perform(context, { doing: 'checked', unit: 'steps' }, work);
-  return resultOf(file, read, model, verdict);
-}
-
-function resultOf(
-  file: string,
-  read: ReadProof,
-  model: Model,
-  verdict: ProofVerdict,
-): CheckedProof {
-  if (verdict.kind === 'accepted') return { kind: 'accepted', file, verdict };
+  if (verdict.kind === 'accepted') return { kind: 'accepted', verdict };
   const diagnostic = explainVerdict(read, model, verdict);
   return verdict.kind === 'too-long'
     ? { kind: 'incomplete', file, diagnostic }
-    : { kind: 'rejected', file, diagnostic, model, rejected: undefined, links: 0 };
+    : { kind: 'rejected', file, diagnostic, model, links: 0 };
 }
 
 /** The options that choose the model in which a proof is checked. */

@@ -1,13 +1,29 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
+import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Model, Path } from '../../kernel/model/model.js';
+import { ProofChecker } from '../../kernel/proof/checker.js';
 import type { Proof, ProofLemma } from '../../kernel/proof/proof.js';
 import type { Case, ProofFault, ProofVerdict } from '../../kernel/proof/verdict.js';
 import { count, plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
 import { range } from '../../words/range.js';
+import { repeat, type Work } from '../../work.js';
 import type { Explanation } from '../chain/explain-execution.js';
 import type { ReadProof } from './format/result.js';
 import { failures } from './format/write.js';
+
+/** Lets the kernel check a proof, one case after the other; tells how many steps are done. */
+export function checkingProof(
+  proof: Proof<number>,
+  model: Model,
+  claim?: Claim,
+): Work<ProofVerdict> {
+  const checker = new ProofChecker(proof, model, claim);
+  return repeat(
+    () => checker.advance(),
+    () => checker.steps,
+  );
+}
 
 /** Why a proof was not accepted in a model, at the place in its file. */
 export function explainVerdict(
@@ -21,7 +37,8 @@ export function explainVerdict(
   }
   const { fault } = verdict;
   const path = pathTo(proof, fault.part);
-  return { code: fault.code, at: at(path), ...explainFault(fault, written, path, model) };
+  const { message, hint } = explain(fault, contextAt(written, path), written, model);
+  return diagnosticOf(fault.code, at(path), `${nameOf(fault.case)}: ${message}`, hint);
 }
 
 /** The path to a part of a proof; without a part, to the theorem. */
@@ -60,19 +77,6 @@ function contextAt(proof: Proof<string>, path: Path): Context {
     isInner = 'kind' in part;
   }
   return { names, isUndone: isInner && isUndone };
-}
-
-/** Why a proof was rejected. `proof` is as written, and `path` leads to the fault in it. */
-function explainFault(
-  fault: ProofFault,
-  proof: Proof<string>,
-  path: Path,
-  model: Model,
-): Explanation {
-  const context = contextAt(proof, path);
-  const { message, hint } = explain(fault, context, proof, model);
-  const where = `${nameOf(fault.case)}: `;
-  return hint === undefined ? { message: where + message } : { message: where + message, hint };
 }
 
 /** `silence from round k=3, with 5 alive`. */
