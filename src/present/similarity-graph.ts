@@ -2,6 +2,7 @@ import type { Model } from '../kernel/model/model.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import { notBuilt } from '../lower-bound/chain/strategy.js';
 import { textbook } from '../lower-bound/chain/textbook.js';
+import type { Extent } from '../lower-bound/similarity-graph/quotient/counts.js';
 import type { Sizes, Survey } from '../lower-bound/similarity-graph/survey.js';
 import { count, groupedCount } from '../words/count.js';
 import { grouped } from '../words/grouped.js';
@@ -80,29 +81,17 @@ function verdict({ model, shortest }: Survey): string {
     : `connected: α^0 ≈ α^n, so no algorithm solves ${consensus(model)} ${where}.`;
 }
 
-export function graphJson({
-  model,
-  isRenamed,
-  executions,
-  facets,
-  views,
-  components,
-  own,
-  shortest,
-  eccentricity,
-  kept,
-}: Survey): string {
+export function graphJson(survey: Survey): string {
+  const { model, isRenamed, components, own, shortest, eccentricity, kept } = survey;
   return jsonDocument({
     verdict: shortest === undefined ? 'disconnected' : 'connected',
     model,
-    ...(executions === undefined ? {} : { executions: exactNumber(executions) }),
-    facets: exactNumber(facets),
-    views: exactNumber(views),
+    ...sizesData(survey),
     components: exactNumber(components),
-    component: { facets: exactNumber(own.facets), views: exactNumber(own.views) },
+    component: sizesData(own),
     shortest: shortest ?? null,
     ...(shortest === undefined ? {} : shortestData(model, shortest)),
-    ...(eccentricity === undefined ? {} : { eccentricity }),
+    eccentricity,
     symmetry: isRenamed ? 'renaming' : 'none',
     kept,
   });
@@ -110,10 +99,10 @@ export function graphJson({
 
 /** What is known without any work, if anything. */
 export function sizesJson(model: Model, sizes: Sizes | undefined): string {
-  const known = sizes && {
-    executions: exactNumber(sizes.executions),
-    facets: exactNumber(sizes.facets),
-    views: exactNumber(sizes.views),
-  };
-  return jsonDocument({ verdict: 'incomplete', model, ...known });
+  return jsonDocument({ verdict: 'incomplete', model, ...(sizes && sizesData(sizes)) });
+}
+
+function sizesData({ executions, facets, views }: Extent & Partial<Survey>): object {
+  const known = executions === undefined ? {} : { executions: exactNumber(executions) };
+  return { ...known, facets: exactNumber(facets), views: exactNumber(views) };
 }

@@ -16,13 +16,31 @@ import type { Style } from '../../present/style.js';
 import { grouped } from '../../words/grouped.js';
 import { LimitReached } from '../../work.js';
 import type { Context } from '../context.js';
-import { modelArguments, modelOf, withModel } from '../options/model.js';
+import { type ModelOptions, modelArguments, modelOf, withModel } from '../options/model.js';
 import { wholeNumber } from '../options/number.js';
 import { jsonOption, outputOption } from '../options/output.js';
 import { performWithin } from '../perform.js';
 import type { Declare } from '../question.js';
 import { usageError } from '../refusal.js';
-import { EXPORTS, type GraphOptions, LIMITS, limitOf } from './graph/options.js';
+
+/** What can be written instead of the figures. */
+const EXPORTS = ['dot', 'graphml', 'csv', 'dimacs', 'algorithm'] as const;
+
+interface GraphOptions extends ModelOptions {
+  readonly symmetry?: boolean | undefined;
+  readonly eccentricity?: true | undefined;
+  readonly limit?: number | undefined;
+  readonly export?: (typeof EXPORTS)[number] | undefined;
+  readonly json?: true | undefined;
+  readonly output: string;
+}
+
+/** Default limits of states. The figures take some gigabytes there, and so does an export. */
+const LIMITS = { figures: 40_000_000, export: 2_000_000 };
+
+function limitOf(options: GraphOptions): number {
+  return options.limit ?? (options.export === undefined ? LIMITS.figures : LIMITS.export);
+}
 
 const EXAMPLES = `
 Examples:
@@ -76,8 +94,14 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
       `-n ${model.n}: a similarity graph can have at most ${MOST_PROCESSES} processes`,
     );
   if (options.export === undefined) return figures(context, model, options);
+  const option = options.json ? '--json' : options.eccentricity ? '--eccentricity' : undefined;
+  if (option !== undefined)
+    throw usageError(`${option} is for the figures, and --export writes none`);
   const { graphExport } = await import('./graph/graph-export.js');
-  return graphExport(context, model, options.export, options);
+  const search = graphExport(model, options.export, options.symmetry ?? true, limitOf(options));
+  const pieces = await performWithin(context, { doing: 'searching' }, search);
+  if (pieces instanceof LimitReached) return { outcome: 'incomplete' };
+  return { outcome: 'holds', document: { task: { doing: 'written', unit: 'lines' }, pieces } };
 }
 
 /** The figures of a similarity graph; beyond the limit only those that need no search. */

@@ -1,5 +1,6 @@
 import type { Crash, Execution, Omission, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { withFailures } from '../failures/omissions.js';
 import {
   type Change,
   type Derivation,
@@ -22,7 +23,7 @@ export interface Chain {
   readonly start: Execution;
   readonly derivation: Lemma | Reversal;
   readonly name: (path: readonly Place[]) => string;
-  /** How an execution is told, where the model does not take every way of telling it. */
+  /** How to write an execution in a model that forbids some notations. */
   readonly spelling?: ((execution: Execution) => Execution) | undefined;
 }
 
@@ -152,11 +153,7 @@ export class Walk {
       const crash = this.#crashes[p];
       if (crash !== undefined) crashes[--count] = crash;
     }
-    const inputs = this.#inputs;
-    const execution =
-      this.#omissions.length === 0
-        ? { inputs, crashes }
-        : { inputs, crashes, omissions: this.#omissions };
+    const execution = withFailures(this.#inputs, crashes, this.#omissions);
     return this.#chain.spelling?.(execution) ?? execution;
   }
 }

@@ -1,7 +1,7 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain, Step } from './chain.js';
-import type { Change, Lemma, Link } from './derivation.js';
+import { type Change, crashChange, type Lemma, type Link } from './derivation.js';
 import { lemmaName } from './name.js';
 
 /**
@@ -27,17 +27,8 @@ export function crashesBetween(start: readonly Crash[], end: readonly Crash[]): 
   const to = new Map(end.map((crash) => [crash.process, crash]));
   const processes = [...new Set([...from.keys(), ...to.keys()])].sort((a, b) => a - b);
   return processes
-    .map(
-      (process) =>
-        ({
-          kind: 'crash',
-          process,
-          receiver: undefined,
-          from: from.get(process),
-          to: to.get(process),
-        }) as const,
-    )
-    .filter((change) => !isSame(change.from, change.to));
+    .filter((p) => !isSame(from.get(p), to.get(p)))
+    .map((p) => crashChange(p, from.get(p), to.get(p)));
 }
 
 function omissionsBetween(from: readonly Omission[], to: readonly Omission[]): readonly Change[] {

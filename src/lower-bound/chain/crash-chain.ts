@@ -1,7 +1,16 @@
-import type { Crash, Execution, Value } from '../../kernel/model/execution.js';
+import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { allPropose } from '../failures/omissions.js';
 import type { Chain, Place } from './chain.js';
-import { type Change, type Lemma, type Link, length, type Parts, reverse } from './derivation.js';
+import {
+  type Change,
+  crashChange,
+  type Lemma,
+  type Link,
+  length,
+  type Parts,
+  reverse,
+} from './derivation.js';
 import { pathName, slideName } from './name.js';
 
 /**
@@ -29,9 +38,8 @@ export function chainOfTurns(
     effect: turns.flatMap((turn) => turn.effect),
     parts: () => turns,
   };
-  const start = { inputs: new Array<Value>(n).fill(0), crashes: [] };
   const name = rounds === 1 ? (path: readonly Place[]) => slideName(n, path) : nameOf;
-  return { model, start, derivation, name };
+  return { model, start: allPropose(n, 0), derivation, name };
 }
 
 /**
@@ -73,15 +81,7 @@ class Recursion {
       kind: 'lemma',
       title: `silence p${p} from round ${round}`,
       length: this.silenceLength(round, alive.length),
-      effect: [
-        {
-          kind: 'crash',
-          process: p,
-          receiver: undefined,
-          from: undefined,
-          to: { process: p, round, reaches: [] },
-        },
-      ],
+      effect: [crashChange(p, undefined, { process: p, round, reaches: [] })],
       until: (i) => this.#silenceUntil(p, round, alive, i),
       parts: () => this.#silenceParts(p, round, alive),
     };
@@ -92,7 +92,7 @@ class Recursion {
     const others = alive.filter((q) => q !== p);
     const left = others.length - (round === this.rounds ? i : i - 1);
     const to = crashOf({ p, round, others, left }, this.rounds);
-    return i === 0 ? [] : [{ kind: 'crash', process: p, receiver: undefined, from: undefined, to }];
+    return i === 0 ? [] : [crashChange(p, undefined, to)];
   }
 
   #silenceParts(p: number, round: number, alive: readonly number[]): Parts {
@@ -153,7 +153,7 @@ function linkOf(removal: Removal, rounds: number): Link {
   const [from, to] = [crashOf(removal, rounds), crashOf({ ...removal, left: left - 1 }, rounds)!];
   return {
     kind: 'link',
-    changes: [{ kind: 'crash', process: p, receiver: q, from, to }],
+    changes: [crashChange(p, from, to, q)],
     witness: others[0] === q ? (others[1] ?? q) : (others[0] ?? q),
   };
 }
@@ -174,9 +174,9 @@ function crashOf({ p, round, others, left }: Removal, rounds: number): Crash | u
 export function onePerRound(execution: Execution): Execution {
   const { inputs, crashes } = execution;
   const latest = crashes.reduce((round, crash) => Math.max(round, crash.round), 0);
-  let [told, isTold] = [crashes, false];
+  let moved = crashes;
   for (let round = latest; round > 1; round--) {
-    const here = told.filter((crash) => crash.round === round);
+    const here = moved.filter((crash) => crash.round === round);
     if (here.length < 2) continue;
     const staying = here.find(({ reaches }) => reaches.length > 0) ?? here.at(-1);
     const earlier = (crash: Crash): Crash => ({
@@ -184,12 +184,11 @@ export function onePerRound(execution: Execution): Execution {
       round: round - 1,
       reaches: [...inputs.keys()].filter((q) => q !== crash.process),
     });
-    told = told.map((crash) =>
+    moved = moved.map((crash) =>
       crash.round === round && crash !== staying && crash.reaches.length === 0
         ? earlier(crash)
         : crash,
     );
-    isTold = true;
   }
-  return isTold ? { ...execution, crashes: told } : execution;
+  return moved === crashes ? execution : { ...execution, crashes: moved };
 }

@@ -53,32 +53,34 @@ export type DemandFault = { readonly path: Path } & (
 /** The first field of the model in which it is another one than demanded. */
 export function otherModel(found: Model, wanted: ChainDemands['model']): DemandFault | undefined {
   if (wanted === undefined) return undefined;
-  const own = { failures: 'crash', values: 2, ...found };
-  const asked = { failures: 'crash', values: 2, ...wanted };
+  const [own, asked] = [withDefaults(found), withDefaults(wanted)];
   const key = KEYS.find((it) => asked[it] !== undefined && asked[it] !== own[it]);
   return key && { code: 'claim.model', path: [key], key, found };
 }
+
+const withDefaults = (model?: Partial<Model>) => ({ failures: 'crash', values: 2, ...model });
 
 const KEYS = ['n', 'f', 'rounds', 'failures', 'values'] as const;
 
 export function explainDemand(fault: DemandFault, demands: ChainDemands): Explanation {
   switch (fault.code) {
     case 'claim.model': {
-      const { failures = 'crash', values = 2, ...found } = normalizeModel(fault.found);
-      const wanted = { failures: 'crash', values: 2, ...demands.model };
       const { key } = fault;
+      const [found, wanted] = [normalizeModel(fault.found), demands.model].map(
+        (it) => withDefaults(it)[key],
+      );
       return {
-        message:
-          `this chain is for ${key}=${{ failures, values, ...found }[key]}, ` +
-          `but one for ${key}=${wanted[key]} is demanded`,
+        message: `this chain is for ${key}=${found}, but one for ${key}=${wanted} is demanded`,
       };
     }
     case 'claim.start':
-      return { message: endWords('starts', fault) };
-    case 'claim.end':
-      return { message: endWords('ends', fault) };
+    case 'claim.end': {
+      const verb = fault.code === 'claim.start' ? 'starts' : 'ends';
+      const [found, wanted] = [fault.found, fault.wanted].map(briefExecution);
+      return { message: `the chain ${verb} at ${found}, not at ${wanted}` };
+    }
     case 'claim.execution':
-      return { message: executionWords(fault) };
+      return { message: executionWords(fault.index, fault.found, fault.wanted) };
     case 'claim.witness':
       return {
         message: `link ${fault.link} does not name its witness`,
@@ -89,18 +91,7 @@ export function explainDemand(fault: DemandFault, demands: ChainDemands): Explan
   }
 }
 
-function endWords(
-  verb: string,
-  { found, wanted }: Extract<DemandFault, { readonly code: 'claim.start' | 'claim.end' }>,
-): string {
-  return `the chain ${verb} at ${briefExecution(found)}, not at ${briefExecution(wanted)}`;
-}
-
-function executionWords({
-  index,
-  found,
-  wanted,
-}: Extract<DemandFault, { readonly code: 'claim.execution' }>): string {
+function executionWords(index: number, found: Execution, wanted: Execution | undefined): string {
   const name = `execution ${index + 1}`;
   return wanted === undefined
     ? `${name}, ${briefExecution(found)}, does not differ from the one before as the task says`

@@ -75,6 +75,10 @@ export interface Parts {
  */
 export type Derivation = Link | Reversal | Lemma;
 
+export function crashChange(process: number, from?: Crash, to?: Crash, receiver?: number): Change {
+  return { kind: 'crash', process, receiver, from, to };
+}
+
 export function length(derivation: Derivation): bigint {
   if (derivation.kind === 'link') return 1n;
   return derivation.kind === 'lemma' ? derivation.length : derivation.of.length;

@@ -1,6 +1,5 @@
-import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { type Chain, Walk } from './chain.js';
+import { type Chain, type Step, Walk } from './chain.js';
 
 /** Executions of a chain that follow each other. */
 export interface Excerpt {
@@ -12,10 +11,8 @@ export interface Excerpt {
  * An execution of a chain with its number from 0. `witness` is of the link from the execution
  * before; `name` is what the chain's construction calls the execution.
  */
-export interface NumberedStep {
+export interface NumberedStep extends Step {
   readonly index: bigint;
-  readonly execution: Execution;
-  readonly witness: number | undefined;
   readonly name: string | undefined;
 }
 

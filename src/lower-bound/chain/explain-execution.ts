@@ -1,11 +1,14 @@
+import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import type { ExecutionFault } from '../../kernel/model/execution.js';
-import type { Failures, OmissionKind } from '../../kernel/model/model.js';
 import {
+  type Failures,
   MAX_PROCESSES,
   MAX_ROUNDS,
   MAX_VALUES,
   type Model,
   type ModelFault,
+  modelFault,
+  type OmissionKind,
 } from '../../kernel/model/model.js';
 import { count } from '../../words/count.js';
 import { list } from '../../words/list.js';
@@ -18,6 +21,17 @@ import { isFault } from '../failures/omissions.js';
 export interface Explanation {
   readonly message: string;
   readonly hint?: string;
+}
+
+/** Explains why there is no such model; undefined if there is. `at` places its fields. */
+export function modelDiagnostic(
+  model: Model,
+  at: (key: string) => Position,
+): Diagnostic | undefined {
+  const fault = modelFault(model);
+  return (
+    fault && { code: fault.code, at: at(String(fault.path[0])), ...explainModelFault(fault, model) }
+  );
 }
 
 export function explainModelFault({ code, found }: ModelFault, model: Model): Explanation {

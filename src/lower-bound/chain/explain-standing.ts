@@ -1,6 +1,6 @@
 import type { FirstDifference, ProcessComparison, Side } from '../../kernel/chain/standing.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { FAULT_KINDS } from '../failures/omissions.js';
+import { omittedBy } from '../failures/omissions.js';
 
 /** Of a longer explanation only both ends are shown. */
 const LONGEST = 4;
@@ -64,10 +64,8 @@ export function faultyWords(process: number, first: Execution, second: Execution
  * What a process leaves undone while it goes on: `omits to send and to receive`; empty where that
  * is nothing.
  */
-export function omittingWords(process: number, { omissions = [] }: Execution): string {
-  const kinds = FAULT_KINDS.filter((kind) =>
-    omissions.some((it) => it.process === process && it.kind === kind),
-  );
+export function omittingWords(process: number, execution: Execution): string {
+  const kinds = omittedBy(process, execution);
   return kinds.length === 0 ? '' : `omits to ${kinds.join(' and to ')}`;
 }
 

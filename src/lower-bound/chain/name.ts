@@ -25,16 +25,25 @@ export function pathName(path: readonly Place[]): string {
   const [turn, phase, ...below] = path;
   if (turn === undefined || turn.index < 0) return 'α^0';
   if (isLast(phase) && below.every(isLast)) return `α^${turn.index + 1}`;
-  const titles = merged(below.map((place) => title(place.derivation)));
-  const link = below.at(-1);
-  const part = link && partsOf(link.derivation).at(link.index);
-  const own = part && title(part);
   const start = phase && partsOf(phase.derivation).at(phase.index)?.kind === 'lemma' ? 'α' : 'β';
-  return [
-    `${start}^${turn.index}`,
-    ...titles,
-    ...(own === undefined || titles.at(-1) === own ? [] : [own]),
-  ].join(' · ');
+  return [`${start}^${turn.index}`, ...(below.length > 0 ? titlesTo(path, 2) : [])].join(' · ');
+}
+
+/** The same for the chain of a proof, which has no turns. */
+export function proofName(path: readonly Place[]): string {
+  return (path.at(-1)?.index ?? -1) < 0 ? 'α^0' : titlesTo(path, 1).join(' · ');
+}
+
+/** The titles of the lemmas from this depth on, and that of the link unless it repeats the last. */
+function titlesTo(path: readonly Place[], depth: number): readonly string[] {
+  const titles = merged(path.slice(depth).map((place) => title(place.derivation)));
+  const own = linkTitle(path);
+  return titles.at(-1) === own ? titles : [...titles, own];
+}
+
+function linkTitle(path: readonly Place[]): string {
+  const { derivation, index } = path.at(-1)!;
+  return title(partsOf(derivation).at(index)!);
 }
 
 /**
@@ -45,12 +54,7 @@ export function lemmaName(path: readonly Place[]): string {
   const [whole, ...below] = path;
   if (whole === undefined || whole.index < 0) return 'α^0';
   if (path.every(isLast)) return 'α^n';
-  const link = path.at(-1);
-  const part = link && partsOf(link.derivation).at(link.index);
-  const titles = [
-    ...below.map(({ derivation }) => title(derivation)),
-    ...(part === undefined ? [] : [title(part)]),
-  ];
+  const titles = [...below.map(({ derivation }) => title(derivation)), linkTitle(path)];
   return titles.filter((it, i) => it !== titles[i - 1]).join(' · ');
 }
 
@@ -58,7 +62,7 @@ export function lemmaName(path: readonly Place[]): string {
  * A process that is silenced from round k is silenced from round k+1 first, and so on: such a run
  * is named once, with its first and last round.
  */
-export function merged(titles: readonly string[]): readonly string[] {
+function merged(titles: readonly string[]): readonly string[] {
   const merged: string[] = [];
   for (const title of titles) {
     const [, what, round] = /^(.* from round) (\d+)$/.exec(title) ?? [];
@@ -82,7 +86,6 @@ export function changeName(path: readonly Place[]): string {
   const [turn, ...below] = path;
   if (turn === undefined || turn.index < 0) return 'α^0';
   if (below.every(isLast)) return `α^${turn.index + 1}`;
-  const { derivation, index } = path.at(-1)!;
   const start = below.find((place) => place.index !== 1)?.index === 0 ? 'α' : 'β';
-  return `${start}^${turn.index} · ${title(partsOf(derivation).at(index)!)}`;
+  return `${start}^${turn.index} · ${linkTitle(path)}`;
 }

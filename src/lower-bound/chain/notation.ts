@@ -1,6 +1,11 @@
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import { MAX_PROCESSES, type Path } from '../../kernel/model/model.js';
-import { FAILURE_SIGN, OMISSION_KINDS, OMISSION_SIGNS } from '../failures/omissions.js';
+import {
+  FAILURE_SIGN,
+  OMISSION_KINDS,
+  OMISSION_SIGNS,
+  withFailures,
+} from '../failures/omissions.js';
 
 /** Text that is no execution. `column` counts from 1. */
 export type NotationFault =
@@ -132,12 +137,8 @@ class Parser {
       if (stop) return stop;
     }
     if (this.#at < this.text.length) return this.#expected('a space and a crash, as in "p0@1-p3"');
-    const execution = omissions.length === 0 ? { inputs, crashes } : { inputs, crashes, omissions };
-    return {
-      kind: 'parsed',
-      execution,
-      columnOf: (path) => columnOf(this, path),
-    };
+    const execution = withFailures(inputs, crashes, omissions);
+    return { kind: 'parsed', execution, columnOf: (path) => columnOf(this, path) };
   }
 
   /** A crash or an omission, which differ in their sign. */

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { Bound } from '../failures/failure-kind.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import { modelWords } from './variant.js';
 
@@ -13,21 +14,25 @@ export function provableRounds(model: Model): number {
 
 /** Why there is no chain from α^0 to α^n in this model; undefined if there is one. */
 export function notProvable(model: Model): Diagnostic | undefined {
+  return beyondBound(failuresOf(model).consensus, model, `chain for ${modelWords(model)}`, 2);
+}
+
+/** Why there is no such `proof` for a task that `fewest` processes cannot solve without a round. */
+export function beyondBound<M extends Model>(
+  bound: Bound<M>,
+  model: M,
+  proof: string,
+  fewest: number,
+): Diagnostic | undefined {
   const { n, f, rounds } = model;
-  const most = provableRounds(model);
+  const most = bound.most(model);
   if (rounds <= most) return undefined;
+  const message = `there is no ${proof}: ${bound.reason(model)}`;
   const hint =
     most < 0
-      ? 'take n of at least 2'
+      ? `take n of at least ${fewest}`
       : `the most that can be proven for n=${n}, f=${f} is rounds=${most}`;
-  return {
-    code: 'bound.not-provable',
-    at: undefined,
-    message:
-      `there is no chain for ${modelWords(model)}: ` +
-      `${failuresOf(model).consensus.reason(model)}`,
-    hint,
-  };
+  return { code: 'bound.not-provable', at: undefined, message, hint };
 }
 
 /** Why a strategy builds no chain in a model that has one; undefined if it builds one. */

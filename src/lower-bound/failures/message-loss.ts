@@ -6,6 +6,7 @@ import { count } from '../../words/count.js';
 import { lossChain } from '../chain/loss-chain.js';
 import { setAgreement } from './bounds.js';
 import type { FailedSoFar, FailureKind, History, RoundOutcome } from './failure-kind.js';
+import { withFailures } from './omissions.js';
 
 /**
  * No process is faulty, but each round may lose up to f messages, any ones. For n = 2 these are the
@@ -110,5 +111,5 @@ function execution({ inputs, rounds }: History): Execution {
 
 function losing(inputs: Execution['inputs'], all: readonly Omission[]): Execution {
   const omissions = all.filter(({ peers }) => peers.length > 0);
-  return omissions.length === 0 ? { inputs, crashes: [] } : { inputs, crashes: [], omissions };
+  return withFailures(inputs, [], omissions);
 }

@@ -1,4 +1,4 @@
-import type { Execution, Omission } from '../../kernel/model/execution.js';
+import type { Execution, Omission, Value } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
 
 /**
@@ -18,7 +18,7 @@ export const OMISSION_KINDS = Object.keys(OMISSION_SIGNS) as readonly OmissionKi
 export const FAILURE_SIGN = `[@${Object.values(OMISSION_SIGNS).join('')}]`;
 
 /** The omissions that make their process faulty. Of any other one we say: a message is lost. */
-export const FAULT_KINDS = ['send', 'receive'] as const;
+const FAULT_KINDS = ['send', 'receive'] as const;
 
 export function isFault(kind: string | undefined): kind is (typeof FAULT_KINDS)[number] {
   return FAULT_KINDS.some((it) => it === kind);
@@ -33,6 +33,13 @@ export function lostBy({ process, kind, peers }: Omission): readonly [from: numb
 export function faultyIn({ crashes, omissions = [] }: Execution): ReadonlySet<number> {
   const faults = omissions.filter(({ kind }) => isFault(kind));
   return new Set([...crashes, ...faults].map(({ process }) => process));
+}
+
+/** What a process omits: to send, to receive, both or nothing. */
+export function omittedBy(process: number, { omissions = [] }: Execution): readonly OmissionKind[] {
+  return FAULT_KINDS.filter((kind) =>
+    omissions.some((it) => it.process === process && it.kind === kind),
+  );
 }
 
 /** The execution without the failures after `round`. */
@@ -50,5 +57,10 @@ export function withFailures(
   crashes: Execution['crashes'],
   omissions: readonly Omission[],
 ): Execution {
-  return { inputs, crashes, ...(omissions.length > 0 && { omissions }) };
+  return omissions.length === 0 ? { inputs, crashes } : { inputs, crashes, omissions };
+}
+
+/** The execution without failures in which all propose `value`: α^0 for 0, α^n for 1. */
+export function allPropose(n: number, value: Value): Execution {
+  return { inputs: new Array<Value>(n).fill(value), crashes: [] };
 }

@@ -2,6 +2,7 @@ import { everybody, membersOf, sizeOf, subsetsOf } from '../../collections/bits.
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
 import type { FailedSoFar, History, RoundOutcome } from './failure-kind.js';
+import { withFailures } from './omissions.js';
 
 /**
  * The outcomes of a round in which faulty processes may crash, or lose messages of these kinds. A
@@ -68,29 +69,17 @@ export function executionOf(kinds: readonly OmissionKind[], history: History): E
   );
   const told = new Set([...crashes, ...lost].map(({ process }) => process));
   const idle = membersOf(history.rounds.at(-1)?.faulty ?? 0).filter((p) => !told.has(p));
-  const omissions = [
-    ...lost,
-    ...idle.map(
-      (process) =>
-        ({ process, round: history.rounds.length, kind: kinds[0] ?? 'send', peers: [] }) as const,
-    ),
-  ];
-  return omissions.length === 0
-    ? { inputs: history.inputs, crashes }
-    : { inputs: history.inputs, crashes, omissions };
+  const [round, kind] = [history.rounds.length, kinds[0] ?? 'send'] as const;
+  const marks = idle.map((process) => ({ process, round, kind, peers: [] }));
+  return withFailures(history.inputs, crashes, [...lost, ...marks]);
 }
 
 function crashesOf({ rounds }: History): readonly Crash[] {
   return rounds.flatMap(({ heard }, i) =>
     heard.flatMap((set, process): Crash[] => {
       if (set !== 0 || rounds[i - 1]?.heard[process] === 0) return [];
-      return [
-        {
-          process,
-          round: i + 1,
-          reaches: heard.flatMap((from, p) => ((from >>> process) & 1 ? [p] : [])),
-        },
-      ];
+      const reaches = heard.flatMap((from, p) => ((from >>> process) & 1 ? [p] : []));
+      return [{ process, round: i + 1, reaches }];
     }),
   );
 }
@@ -116,14 +105,11 @@ function omissionsOf(kinds: readonly OmissionKind[], { rounds }: History): reado
       const unheard = lost
         .filter((it) => it.to === process && !isSenders(it))
         .map(({ from }) => from);
-      return [
-        ...(unsent.length === 0
-          ? []
-          : [{ process, round: i + 1, kind: 'send', peers: unsent } as const]),
-        ...(unheard.length === 0
-          ? []
-          : [{ process, round: i + 1, kind: 'receive', peers: unheard } as const]),
+      const both: Omission[] = [
+        { process, round: i + 1, kind: 'send', peers: unsent },
+        { process, round: i + 1, kind: 'receive', peers: unheard },
       ];
+      return both.filter(({ peers }) => peers.length > 0);
     });
   });
 }

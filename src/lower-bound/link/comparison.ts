@@ -4,7 +4,7 @@ import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import { FAULT_KINDS, lostBy } from '../failures/omissions.js';
+import { lostBy, omittedBy } from '../failures/omissions.js';
 
 /** One execution of a comparison, prepared for the questions that its picture asks. */
 export interface ComparedExecution {
@@ -57,16 +57,12 @@ function prepared(model: Model, execution: Execution): ComparedExecution {
   const pattern = new PackedExecution(model);
   pattern.load(execution);
   const crashes = new Map(execution.crashes.map((crash) => [crash.process, crash]));
-  const omissions = execution.omissions ?? [];
   const lost = omittedMessages(execution);
   return {
     execution,
     pattern,
     crashOf: (process) => crashes.get(process),
-    omitsOf: (process) =>
-      FAULT_KINDS.filter((kind) =>
-        omissions.some((it) => it.process === process && it.kind === kind),
-      ),
+    omitsOf: (process) => omittedBy(process, execution),
     omitted: (from, to, round) => {
       const isSent = wasSent(crashes.get(from), to, round);
       return isSent ? lost.get(`${round} ${from} ${to}`) : undefined;

@@ -1,5 +1,6 @@
+import type { MessageSlot } from '../failures/delivery.js';
 import type { Comparison } from './comparison.js';
-import { type LinkReason, linkReason, type RoundMessage } from './link-reason.js';
+import { type LinkReason, linkReason } from './link-reason.js';
 
 /**
  * What a picture of a link marks: exactly what the sentences about the link name. Messages have
@@ -17,7 +18,7 @@ export interface LinkMarks {
 }
 
 /** A number of its own for each message between `n` processes. */
-export function messageNumber({ from, to, round }: RoundMessage, n: number): number {
+export function messageNumber({ from, to, round }: MessageSlot, n: number): number {
   return (round * n + from) * n + to;
 }
 
@@ -27,7 +28,7 @@ export function marksOf(comparison: Comparison): LinkMarks {
 }
 
 export function linkMarks({ changes, informed, news }: LinkReason, n: number): LinkMarks {
-  const numbers = (messages: readonly RoundMessage[]): readonly number[] =>
+  const numbers = (messages: readonly MessageSlot[]): readonly number[] =>
     messages.map((message) => messageNumber(message, n));
   return {
     inputs: new Set(changes.flatMap((it) => (it.kind === 'input' ? [it.process] : []))),

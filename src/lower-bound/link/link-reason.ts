@@ -2,15 +2,9 @@ import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Crash, Value } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
 import { NEVER } from '../../kernel/model/packed-execution.js';
+import type { MessageSlot } from '../failures/delivery.js';
 import { isFault } from '../failures/omissions.js';
 import type { ComparedExecution, Comparison } from './comparison.js';
-
-/** One message of an execution. */
-export interface RoundMessage {
-  readonly from: number;
-  readonly to: number;
-  readonly round: number;
-}
 
 /**
  * Something that is different in the second execution. `messages` are those that are received in
@@ -32,14 +26,14 @@ export type LinkChange =
       readonly process: number;
       readonly cause: 'crash' | OmissionKind;
       readonly isLost: boolean;
-      readonly messages: readonly RoundMessage[];
+      readonly messages: readonly MessageSlot[];
     }
   | {
       readonly kind: 'crash';
       readonly process: number;
       readonly before: Crash | undefined;
       readonly after: Crash | undefined;
-      readonly messages: readonly RoundMessage[];
+      readonly messages: readonly MessageSlot[];
     }
   | {
       readonly kind: 'fault';
@@ -73,7 +67,7 @@ export interface LinkReason {
   readonly changes: readonly LinkChange[];
   readonly informed: readonly Informed[];
   /** For each other process that notices the change, a message that tells it so. */
-  readonly news: readonly RoundMessage[];
+  readonly news: readonly MessageSlot[];
 }
 
 export function linkReason(comparison: Comparison): LinkReason {
@@ -121,7 +115,7 @@ type MessageChange = Extract<LinkChange, { kind: 'messages' }>;
 
 /** The messages that are lost in one execution by a fault of `p`, and received in the other. */
 function changedMessages(p: number, comparison: Comparison): readonly MessageChange[] {
-  const groups = new Map<string, MessageChange & { readonly messages: RoundMessage[] }>();
+  const groups = new Map<string, MessageChange & { readonly messages: MessageSlot[] }>();
   for (const message of candidates(p, comparison)) {
     const { from, to, round } = message;
     const isLost = isReceived(comparison.first, message);
@@ -139,7 +133,7 @@ function changedMessages(p: number, comparison: Comparison): readonly MessageCha
 }
 
 /** The messages that `p` can lose in one of the executions alone: its own, and those to it. */
-function* candidates(p: number, comparison: Comparison): Generator<RoundMessage> {
+function* candidates(p: number, comparison: Comparison): Generator<MessageSlot> {
   const { first, second, processes, model } = comparison;
   const omits = [first, second].some((it) => it.omitsOf(p).includes('receive'));
   const start = first.pattern.firstChange(second.pattern, p);
@@ -151,7 +145,7 @@ function* candidates(p: number, comparison: Comparison): Generator<RoundMessage>
     }
 }
 
-function isReceived({ pattern }: ComparedExecution, { from, to, round }: RoundMessage): boolean {
+function isReceived({ pattern }: ComparedExecution, { from, to, round }: MessageSlot): boolean {
   return pattern.hears(to, from, round);
 }
 
@@ -162,7 +156,7 @@ function isReceived({ pattern }: ComparedExecution, { from, to, round }: RoundMe
 function newsOf(
   { process, difference }: ProcessComparison,
   { standings, first, second }: Comparison,
-): readonly RoundMessage[] {
+): readonly MessageSlot[] {
   if (difference === undefined) return [];
   const { round } = difference;
   const teller = standings.find((it) => {
@@ -205,7 +199,7 @@ function reasonsAfter(
   return reasons.size === 0 ? new Set(['unheard']) : reasons;
 }
 
-function lossOf(message: RoundMessage, execution: ComparedExecution): Silence | undefined {
+function lossOf(message: MessageSlot, execution: ComparedExecution): Silence | undefined {
   if (isReceived(execution, message)) return undefined;
   const omission = execution.omitted(message.from, message.to, message.round);
   if (omission === undefined) return 'crash';

@@ -1,8 +1,9 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import { plural } from '../../words/count.js';
 import { processNames } from '../../words/process-names.js';
+import type { MessageSlot } from '../failures/delivery.js';
 import { isFault } from '../failures/omissions.js';
-import type { Informed, LinkChange, LinkReason, RoundMessage } from './link-reason.js';
+import type { Informed, LinkChange, LinkReason } from './link-reason.js';
 
 /** The most sentences that are shown. */
 const MOST = 12;
@@ -18,13 +19,9 @@ export function changeSentences({ changes }: LinkReason): readonly string[] {
 
 /** Which processes notice a change, and why no others hear of it, or which others do. */
 export function newsSentences({ informed, news }: LinkReason): readonly string[] {
-  const groups = new Map<string, Informed[]>();
-  for (const it of informed) {
-    const key = `${it.since} ${it.silence}`;
-    groups.set(key, [...(groups.get(key) ?? []), it]);
-  }
-  const isOnly = groups.size === 1 && news.length === 0;
-  const noticing = [...groups.values()].flatMap((group) => noticeWords(group, isOnly));
+  const groups = groupsOf(informed, (it) => `${it.since} ${it.silence}`);
+  const isOnly = groups.length === 1 && news.length === 0;
+  const noticing = groups.flatMap((group) => noticeWords(group, isOnly));
   return shortened([...noticing, ...tellingWords(news)], 'sentences');
 }
 
@@ -109,18 +106,16 @@ function noticeWords(group: readonly Informed[], isOnly: boolean): readonly stri
 }
 
 /** Those that hear of a change from the same process in one round share a sentence. */
-function tellingWords(news: readonly RoundMessage[]): readonly string[] {
-  const groups = new Map<string, { readonly first: RoundMessage; readonly to: number[] }>();
-  for (const message of news) {
-    const key = `${message.round} ${message.from}`;
-    const group = groups.get(key) ?? { first: message, to: [] };
-    group.to.push(message.to);
-    groups.set(key, group);
-  }
-  return [...groups.values()]
-    .sort((a, b) => a.first.round - b.first.round)
-    .map(
-      ({ first: { from, round }, to }) =>
-        `p${from} tells ${processNames(to)} of it in round ${round}.`,
-    );
+function tellingWords(news: readonly MessageSlot[]): readonly string[] {
+  const inOrder = news.toSorted((a, b) => a.round - b.round);
+  return groupsOf(inOrder, (it) => `${it.round} ${it.from}`).map((group) => {
+    const { from, round } = group[0]!;
+    return `p${from} tells ${processNames(group.map(({ to }) => to))} of it in round ${round}.`;
+  });
+}
+
+function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] {
+  const groups = new Map<string, readonly T[]>();
+  for (const it of items) groups.set(keyOf(it), [...(groups.get(keyOf(it)) ?? []), it]);
+  return [...groups.values()];
 }

@@ -1,20 +1,23 @@
-import type { Diagnostic, Invalid, Position } from '../../input/diagnostic.js';
-import { diagnosticOf, invalid } from '../../input/diagnostic.js';
+import {
+  type Diagnostic,
+  diagnosticOf,
+  type Invalid,
+  invalid,
+  type Position,
+} from '../../input/diagnostic.js';
 import { firstLine } from '../../input/format.js';
 import type { TextSource } from '../../input/input.js';
 import type { ModelGrammar, ModelLine } from '../../input/model-line.js';
 import { read } from '../../input/reader.js';
 import type { TextLine } from '../../input/text-line.js';
-import type { Meant, TextGrammar } from '../../input/text-reader.js';
-import { TextReader } from '../../input/text-reader.js';
-import type { WindowFault } from '../../kernel/lying/checker.js';
-import { windowProofFault } from '../../kernel/lying/checker.js';
-import { modelFault } from '../../kernel/model/model.js';
+import { type Meant, type TextGrammar, TextReader } from '../../input/text-reader.js';
+import { type WindowFault, windowProofFault } from '../../kernel/lying/checker.js';
 import { lookalikeIn } from '../../words/lookalike.js';
 import { quote } from '../../words/quote.js';
-import { explainModelFault } from '../chain/explain-execution.js';
+import { modelDiagnostic } from '../chain/explain-execution.js';
 import type { NamedWindows } from './construction.js';
 import { explainWindowFault, liarWords } from './explain.js';
+
 /** A proof as it was read. `fault` says where and why the kernel rejects it. */
 export interface CheckedWindows {
   readonly kind: 'windows';
@@ -63,14 +66,7 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
 
   model(line: ModelLine): Diagnostic | undefined {
     this.#model = { n: line.number('n')!, f: line.number('f')! };
-    const model = { ...this.#model, rounds: 0 };
-    const fault = modelFault(model);
-    if (fault === undefined) return undefined;
-    return {
-      code: fault.code,
-      at: line.at(String(fault.path[0])),
-      ...explainModelFault(fault, model),
-    };
+    return modelDiagnostic({ ...this.#model, rounds: 0 }, line.at);
   }
 
   line(written: TextLine, meant: Meant): Invalid | undefined {

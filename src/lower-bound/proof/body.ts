@@ -15,7 +15,7 @@ import {
   type Statement,
   type Sum,
 } from '../../kernel/proof/proof.js';
-import type { Change, Link } from '../chain/derivation.js';
+import { type Change, crashChange, type Link } from '../chain/derivation.js';
 
 /**
  * A lemma with all that it is used on, by name; the theorem where there is none. `alive` are in
@@ -120,13 +120,8 @@ export class Body {
     else this.#send(statement, (statement.kind === 'restore') === back);
   }
 
-  #branch({
-    left,
-    relation,
-    right,
-    then,
-    otherwise,
-  }: Condition<number>): readonly Statement<number>[] {
+  #branch(condition: Condition<number>): readonly Statement<number>[] {
+    const { left, relation, right, then, otherwise } = condition;
     return holds(this.#number(left), relation, this.#number(right)) ? then : otherwise;
   }
 
@@ -168,13 +163,8 @@ export class Body {
       (crash) => isSilent(crash) && !processes.includes(crash.process),
     );
     const alive = this.#aliveWithout(gone);
-    const applied = {
-      lemma,
-      processes,
-      round,
-      numbers: use.numbers.map((it) => this.#number(it)),
-      alive,
-    };
+    const numbers = use.numbers.map((it) => this.#number(it));
+    const applied = { lemma, processes, round, numbers, alive };
     this.#failing = [...gone, ...crashesOf(back ? lemma.from : lemma.to, applied, this.model)];
     this.#did({ kind: 'use', applied, back }, this.lengthOf(applied));
   }
@@ -203,7 +193,7 @@ export class Body {
     this.#failing = to === undefined ? others : [...others, to];
     const receiver = receivers.length === 1 ? receivers[0] : undefined;
     this.#link(
-      change(process, receiver, from, to),
+      crashChange(process, from, to, receiver),
       this.#witness(link.witness, round, receivers, process),
     );
   }
@@ -347,13 +337,4 @@ export function crashesOf(
     const gone = but ? ends.filter((end) => end.round < round) : [];
     return without(applied.alive, [{ process }, ...gone]).filter((q) => named.includes(q) !== but);
   }
-}
-
-function change(
-  process: number,
-  receiver: number | undefined,
-  from: Crash | undefined,
-  to: Crash | undefined,
-): Change {
-  return { kind: 'crash', process, receiver, from, to };
 }

@@ -1,21 +1,20 @@
 import { once } from '../../collections/once.js';
-import type { Crash, Value } from '../../kernel/model/execution.js';
+import type { Crash } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { Case, ProofAccepted } from '../../kernel/proof/verdict.js';
-import type { IterableChain, Place } from '../chain/chain.js';
-import { iterable } from '../chain/chain.js';
+import { type IterableChain, iterable } from '../chain/chain.js';
 import { crashesBetween } from '../chain/changes-between.js';
 import {
   type Change,
   type Derivation,
   type Lemma,
   type Parts,
-  partsOf,
   reverse,
   title,
 } from '../chain/derivation.js';
-import { merged } from '../chain/name.js';
+import { proofName } from '../chain/name.js';
+import { allPropose } from '../failures/omissions.js';
 import {
   type AppliedLemma,
   Body,
@@ -33,21 +32,8 @@ import {
  */
 export function expand(proof: Proof<number>, accepted: ProofAccepted): IterableChain {
   const { model } = accepted;
-  return iterable({
-    model,
-    start: { inputs: new Array<Value>(model.n).fill(0), crashes: [] },
-    derivation: new Expansion(proof, accepted).theorem(),
-    name: nameOf,
-  });
-}
-
-/** The way through the lemmas to the link that leads to an execution. */
-function nameOf(path: readonly Place[]): string {
-  const last = path.at(-1);
-  if (last === undefined || last.index < 0) return 'α^0';
-  const titles = merged(path.slice(1).map((place) => title(place.derivation)));
-  const own = title(partsOf(last.derivation).at(last.index)!);
-  return (titles.at(-1) === own ? titles : [...titles, own]).join(' · ');
+  const derivation = new Expansion(proof, accepted).theorem();
+  return iterable({ model, start: allPropose(model.n, 0), derivation, name: proofName });
 }
 
 /** Makes derivations of what lemmas do, each on demand. */

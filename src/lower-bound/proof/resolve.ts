@@ -1,3 +1,5 @@
+import type { Code } from '../../input/codes.js';
+import type { Path } from '../../kernel/model/model.js';
 import type {
   Clause,
   LemmaUse,
@@ -15,26 +17,20 @@ import { count } from '../../words/count.js';
  */
 const NUMBERS = ['n', 'f', 'rounds', 'alive'];
 
-/** A name that does not fit, with the way to where it stands. */
-interface NameFault {
-  readonly code:
-    | 'proof.unknown-name'
-    | 'proof.name-twice'
-    | 'proof.arguments'
-    | 'proof.same-process'
-    | 'proof.to-itself'
-    | 'proof.failure'
-    | 'proof.input-in-lemma'
-    | 'proof.after-let';
-  readonly path: Way;
-  readonly message: string;
+/** A name that does not fit, and where it stands. It is thrown only within this file. */
+class Misfit extends Error {
+  constructor(
+    readonly code: Code,
+    readonly path: Path,
+    message: string,
+  ) {
+    super(message);
+  }
 }
-
-type Way = readonly (string | number)[];
 
 export type Resolved =
   | { readonly kind: 'resolved'; readonly proof: Proof<number> }
-  | { readonly kind: 'invalid'; readonly fault: NameFault };
+  | { readonly kind: 'invalid'; readonly fault: Misfit };
 
 /** Finds what every name means: which lemma, which of the processes named so far, which number. */
 export function resolve({ lemmas, theorem }: Proof<string>): Resolved {
@@ -45,45 +41,26 @@ export function resolve({ lemmas, theorem }: Proof<string>): Resolved {
       proof: { lemmas: resolved, theorem: new Scope(lemmas, false).block(theorem, ['theorem']) },
     };
   } catch (error) {
-    if (error instanceof Misfit) return { kind: 'invalid', fault: error.fault };
+    if (error instanceof Misfit) return { kind: 'invalid', fault: error };
     throw error;
-  }
-}
-
-/** How a fault leaves the recursion; it does not leave this file. */
-class Misfit extends Error {
-  readonly fault: NameFault;
-
-  constructor(code: NameFault['code'], path: Way, message: string) {
-    super(message);
-    this.fault = { code, path, message };
   }
 }
 
 function resolveLemma(
   lemma: ProofLemma<string>,
   lemmas: readonly ProofLemma<string>[],
-  way: Way,
+  path: Path,
 ): ProofLemma<number> {
   const first = lemmas.findIndex((it) => it.name === lemma.name);
-  if (first < Number(way[1]))
-    throw new Misfit('proof.name-twice', [...way, 'name'], `there are two lemmas ${lemma.name}`);
+  if (first < Number(path[1]))
+    throw new Misfit('proof.name-twice', [...path, 'name'], `there are two lemmas ${lemma.name}`);
   const scope = new Scope(lemmas, true);
-  lemma.processes.forEach((name, i) => void scope.nameProcess(name, [...way, 'processes', i]));
-  scope.nameNumber(lemma.round, [...way, 'round']);
-  lemma.numbers.forEach((name, i) => void scope.nameNumber(name, [...way, 'numbers', i]));
-  const { name, processes, round, numbers } = lemma;
-  const from = scope.clauses(lemma.from, [...way, 'from']);
-  const to = scope.clauses(lemma.to, [...way, 'to']);
-  return {
-    name,
-    processes,
-    round,
-    numbers,
-    from,
-    to,
-    body: scope.block(lemma.body, [...way, 'body']),
-  };
+  lemma.processes.forEach((name, i) => void scope.nameProcess(name, [...path, 'processes', i]));
+  scope.nameNumber(lemma.round, [...path, 'round']);
+  lemma.numbers.forEach((name, i) => void scope.nameNumber(name, [...path, 'numbers', i]));
+  const from = scope.clauses(lemma.from, [...path, 'from']);
+  const to = scope.clauses(lemma.to, [...path, 'to']);
+  return { ...lemma, from, to, body: scope.block(lemma.body, [...path, 'body']) };
 }
 
 /** The names that are known at a place, each standing for its place in the list. */
@@ -96,30 +73,30 @@ class Scope {
     readonly isLemma: boolean,
   ) {}
 
-  nameProcess(name: string, way: Way): void {
-    this.#mustBeNew(name, way);
+  nameProcess(name: string, path: Path): void {
+    this.#mustBeNew(name, path);
     this.#processes.push(name);
   }
 
-  nameNumber(name: string, way: Way): void {
-    this.#mustBeNew(name, way);
+  nameNumber(name: string, path: Path): void {
+    this.#mustBeNew(name, path);
     this.#numbers.push(name);
   }
 
-  #mustBeNew(name: string, way: Way): void {
+  #mustBeNew(name: string, path: Path): void {
     if (NUMBERS.includes(name))
       throw new Misfit(
         'proof.name-twice',
-        way,
+        path,
         `${name} means something already: it is a number of every proof`,
       );
     if (this.#processes.includes(name) || this.#numbers.includes(name))
-      throw new Misfit('proof.name-twice', way, `${name} means something already here`);
+      throw new Misfit('proof.name-twice', path, `${name} means something already here`);
   }
 
-  clauses(clauses: readonly Clause<string>[], way: Way): Clause<number>[] {
+  clauses(clauses: readonly Clause<string>[], path: Path): Clause<number>[] {
     return clauses.map((clause, i) => {
-      const here = [...way, i];
+      const here = [...path, i];
       if (clauses.findIndex((it) => it.process === clause.process) < i)
         throw new Misfit(
           'proof.failure',
@@ -130,217 +107,175 @@ class Scope {
         throw new Misfit(
           'proof.failure',
           here,
-          'who reaches all but nobody is silent from the next round',
+          'a process that reaches all others is silent from the next round',
         );
       const process = this.#process(clause.process, [...here, 'process']);
       const reaches = this.#processList(clause.reaches, [...here, 'reaches']);
-      const itself = reaches.indexOf(process);
-      if (itself >= 0)
-        throw new Misfit(
-          'proof.to-itself',
-          [...here, 'reaches', itself],
-          `${clause.process} sends no message to itself`,
-        );
-      return {
-        process,
-        round: this.#sum(clause.round, [...here, 'round']),
-        but: clause.but,
-        reaches,
-      };
+      mustBeOthers(clause.reaches, clause.process, [...here, 'reaches']);
+      return { ...clause, process, round: this.#sum(clause.round, [...here, 'round']), reaches };
     });
   }
 
-  block(statements: readonly Statement<string>[], way: Way): Statement<number>[] {
+  block(statements: readonly Statement<string>[], path: Path): Statement<number>[] {
     const after = statements.findIndex(({ kind }) => kind === 'let') + 1;
     if (after > 0 && after < statements.length)
       throw new Misfit(
         'proof.after-let',
-        [...way, after],
+        [...path, after],
         '"let" names a process for the rest of its block: what follows it belongs into its body',
       );
-    return statements.map((statement, i) => this.#statement(statement, [...way, i]));
+    return statements.map((statement, i) => this.#statement(statement, [...path, i]));
   }
 
-  #statement(statement: Statement<string>, way: Way): Statement<number> {
+  #statement(statement: Statement<string>, path: Path): Statement<number> {
     switch (statement.kind) {
       case 'use':
-        return this.#use(statement, way);
+        return this.#use(statement, path);
       case 'remove':
       case 'restore': {
-        const sender = this.#process(statement.sender, [...way, 'sender']);
-        const receivers = this.#selection(statement.receivers, [...way, 'receivers']);
-        const itself = receivers.kind === 'named' ? receivers.processes.indexOf(sender) : -1;
-        if (itself >= 0)
-          throw new Misfit(
-            'proof.to-itself',
-            [...way, 'receivers', 'processes', itself],
-            `${statement.sender} sends no message to itself`,
-          );
-        const round = this.#sum(statement.round, [...way, 'round']);
-        return {
-          kind: statement.kind,
-          sender,
-          receivers,
-          round,
-          witness: this.#witness(statement.witness, way),
-        };
+        const sender = this.#process(statement.sender, [...path, 'sender']);
+        const receivers = this.#selection(statement.receivers, [...path, 'receivers']);
+        const named = statement.receivers.kind === 'named' ? statement.receivers.processes : [];
+        mustBeOthers(named, statement.sender, [...path, 'receivers', 'processes']);
+        const round = this.#sum(statement.round, [...path, 'round']);
+        const witness = this.#witness(statement.witness, path);
+        return { ...statement, sender, receivers, round, witness };
       }
       case 'propose': {
         if (this.isLemma)
           throw new Misfit(
             'proof.input-in-lemma',
-            way,
+            path,
             'inputs are flipped in the theorem only: a lemma speaks of its round and later ones',
           );
-        const process = this.#process(statement.process, [...way, 'process']);
-        return {
-          kind: 'propose',
-          process,
-          value: statement.value,
-          witness: this.#witness(statement.witness, way),
-        };
+        const process = this.#process(statement.process, [...path, 'process']);
+        return { ...statement, process, witness: this.#witness(statement.witness, path) };
       }
       case 'for': {
-        const of = this.#selection(statement.of, [...way, 'of']);
+        const of = this.#selection(statement.of, [...path, 'of']);
         if (of.kind === 'named')
           throw new Misfit(
             'proof.name-twice',
-            [...way, 'of'],
+            [...path, 'of'],
             'these have names already: "for" goes through others',
           );
-        return {
-          kind: 'for',
-          name: statement.name,
-          of,
-          first: statement.first,
-          body: this.#naming(statement, way),
-        };
+        return { ...statement, of, body: this.#naming(statement, path) };
       }
       case 'let':
-        return {
-          kind: 'let',
-          name: statement.name,
-          end: statement.end,
-          body: this.#naming(statement, way),
-        };
+        return { ...statement, body: this.#naming(statement, path) };
       case 'if': {
-        const [left, right] = [
-          this.#sum(statement.left, [...way, 'left']),
-          this.#sum(statement.right, [...way, 'right']),
-        ];
-        const then = this.block(statement.then, [...way, 'then']);
-        return {
-          kind: 'if',
-          left,
-          relation: statement.relation,
-          right,
-          then,
-          otherwise: this.block(statement.otherwise, [...way, 'otherwise']),
-        };
+        const left = this.#sum(statement.left, [...path, 'left']);
+        const right = this.#sum(statement.right, [...path, 'right']);
+        const then = this.block(statement.then, [...path, 'then']);
+        const otherwise = this.block(statement.otherwise, [...path, 'otherwise']);
+        return { ...statement, left, right, then, otherwise };
       }
       case 'undo':
-        return { kind: 'undo', body: this.block(statement.body, [...way, 'body']) };
+        return { kind: 'undo', body: this.block(statement.body, [...path, 'body']) };
     }
   }
 
   /** A block in which one process more has a name. */
   #naming(
     { name, body }: { readonly name: string; readonly body: readonly Statement<string>[] },
-    way: Way,
+    path: Path,
   ): Statement<number>[] {
-    this.nameProcess(name, [...way, 'name']);
-    const block = this.block(body, [...way, 'body']);
+    this.nameProcess(name, [...path, 'name']);
+    const block = this.block(body, [...path, 'body']);
     this.#processes.pop();
     return block;
   }
 
-  #use(use: LemmaUse<string>, way: Way): LemmaUse<number> {
+  #use(use: LemmaUse<string>, path: Path): LemmaUse<number> {
     const index = this.lemmas.findIndex((it) => it.name === use.lemma);
     const lemma = this.lemmas[index];
     if (lemma === undefined)
-      throw new Misfit('proof.unknown-name', [...way, 'lemma'], `there is no lemma ${use.lemma}`);
-    const [wanted, given] = [
-      [lemma.processes.length, lemma.numbers.length],
-      [use.processes.length, use.numbers.length],
-    ];
-    if (wanted.join() !== given.join())
+      throw new Misfit('proof.unknown-name', [...path, 'lemma'], `there is no lemma ${use.lemma}`);
+    if (
+      lemma.processes.length !== use.processes.length ||
+      lemma.numbers.length !== use.numbers.length
+    )
       throw new Misfit(
         'proof.arguments',
-        [...way, 'lemma'],
+        [...path, 'lemma'],
         `${lemma.name} is about ${parameters(lemma)}, and here it is given ${counts(use)}`,
       );
-    const processes = this.#processList(use.processes, [...way, 'processes']);
-    const numbers = use.numbers.map((it, i) => this.#sum(it, [...way, 'numbers', i]));
-    return {
-      kind: 'use',
-      lemma: index,
-      processes,
-      round: this.#sum(use.round, [...way, 'round']),
-      numbers,
-    };
+    const processes = this.#processList(use.processes, [...path, 'processes']);
+    const numbers = use.numbers.map((it, i) => this.#sum(it, [...path, 'numbers', i]));
+    const round = this.#sum(use.round, [...path, 'round']);
+    return { ...use, lemma: index, processes, round, numbers };
   }
 
-  #witness(name: string | undefined, way: Way): number | undefined {
-    return name === undefined ? undefined : this.#process(name, [...way, 'witness']);
+  #witness(name: string | undefined, path: Path): number | undefined {
+    return name === undefined ? undefined : this.#process(name, [...path, 'witness']);
   }
 
-  #selection(selection: ProcessSelection<string>, way: Way): ProcessSelection<number> {
+  #selection(selection: ProcessSelection<string>, path: Path): ProcessSelection<number> {
     if (selection.kind === 'others') return selection;
     if (selection.kind === 'named')
       return {
         kind: 'named',
-        processes: this.#processList(selection.processes, [...way, 'processes']),
+        processes: this.#processList(selection.processes, [...path, 'processes']),
       };
-    return {
-      kind: selection.kind,
-      end: selection.end,
-      count: this.#sum(selection.count, [...way, 'count']),
-    };
+    return { ...selection, count: this.#sum(selection.count, [...path, 'count']) };
   }
 
-  #processList(names: readonly string[], way: Way): number[] {
+  #processList(names: readonly string[], path: Path): number[] {
     return names.map((name, i) => {
       if (names.indexOf(name) < i)
         throw new Misfit(
           'proof.same-process',
-          [...way, i],
+          [...path, i],
           `${name} is named twice: these are different processes`,
         );
-      return this.#process(name, [...way, i]);
+      return this.#process(name, [...path, i]);
     });
   }
 
-  #process(name: string, way: Way): number {
+  #process(name: string, path: Path): number {
     const index = this.#processes.indexOf(name);
     if (index >= 0) return index;
     if (this.#numbers.includes(name))
-      throw new Misfit('proof.unknown-name', way, `${name} is a number, and here stands a process`);
-    throw new Misfit('proof.unknown-name', way, `no process is called ${name} here`);
+      throw new Misfit(
+        'proof.unknown-name',
+        path,
+        `${name} is a number, and here stands a process`,
+      );
+    throw new Misfit('proof.unknown-name', path, `no process is called ${name} here`);
   }
 
-  #sum({ constant, plus, minus }: Sum<string>, way: Way): Sum<number> {
-    const number = (name: string): number => this.#number(name, way);
+  #sum({ constant, plus, minus }: Sum<string>, path: Path): Sum<number> {
+    const number = (name: string): number => this.#number(name, path);
     return { constant, plus: plus.map(number), minus: minus.map(number) };
   }
 
-  #number(name: string, way: Way): number {
+  #number(name: string, path: Path): number {
     const index = this.#numbers.indexOf(name);
     if (index >= 0) return index;
     if (this.#processes.includes(name))
-      throw new Misfit('proof.unknown-name', way, `${name} is a process, and here stands a number`);
-    throw new Misfit('proof.unknown-name', way, `no number is called ${name} here`);
+      throw new Misfit(
+        'proof.unknown-name',
+        path,
+        `${name} is a process, and here stands a number`,
+      );
+    throw new Misfit('proof.unknown-name', path, `no number is called ${name} here`);
   }
 }
 
+function mustBeOthers(receivers: readonly string[], sender: string, path: Path): void {
+  const itself = receivers.indexOf(sender);
+  if (itself >= 0)
+    throw new Misfit('proof.to-itself', [...path, itself], `${sender} sends no message to itself`);
+}
+
 function parameters({ processes, numbers }: ProofLemma<string>): string {
-  return [
-    `${count(processes.length, 'process')}`,
-    ...numbers.map((name) => `the number ${name}`),
-  ].join(' and ');
+  return [count(processes.length, 'process'), ...numbers.map((name) => `the number ${name}`)].join(
+    ' and ',
+  );
 }
 
 function counts({ processes, numbers }: LemmaUse<string>): string {
-  const words = [`${count(processes.length, 'process')}`];
-  if (numbers.length > 0) words.push(`${count(numbers.length, 'number')}`);
+  const words = [count(processes.length, 'process')];
+  if (numbers.length > 0) words.push(count(numbers.length, 'number'));
   return words.join(' and ');
 }

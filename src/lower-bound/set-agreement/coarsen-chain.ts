@@ -4,7 +4,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Work } from '../../work.js';
-import { type Chain, Walk } from '../chain/chain.js';
+import { type Chain, stepsFrom } from '../chain/chain.js';
 
 /**
  * A chain of executions from α^0 to α^n, each a step. Sets of processes are bit sets: `faulty` of
@@ -25,7 +25,7 @@ const REACH = 64;
  * are unfit. At most 31 processes: a set is one word.
  */
 export function* coarsenChain(chain: Chain, most: number): Work<Staircase> {
-  const executions = walked(chain);
+  const executions = Array.from(stepsFrom(chain), ({ execution }) => execution);
   const compare = comparison(chain.model);
   const places = yield* fewest(
     executions.length,
@@ -37,14 +37,6 @@ export function* coarsenChain(chain: Chain, most: number): Work<Staircase> {
     faulty: steps.map((it) => compare(it, it)),
     unfit: steps.slice(1).map((it, i) => compare(steps[i]!, it)),
   };
-}
-
-function walked(chain: Chain): readonly Execution[] {
-  const walk = new Walk(chain);
-  const executions = [walk.current.execution];
-  for (let step = walk.next(); step !== undefined; step = walk.next())
-    executions.push(step.execution);
-  return executions;
 }
 
 /** The processes that cannot witness that two executions are similar. */

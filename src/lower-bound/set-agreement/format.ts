@@ -5,7 +5,7 @@ import type { ModelGrammar, ModelLine } from '../../input/model-line.js';
 import { read } from '../../input/reader.js';
 import type { TextLine } from '../../input/text-line.js';
 import { type Meant, type TextGrammar, TextReader } from '../../input/text-reader.js';
-import type { Failures, Path } from '../../kernel/model/model.js';
+import type { Path } from '../../kernel/model/model.js';
 import {
   type SetAgreementModel,
   setAgreementModelFault,
@@ -13,6 +13,7 @@ import {
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
 import type { ReadResult } from '../chain/format/result.js';
 import { unexpected } from '../chain/format/syntax-hint.js';
+import { modelOfLine, readAsMeant } from '../chain/format/text.js';
 import { formatExecution, type NotationFault, parseExecution } from '../chain/notation.js';
 import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
 import { setAgreementModelText } from './provable.js';
@@ -56,23 +57,21 @@ const MODEL: ModelGrammar = {
  * The text format of simplices. After the model, `n=5 f=2 rounds=1 agreement=2`, stands one simplex
  * per line, its processes before its execution: `p0,p1,p2 00012 p3@1-p0`.
  */
-export class SimplicesGrammar implements TextGrammar<ReadResult> {
+class SimplicesGrammar implements TextGrammar<ReadResult> {
   readonly format = 'simplices';
-  readonly #sink: SimplexSink;
   #model: SetAgreementModel | undefined;
   #last: Position | undefined;
   #count = 0;
 
-  constructor(sink: SimplexSink) {
-    this.#sink = sink;
-  }
+  constructor(readonly sink: SimplexSink) {}
 
   modelLine(): ModelGrammar {
     return MODEL;
   }
 
   model(line: ModelLine): Diagnostic | undefined {
-    const model = modelOf(line);
+    const { n, f, rounds, ...kind } = modelOfLine(line);
+    const model = { n, f, rounds, agreement: line.number('agreement')!, ...kind };
     const fault = setAgreementModelFault(model);
     if (fault)
       return {
@@ -81,15 +80,12 @@ export class SimplicesGrammar implements TextGrammar<ReadResult> {
         ...explainSetAgreementModelFault(fault, model),
       };
     this.#model = model;
-    this.#sink.model(model);
+    this.sink.model(model);
     return undefined;
   }
 
   line(line: TextLine, meant: Meant): ReadResult | undefined {
-    const result = this.#read(line);
-    if (result?.kind !== 'invalid' || result.diagnostic.code !== 'format.syntax') return result;
-    const plain = meant(line);
-    return plain === undefined ? result : this.#read(plain);
+    return readAsMeant(line, meant, (it) => this.#read(it));
   }
 
   #read({ text, indent, number: line }: TextLine): ReadResult | undefined {
@@ -107,7 +103,7 @@ export class SimplicesGrammar implements TextGrammar<ReadResult> {
     if (notation.kind === 'invalid')
       return refused(this.#notationFault(notation.fault, text, line));
     const processes = names.split(',').map((name) => Number(name.slice(1)));
-    const path = this.#sink.simplex({ execution: notation.execution, processes }, at);
+    const path = this.sink.simplex({ execution: notation.execution, processes }, at);
     this.#last = at;
     this.#count++;
     if (path === undefined) return undefined;
@@ -135,17 +131,6 @@ export class SimplicesGrammar implements TextGrammar<ReadResult> {
 const HINT =
   'a line is written as in "p0,p1,p2 00012 p3@1-p0": the processes, the inputs, and which ' +
   'process crashes in which round, without reaching which others';
-
-function modelOf(line: ModelLine): SetAgreementModel {
-  const failures = line.word('failures') as Failures | undefined;
-  return {
-    n: line.number('n')!,
-    f: line.number('f')!,
-    rounds: line.number('rounds')!,
-    agreement: line.number('agreement')!,
-    ...(failures === undefined ? {} : { failures }),
-  };
-}
 
 /** The offset of a process in the list of names; without an index, that of the list. */
 function offsetOf(names: string, index: string | number | undefined): number {

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { SetAgreementModel } from '../../kernel/set-agreement/model.js';
+import { beyondBound } from '../chain/provable.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 
 /**
@@ -7,22 +8,8 @@ import { failuresOf } from '../failures/failure-kinds.js';
  * undefined where there are. For 2 ≤ k.
  */
 export function notProvable(model: SetAgreementModel): Diagnostic | undefined {
-  const { n, f, rounds, agreement } = model;
-  const bound = failuresOf(model).setAgreement;
-  const most = bound.most(model);
-  if (rounds <= most) return undefined;
-  const hint =
-    most < 0
-      ? `take n of at least ${agreement + 1}`
-      : `the most that can be proven for n=${n}, f=${f} is rounds=${most}`;
-  return {
-    code: 'bound.not-provable',
-    at: undefined,
-    message:
-      `there is no proof for ${setAgreementModelText(model).replaceAll(' ', ', ')}: ` +
-      `${bound.reason(model)}`,
-    hint,
-  };
+  const proof = `proof for ${setAgreementModelText(model).replaceAll(' ', ', ')}`;
+  return beyondBound(failuresOf(model).setAgreement, model, proof, model.agreement + 1);
 }
 
 /** A model as in a file: `n=5 f=2 rounds=1 agreement=2`, and `failures` if not crashes. */

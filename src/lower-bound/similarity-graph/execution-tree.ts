@@ -115,6 +115,14 @@ export function viewOfInput({ values = 2 }: Model, process: number, input: numbe
   return values * process + input;
 }
 
+/** The views of all processes at the end of the tree, if all propose `value` and none fails. */
+export function unanimousViews({ model, views }: StateTree, value: Value): Int32Array {
+  let seen = Int32Array.from({ length: model.n }, (_, p) => viewOfInput(model, p, value));
+  for (const level of views)
+    seen = seen.map((_, p) => level.find(Int32Array.of(...seen, p)) ?? NONE);
+  return seen;
+}
+
 class Round implements Level {
   readonly states: Rows;
   readonly views: Rows;

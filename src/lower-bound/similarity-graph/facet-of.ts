@@ -4,10 +4,7 @@ import { faultyIn } from '../failures/omissions.js';
 import { NONE, viewOfInput } from './execution-tree.js';
 import type { SimilarityGraph } from './similarity-graph.js';
 
-/**
- * The facet of an execution of the graph's model: its number. @throws where the execution is none
- * of the model
- */
+/** The number of the facet of an execution. @throws if the graph's model does not have it */
 export function facetOf({ tree }: SimilarityGraph, execution: Execution): number {
   const { model, views, facets } = tree;
   const processes = Array.from({ length: model.n }, (_, p) => p);
@@ -18,20 +15,14 @@ export function facetOf({ tree }: SimilarityGraph, execution: Execution): number
     seen = processes.map((p) => {
       const senders = told[p]?.[round];
       if (senders === undefined) return NONE;
-      return (
-        level.find(
-          Int32Array.of(
-            ...processes.map((q) => (q === p || senders.includes(q) ? (before[q] ?? NONE) : NONE)),
-            p,
-          ),
-        ) ?? NONE
-      );
+      const row = before.map((view, q) => (q === p || senders.includes(q) ? view : NONE));
+      return level.find(Int32Array.of(...row, p)) ?? NONE;
     });
   }
   const faulty = faultyIn(execution);
   const facet = facets.states.find(
     Int32Array.of(...seen.map((view, p) => (faulty.has(p) ? NONE : view)), 0),
   );
-  if (facet === undefined) throw new Error('the execution is none of the model');
+  if (facet === undefined) throw new Error('not an execution of the model');
   return facet;
 }

@@ -7,6 +7,7 @@ import {
   componentsOf,
   distancesFrom,
   type SimilarityGraph,
+  seenIn,
   shortestPath,
 } from './similarity-graph.js';
 
@@ -81,7 +82,7 @@ export function* outline(
     return {
       execution: notationOf(graph, facet),
       facets: sizes[i]!,
-      correct: correctIn(graph, facet),
+      correct: seenIn(graph, facet).length,
       component: named.get(root)!,
       distance,
     };
@@ -97,11 +98,6 @@ export function notationOf(graph: SimilarityGraph, facet: number): string {
 /** An execution with this facet, in which all others are faulty. */
 export function executionWith({ tree }: SimilarityGraph, facet: number): Execution {
   return tree.deliveries.failures.execution(historyOf(tree, facet));
-}
-
-function correctIn({ tree, views }: SimilarityGraph, facet: number): number {
-  const { n } = tree.model;
-  return views.subarray(facet * n, (facet + 1) * n).filter((view) => view !== NONE).length;
 }
 
 /** Each pair of different nodes with a view in common once, the smaller number first. */

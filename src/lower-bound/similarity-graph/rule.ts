@@ -2,7 +2,7 @@ import { membersOf } from '../../collections/bits.js';
 import type { UnionFind } from '../../collections/union-find.js';
 import type { Value } from '../../kernel/model/execution.js';
 import { type ExecutionTree, NONE } from './execution-tree.js';
-import { componentsOf, type SimilarityGraph } from './similarity-graph.js';
+import { componentsOf, type SimilarityGraph, seenIn } from './similarity-graph.js';
 
 /**
  * A decision for every view after the last round, by the component that its executions are in: so
@@ -53,15 +53,14 @@ export function ruleOf(graph: SimilarityGraph): Rule {
  * correct process knows of another value.
  */
 function unanimousFacets(
-  { tree, facetCount, views }: SimilarityGraph,
+  graph: SimilarityGraph,
   components: UnionFind,
   knowing: Int32Array,
   value: Value,
 ): ReadonlyMap<number, number> {
-  const { n } = tree.model;
   const found = new Map<number, number>();
-  for (let x = 0; x < facetCount; x++) {
-    const seen = views.subarray(x * n, (x + 1) * n).filter((view) => view !== NONE);
+  for (let x = 0; x < graph.facetCount; x++) {
+    const seen = seenIn(graph, x);
     if (seen.length > 0 && seen.every((view) => knowing[view] === 1 << value))
       found.set(components.find(x), x);
   }

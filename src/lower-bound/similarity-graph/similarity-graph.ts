@@ -5,7 +5,7 @@ import type { Model } from '../../kernel/model/model.js';
 import type { Work } from '../../work.js';
 import type { FailureModel } from '../failures/failure-kind.js';
 import { failuresOf } from '../failures/failure-kinds.js';
-import { type ExecutionTree, executionTree, NONE, viewOfInput } from './execution-tree.js';
+import { type ExecutionTree, executionTree, NONE, unanimousViews } from './execution-tree.js';
 
 /**
  * The similarity graph of a model. Its nodes are facets: executions grouped by what the correct
@@ -52,13 +52,16 @@ export function* similarityGraph(
 }
 
 /** The facet in which all propose `value` and each process hears all others in every round. */
-export function unanimous({ model, views, facets }: ExecutionTree, value: Value): number {
-  let seen = Int32Array.from({ length: model.n }, (_, p) => viewOfInput(model, p, value));
-  for (const level of views)
-    seen = seen.map((_, p) => level.find(Int32Array.of(...seen, p)) ?? NONE);
-  const facet = facets.states.find(Int32Array.of(...seen, 0));
-  if (facet === undefined) throw new Error('the execution without failures is none of the model');
+export function unanimous(tree: ExecutionTree, value: Value): number {
+  const facet = tree.facets.states.find(Int32Array.of(...unanimousViews(tree, value), 0));
+  if (facet === undefined) throw new Error('the execution without failures is not in the graph');
   return facet;
+}
+
+/** The views of the correct processes in a facet. */
+export function seenIn({ tree, views }: SimilarityGraph, facet: number): readonly number[] {
+  const { n } = tree.model;
+  return [...views.subarray(facet * n, (facet + 1) * n)].filter((view) => view !== NONE);
 }
 
 /** Which facets are connected; each facet stands for itself. */

@@ -1,10 +1,10 @@
 import { binomial } from '../../collections/binomial.js';
-import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { LimitReached, scaleProgress, type Work } from '../../work.js';
 import type { Step } from '../chain/chain.js';
 import { isBinaryCrashModel } from '../chain/variant.js';
 import { failuresOf } from '../failures/failure-kinds.js';
+import { allPropose } from '../failures/omissions.js';
 import { estimateListed, shortestListed, surveyListed } from './listed.js';
 import { estimate as estimatePseudospheres } from './pseudospheres/pseudospheres.js';
 import { shortestByPseudospheres, surveyPseudospheres } from './pseudospheres/survey.js';
@@ -207,11 +207,11 @@ function* otherSurvey(
   return { executions, ...found, model, isRenamed: false };
 }
 
-function statesOf(model: Model, { isRenamed, limit }: SurveyOptions): States {
-  const isTooLarge =
-    estimate(model, isRenamed ?? canBeRenamed(model)).states > (limit ?? Number.POSITIVE_INFINITY);
-  if (isTooLarge || pairsOfTurns(model) > MOST_PAIRS) throw new LimitReached();
-  return new States(model, isRenamed ?? canBeRenamed(model), limit);
+function statesOf(model: Model, options: SurveyOptions): States {
+  const { isRenamed = canBeRenamed(model), limit = Number.POSITIVE_INFINITY } = options;
+  if (estimate(model, isRenamed).states > limit || pairsOfTurns(model) > MOST_PAIRS)
+    throw new LimitReached();
+  return new States(model, isRenamed, limit);
 }
 
 function trivialSurvey(model: Model, options: SurveyOptions): Survey {
@@ -237,13 +237,10 @@ function trivialSurvey(model: Model, options: SurveyOptions): Survey {
  * theirs, nor p1 that p0 does.
  */
 function withoutRounds({ n }: Model): readonly Step[] {
-  const execution = (of: (p: number) => 0 | 1): Execution => ({
-    inputs: Array.from({ length: n }, (_, p) => of(p)),
-    crashes: [],
-  });
+  const ones = allPropose(n, 1);
   return [
-    { execution: execution(() => 0), witness: undefined },
-    { execution: execution((p) => (p === 0 ? 0 : 1)), witness: 0 },
-    { execution: execution(() => 1), witness: 1 },
+    { execution: allPropose(n, 0), witness: undefined },
+    { execution: { ...ones, inputs: ones.inputs.with(0, 0) }, witness: 0 },
+    { execution: ones, witness: 1 },
   ];
 }

@@ -1,7 +1,7 @@
 import { type Chain, Walk } from '../../../lower-bound/chain/chain.js';
 import { length } from '../../../lower-bound/chain/derivation.js';
 import { type ChainFormat, chainWriter } from '../../../lower-bound/chain/format/write.js';
-import { type Shard, stretchOf } from '../../../lower-bound/chain/shard/shard.js';
+import { type Shard, type Stretch, stretchOf } from '../../../lower-bound/chain/shard/shard.js';
 import type { Pieces } from '../../../present/answer.js';
 import type { ExecutionOptions } from '../../options/chain.js';
 import { usageError } from '../../refusal.js';
@@ -23,13 +23,7 @@ export function chainText(chain: Chain, options: ChainOutput): Pieces {
   return { task, pieces, done: () => links };
 }
 
-/** Executions `from` to `to` of a chain, counted from 0. */
-interface Range {
-  readonly from: bigint;
-  readonly to: bigint;
-}
-
-function rangeOf(chain: Chain, { from = 0n, count, shard }: ChainOutput): Range {
+function rangeOf(chain: Chain, { from = 0n, count, shard }: ChainOutput): Stretch {
   const last = length(chain.derivation);
   if (shard !== undefined) return stretchOf(shard, last);
   if (from > last) throw usageError(`--from ${from}: this chain has the executions 0 to ${last}`);
@@ -43,7 +37,7 @@ const PIECE = 1 << 15;
 /** The executions; `progress` is told how many links there are so far. */
 function* piecesOf(
   chain: Chain,
-  { from, to }: Range,
+  { from, to }: Stretch,
   { format, names = format !== 'ndjson' }: ChainOutput,
   progress: (links: number) => void,
 ): Generator<Uint8Array> {

@@ -9,40 +9,14 @@ import {
   type SimilarityGraph,
   similarityGraph,
 } from '../../../lower-bound/similarity-graph/similarity-graph.js';
-import type { Answer } from '../../../present/answer.js';
-import { LimitReached, type Work } from '../../../work.js';
-import type { Context } from '../../context.js';
+import type { Work } from '../../../work.js';
 import { modelArguments } from '../../options/model.js';
-import { performWithin } from '../../perform.js';
-import { Refusal, usageError } from '../../refusal.js';
-import { type EXPORTS, type GraphOptions, limitOf } from './options.js';
-
-type Export = (typeof EXPORTS)[number];
+import { Refusal } from '../../refusal.js';
 
 /** A similarity graph, or what follows from it. @throws Refusal if there is no algorithm */
-export async function graphExport(
-  context: Context,
+export function* graphExport(
   model: Model,
-  format: Export,
-  options: GraphOptions,
-): Promise<Answer> {
-  refuseFigureOptions(options);
-  const search = piecesOf(model, format, options.symmetry ?? true, limitOf(options));
-  const pieces = await performWithin(context, { doing: 'searching' }, search);
-  if (pieces instanceof LimitReached) return { outcome: 'incomplete' };
-  const task = { doing: 'written', unit: 'lines' };
-  return { outcome: 'holds', document: { task, pieces } };
-}
-
-function refuseFigureOptions({ json, eccentricity }: GraphOptions): void {
-  const option = json ? '--json' : eccentricity ? '--eccentricity' : undefined;
-  if (option !== undefined)
-    throw usageError(`${option} is for the figures, and --export writes none`);
-}
-
-function* piecesOf(
-  model: Model,
-  format: Export,
+  format: 'dot' | 'graphml' | 'csv' | 'dimacs' | 'algorithm',
   isRenamed: boolean,
   limit: number,
 ): Work<Iterable<string>> {

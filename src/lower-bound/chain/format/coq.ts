@@ -17,21 +17,20 @@ Import ListNotations.
  * `check_sound` in formal/Checker.v. @throws RangeError for a model that formal/Model.v does not
  * have: ask `isProvenInCoq` first
  */
-export class CoqWriter {
-  readonly #bytes = new ByteWriter();
+export class CoqWriter extends ByteWriter {
   #model = '';
   #isFirst = true;
 
   begin(model: Model): void {
     this.#model = modelTerm(model);
-    this.#bytes.text(HEAD);
+    this.text(HEAD);
   }
 
   execution(execution: Execution, witness: number | undefined, name: string | undefined): void {
     const comment = name === undefined ? '' : ` (* ${name} *)`;
     const term = executionTerm(execution);
     const link = witness === undefined ? 'None' : `Some ${witness}`;
-    this.#bytes.text(
+    this.text(
       this.#isFirst
         ? `Definition start : execution := ${term}.${comment}\n\n` +
             'Definition links : list (option nat * execution) :=\n'
@@ -41,19 +40,10 @@ export class CoqWriter {
   }
 
   end(): void {
-    this.#bytes.text(
+    this.text(
       `  nil.\n\nTheorem no_algorithm : ~ exists A, solves_consensus A ${this.#model}.\n` +
         `Proof. apply (check_sound ${this.#model} start links). vm_compute. reflexivity. Qed.\n`,
     );
-  }
-
-  /** The number of bytes that `take` would return. */
-  get length(): number {
-    return this.#bytes.length;
-  }
-
-  take(): Uint8Array {
-    return this.#bytes.take();
   }
 }
 

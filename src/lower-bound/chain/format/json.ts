@@ -14,8 +14,9 @@ import type { Reader } from '../../../input/reader.js';
 import { isSpace } from '../../../input/space.js';
 import { validator } from '../../../input/validate.js';
 import type { Crash, Execution, Omission } from '../../../kernel/model/execution.js';
-import { type Model, modelFault, type Path } from '../../../kernel/model/model.js';
-import { explainModelFault } from '../explain-execution.js';
+import type { Model, Path } from '../../../kernel/model/model.js';
+import { withFailures } from '../../failures/omissions.js';
+import { modelDiagnostic } from '../explain-execution.js';
 import { closed, DocumentCutter, type HeaderText, type Unclosed } from './document-cutter.js';
 import type { ChainSink, ReadResult } from './result.js';
 import { ExecutionScanner } from './scan.js';
@@ -52,7 +53,6 @@ interface ExecutionData {
  */
 export class JsonReader implements Reader<ReadResult> {
   readonly limit = Number.POSITIVE_INFINITY;
-  readonly #sink: ChainSink;
   readonly #document: DocumentCutter;
   readonly #scanner = new ExecutionScanner();
   #lines: LineCutter<ReadResult> | undefined;
@@ -64,8 +64,7 @@ export class JsonReader implements Reader<ReadResult> {
   #pending: { readonly bytes: Uint8Array; readonly at: Position }[] = [];
   #pendingSize = 0;
 
-  constructor(sink: ChainSink) {
-    this.#sink = sink;
+  constructor(readonly sink: ChainSink) {
     this.#document = new DocumentCutter({
       begin: (header) => this.#begin(header),
       element: (bytes, at) => this.#element(bytes, at),
@@ -138,18 +137,10 @@ export class JsonReader implements Reader<ReadResult> {
 
   #setModel(header: Located): ReadResult | undefined {
     const { model } = header.value as { model: Model };
-    const fault = modelFault(model);
-    if (fault)
-      return {
-        kind: 'invalid',
-        diagnostic: {
-          code: fault.code,
-          at: header.at(['model', ...fault.path]),
-          ...explainModelFault(fault, model),
-        },
-      };
+    const fault = modelDiagnostic(model, (key) => header.at(['model', key]));
+    if (fault) return refused(fault);
     this.#model = model;
-    this.#sink.model(model, (path) => header.at(['model', ...path]));
+    this.sink.model(model, (path) => header.at(['model', ...path]));
     return undefined;
   }
 
@@ -222,7 +213,7 @@ export class JsonReader implements Reader<ReadResult> {
     at: Position,
     isScanned = false,
   ): ReadResult | undefined {
-    if (this.#sink.needsNames || (!isScanned && !this.#scan(bytes, start, end)))
+    if (this.sink.needsNames || (!isScanned && !this.#scan(bytes, start, end)))
       return this.#parseExecution(bytes.subarray(start, end), at);
     const path = this.#judge(this.#scanner.execution, this.#scanner.witness, at);
     return path === undefined
@@ -254,7 +245,7 @@ export class JsonReader implements Reader<ReadResult> {
   /** Stops where the sink says so, unless it wants to read on. */
   #stopAt(located: Located | Invalid, path: Path, start: Position): ReadResult | undefined {
     const at = located.kind === 'value' ? located.at(path) : start;
-    if (!this.#sink.continueAfterError?.(at, undefined)) return { kind: 'stopped', at };
+    if (!this.sink.continueAfterError?.(at, undefined)) return { kind: 'stopped', at };
     this.#count++;
     return undefined;
   }
@@ -263,13 +254,8 @@ export class JsonReader implements Reader<ReadResult> {
     { inputs, crashes = [], omissions = [], witness, name }: ExecutionData,
     at: Position,
   ): Path | undefined {
-    const execution = { inputs: Array.from(inputs, inputOf), crashes };
-    return this.#judge(
-      omissions.length === 0 ? execution : { ...execution, omissions },
-      witness,
-      at,
-      name,
-    );
+    const execution = withFailures(Array.from(inputs, inputOf), crashes, omissions);
+    return this.#judge(execution, witness, at, name);
   }
 
   /** Hands an execution to the sink. Returns the path in it at which the sink stops the reader. */
@@ -280,7 +266,7 @@ export class JsonReader implements Reader<ReadResult> {
     name?: string,
   ): Path | undefined {
     this.#last = at;
-    const path = this.#sink.execution(execution, witness, name);
+    const path = this.sink.execution(execution, witness, name);
     if (path === undefined) this.#count++;
     return path;
   }

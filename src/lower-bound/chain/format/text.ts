@@ -9,8 +9,8 @@ import type { ModelGrammar, ModelLine } from '../../../input/model-line.js';
 import { Reading } from '../../../input/reading.js';
 import type { TextLine } from '../../../input/text-line.js';
 import type { Meant, TextGrammar } from '../../../input/text-reader.js';
-import { type Failures, type Model, modelFault } from '../../../kernel/model/model.js';
-import { explainExecution, explainModelFault } from '../explain-execution.js';
+import type { Failures, Model } from '../../../kernel/model/model.js';
+import { explainExecution, modelDiagnostic } from '../explain-execution.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
 import type { ChainSink, ReadResult } from './result.js';
 import { syntaxHintAt, unexpected } from './syntax-hint.js';
@@ -34,19 +34,16 @@ const FIRST_MODEL: ModelGrammar = { ...MODEL, optional: ['first'], later: ['fail
  */
 export class ChainGrammar implements TextGrammar<ReadResult> {
   readonly format = 'chain';
-  readonly #sink: ChainSink;
   #model: Model | undefined;
   #last: Position | undefined;
   #count = 0;
 
   /** @param known the model, where it is known without the text */
   constructor(
-    sink: ChainSink,
+    readonly sink: ChainSink,
     readonly known?: Model,
     readonly reading = new Reading(),
-  ) {
-    this.#sink = sink;
-  }
+  ) {}
 
   get isModelKnown(): boolean {
     return this.known !== undefined;
@@ -57,43 +54,30 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   }
 
   model(line: ModelLine): Diagnostic | undefined {
-    const model = modelOf(line);
-    const fault = modelFault(model);
-    if (fault)
-      return {
-        code: fault.code,
-        at: line.at(String(fault.path[0])),
-        ...explainModelFault(fault, model),
-      };
+    const model = modelOfLine(line);
+    const fault = modelDiagnostic(model, line.at);
+    if (fault) return fault;
     const first = line.number('first') ?? this.reading.first;
     if (first > 1) return diagnosticOf('format.schema', line.at('first'), 'first must be 0 or 1');
     this.reading.first = first;
     this.#model = model;
-    this.#sink.model(model, (path) => line.at(String(path[0])));
+    this.sink.model(model, (path) => line.at(String(path[0])));
     return undefined;
   }
 
   line(line: TextLine, meant: Meant): Stop | undefined {
     if (this.#model === undefined && this.known) {
       this.#model = this.known;
-      this.#sink.model(this.known, () => ({ line: line.number, column: 1 }));
+      this.sink.model(this.known, () => ({ line: line.number, column: 1 }));
     }
     const before = this.#count;
-    const result = this.#readAsMeant(line, meant);
+    const result = readAsMeant(line, meant, (it) => this.#read(it));
     if (result === undefined) return undefined;
     const [at, unreadable] =
       result.kind === 'stopped' ? [result.at] : [result.diagnostic.at, result.diagnostic];
-    if (at === undefined || !this.#sink.continueAfterError?.(at, unreadable)) return result;
+    if (at === undefined || !this.sink.continueAfterError?.(at, unreadable)) return result;
     this.#count = before + 1;
     return undefined;
-  }
-
-  /** Nothing is told to the sink of a line that cannot be read, so that can be read again. */
-  #readAsMeant(line: TextLine, meant: Meant): Stop | undefined {
-    const result = this.#read(line);
-    if (result?.kind !== 'invalid' || result.diagnostic.code !== 'format.syntax') return result;
-    const plain = meant(line);
-    return plain === undefined ? result : this.#read({ ...plain, comment: line.comment });
   }
 
   #read(line: TextLine): Stop | undefined {
@@ -135,7 +119,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
       return refused(this.#notationFault(notation.fault, text, line));
     this.#last = { line, column: start + 1 };
     this.#count++;
-    const path = this.#sink.execution(notation.execution, witness, comment);
+    const path = this.sink.execution(notation.execution, witness, comment);
     if (path === undefined) return undefined;
     const column =
       path[0] === 'witness' ? indent + 2 : path.length === 0 ? indent + 1 : notation.columnOf(path);
@@ -154,7 +138,19 @@ const HINT =
   'a line is written as in "~p1 0000 p0@1-p3": the witness, the inputs, and which process ' +
   'crashes in which round, without reaching which others';
 
-function modelOf(line: ModelLine): Model {
+/** Nothing is told to the sink of a line that cannot be read, so that can be read again. */
+export function readAsMeant<Result extends ReadResult>(
+  line: TextLine,
+  meant: Meant,
+  read: (line: TextLine) => Result | undefined,
+): Result | undefined {
+  const result = read(line);
+  if (result?.kind !== 'invalid' || result.diagnostic.code !== 'format.syntax') return result;
+  const plain = meant(line);
+  return plain === undefined ? result : read({ ...plain, comment: line.comment });
+}
+
+export function modelOfLine(line: ModelLine): Model {
   const [failures, values] = [line.word('failures') as Failures | undefined, line.number('values')];
   return {
     n: line.number('n')!,

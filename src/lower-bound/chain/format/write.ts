@@ -40,19 +40,18 @@ const COMMENT_COLUMN = 24;
  * Writes names as comments. Control characters in them become blanks, so that the line does not end
  * early.
  */
-class TextWriter implements ChainWriter {
-  readonly #bytes = new ByteWriter();
+class TextWriter extends ByteWriter implements ChainWriter {
   #isFirst = true;
 
   begin(model: Model): void {
-    this.#bytes.text(`sameview/chain ${versionOf(model)}\n${modelText(model)}\n\n`);
+    this.text(`sameview/chain ${versionOf(model)}\n${modelText(model)}\n\n`);
   }
 
   execution(execution: Execution, witness: number | undefined, name: string | undefined): void {
     const link = this.#isFirst ? '' : witness === undefined ? '~ ' : `~p${witness} `;
     this.#isFirst = false;
     const line = link + formatExecution(execution);
-    this.#bytes.text(
+    this.text(
       name === undefined
         ? `${line}\n`
         : `${line.padEnd(COMMENT_COLUMN)} # ${name.replace(/\p{Cc}/gu, ' ')}\n`,
@@ -60,14 +59,6 @@ class TextWriter implements ChainWriter {
   }
 
   end(): void {}
-
-  get length(): number {
-    return this.#bytes.length;
-  }
-
-  take(): Uint8Array {
-    return this.#bytes.take();
-  }
 }
 
 /**
@@ -94,20 +85,20 @@ interface Written<T> {
 }
 
 /** Writes one execution after another. Copies a part if it is the same object as the last time. */
-class JsonWriter implements ChainWriter {
-  readonly #bytes = new ByteWriter();
+class JsonWriter extends ByteWriter implements ChainWriter {
   readonly #frame: (typeof FRAMES)['json' | 'ndjson'];
   #isFirst = true;
   #crashes: (Written<Crash> | undefined)[] = [];
   #inputs: Written<Execution['inputs']> | undefined;
 
   constructor(format: 'json' | 'ndjson') {
+    super();
     this.#frame = FRAMES[format];
   }
 
   begin(model: Model): void {
     const plain = normalizeModel(model);
-    this.#bytes.text(
+    this.text(
       `{"format":"sameview/chain","version":${versionOf(plain)},` +
         `"model":${JSON.stringify(plain)}${this.#frame.open}`,
     );
@@ -118,76 +109,69 @@ class JsonWriter implements ChainWriter {
     witness: number | undefined,
     name: string | undefined,
   ): void {
-    const bytes = this.#bytes;
-    bytes.literal(this.#isFirst ? this.#frame.first : this.#frame.next);
+    this.literal(this.#isFirst ? this.#frame.first : this.#frame.next);
     this.#isFirst = false;
     this.#writeInputs(inputs);
     for (let i = 0; i < crashes.length; i++) {
-      bytes.literal(i === 0 ? CRASHES : COMMA);
+      this.literal(i === 0 ? CRASHES : COMMA);
       this.#writeCrash(crashes[i]!);
     }
-    if (crashes.length > 0) bytes.literal(CLOSE);
+    if (crashes.length > 0) this.literal(CLOSE);
     if (omissions !== undefined && omissions.length > 0)
-      bytes.text(`,"omissions":${JSON.stringify(omissions)}`);
+      this.text(`,"omissions":${JSON.stringify(omissions)}`);
     if (witness !== undefined) {
-      bytes.literal(WITNESS);
-      bytes.number(witness);
+      this.literal(WITNESS);
+      this.number(witness);
     }
     if (name !== undefined) {
-      bytes.literal(NAME);
-      bytes.text(JSON.stringify(name));
+      this.literal(NAME);
+      this.text(JSON.stringify(name));
     }
-    bytes.literal(END);
+    this.literal(END);
   }
 
   end(): void {
-    this.#bytes.text(this.#frame.close);
+    this.text(this.#frame.close);
   }
 
-  get length(): number {
-    return this.#bytes.length;
-  }
-
-  take(): Uint8Array {
+  override take(): Uint8Array {
     this.#crashes = [];
     this.#inputs = undefined;
-    return this.#bytes.take();
+    return super.take();
   }
 
   #writeInputs(inputs: Execution['inputs']): void {
     const known = this.#inputs;
-    if (known?.part === inputs) this.#bytes.again(known.from, known.to);
+    if (known?.part === inputs) this.again(known.from, known.to);
     else this.#spellInputs(inputs);
   }
 
   #spellInputs(inputs: Execution['inputs']): void {
-    const bytes = this.#bytes;
-    const from = bytes.length;
-    bytes.literal(INPUTS);
-    bytes.text(inputs.join(''));
-    bytes.literal(QUOTE);
-    this.#inputs = { part: inputs, from, to: bytes.length };
+    const from = this.length;
+    this.literal(INPUTS);
+    this.text(inputs.join(''));
+    this.literal(QUOTE);
+    this.#inputs = { part: inputs, from, to: this.length };
   }
 
   #writeCrash(crash: Crash): void {
     const known = this.#crashes[crash.process];
-    if (known?.part === crash) this.#bytes.again(known.from, known.to);
+    if (known?.part === crash) this.again(known.from, known.to);
     else this.#spellCrash(crash);
   }
 
   #spellCrash(crash: Crash): void {
-    const bytes = this.#bytes;
-    const from = bytes.length;
-    bytes.literal(PROCESS);
-    bytes.number(crash.process);
-    bytes.literal(ROUND);
-    bytes.number(crash.round);
-    bytes.literal(REACHES);
+    const from = this.length;
+    this.literal(PROCESS);
+    this.number(crash.process);
+    this.literal(ROUND);
+    this.number(crash.round);
+    this.literal(REACHES);
     for (let i = 0; i < crash.reaches.length; i++) {
-      if (i > 0) bytes.literal(COMMA);
-      bytes.number(crash.reaches[i]!);
+      if (i > 0) this.literal(COMMA);
+      this.number(crash.reaches[i]!);
     }
-    bytes.literal(CLOSE_BOTH);
-    this.#crashes[crash.process] = { part: crash, from, to: bytes.length };
+    this.literal(CLOSE_BOTH);
+    this.#crashes[crash.process] = { part: crash, from, to: this.length };
   }
 }

@@ -28,7 +28,7 @@ export function findInconsistentShard(
       outOfPlace(shard, sorted[i - 1]);
     if (diagnostic) return { file: shard.file, diagnostic };
   }
-  return undefined;
+  return generated && notOfChain(sorted, generated);
 }
 
 /** A result of another model, or of one of another number of shards, than the first. */
@@ -111,13 +111,9 @@ function isAt(chain: Chain, index: bigint, execution: Execution): boolean {
 
 /**
  * The first complete result that does not agree with the generated chain of which it is a part.
- * All results are of one model and one strategy.
+ * All results are of the model and the strategy of `first`.
  */
-export function notOfChain(
-  shards: readonly FiledShard[],
-): { readonly file: string; readonly diagnostic: Diagnostic } | undefined {
-  const first = shards.find(({ result }) => result.generated !== undefined);
-  if (first === undefined) return undefined;
+function notOfChain(shards: readonly FiledShard[], first: FiledShard) {
   const chain = chainOf(first);
   if ('code' in chain) return { file: first.file, diagnostic: chain };
   const odd = shards.find(({ result: { generated, outcome } }) => {

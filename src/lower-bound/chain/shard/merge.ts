@@ -1,11 +1,13 @@
-import type { Diagnostic } from '../../../input/diagnostic.js';
+import type { Code } from '../../../input/codes.js';
+import { type Diagnostic, diagnosticOf } from '../../../input/diagnostic.js';
 import type { Accepted, Claim } from '../../../kernel/chain/verdict.js';
 import { type Execution, isUnanimous } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import type { Explanation } from '../explain-execution.js';
 import { explainClaimFault } from '../explain-rejection.js';
 import { briefExecution, formatExecution } from '../notation.js';
 import { notProvable } from '../provable.js';
-import { type FiledShard, findInconsistentShard, notOfChain } from './inconsistent-shard.js';
+import { type FiledShard, findInconsistentShard } from './inconsistent-shard.js';
 import {
   formatRanges,
   formatShard,
@@ -58,10 +60,10 @@ interface Problem {
  * ones, and whether the bound can hold at all.
  */
 export function merge(shards: readonly FiledShard[], claim?: Claim): MergeResult {
-  const sorted = [...shards].sort((a, b) => byIndex(a.result.shard.index, b.result.shard.index));
+  const sorted = shards.toSorted((a, b) => Number(a.result.shard.index - b.result.shard.index));
   const [first] = sorted;
   if (first === undefined) return { kind: 'invalid', file: undefined, diagnostic: NOTHING };
-  const odd = findInconsistentShard(sorted) ?? notOfChain(sorted);
+  const odd = findInconsistentShard(sorted);
   if (odd) return { kind: 'invalid', ...odd };
   return (
     rejected(sorted) ??
@@ -71,10 +73,6 @@ export function merge(shards: readonly FiledShard[], claim?: Claim): MergeResult
   );
 }
 
-function byIndex(a: bigint, b: bigint): number {
-  return a < b ? -1 : a > b ? 1 : 0;
-}
-
 const NOTHING: Diagnostic = {
   code: 'merge.empty',
   at: undefined,
@@ -82,25 +80,29 @@ const NOTHING: Diagnostic = {
 };
 
 function rejected(sorted: readonly FiledShard[]): MergeResult | undefined {
-  for (const { file, result, at } of sorted) {
-    const { outcome, shard } = result;
+  for (const filed of sorted) {
+    const { outcome, shard } = filed.result;
     if (outcome.kind !== 'rejected') continue;
-    const message =
-      `shard ${formatShard(shard)} was rejected: ${outcome.fault.code}: ` +
-      `${outcome.fault.message}`;
-    return {
-      kind: 'rejected',
-      file,
-      diagnostic: { code: 'merge.rejected', at: at('fault'), message },
-      model: result.model,
-    };
+    const { code, message: reason } = outcome.fault;
+    const message = `shard ${formatShard(shard)} was rejected: ${code}: ${reason}`;
+    return rejectedAt(filed, 'fault', 'merge.rejected', { message });
   }
   return undefined;
 }
 
+function rejectedAt(
+  { file, at, result: { model } }: FiledShard,
+  field: string,
+  code: Code,
+  words: Explanation,
+): MergeResult {
+  return { kind: 'rejected', file, diagnostic: { code, at: at(field), ...words }, model };
+}
+
 /** Neighbours of which the one does not end where the other begins. */
 function apart(sorted: readonly FiledShard[]): MergeResult | undefined {
-  for (const [i, { file, result, at }] of sorted.entries()) {
+  for (const [i, filed] of sorted.entries()) {
+    const { result } = filed;
     const before = sorted[i - 1];
     if (before === undefined || before.result.shard.index + 1n !== result.shard.index) continue;
     const [ended, begun] = [before.result.outcome, result.outcome];
@@ -114,12 +116,7 @@ function apart(sorted: readonly FiledShard[]): MergeResult | undefined {
       `shard ${formatShard(result.shard)} begins with ${briefExecution(begun.start)}, but the ` +
       `shard before it (${before.file}) ends with ${briefExecution(ended.end)}`;
     const hint = 'each shard begins with the execution with which the one before ends';
-    return {
-      kind: 'rejected',
-      file,
-      diagnostic: { code: 'merge.gap', at: at('start'), message, hint },
-      model: result.model,
-    };
+    return rejectedAt(filed, 'start', 'merge.gap', { message, hint });
   }
   return undefined;
 }
@@ -140,47 +137,35 @@ function unfinished(sorted: readonly FiledShard[]): MergeResult | undefined {
   if (lost.length > 0) {
     const also = begun === undefined ? '' : `; of ${partial.length} more there is only a part`;
     const message = `there is no result of shard ${formatRanges(lost, 20)}, out of ${of}${also}`;
-    return {
-      kind: 'incomplete',
-      file: undefined,
-      diagnostic: { code: 'merge.missing', at: undefined, message },
-      missing,
-      like,
-    };
+    const diagnostic = diagnosticOf('merge.missing', undefined, message);
+    return { kind: 'incomplete', file: undefined, diagnostic, missing, like };
   }
   if (begun === undefined) return undefined;
   const others = partial.length > 1 ? `, and so are ${partial.length - 1} more` : '';
   const message = `shard ${formatShard(begun.result.shard)} is checked only in part${others}`;
-  return {
-    kind: 'incomplete',
-    file: begun.file,
-    diagnostic: { code: 'merge.partial', at: begun.at('state'), message },
-    missing,
-    like,
-  };
+  const diagnostic = diagnosticOf('merge.partial', begun.at('state'), message);
+  return { kind: 'incomplete', file: begun.file, diagnostic, missing, like };
 }
 
 /** The verdict on all shards, each of which is complete and goes on where the one before ends. */
 function whole(model: Model, sorted: readonly FiledShard[], claim: Claim | undefined): MergeResult {
   const outcomes = sorted.map(({ result }) => result.outcome as Similar);
   const [{ start }, { end }] = [outcomes[0]!, outcomes.at(-1)!];
-  if (claim === 'bound' && claimOf(start, end) !== 'bound')
+  const proven = claimOf(start, end);
+  if (claim === 'bound' && proven !== 'bound')
     return isUnanimous(start, 0)
-      ? short('claim.end', model, sorted.at(-1)!, end)
-      : short('claim.start', model, sorted[0]!, start);
-  const impossible = claimOf(start, end) === 'bound' ? notProvable(model) : undefined;
+      ? rejectedAt(sorted.at(-1)!, 'end', 'claim.end', explainClaimFault('claim.end', end, model))
+      : rejectedAt(
+          sorted[0]!,
+          'start',
+          'claim.start',
+          explainClaimFault('claim.start', start, model),
+        );
+  const impossible = proven === 'bound' ? notProvable(model) : undefined;
   if (impossible) return untrue(impossible, sorted.at(-1)!);
   const links = outcomes.reduce((sum, outcome) => sum + outcome.links, 0n);
   const results = sorted.length;
-  return {
-    kind: 'accepted',
-    claim: claim ?? claimOf(start, end),
-    model,
-    links,
-    start,
-    end,
-    results,
-  };
+  return { kind: 'accepted', claim: claim ?? proven, model, links, start, end, results };
 }
 
 /** No chain has these ends, so at least one result is not true. */
@@ -192,20 +177,4 @@ function untrue({ code, message }: Diagnostic, { file, at }: FiledShard): MergeR
 /** What a chain with these ends claims: the bound where it leads from α^0 to α^n. */
 export function claimOf(start: Execution, end: Execution): Claim {
   return isUnanimous(start, 0) && isUnanimous(end, 1) ? 'bound' : 'similar';
-}
-
-/** The bound was claimed, but the first or last execution is another one. */
-function short(
-  code: 'claim.start' | 'claim.end',
-  model: Model,
-  { file, at }: FiledShard,
-  execution: Execution,
-): MergeResult {
-  const explanation = explainClaimFault(code, execution, model);
-  return {
-    kind: 'rejected',
-    file,
-    diagnostic: { code, at: at(code === 'claim.start' ? 'start' : 'end'), ...explanation },
-    model,
-  };
 }

@@ -1,6 +1,8 @@
 import {
   type Diagnostic,
+  diagnosticOf,
   type Invalid,
+  invalid,
   type Position,
   refused,
 } from '../../../input/diagnostic.js';
@@ -10,9 +12,9 @@ import { LONGEST } from '../../../input/lines.js';
 import type { Located } from '../../../input/located.js';
 import { read, WholeReader } from '../../../input/reader.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
-import { type Model, modelFault } from '../../../kernel/model/model.js';
+import type { Model } from '../../../kernel/model/model.js';
 import { PackedExecution } from '../../../kernel/model/packed-execution.js';
-import { explainExecutionFault, explainModelFault } from '../explain-execution.js';
+import { explainExecutionFault, modelDiagnostic } from '../explain-execution.js';
 import { parseExecution } from '../notation.js';
 import { digestOf } from './format-result.js';
 import { shardSchema } from './schema.js';
@@ -77,45 +79,24 @@ function digestFault(json: Located): Diagnostic | undefined {
 function judged(json: Located): ReadShardResult {
   const data = json.value as Data;
   const { tool, model } = data;
-  const fault = modelFault(model);
-  if (fault)
-    return refused({
-      code: fault.code,
-      at: json.at(['model', ...fault.path]),
-      ...explainModelFault(fault, model),
-    });
+  const fault = modelDiagnostic(model, (key) => json.at(['model', key]));
+  if (fault) return refused(fault);
   const shard = parseShard(data.shard);
-  if (shard === undefined) return refused(indexFault(json));
+  if (shard === undefined) {
+    const message = `there is no shard ${data.shard}: they are counted from 1 to their number`;
+    return invalid('shard.index', json.at(['shard']), message);
+  }
   const outcome = outcomeOf(json);
   if ('code' in outcome) return refused(outcome);
   const generated = generatedOf(data);
   const links = linksFault(outcome, generated, json);
-  return links
-    ? refused(links)
-    : {
-        kind: 'read',
-        result: { tool, model, shard, generated, outcome },
-        at: (...path) => json.at(path),
-      };
-}
-
-function indexFault(json: Located): Diagnostic {
-  const { shard } = json.value as Data;
-  return {
-    code: 'shard.index',
-    at: json.at(['shard']),
-    message: `there is no shard ${shard}: they are counted from 1 to their number`,
-  };
+  if (links) return refused(links);
+  const result = { tool, model, shard, generated, outcome };
+  return { kind: 'read', result, at: (...path) => json.at(path) };
 }
 
 function generatedOf({ generated }: Data): Generated | undefined {
-  return (
-    generated && {
-      strategy: generated.strategy,
-      from: BigInt(generated.from),
-      to: BigInt(generated.to),
-    }
-  );
+  return generated && { ...generated, from: BigInt(generated.from), to: BigInt(generated.to) };
 }
 
 function outcomeOf(json: Located): ShardOutcome | Diagnostic {
@@ -142,11 +123,11 @@ function executionOf(field: 'start' | 'end', json: Located): Execution | Diagnos
   }
   const { fault } = notation;
   if (fault.kind === 'execution') return wrong(fault.column, fault.fault);
-  return {
-    code: 'format.syntax',
-    at: { ...at, column: fault.column },
-    message: `expected ${fault.expected}`,
-  };
+  return diagnosticOf(
+    'format.syntax',
+    { ...at, column: fault.column },
+    `expected ${fault.expected}`,
+  );
 }
 
 /** The length of a part that was generated is known. */

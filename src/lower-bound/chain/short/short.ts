@@ -1,5 +1,5 @@
-import type { Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { allPropose } from '../../failures/omissions.js';
 import { type IterableChain, iterable } from '../chain.js';
 import type { Change, Lemma, Link } from '../derivation.js';
 import { lemmaName } from '../name.js';
@@ -19,12 +19,7 @@ export function short(model: Model): IterableChain {
   const { n, f, rounds } = model;
   const derivation =
     rounds === 0 ? withoutRounds(n) : new Recursion(bestSplit(n, f, rounds)).whole();
-  return iterable({
-    model,
-    start: { inputs: new Array<Value>(n).fill(0), crashes: [] },
-    derivation,
-    name: lemmaName,
-  });
+  return iterable({ model, start: allPropose(n, 0), derivation, name: lemmaName });
 }
 
 /** Without any round, each process knows only its own input. */

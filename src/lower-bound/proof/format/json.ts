@@ -4,8 +4,9 @@ import type { Located } from '../../../input/located.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
 import type { Proof, Sum } from '../../../kernel/proof/proof.js';
 import { quote } from '../../../words/quote.js';
+import { modelDiagnostic } from '../../chain/explain-execution.js';
 import { parseSum } from './parse.js';
-import { modelDiagnostic, type ProofResult, resolved } from './result.js';
+import { type ProofResult, resolved } from './result.js';
 import { proofSchema } from './schema.js';
 import { attempt, Unexpected, WORDS } from './tokens.js';
 

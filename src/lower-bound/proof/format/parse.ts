@@ -80,10 +80,10 @@ class Parser {
     const cursor = new Cursor(this.#line!);
     cursor.word('lemma');
     const [nameAt, name] = [cursor.here, cursor.name('the name of the lemma')];
-    cursor.sign('(');
+    cursor.word('(');
     const processes = cursor.is(')') || cursor.is(';') ? [] : this.#names(cursor);
     const numbers = cursor.skip(';') ? this.#names(cursor) : [];
-    cursor.sign(')');
+    cursor.word(')');
     cursor.words('from round');
     const [roundAt, round] = [cursor.here, cursor.name('a name for the round')];
     const indent = this.#open(cursor, 0);
@@ -91,11 +91,9 @@ class Parser {
     const body = this.#statements(indent);
     this.#close(0);
     const lemma = { name, processes, round, numbers, from, to, body };
-    return this.places.mark(
-      this.places.mark(this.places.mark(lemma, cursor.start), nameAt, 'name'),
-      roundAt,
-      'round',
-    );
+    this.places.mark(lemma, nameAt, 'name');
+    this.places.mark(lemma, roundAt, 'round');
+    return this.places.mark(lemma, cursor.start);
   }
 
   /** Parses `from:` or `to:`, and the failures behind it. */
@@ -103,7 +101,7 @@ class Parser {
     const expected = `"${word}:" and who fails there`;
     const cursor = this.#begin(indent, expected);
     cursor.word(word, expected);
-    cursor.sign(':');
+    cursor.word(':');
     const clauses: Clause<string>[] = [];
     if (cursor.skip('nobody')) cursor.word('fails');
     else {
@@ -140,7 +138,7 @@ class Parser {
 
   /** Parses the colon at the end of the line. Returns the indentation of the block below it. */
   #open(cursor: Cursor, above: number): number {
-    cursor.sign(':');
+    cursor.word(':');
     this.#endLine(cursor);
     const line = this.#line;
     if (line && line.indent > above) return line.indent;
@@ -212,14 +210,14 @@ class Parser {
   #use(cursor: Cursor): LemmaUse<string> {
     const at = cursor.here;
     const lemma = cursor.name('a lemma');
-    cursor.sign('(');
+    cursor.word('(');
     const processes = cursor.is(')') || cursor.is(';') ? [] : this.#names(cursor);
     const numbers: Sum<string>[] = [];
     if (cursor.skip(';')) {
       do numbers.push(this.#sum(cursor));
       while (cursor.skip(','));
     }
-    cursor.sign(')', '"," and a process, ";" and a number, or ")"');
+    cursor.word(')', '"," and a process, ";" and a number, or ")"');
     cursor.words('from round');
     const round = this.#sum(cursor);
     this.#endLine(cursor);
@@ -228,7 +226,7 @@ class Parser {
 
   #messages(kind: 'remove' | 'restore', cursor: Cursor): Messages<string> {
     const [at, sender] = [cursor.here, cursor.name('the process that sends')];
-    cursor.sign('→', '"→"');
+    cursor.word('→');
     const receivers = this.#selection(cursor, 'the receivers');
     cursor.words('in round');
     const round = this.#sum(cursor);
@@ -261,7 +259,7 @@ class Parser {
     const process = cursor.name('a statement');
     cursor.word('proposes');
     const value = cursor.skip('1') ? 1 : 0;
-    if (value === 0) cursor.sign('0', '0 or 1');
+    if (value === 0) cursor.word('0', '0 or 1');
     const proposal = { kind: 'propose', process, value, witness: undefined } as const;
     return this.#witnessed<Proposal<string>>(cursor, proposal);
   }
@@ -274,7 +272,7 @@ class Parser {
     const of: ProcessSelection<string> = isAll
       ? { kind: 'others' }
       : this.#selection(cursor, 'which others');
-    cursor.sign(',', '", lowest first" or ", highest first"');
+    cursor.word(',', '", lowest first" or ", highest first"');
     const first = this.#end(cursor);
     cursor.word('first');
     return this.places.mark(
@@ -300,14 +298,8 @@ class Parser {
     const right = this.#sum(cursor);
     const then = this.#block(cursor, indent);
     const isElse = this.#line?.indent === indent && this.#begins('else');
-    return {
-      kind: 'if',
-      left,
-      relation,
-      right,
-      then,
-      otherwise: isElse ? this.#otherwise(indent) : [],
-    };
+    const otherwise = isElse ? this.#otherwise(indent) : [];
+    return { kind: 'if', left, relation, right, then, otherwise };
   }
 
   #otherwise(indent: number): readonly Statement<string>[] {
@@ -325,7 +317,7 @@ class Parser {
   #selection(cursor: Cursor, expected: string): ProcessSelection<string> {
     if (cursor.skip('{')) {
       const processes = this.#names(cursor);
-      cursor.sign('}');
+      cursor.word('}');
       return { kind: 'named', processes };
     }
     if (cursor.skip('others')) {

@@ -5,8 +5,9 @@ import { read, WholeReader } from '../../../input/reader.js';
 import type { TextLine } from '../../../input/text-line.js';
 import { type Meant, type TextGrammar, TextReader } from '../../../input/text-reader.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { modelDiagnostic } from '../../chain/explain-execution.js';
 import { parse } from './parse.js';
-import { modelDiagnostic, type ProofResult, resolved } from './result.js';
+import { type ProofResult, resolved } from './result.js';
 import { type Line, tokenize } from './tokens.js';
 
 /** No proof is longer, in bytes. */

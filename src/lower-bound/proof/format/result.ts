@@ -1,12 +1,6 @@
-import {
-  type Diagnostic,
-  type Invalid,
-  invalid,
-  type Position,
-} from '../../../input/diagnostic.js';
-import { type Model, modelFault, type Path } from '../../../kernel/model/model.js';
+import { type Invalid, invalid, type Position } from '../../../input/diagnostic.js';
+import type { Model, Path } from '../../../kernel/model/model.js';
 import type { Proof } from '../../../kernel/proof/proof.js';
-import { explainModelFault } from '../../chain/explain-execution.js';
 import { resolve } from '../resolve.js';
 
 /** A proof that was read. */
@@ -34,15 +28,4 @@ export function resolved(
   if (result.kind === 'resolved') return { kind: 'proof', written, proof: result.proof, model, at };
   const { code, path, message } = result.fault;
   return invalid(code, at(path), message);
-}
-
-/** Explains why there is no such model; undefined if there is. */
-export function modelDiagnostic(
-  model: Model,
-  at: (key: string) => Position,
-): Diagnostic | undefined {
-  const fault = modelFault(model);
-  return (
-    fault && { code: fault.code, at: at(String(fault.path[0])), ...explainModelFault(fault, model) }
-  );
 }

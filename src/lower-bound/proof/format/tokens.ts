@@ -153,10 +153,6 @@ export class Cursor {
     for (const word of text.split(' ')) this.word(word, `"${text}"`);
   }
 
-  sign(text: string, expected = `"${text}"`): void {
-    this.word(text, expected);
-  }
-
   name(expected: string): string {
     const token = this.#token;
     if (token?.kind !== 'word') throw this.unexpected(expected);

@@ -17,10 +17,6 @@ export function writeProofJson(proof: Proof<string>, model?: Model): string {
   return `${JSON.stringify(value, (_, part) => (isSum(part) ? sum(part) : part), 2)}\n`;
 }
 
-function isSum(part: unknown): part is Sum<string> {
-  return 'constant' in Object(part);
-}
-
 /** A proof as text. Without a model it is for any model. */
 export function writeProof(proof: Proof<string>, model?: Model): string {
   const head = model === undefined ? '' : `n=${model.n} f=${model.f} rounds=${model.rounds}\n`;
@@ -141,4 +137,8 @@ export function sum({ constant, plus, minus }: Sum<string>): string {
   const terms = [...plus.map((name) => `+${name}`), ...minus.map((name) => `-${name}`)];
   const own = constant < 0 ? String(constant) : `+${constant}`;
   return (constant === 0 && terms.length > 0 ? terms : [...terms, own]).join('').replace(/^\+/, '');
+}
+
+function isSum(part: unknown): part is Sum<string> {
+  return 'constant' in Object(part);
 }

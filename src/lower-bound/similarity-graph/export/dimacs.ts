@@ -1,8 +1,7 @@
 import type { Value } from '../../../kernel/model/execution.js';
 import { modelText } from '../../chain/variant.js';
-import { NONE } from '../execution-tree.js';
 import { notationOf } from '../outline.js';
-import { type SimilarityGraph, unanimous } from '../similarity-graph.js';
+import { type SimilarityGraph, seenIn, unanimous } from '../similarity-graph.js';
 
 /**
  * The bound as a question to a SAT solver (DIMACS CNF): can every view after the last round be
@@ -98,9 +97,4 @@ function neighbours(graph: SimilarityGraph): readonly (readonly [number, number]
     known,
     (pair) => [Math.floor(pair / graph.viewCount), pair % graph.viewCount] as const,
   );
-}
-
-function seenIn({ tree, views }: SimilarityGraph, facet: number): readonly number[] {
-  const { n } = tree.model;
-  return [...views.subarray(facet * n, (facet + 1) * n)].filter((view) => view !== NONE);
 }

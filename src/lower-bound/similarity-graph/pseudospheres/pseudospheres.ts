@@ -43,7 +43,7 @@ export class Pseudospheres {
   readonly first = new IntList();
   readonly heard = new IntList();
   /** Is there a facet of executions without a correct process? */
-  hasNobody = false;
+  hasEmptyFacet = false;
   readonly #known = new Rows(2);
   readonly #excerpt: Int32Array;
   readonly #pair = new Int32Array(2);
@@ -85,7 +85,7 @@ export class Pseudospheres {
   #enter(state: number, { faulty, must, may }: RoundOutcome): void {
     const correct = everybody(this.model.n) & ~faulty;
     if (correct === 0) {
-      this.hasNobody = true;
+      this.hasEmptyFacet = true;
       return;
     }
     const hearer = membersOf(correct)[0]!;
@@ -165,15 +165,13 @@ export function estimate(model: Model): {
       bytes: Number.POSITIVE_INFINITY,
     };
   const deliveries = new Deliveries(model, failuresOf(model));
+  const waysAfter = (situation: number, isLast: boolean) =>
+    deliveries.ways(situation % 2 ** n, Math.floor(situation / 2 ** n), isLast);
   let counts = new Map([[0, values ** n]]);
   for (let round = 1; round < rounds; round++) {
     const next = new Map<number, number>();
     for (const [situation, count] of counts) {
-      for (const ways of deliveries.ways(
-        situation % 2 ** n,
-        Math.floor(situation / 2 ** n),
-        false,
-      )) {
+      for (const ways of waysAfter(situation, false)) {
         const stopped = ways.must.reduce((set, must, p) => (must === 0 ? set | (1 << p) : set), 0);
         const key = stopped * 2 ** n + ways.faulty;
         next.set(key, (next.get(key) ?? 0) + count * sizeOfWays(ways));
@@ -184,11 +182,7 @@ export function estimate(model: Model): {
   let [states, excerpts] = [0, 0];
   for (const [situation, count] of counts) {
     states += count;
-    for (const { faulty, may } of deliveries.ways(
-      situation % 2 ** n,
-      Math.floor(situation / 2 ** n),
-      true,
-    )) {
+    for (const { faulty, may } of waysAfter(situation, true)) {
       const hearer = membersOf((2 ** n - 1) & ~faulty)[0];
       if (hearer !== undefined) excerpts += count * 2 ** sizeOf(may[hearer]!);
     }

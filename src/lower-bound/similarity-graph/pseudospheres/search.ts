@@ -3,7 +3,8 @@ import { RowPlaces } from '../../../collections/sparse-rows.js';
 import type { Execution, Value } from '../../../kernel/model/execution.js';
 import { scaleProgress, type Work } from '../../../work.js';
 import type { Step } from '../../chain/chain.js';
-import { NONE, pastOf, situationOf, viewOfInput } from '../execution-tree.js';
+import { allPropose, withFailures } from '../../failures/omissions.js';
+import { NONE, pastOf, situationOf, unanimousViews } from '../execution-tree.js';
 import type { Pseudospheres } from './pseudospheres.js';
 
 /** How many views are looked at in one step. */
@@ -147,11 +148,9 @@ export class PseudosphereSearch {
 
 /** The views of all processes if all propose `value` and none fails. */
 function unanimous({ model, tree, excerpts }: Pseudospheres, value: Value): readonly number[] {
-  let seen = Int32Array.from({ length: model.n }, (_, p) => viewOfInput(model, p, value));
-  for (const level of tree.views)
-    seen = seen.map((_, p) => level.find(Int32Array.of(...seen, p)) ?? NONE);
+  const seen = unanimousViews(tree, value);
   const excerpt = excerpts.find(seen);
-  if (excerpt === undefined) throw new Error('the execution without failures is none of the model');
+  if (excerpt === undefined) throw new Error('the execution without failures is not in the graph');
   return Array.from(seen, (_, p) => excerpt * model.n + p);
 }
 
@@ -175,10 +174,6 @@ export function shortestChain(search: PseudosphereSearch): readonly Step[] {
   }
   steps.push({ execution: allPropose(n, 0), witness: undefined });
   return steps.reverse();
-}
-
-function allPropose(n: number, value: number): Execution {
-  return { inputs: Array.from({ length: n }, () => value), crashes: [] };
 }
 
 /**
@@ -217,5 +212,5 @@ function withoutIdle({ inputs, crashes, omissions }: Execution, rounds: number):
   const others = inputs.length - crashes.length;
   const left = crashes.filter(({ round, reaches }) => round < rounds || reaches.length < others);
   const lost = omissions?.filter(({ peers }) => peers.length > 0) ?? [];
-  return lost.length === 0 ? { inputs, crashes: left } : { inputs, crashes: left, omissions: lost };
+  return withFailures(inputs, left, lost);
 }

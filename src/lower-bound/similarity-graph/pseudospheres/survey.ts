@@ -1,4 +1,4 @@
-import { membersOf, sizeOf } from '../../../collections/bits.js';
+import { membersOf } from '../../../collections/bits.js';
 import { UnionFind } from '../../../collections/union-find.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { LimitReached, scaleProgress, type Work } from '../../../work.js';
@@ -85,7 +85,7 @@ function* figuresOf(found: Pseudospheres, zero: number): Work<Figures> {
     ownViews += hearers.filter((p) => isOwn(n * excerpt + p)).length;
     if (excerpt % PIECE === 0) yield 0.5 + (0.2 * excerpt) / found.excerpts.size;
   }
-  let [facets, ownFacets] = [found.hasNobody ? 1n : 0n, 0n];
+  let [facets, ownFacets] = [found.hasEmptyFacet ? 1n : 0n, 0n];
   for (let union = 0; union < found.unions.size; union++) {
     const weight = BigInt(found.weights.at(union));
     facets += weight;
@@ -93,7 +93,7 @@ function* figuresOf(found: Pseudospheres, zero: number): Work<Figures> {
     if (isOwn(n * found.unions.cell(union, 0) + hearer)) ownFacets += weight;
     if (union % PIECE === 0) yield 0.7 + (0.3 * union) / found.unions.size;
   }
-  const sets = components.sets - (n * found.excerpts.size - views) + (found.hasNobody ? 1 : 0);
+  const sets = components.sets - (n * found.excerpts.size - views) + (found.hasEmptyFacet ? 1 : 0);
   return {
     facets,
     views: BigInt(views),
@@ -108,7 +108,7 @@ function* componentsOf(found: Pseudospheres): Work<UnionFind> {
   const components = new UnionFind(n * found.excerpts.size);
   for (let sphere = 0; sphere < found.size; sphere++) {
     const correct = membersOf(found.correct.at(sphere));
-    if (sizeOf(found.correct.at(sphere)) < 2) continue;
+    if (correct.length < 2) continue;
     const some = n * found.heard.at(found.first.at(sphere)) + correct[0]!;
     for (let i = found.first.at(sphere); i < found.end(sphere); i++) {
       for (const p of correct) components.union(some, n * found.heard.at(i) + p);

@@ -1,11 +1,12 @@
+import { sizeOf } from '../../../collections/bits.js';
 import { RowPlaces } from '../../../collections/sparse-rows.js';
 import { UnionFind } from '../../../collections/union-find.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { Work } from '../../../work.js';
 import { type Extent, followings, stateCounts, sum } from './counts.js';
 import type { QuotientLevel } from './level.js';
-import { carried, type StateWithRoots, stabilizer } from './naming.js';
-import { factorial, Subgroup } from './renamings.js';
+import { carried, originOf, type StateWithRoots, stabilizer } from './naming.js';
+import { factorial, identity, Subgroup } from './renamings.js';
 import type { States } from './states.js';
 
 /** How many states are joined or counted in one step. */
@@ -89,7 +90,7 @@ function* renamedComponents(states: States, sets: UnionFind): Work<bigint> {
   for (let root = 0; root < names.length; root++) {
     if (names[root] !== undefined || ends.has(sets.find(root))) continue;
     const group = new Subgroup(model.n);
-    names[root] = Array.from({ length: model.n }, (_, p) => p);
+    names[root] = identity(model.n);
     const queue = [root];
     for (const state of queue) {
       yield done++ / names.length;
@@ -193,8 +194,6 @@ class ComponentNaming {
   }
 
   #heard(state: number): number {
-    let root = state;
-    for (let k = this.#round; k > 0; k--) root = this.states.levels[k]!.parents[root]!;
-    return this.states.levels[0]!.sizes[root]!;
+    return sizeOf(originOf(this.states, this.#round, state));
   }
 }

@@ -1,4 +1,4 @@
-import { membersOf, sizeOf } from '../../../collections/bits.js';
+import { everybody, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
 import { RowPlaces } from '../../../collections/sparse-rows.js';
 import type { Work } from '../../../work.js';
 import { Forgetting, type QuotientLevel } from './level.js';
@@ -12,9 +12,7 @@ const PIECE = 1 << 13;
  * remain: the empty set first, then single processes, then larger sets.
  */
 function forgettable(size: number, least: number): readonly number[] {
-  const sets = Array.from({ length: 2 ** size }, (_, set) => set).filter(
-    (set) => sizeOf(set) <= size - least,
-  );
+  const sets = subsetsOf(everybody(size)).filter((set) => sizeOf(set) <= size - least);
   return sets.sort((a, b) => sizeOf(a) - sizeOf(b) || a - b);
 }
 

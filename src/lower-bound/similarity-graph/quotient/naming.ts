@@ -1,7 +1,7 @@
-import { membersOf } from '../../../collections/bits.js';
+import { membersOf, sizeOf } from '../../../collections/bits.js';
 import { TRIVIAL } from './group.js';
 import { Forgetting } from './level.js';
-import { Renamings } from './renamings.js';
+import { identity, imagesOf, Renamings } from './renamings.js';
 import type { States } from './states.js';
 
 /*
@@ -41,18 +41,15 @@ export function carried(
   return now;
 }
 
-function rootsOf(states: States, round: number, state: number): readonly number[] {
-  let root = state;
-  for (let k = round; k > 0; k--) root = states.levels[k]!.parents[root]!;
-  return identity(states.levels[0]!.sizes[root]!);
+/** The processes of the inputs from which a state comes. They are positions if it is renamed. */
+export function originOf(states: States, round: number, state: number): number {
+  let origin = state;
+  for (let k = round; k >= 0; k--) origin = states.levels[k]!.parents[origin]!;
+  return origin;
 }
 
-const identities: (readonly number[])[] = [];
-
-/** 0 … size−1. It is needed several times for each state, so it is made once. */
-function identity(size: number): readonly number[] {
-  identities[size] ??= Array.from({ length: size }, (_, i) => i);
-  return identities[size];
+function rootsOf(states: States, round: number, state: number): readonly number[] {
+  return identity(sizeOf(originOf(states, round, state)));
 }
 
 /** Per position of a state its root. */
@@ -94,11 +91,6 @@ function one(states: States, round: number, state: number, position: number): St
   const below = carried(states, round - 1, parent, forgotten);
   const turned = rootsUnder(states, round - 1, below.state, imagesOf(size, turn));
   return { state: target, roots: below.roots.map((root) => (root < 0 ? root : turned[root]!)) };
-}
-
-function imagesOf(size: number, renaming: number): ArrayLike<number> {
-  if (renaming === 0) return identity(size);
-  return Renamings.of(size).images.subarray(renaming * size, (renaming + 1) * size);
 }
 
 /** Where a renaming of a state's positions, under which it stays the same, takes its roots. */

@@ -1,7 +1,7 @@
 import { membersOf } from '../../../collections/bits.js';
 import type { Work } from '../../../work.js';
 import { type Group, type Groups, TRIVIAL } from './group.js';
-import { Renamings, Subgroup } from './renamings.js';
+import { imagesOf, Renamings, Subgroup } from './renamings.js';
 import { placeIn, type RoundCodes } from './round-codes.js';
 
 /**
@@ -167,10 +167,9 @@ export function symmetriesOf(
 
 function generatorsOf(size: number, elements: readonly number[]): readonly number[] {
   const group = new Subgroup(size);
-  const { images } = Renamings.of(size);
   return elements.filter((it) => {
     const { order } = group;
-    if (order < elements.length) group.add([...images.subarray(it * size, (it + 1) * size)]);
+    if (order < elements.length) group.add(Array.from(imagesOf(size, it)));
     return group.order > order;
   });
 }

@@ -37,6 +37,20 @@ export class Renamings {
   }
 }
 
+const identities: (readonly number[])[] = [];
+
+/** 0 … size−1. It is needed several times for each state, so it is made once. */
+export function identity(size: number): readonly number[] {
+  identities[size] ??= Array.from({ length: size }, (_, i) => i);
+  return identities[size];
+}
+
+/** Where the renaming with this number takes each position. */
+export function imagesOf(size: number, renaming: number): ArrayLike<number> {
+  if (renaming === 0) return identity(size);
+  return Renamings.of(size).images.subarray(renaming * size, (renaming + 1) * size);
+}
+
 export function factorial(size: number): number {
   return size < 2 ? 1 : size * factorial(size - 1);
 }
@@ -71,7 +85,7 @@ export class Subgroup {
 
   constructor(readonly n: number) {
     this.#renamings = Renamings.of(n);
-    this.#elements = [Array.from({ length: n }, (_, p) => p)];
+    this.#elements = [identity(n)];
   }
 
   get order(): number {

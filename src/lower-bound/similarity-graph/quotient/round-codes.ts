@@ -1,4 +1,4 @@
-import { membersOf, sizeOf } from '../../../collections/bits.js';
+import { everybody, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
 
 const UNKNOWN = -1;
 
@@ -32,10 +32,7 @@ export class RoundCodes {
     readonly least: number,
   ) {
     const all = 2 ** size - 1;
-    const sets = Array.from({ length: all + 1 }, (_, set) => set).filter(
-      (set) => sizeOf(set) >= least,
-    );
-    this.#survivors = sets.sort((a, b) => sizeOf(b) - sizeOf(a) || a - b);
+    this.#survivors = largeSets(size, least);
     this.#crashing = Array.from({ length: all + 1 }, (_, set) => membersOf(all & ~set));
     this.#offset = new Float64Array(all + 1);
     this.reached = new Int32Array(size);
@@ -147,6 +144,12 @@ export class RoundCodes {
     }
     return this.#survivors[low]!;
   }
+}
+
+/** The sets of at least `least` among `size` processes, the largest first. */
+export function largeSets(size: number, least: number): readonly number[] {
+  const sets = subsetsOf(everybody(size)).filter((set) => sizeOf(set) >= least);
+  return sets.sort((a, b) => sizeOf(b) - sizeOf(a) || a - b);
 }
 
 /** How many members of `set` are below `p`. */

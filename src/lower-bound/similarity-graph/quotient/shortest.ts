@@ -1,7 +1,9 @@
 import { everybody, membersOf } from '../../../collections/bits.js';
 import type { Crash, Execution, Value } from '../../../kernel/model/execution.js';
 import type { Step } from '../../chain/chain.js';
-import { carried, rootOfPositions, rootsUnder, survivorsOf } from './naming.js';
+import { allPropose } from '../../failures/omissions.js';
+import { carried, originOf, rootOfPositions, rootsUnder, survivorsOf } from './naming.js';
+import { identity } from './renamings.js';
 import { placeIn } from './round-codes.js';
 import type { QuotientSearch, ViewUse } from './search.js';
 import type { States } from './states.js';
@@ -20,16 +22,15 @@ interface NamedView {
 export function shortestChain(search: QuotientSearch): readonly Step[] {
   const { states } = search;
   const { n } = states.model;
-  const all = Array.from({ length: n }, (_, p) => p);
-  let view: NamedView = { state: search.one, position: 0, names: all };
-  let execution: Execution = { inputs: all.map(() => 1), crashes: [] };
+  let view: NamedView = { state: search.one, position: 0, names: identity(n) };
+  let execution = allPropose(n, 1);
   const chain: Step[] = [];
   for (;;) {
     chain.push({ execution, witness: witnessOf(states, view) });
     if (search.distance(view.state, view.position) === 0) break;
     [view, execution] = back(search, view, execution.inputs);
   }
-  chain.push({ execution: { inputs: all.map(() => 0), crashes: [] }, witness: undefined });
+  chain.push({ execution: allPropose(n, 0), witness: undefined });
   return chain.reverse();
 }
 
@@ -108,7 +109,7 @@ function namesOfUser(
   forgotten: number,
 ): readonly number[] {
   const round = states.levels.length - 1;
-  if (!states.isRenamed) return ownNames(states, round, user);
+  if (!states.isRenamed) return membersOf(originOf(states, round, user));
   const size = states.last.sizes[user]!;
   const seen = links.position(user, way, placeIn(everybody(size) & ~forgotten, position));
   const group = states.groups.at(states.last.groups[view.state]!);
@@ -118,17 +119,8 @@ function namesOfUser(
   );
   const turned = rootsUnder(states, round, view.state, images);
   const { roots } = carried(states, round, user, forgotten);
-  const free = Array.from({ length: states.model.n }, (_, p) => p).filter(
-    (p) => !view.names.includes(p),
-  );
+  const free = identity(states.model.n).filter((p) => !view.names.includes(p));
   return roots.map((root) => (root < 0 ? free.shift()! : view.names[turned[root]!]!));
-}
-
-function ownNames(states: States, round: number, state: number): readonly number[] {
-  const level = states.levels[round]!;
-  return round === 0
-    ? membersOf(level.parents[state]!)
-    : ownNames(states, round - 1, level.parents[state]!);
 }
 
 /** The known inputs and the crashes of a state after `round`. */
@@ -164,7 +156,7 @@ function complete(
   crashes: readonly Crash[],
   otherwise: readonly Value[],
 ): Execution {
-  const unheard = Array.from({ length: n }, (_, process) => process).filter((p) => !known.has(p));
+  const unheard = identity(n).filter((p) => !known.has(p));
   const silent = unheard.map((process): Crash => ({ process, round: 1, reaches: [] }));
   const inputs = otherwise.map((input, p) => known.get(p) ?? input);
   return { inputs, crashes: [...crashes, ...silent].sort((a, b) => a.process - b.process) };

@@ -8,7 +8,7 @@ import { Groups, TRIVIAL } from './group.js';
 import { Forgetting, type QuotientLevel } from './level.js';
 import { type CodeSymmetries, Orbits, symmetriesOf } from './orbits.js';
 import { Renamings } from './renamings.js';
-import { placeIn, RoundCodes } from './round-codes.js';
+import { largeSets, placeIn, RoundCodes } from './round-codes.js';
 
 /** How many states are entered or linked in one step. */
 const PIECE = 1 << 4;
@@ -114,13 +114,8 @@ export class States {
    */
   #inputsUpToRenaming(): QuotientLevel {
     const { n } = this.model;
-    const [parents, codes, groups, targets, counts]: [
-      number[],
-      number[],
-      number[],
-      number[],
-      number[],
-    ] = [[], [], [], [], []];
+    const [parents, codes, targets]: [number[], number[], number[]] = [[], [], []];
+    const [groups, counts]: [number[], number[]] = [[], []];
     const startOf = (size: number): number => ((n - size) * (n + size + 3)) / 2;
     for (let size = n; size >= this.least; size--) {
       for (let ones = 0; ones <= size; ones++) {
@@ -137,14 +132,9 @@ export class States {
 
   /** Every set of processes with every set of ones in it, the large sets first. */
   #inputs(): QuotientLevel {
-    const { n } = this.model;
-    const sets = Array.from({ length: 2 ** n }, (_, set) => set).filter(
-      (set) => sizeOf(set) >= this.least,
-    );
-    sets.sort((a, b) => sizeOf(b) - sizeOf(a) || a - b);
     const [parents, codes, targets]: [number[], number[], number[]] = [[], [], []];
     const first = new Map<number, number>();
-    for (const set of sets) {
+    for (const set of largeSets(this.model.n, this.least)) {
       first.set(set, parents.length);
       for (let ones = 0; ones < 2 ** sizeOf(set); ones++) {
         parents.push(set);
