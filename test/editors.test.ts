@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { OMISSION_SIGNS } from '../src/lower-bound/failures/omissions.js';
 import { sameview } from './cli/sameview.js';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
@@ -27,6 +28,13 @@ const files = (folder: string, end: string): string =>
     .filter((file) => file.endsWith(end))
     .map((file) => readFileSync(`${ROOT}${folder}/${file}`, 'utf8'))
     .join('\n');
+
+test.each([...Object.values(OMISSION_SIGNS), '%'])(
+  'the sign %s of a failure has a colour',
+  (sign) => {
+    expect(uncoloured('chain', `p0${sign}1-p1`)).toBe('');
+  },
+);
 
 test('every word of a chain, a proof and a run has a colour in an editor', async () => {
   const { stdout: chain } = await sameview('generate -n 5 -f 2 --count 200');

@@ -1,5 +1,6 @@
 import { StreamLanguage } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
+import { FAILURE_SIGN } from '../lower-bound/failures/omissions.js';
 
 /** What the words of our text formats are, tried one after the other. */
 const WORDS: readonly (readonly [RegExp, string])[] = [
@@ -8,7 +9,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/^sameview\/\w+/, 'keyword'],
   [/^(?:lemma|theorem|for|each|other|if|let|be|from|to|undo|remove|restore|witness)\b/, 'keyword'],
   [/^~\s*p?\d*/, 'variableName'],
-  [/^p\d+(?:[@!?/]\d+)?/, 'typeName'],
+  [new RegExp(String.raw`^p\d+(?:${FAILURE_SIGN}\d+)?`), 'typeName'],
   [/^-?\d+/, 'number'],
   [/^[\p{L}\w]+/u, 'name'],
 ];

@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { serve } from '../../../src/language-server/server.js';
 import { at, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
-import { mended } from '../../../src/lower-bound/chain/format/syntax-hint.js';
 import { notProvable } from '../../../src/lower-bound/chain/provable.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
@@ -129,12 +128,6 @@ test.each([
   const { stdout, stderr } = await sameview(`${line} --failures message-loss`);
   expect(stderr).toBe('');
   expect(stdout).not.toMatch(/faulty|omits|p\d (fails|crashes)|undefined/);
-});
-
-test('a slip in a lost message is mended like one in a crash', () => {
-  expect(mended('000 p0 / 1 - 1', false)).toBe('000 p0/1-p1');
-  expect(mended('000 p0/1-p1, p1/1', false)).toBe('000 p0/1-p1 p1/1');
-  expect(mended('000 p0@1-p1/p2', false)).toBe('000 p0@1-p1,p2');
 });
 
 test.each([

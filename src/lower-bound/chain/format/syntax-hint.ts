@@ -1,6 +1,7 @@
 import { type Diagnostic, diagnosticOf, type Position } from '../../../input/diagnostic.js';
 import { lookalikeIn, withoutLookalikes } from '../../../words/lookalike.js';
 import { quote } from '../../../words/quote.js';
+import { FAILURE_SIGN as SIGN } from '../../failures/omissions.js';
 import { type NotationFault, parseExecution } from '../notation.js';
 
 /**
@@ -42,6 +43,15 @@ const without =
   (found: string): string =>
     found.replace(characters, '');
 
+/** A pattern with the signs of failures in it, so that it holds for a new sign, too. */
+const withSigns = (...parts: Parameters<typeof String.raw>) =>
+  new RegExp(String.raw(...parts), 'g');
+
+/** Behind a process that fails. People also part receivers by slashes, which no round follows. */
+const FAILS = String.raw`(?!/(?!\d))${SIGN}`;
+
+const AND = String.raw`(?:\s*(?:[+&/;]|and)\s*)`;
+
 /** What people write by habit, from the slides or from other notations; the first match counts. */
 const SLIPS: readonly KnownSlip[] = [
   { pattern: /\/\//g, say: () => 'a comment begins with #, not with //', write: '#' },
@@ -71,7 +81,7 @@ const SLIPS: readonly KnownSlip[] = [
     write: 'p$1',
   },
   {
-    pattern: /(p\d+[@!?/]\d+)-+>\s*(p\d+)?/g,
+    pattern: withSigns`(p\d+${SIGN}\d+)-+>\s*(p\d+)?`,
     say: ([, crash, to = 'p2']) =>
       `there are no arrows: ${crash}:${to} reaches only ${to}, ${crash}-${to} all but ${to}`,
   },
@@ -80,12 +90,12 @@ const SLIPS: readonly KnownSlip[] = [
     say: ([link]) => `every execution has a line of its own: ${link} begins the next one`,
   },
   { pattern: /[()[\]{}"'`]/g, write: '' },
-  { pattern: /(?<=[@!?/])\s*(?:round|r)\s*(?=\d)/gi, write: '' },
+  { pattern: new RegExp(withSigns`(?<=${SIGN})\s*(?:round|r)\s*(?=\d)`, 'gi'), write: '' },
   {
-    pattern: /p?\d+\s*[@!?/]\s*\d+(?:\s*[:-]\s*(?=p?\d+(?!\d|\s*[@!?/])))?/g,
+    pattern: withSigns`p?\d+\s*${SIGN}\s*\d+(?:\s*[:-]\s*(?=p?\d+(?!\d|\s*${SIGN})))?`,
     write: without(/\s/g),
   },
-  { pattern: /\s*[,;:|]\s*(?=p?\d+[@!?/])/g, write: ' ' },
+  { pattern: withSigns`\s*[,;:|]\s*(?=p?\d+${SIGN})`, write: ' ' },
   {
     pattern: /([:-])(p\d+(?:,p\d+)*)[:-](p\d+)/g,
     say: ([found, sign, first, next]) =>
@@ -93,7 +103,7 @@ const SLIPS: readonly KnownSlip[] = [
     write: '$1$2,$3',
   },
   {
-    pattern: /,\s+(p\d+)(?![@!?]|\/\d)/g,
+    pattern: withSigns`,\s+(p\d+)(?!${FAILS})`,
     say: ([, p]) => `no blank may follow a comma: write ,${p}`,
     write: ',$1',
   },
@@ -114,11 +124,11 @@ const SLIPS: readonly KnownSlip[] = [
     say: ([found]) => `${found} has a letter O in it: write ${found.replace(/o/gi, '0')}`,
     write: (found) => found.replace(/o/gi, '0'),
   },
-  { pattern: /(?<=^\s*|~\S*\s+)(\d+)(?=p\d+[@!?/])/g, write: '$1 ' },
-  { pattern: /(?<![^\s:,-])\d+(?=[@!?/]\d)/g, write: 'p$&' },
-  { pattern: /(?<=[@!?/]\d+[:-](?:p?\d+,)*)\d+/g, write: 'p$&' },
+  { pattern: withSigns`(?<=^\s*|~\S*\s+)(\d+)(?=p\d+${SIGN})`, write: '$1 ' },
+  { pattern: withSigns`(?<![^\s:,-])\d+(?=${SIGN}\d)`, write: 'p$&' },
+  { pattern: withSigns`(?<=${SIGN}\d+[:-](?:p?\d+,)*)\d+`, write: 'p$&' },
   {
-    pattern: /(?<=[@!?/]\d+[:-]\S*\d)(?:\s*(?:[+&/;]|and)\s*)?(?=p\d+(?:[^\d@!?/]|\/\D|$))/g,
+    pattern: withSigns`(?<=${SIGN}\d+[:-]\S*\d)${AND}?(?=p\d+(?!\d|${FAILS}))`,
     write: ',',
   },
   { pattern: /[\s.,;:]+$/g, write: '' },

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { unexpected } from '../../../../src/lower-bound/chain/format/syntax-hint.js';
 import { formatExecution, parseExecution } from '../../../../src/lower-bound/chain/notation.js';
+import { OMISSION_SIGNS } from '../../../../src/lower-bound/failures/omissions.js';
 import { anExecution } from '../../../arbitraries.js';
 import { law } from '../../../law.js';
 
@@ -51,6 +52,7 @@ describe('what to write instead of an execution that cannot be read', () => {
     ['α^0 = 000', '000'],
     ['000 p0@1-p1 and p2', '000 p0@1-p1,p2'],
     ['000 p0@1-p1p2', '000 p0@1-p1,p2'],
+    ['000 p0@1-p1/p2', '000 p0@1-p1,p2'],
     ['[0 0 0] p0@1', '000 p0@1'],
   ])('%s: %s', (written, meant) => {
     expect(hintFor(written)).toBe(`write "${meant}"`);
@@ -67,6 +69,11 @@ describe('what to write instead of an execution that cannot be read', () => {
     'is left to the writer where it can only be guessed: %s',
     (text) => expect(hintFor(text)).toBe('no idea'),
   );
+
+  test.each(Object.values(OMISSION_SIGNS))('is found with the sign %s', (sign) => {
+    expect(hintFor(`000 p0 ${sign} 1 - 1`)).toBe(`write "000 p0${sign}1-p1"`);
+    expect(hintFor(`000 p0${sign}1-p1, p1${sign}1`)).toBe(`write "000 p0${sign}1-p1 p1${sign}1"`);
+  });
 
   test('is not looked for in a very long line', () => {
     expect(hintFor(`000 p0 @1${' '.repeat(1e6)}x`)).toBe('no idea');
