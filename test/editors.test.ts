@@ -36,10 +36,12 @@ test.each([...Object.values(OMISSION_SIGNS), '%'])(
   },
 );
 
-test('every word of a chain, a proof and a run has a colour in an editor', async () => {
+test('every word of each format has a colour in an editor', async () => {
   const { stdout: chain } = await sameview('generate -n 5 -f 2 --count 200');
   const { stdout: proof } = await sameview('generate -n 5 -f 2 --format proof');
   const { stdout: run } = await sameview('recover simulate --format run');
+  const { stdout: windows } = await sameview('generate -n 4 -f 2 --failures lying');
+  expect(uncoloured('windows', windows).trim()).toBe('');
   expect(uncoloured('chain', chain).trim()).toBe('');
   expect(uncoloured('proof', proof + files('proofs', '.proof')).trim()).toBe('');
   expect(uncoloured('run', run + files('scenarios', '.run')).trim()).toBe('');

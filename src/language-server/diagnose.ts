@@ -6,6 +6,7 @@ import { Reading } from '../input/reading.js';
 import { judgeChain } from '../lower-bound/chain/chain-judge.js';
 import { explainFaults } from '../lower-bound/chain/explain-fault.js';
 import { linkName } from '../lower-bound/chain/explain-rejection.js';
+import { checkWindows } from '../lower-bound/lying/format.js';
 import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
 import { readRun } from '../run/format/read.js';
@@ -13,7 +14,12 @@ import { countedFrom } from '../words/process-names.js';
 import { lineOf } from './chain-text.js';
 import { inSteps, pieces } from './in-steps.js';
 
-const DIAGNOSES = { chain: ofChain, proof: ofProof, run: ofRun } as const;
+/** The formats that the server knows. The endings of files are called the same. */
+const DIAGNOSES = { chain: ofChain, proof: ofProof, run: ofRun, windows: ofWindows } as const;
+
+type EditedFormat = keyof typeof DIAGNOSES;
+
+const FORMATS = Object.keys(DIAGNOSES) as readonly EditedFormat[];
 
 /**
  * All that is wrong with a text in this format.
@@ -24,7 +30,7 @@ export async function diagnose(
   format: EditedFormat,
   signal: AbortSignal,
 ): Promise<readonly Diagnostic[]> {
-  const input = await openInput(pieces(new TextEncoder().encode(text), signal), new Reading(true));
+  const input = await openInput(pieces(text, signal), new Reading(true));
   return DIAGNOSES[format](input, signal);
 }
 
@@ -58,6 +64,12 @@ async function ofRun(input: Input): Promise<readonly Diagnostic[]> {
   return read.kind === 'invalid' ? [read.diagnostic] : [];
 }
 
+async function ofWindows(input: Input): Promise<readonly Diagnostic[]> {
+  const read = await checkWindows(input);
+  const fault = read.kind === 'invalid' ? read.diagnostic : read.fault;
+  return fault ? [fault] : [];
+}
+
 /** A diagnostic as an editor marks it: from its place to the end of the word there. */
 export function marked(
   { code, at = { line: 1, column: 1 }, message, hint }: Diagnostic,
@@ -80,11 +92,6 @@ export function marked(
     message: hint === undefined ? message : `${message}\n${hint}`,
   };
 }
-
-/** The formats that the server knows. The endings of files are called the same. */
-const FORMATS = ['chain', 'proof', 'run'] as const;
-
-export type EditedFormat = (typeof FORMATS)[number];
 
 /** The format that a text names in its first line, else that of the file's ending. */
 export function formatOf(document: TextDocument): EditedFormat {

@@ -1,5 +1,7 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
+import { liarWords } from '../lower-bound/lying/explain.js';
+import { checkWindows } from '../lower-bound/lying/format.js';
 import { knownInputs, processView, renderProcessView } from '../present/chain/process-view.js';
 import { renderStandings, similarityWords } from '../present/chain/similarity.js';
 import { EXTENT_WORDS, rollbackWords, verdictWords } from '../present/rollback-recovery/words.js';
@@ -11,6 +13,7 @@ import { countedFrom } from '../words/process-names.js';
 import {
   type ExecutionLine,
   executionIn,
+  lineOf,
   linkTo,
   modelIn,
   type TextModel,
@@ -30,7 +33,12 @@ export async function hover(
   return { contents: { kind: 'markdown', value: `\`\`\`text\n${words.trimEnd()}\n\`\`\`` } };
 }
 
-const WORDS = { chain: chainWords, proof: lemmaWords, run: rollbackOf } as const;
+const WORDS = {
+  chain: chainWords,
+  proof: lemmaWords,
+  run: rollbackOf,
+  windows: doubleWords,
+} as const;
 
 /**
  * On a process of an execution: what it sees there. On the witness of a link: which processes can
@@ -91,15 +99,36 @@ async function lemmaWords(
   document: TextDocument,
   { line, character }: Position,
 ): Promise<string | undefined> {
-  const lines = document.getText().split(/\r?\n/);
-  const uses = lines[line]!.matchAll(/[\p{L}_][\p{L}\p{N}_]*(?=\()/gu);
-  const use = [...uses].find(
-    ({ 0: name, index }) => index <= character && character <= index + name.length,
-  );
-  const start = lines.findIndex((it) => use && it.startsWith(`lemma ${use[0]}(`));
+  const lines = document.getText().split(/\r\n?|\n/);
+  const use = wordAt(lineOf(document, line), character, /[\p{L}_][\p{L}\p{N}_]*(?=\()/gu);
+  const start = lines.findIndex((it) => use && it.startsWith(`lemma ${use}(`));
   if (start < 0) return undefined;
   const comment = lines.slice(0, start).findLastIndex((it) => !it.startsWith('#')) + 1;
   return lines.slice(comment, start + 3).join('\n');
+}
+
+function wordAt(text: string, column: number, words: RegExp): string | undefined {
+  const found = [...text.matchAll(words)];
+  return found.find(({ 0: word, index }) => index <= column && column <= index + word.length)?.[0];
+}
+
+/** On a double: which doubles it hears. In a window also which processes lie there. */
+async function doubleWords(
+  document: TextDocument,
+  { line, character }: Position,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const read = await checkWindows(pieces(document.getText(), signal));
+  if (read.kind === 'invalid') return undefined;
+  const { doubles, names } = read.proof;
+  const [text, words] = [lineOf(document, line).replace(/#.*/, ''), /[^\s,]+/g];
+  const name = wordAt(text, character, words) ?? '';
+  const double = doubles[names.indexOf(name)];
+  if (double === undefined) return undefined;
+  const hears = `${name} hears ${double.hears.map((it) => names[it]).join(' ')}`;
+  const members = text.match(words)!.map((it) => names.indexOf(it));
+  const isWindow = members.every((it) => it in doubles);
+  return isWindow ? `${hears}\nIn this window ${liarWords(read.proof, members)}.` : hears;
 }
 
 /** More steps of a rollback are of no help. */
@@ -111,7 +140,7 @@ async function rollbackOf(
   { line }: Position,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const named = await readRun(pieces(new TextEncoder().encode(document.getText()), signal));
+  const named = await readRun(pieces(document.getText(), signal));
   if (named.kind === 'invalid' || named.placeOf === undefined) return undefined;
   const { placeOf } = named;
   const process = named.run.events.findIndex(

@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { bytesOf } from '../input/utf8.js';
 import type { Work } from '../work.js';
 
 /** Milliseconds of work before other requests are answered. */
@@ -16,8 +17,9 @@ export async function inSteps<T>(work: Work<T>, signal: AbortSignal): Promise<T>
   }
 }
 
-/** The same for a caller that processes bytes as they arrive. */
-export async function* pieces(bytes: Uint8Array, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+/** The same for a caller that reads a text as its bytes arrive. */
+export async function* pieces(text: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  const bytes = bytesOf(text);
   const pause = pauses(signal);
   for (let start = 0; start < bytes.length; start += PIECE) {
     yield bytes.subarray(start, start + PIECE);

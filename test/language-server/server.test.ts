@@ -9,6 +9,8 @@ import { expect, test } from 'vitest';
 import type { CodeAction, CompletionItem } from 'vscode-languageserver';
 import { createMessageConnection } from 'vscode-languageserver/node';
 import { serve } from '../../src/language-server/server.js';
+import { lyingProof } from '../../src/lower-bound/lying/construction.js';
+import { formatWindows } from '../../src/lower-bound/lying/format.js';
 import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
@@ -128,11 +130,15 @@ test('offers all correct processes as witness before the execution is written', 
 });
 
 const PROOF = 'sameview/proof 1\nn=3 f=1 rounds=1\ntheorem:\n  for each other p, lowest first:\n';
+const TEXTBOOK = textbookProof({ n: 4, f: 2, rounds: 2 });
+const WINDOWS = formatWindows(lyingProof({ n: 3, f: 1 }, 'short')!);
 
 test.each([
   ['answer.chain', '', 'format.syntax'],
   ['answer.proof', `${PROOF}    q proposes 1\n`, 'proof.unknown-name'],
   ['answer.proof', `${PROOF}    p proposes 1\n`, 'link.no-witness'],
+  ['answer.txt', WINDOWS.replace('f=1', 'f=0'), 'window.too-small'],
+  ['answer.windows', `${WINDOWS}p0`, 'format.syntax'],
   ['answer.run', 'p0: a!\np1: a? b?\n', 'run.received-unsent'],
 ])('finds out about %s with the text %j: %s', async (name, text, code) => {
   const editor = await Editor.open(name);
@@ -156,9 +162,12 @@ test('answers while it checks a large proof, and stops when the text changes', a
 });
 
 test.each([
-  ['a.proof', textbookProof({ n: 4, f: 2, rounds: 2 }), 12, 8, /miss one falls.*to: p is silent/s],
+  ['a.proof', TEXTBOOK, 12, 8, /miss one falls.*to: p is silent/s],
   ['a.run', 'p0: [] a!\np1: a? []\n', 0, 0, /^If p0 crashes:.*p1 goes back.*domino effect/s],
-])('shows in %s what a lemma says, or what a crash undoes', async (name, text, line, at, words) => {
+  ['cr.proof', TEXTBOOK.replaceAll('\n', '\r'), 12, 8, /to: p is silent/],
+  ['a.windows', WINDOWS, 9, 6, /^p0=1 hears p1=1 p2=0\nIn this window p1 lies/],
+  ['b.windows', WINDOWS, 3, 12, /^p0=1 hears p1=1 p2=0\n`/],
+])('explains in %s the word that is pointed at', async (name, text, line, at, words) => {
   const editor = await Editor.open(name);
   expect(await editor.write(text)).toEqual([]);
   const { contents } = await editor.askAt<{ contents: { value: string } }>('hover', line, at);

@@ -1,6 +1,6 @@
 import { LanguageClient, TransportKind } from 'vscode-languageclient/node';
 
-const LANGUAGES = ['sameview-chain', 'sameview-proof', 'sameview-run'];
+const LANGUAGES = ['sameview-chain', 'sameview-proof', 'sameview-run', 'sameview-windows'];
 
 let client: LanguageClient | undefined;
 

@@ -18,6 +18,7 @@ const AS_THEY_ARE = [
   'syntaxes/chain.tmLanguage.json',
   'syntaxes/proof.tmLanguage.json',
   'syntaxes/run.tmLanguage.json',
+  'syntaxes/windows.tmLanguage.json',
 ];
 
 const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
