@@ -32,8 +32,8 @@ export class Pseudospheres {
    * their processes hear, and the set of correct processes.
    */
   readonly unions = new Rows(2);
-  /** The number of facets of each union. */
-  readonly weights = new IntList();
+  /** Per union how many of the processes in its excerpt need not be heard. */
+  readonly #optional = new IntList();
   /**
    * Per pseudosphere the correct processes, a state that leads there, and where its excerpts begin
    * in `heard`; those of the last pseudosphere end where the list does.
@@ -64,6 +64,12 @@ export class Pseudospheres {
   /** Where the excerpts of a pseudosphere stop in `heard`. */
   end(sphere: number): number {
     return sphere + 1 < this.size ? this.first.at(sphere + 1) : this.heard.size;
+  }
+
+  /** The number of facets in a union: at least one correct process hears each optional one. */
+  facetsIn(union: number): bigint {
+    const hearerSets = everybody(sizeOf(this.unions.cell(union, 1)));
+    return BigInt(hearerSets) ** BigInt(this.#optional.at(union));
   }
 
   *find(): Work<void> {
@@ -105,8 +111,7 @@ export class Pseudospheres {
     else this.hearers.set(excerpt, this.hearers.at(excerpt) | correct);
     const known = this.unions.size;
     if (this.#numberOf(this.unions, excerpt, correct) < known) return;
-    // Each process in `some` is heard by at least one correct process.
-    this.weights.push((2 ** sizeOf(correct) - 1) ** sizeOf(some));
+    this.#optional.push(sizeOf(some));
   }
 
   #excerptOf(state: number, heard: number): number {

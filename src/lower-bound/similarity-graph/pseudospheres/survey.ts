@@ -87,7 +87,7 @@ function* figuresOf(found: Pseudospheres, zero: number): Work<Figures> {
   }
   let [facets, ownFacets] = [found.hasEmptyFacet ? 1n : 0n, 0n];
   for (let union = 0; union < found.unions.size; union++) {
-    const weight = BigInt(found.weights.at(union));
+    const weight = found.facetsIn(union);
     facets += weight;
     const hearer = membersOf(found.unions.cell(union, 1))[0]!;
     if (isOwn(n * found.unions.cell(union, 0) + hearer)) ownFacets += weight;
