@@ -1,5 +1,4 @@
-import { crashRounds } from '../run/crash-rounds.js';
-import { fateIfLost, fates } from '../run/fates.js';
+import { crashRounds, fateIfLost, fates } from '../run/fates.js';
 import type { Message, Run } from '../run/run.js';
 
 /** What is different in a run from another one: processes, and messages by their numbers. */

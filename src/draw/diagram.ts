@@ -1,8 +1,7 @@
 import type { OmissionKind } from '../kernel/model/model.js';
 import { OMISSION_SIGNS } from '../lower-bound/failures/omissions.js';
 import { causalPast, type Prefix } from '../run/causal.js';
-import { crashRounds } from '../run/crash-rounds.js';
-import { type Fate, fates } from '../run/fates.js';
+import { crashRounds, type Fate, fates } from '../run/fates.js';
 import type { Event, Run } from '../run/run.js';
 import type { Changes } from './changes.js';
 import { type Column, type Grid, grid, type Spot } from './grid.js';

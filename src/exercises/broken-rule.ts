@@ -31,12 +31,7 @@ export const brokenRule: MakeExercise = ({ random, difficulty, texts }) => {
     given: `${broken} of ${rules.join()}`,
     title,
     task,
-    get asked() {
-      return single({ run: RUNS.get(broken)!() }, { remarks: [legend] });
-    },
-    get solved() {
-      return this.asked;
-    },
+    picture: () => single({ run: RUNS.get(broken)!() }, { remarks: [legend] }),
     table: [['', head], ...rules.map((rule, i) => [choices[i]!, mistakes[rule]])],
     questions,
   };

@@ -1,4 +1,4 @@
-import { type DrawnStep, type Picture, strip } from '../draw/picture.js';
+import { type DrawnStep, strip } from '../draw/picture.js';
 import { similarity } from '../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Execution } from '../kernel/model/execution.js';
@@ -37,16 +37,15 @@ export function executionsOf(steps: ExerciseSteps): string {
   return steps.map((it) => formatExecution(it.execution)).join(' ~ ');
 }
 
-/** The steps with a question mark for each witness; those numbered `blank` are to be drawn. */
-export function question(steps: readonly DrawnStep[], ...blank: readonly number[]): Picture {
-  const asked = { kind: 'asked' } as const;
-  return strip(
-    steps.map((step, i) => ({
-      ...step,
-      blank: blank.includes(i),
-      relation: step.relation && asked,
-    })),
-  );
+/** On the sheet, each witness is a question mark, and the steps numbered `blank` are empty. */
+export function askedSteps(model: Model, steps: ExerciseSteps, blank: readonly number[] = []) {
+  const asked = (step: DrawnStep, i: number): DrawnStep => ({
+    ...step,
+    blank: blank.includes(i),
+    relation: step.relation && { kind: 'asked' },
+  });
+  return (isSolved: boolean) =>
+    strip(isSolved ? shown(model, steps) : shown(model, steps).map(asked));
 }
 
 /** A chain in its text format. The writer for long chains takes 64 KiB for each. */

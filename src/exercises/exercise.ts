@@ -53,9 +53,8 @@ export interface Exercise {
   readonly task: string;
   /** The task where only the questions can be answered; default: `task`. */
   readonly quizTask?: string | undefined;
-  /** Pictures are getters: grading makes the sheets of a whole class, and draws none. */
-  readonly asked?: Picture | undefined;
-  readonly solved?: Picture | undefined;
+  /** Drawn on demand: grading makes the sheets of a whole class, and draws none. */
+  readonly picture?: (isSolved: boolean) => Picture;
   /** Rows of cells; the first row is the head. */
   readonly table?: readonly (readonly string[])[] | undefined;
   readonly questions: readonly Question[];

@@ -1,12 +1,10 @@
-import { strip } from '../draw/picture.js';
 import {
   anyStretch,
+  askedSteps,
   chainFile,
   executionsOf,
-  question,
   renamed,
   sameEnds,
-  shown,
   witnessQuestion,
 } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
@@ -25,12 +23,7 @@ export const fillInWitness: MakeExercise = (source) => {
     given: executionsOf(steps),
     title,
     task,
-    get asked() {
-      return question(shown(model, steps));
-    },
-    get solved() {
-      return strip(shown(model, steps));
-    },
+    picture: askedSteps(model, steps),
     questions,
     chain: {
       form: solution.replace(/^~p\d+/gm, '~p?'),

@@ -1,16 +1,14 @@
-import { strip } from '../draw/picture.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { type Chain, Walk } from '../lower-bound/chain/chain.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import { excerpt } from '../lower-bound/chain/excerpt.js';
 import {
+  askedSteps,
   chainFile,
   executionsOf,
   formWithEnds,
-  question,
   renamed,
   sameEnds,
-  shown,
 } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
@@ -29,12 +27,7 @@ export const lastLinks: MakeExercise = ({ chain, random, difficulty, texts, disg
     given: executionsOf([steps[0]!, steps.at(-1)!]),
     title: texts.continue.title(name),
     task: texts.continue.task(name, Number(links)),
-    get asked() {
-      return question(shown(model, steps), ...blanks);
-    },
-    get solved() {
-      return strip(shown(model, steps));
-    },
+    picture: askedSteps(model, steps, blanks),
     questions: [],
     chain: {
       form: formWithEnds(model, steps, blanks.length),

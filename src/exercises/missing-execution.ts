@@ -1,17 +1,15 @@
-import { strip } from '../draw/picture.js';
 import { type Chain, Walk } from '../lower-bound/chain/chain.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import type { Random } from '../random.js';
 import {
+  askedSteps,
   chainFile,
   executionsOf,
   formWithEnds,
-  question,
   renamed,
   sameEnds,
-  shown,
   witnesses,
 } from './chain-steps.js';
 import type { ExerciseSteps } from './exercise.js';
@@ -32,12 +30,7 @@ export const missingExecution: MakeExercise = ({ chain, random, difficulty, text
     given: executionsOf([first!, last!]),
     title,
     task: [task, ...more].join(' '),
-    get asked() {
-      return question(shown(model, steps), ...sizeFor(difficulty, [[1], [1], [0, 1, 2]]));
-    },
-    get solved() {
-      return strip(shown(model, steps));
-    },
+    picture: askedSteps(model, steps, sizeFor(difficulty, [[1], [1], [0, 1, 2]])),
     questions: [],
     chain: {
       form: formWithEnds(model, steps, 1),

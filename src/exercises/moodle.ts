@@ -41,7 +41,8 @@ function category(names: readonly string[]): string {
 
 function questionText(sheet: Worksheet, index: number, style: SheetStyle): string {
   const exercise = sheet.exercises[index]!;
-  const { title, task, quizTask = task, asked, table, questions, chain } = exercise;
+  const { title, task, quizTask = task, table, questions, chain } = exercise;
+  const asked = exercise.picture?.(false);
   const answer = exercise.answer ?? answersOf(questions, sheet.texts);
   const named = withNames(style);
   const essay = questions.length === 0 ? chain : undefined;

@@ -1,16 +1,14 @@
-import { strip } from '../draw/picture.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import { unfold } from '../run/unfold.js';
 import {
   anyStretch,
+  askedSteps,
   chainFile,
   executionsOf,
-  question,
   renamed,
   sameEnds,
-  shown,
   witnessQuestion,
 } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
@@ -31,12 +29,7 @@ export const nextExecution: MakeExercise = (source) => {
     title: words.title,
     task: `${change} ${todo}`,
     quizTask: `γ_1 = ${formatExecution(first)}. ${change}`,
-    get asked() {
-      return question(shown(model, steps), ...sizeFor(difficulty, [[], [1], [0, 1]]));
-    },
-    get solved() {
-      return strip(shown(model, steps));
-    },
+    picture: askedSteps(model, steps, sizeFor(difficulty, [[], [1], [0, 1]])),
     questions,
     chain: {
       form: solution.replace(/^~p\d+ .*$/m, '~p? ?'),

@@ -2,12 +2,11 @@ import { single } from '../draw/picture.js';
 import { rollback } from '../draw/rollback.js';
 import { recoveryPicture } from '../present/rollback-recovery/picture.js';
 import type { Random } from '../random.js';
-import { withCrashes } from '../rollback-recovery/crash.js';
 import { crossing, keptBy } from '../rollback-recovery/cut.js';
-import { type CheckpointPattern, patternOf } from '../rollback-recovery/pattern.js';
+import { uselessCheckpoints } from '../rollback-recovery/garbage.js';
+import { type CheckpointPattern, patternOf, withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
 import { simulate } from '../rollback-recovery/simulate.js';
-import { uselessCheckpoints } from '../rollback-recovery/useless.js';
 import { workload } from '../rollback-recovery/workload.js';
 import type { Event, Run } from '../run/run.js';
 import {
@@ -37,12 +36,7 @@ export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
     given: eventsOf(withCrashes(run, [])),
     title,
     task,
-    get asked() {
-      return rollback(run, [{ kept }], title);
-    },
-    get solved() {
-      return this.asked;
-    },
+    picture: () => rollback(run, [{ kept }], title),
     questions,
   };
 };
@@ -90,12 +84,7 @@ function uselessAmong(
     given: eventsOf(run),
     title,
     task,
-    get asked() {
-      return single({ run });
-    },
-    get solved() {
-      return this.asked;
-    },
+    picture: () => single({ run }),
     questions,
   };
 }
@@ -123,18 +112,15 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
       reason.kind === 'orphan' ? run.messages[reason.message]!.label : undefined,
     ),
   );
+  const names = processChoices(run.events.length);
   const rule = crash(`p${pattern.crashed[0]}`);
   return {
     given: eventsOf(run),
     title: texts[kind].title,
     task: `${rule} ${texts[kind].task} ${restart}`,
     quizTask: `${rule} ${restart}`,
-    get asked() {
-      return single({ run });
-    },
-    get solved() {
-      return recoveryPicture({ run, names: processChoices(run.events.length) }, recovery, false);
-    },
+    picture: (isSolved) =>
+      isSolved ? recoveryPicture({ run, names }, recovery, false) : single({ run }),
     questions,
     room: kind === 'dominoes' ? 4 : 0,
     answer: fallen.join(' '),

@@ -27,12 +27,7 @@ export const seenBy: MakeExercise = (source) => {
     given: `${executionsOf(steps)} ${asked.join()}`,
     title: texts.view.title,
     task: texts.view.task,
-    get asked() {
-      return single({ run, name: 'γ' });
-    },
-    get solved() {
-      return single({ run, name: 'γ' }, { highlight: viewers[0] });
-    },
+    picture: (isSolved) => single({ run, name: 'γ' }, isSolved ? { highlight: viewers[0] } : {}),
     questions,
   };
 };

@@ -126,7 +126,7 @@ function partOf(
     heading: `${number}. ${exercise.title}`,
     margin: [student?.name, texts.points(points[number - 1]!)].filter(Boolean).join(' · '),
     task: named(exercise.task),
-    picture: isSolved ? exercise.solved : exercise.asked,
+    picture: exercise.picture?.(isSolved),
     table: exercise.table ?? [],
     lines: isSolved ? [] : lines,
     words: isSolved

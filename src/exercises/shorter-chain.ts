@@ -31,12 +31,7 @@ export const shorterChain: MakeExercise = (source) => {
       given: executionsOf([given[0]!, given.at(-1)!]),
       title: texts.shorter.title,
       task: texts.shorter.task(links, mostLinks),
-      get asked() {
-        return strip(shown(model, given));
-      },
-      get solved() {
-        return strip(shown(model, found));
-      },
+      picture: (isSolved) => strip(shown(model, isSolved ? found : given)),
       questions: [],
       chain: {
         form: formWithEnds(model, found, 0),

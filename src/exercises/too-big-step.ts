@@ -27,14 +27,10 @@ export const tooBigStep: MakeExercise = ({ chain, random, difficulty, texts, dis
     given: executionsOf(steps),
     title: texts.tooBig.title,
     task: texts.tooBig.task,
-    get asked() {
-      return strip(
-        shown(model, steps).map((step) => ({ ...step, relation: undefined })),
-        { marks: false },
-      );
-    },
-    get solved() {
-      return strip(shown(model, steps));
+    picture: (isSolved) => {
+      const drawn = shown(model, steps);
+      const unlinked = drawn.map((step) => ({ ...step, relation: undefined }));
+      return isSolved ? strip(drawn) : strip(unlinked, { marks: false });
     },
     questions,
     answer: all.map((it) => texts.noWitness(it.process, all)).join(' '),

@@ -31,15 +31,13 @@ export const wrongStep: MakeExercise = (source) => {
     title,
     task,
     quizTask,
-    get asked() {
+    picture: (isSolved) => {
+      if (isSolved) return strip(shown(model, wrong));
       const claimed = shown(model, wrong).map((step, i) => ({
         ...step,
         relation: step.relation && ({ kind: 'similar', witness: wrong[i]?.witness } as const),
       }));
       return strip(claimed, { marks: false });
-    },
-    get solved() {
-      return strip(shown(model, wrong));
     },
     questions: [{ text, choices: wrong.slice(1).map((_, i) => `${i + 1}`), answers: [`${index}`] }],
     chain: {

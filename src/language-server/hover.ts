@@ -6,7 +6,7 @@ import { knownInputs, processView, renderProcessView } from '../present/chain/pr
 import { renderStandings, similarityWords } from '../present/chain/similarity.js';
 import { EXTENT_WORDS, rollbackWords, verdictWords } from '../present/rollback-recovery/words.js';
 import { PLAIN } from '../present/style.js';
-import { withCrashes } from '../rollback-recovery/crash.js';
+import { withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
 import { readRun } from '../run/format/read.js';
 import { countedFrom } from '../words/process-names.js';

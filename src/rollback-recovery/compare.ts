@@ -2,11 +2,10 @@ import { bisect } from '../collections/bisect.js';
 import { Random } from '../random.js';
 import type { Run } from '../run/run.js';
 import type { Work } from '../work.js';
-import { withCrashes } from './crash.js';
-import { patternOf } from './pattern.js';
+import { uselessCheckpoints } from './garbage.js';
+import { patternOf, withCrashes } from './pattern.js';
 import { type Recovery, recover, totalLoss } from './recovery.js';
 import { type PolicyName, type Simulation, simulate } from './simulate.js';
-import { uselessCheckpoints } from './useless.js';
 import { type WorkloadOptions, workload } from './workload.js';
 
 export interface ComparisonOptions extends WorkloadOptions {

@@ -21,7 +21,6 @@ export {
   crashedAt,
   type PolicyResult,
 } from './compare.js';
-export { withCrashes } from './crash.js';
 export {
   type Consistency,
   type Crossing,
@@ -30,13 +29,14 @@ export {
   crossing,
   presentCut,
 } from './cut.js';
-export { type Garbage, garbage } from './garbage.js';
+export { type Garbage, garbage, uselessCheckpoints } from './garbage.js';
 export type { Graph } from './graph.js';
 export {
   type Checkpoint,
   type CheckpointPattern,
   patternOf,
   type RestorableState,
+  withCrashes,
 } from './pattern.js';
 export type { Host, Policy } from './policy/policy.js';
 export {
@@ -63,7 +63,6 @@ export {
   type Simulation,
   simulate,
 } from './simulate.js';
-export { uselessCheckpoints } from './useless.js';
 export {
   type Workload,
   type WorkloadEvent,

@@ -1,4 +1,3 @@
-import { crashRounds } from './crash-rounds.js';
 import type { Run } from './run.js';
 
 /**
@@ -21,4 +20,14 @@ export function fates(run: Run): readonly Fate[] {
 /** A lost message could not have been received if its receiver had crashed by then. */
 export function fateIfLost(receiverCrash: number, round: number): Fate {
   return round < receiverCrash ? 'lost' : 'unseen';
+}
+
+/**
+ * The round in which each process (p0 first) crashes: from then on it receives nothing. Infinite
+ * for a process that does not crash, or of which no round is known.
+ */
+export function crashRounds({ events }: Run): readonly number[] {
+  return events.map(
+    (log) => log.find((event) => event.kind === 'crash')?.round ?? Number.POSITIVE_INFINITY,
+  );
 }

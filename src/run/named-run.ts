@@ -37,3 +37,8 @@ function visibleEvent(event: Event): Event {
     ? { ...event, label: visible(event.label) }
     : event;
 }
+
+/** The name of a message: its label, or m1, m2 … by its number in the run. */
+export function nameOf(run: Run, message: number): string {
+  return run.messages[message]?.label ?? `m${message + 1}`;
+}

@@ -131,8 +131,8 @@ test('no text leaves the frame in the pictures of worksheets, for 3 to 8 process
   const names = Object.keys(EXERCISES) as readonly ExerciseName[];
   for (let n = 3; n <= 8; n++) {
     const { exercises } = worksheet(textbook({ n, f: 1, rounds: 1 }), n, { names });
-    for (const { title, asked, solved } of exercises)
-      for (const picture of [asked, solved].flatMap((it) => it ?? [])) {
+    for (const { title, picture: draw } of exercises)
+      for (const picture of draw ? [draw(false), draw(true)] : []) {
         const faulty = await measured(page, layOutPicture(picture, { width: 640 }));
         expect(
           faulty.filter((fault) => fault.includes('leaves')),

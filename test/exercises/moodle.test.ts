@@ -40,7 +40,7 @@ test('each question stands for itself, and a list is a multiple response', () =>
   expect(textOf(category!, 'category')).toBe('$course$/DS 26//27/Exercises');
   expect(all).toHaveLength(EXERCISE_NAMES.length);
   for (const [i, it] of all.entries()) {
-    const { questions, asked } = sheet.exercises[i]!;
+    const { questions, picture } = sheet.exercises[i]!;
     const text = textOf(it, 'questiontext');
     expect(it.attributes['type']).toBe(questions.length > 0 ? 'cloze' : 'essay');
     expect(text.includes('n=4 processes')).toBe(
@@ -49,7 +49,7 @@ test('each question stands for itself, and a list is a multiple response', () =>
     const files = below(below(it, 'questiontext')[0]!, 'file').map(
       (file) => file.attributes['name'],
     );
-    expect(files).toEqual(asked ? [/@@PLUGINFILE@@\/(.*?)"/.exec(text)![1]] : []);
+    expect(files).toEqual(picture ? [/@@PLUGINFILE@@\/(.*?)"/.exec(text)![1]] : []);
     expect(fieldsIn(it)).toEqual(
       questions.map(({ choices, answers, needsAll }) => ({
         kind: needsAll ? 'MULTIRESPONSE_H' : 'MULTICHOICE',

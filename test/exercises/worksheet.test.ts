@@ -65,13 +65,13 @@ law([anySheet])(
 );
 
 law([anySheet])('neither form nor picture gives an answer away', ({ exercises }) => {
-  for (const [i, { asked, chain }] of exercises.entries()) {
+  for (const [i, { picture, chain }] of exercises.entries()) {
     if (i === 2) continue;
     expect(chain!.form).not.toMatch(/~p\d/);
-    expect(asked!.cells.some((cell) => cell.relation?.kind === 'similar')).toBe(false);
+    expect(picture!(false).cells.some((cell) => cell.relation?.kind === 'similar')).toBe(false);
   }
-  for (const { asked } of [exercises[1]!, exercises[3]!]) {
-    const { arrows, marks, rows } = asked!.cells[1]!.diagram;
+  for (const { picture } of [exercises[1]!, exercises[3]!]) {
+    const { arrows, marks, rows } = picture!(false).cells[1]!.diagram;
     expect([arrows, marks, rows.filter((row) => row.value !== '')]).toEqual([[], [], []]);
   }
 });

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
-import { withCrashes } from '../../src/rollback-recovery/crash.js';
 import { eachUndoing, garbage } from '../../src/rollback-recovery/garbage.js';
 import { reach } from '../../src/rollback-recovery/graph.js';
-import { type CheckpointPattern, patternOf } from '../../src/rollback-recovery/pattern.js';
+import {
+  type CheckpointPattern,
+  patternOf,
+  withCrashes,
+} from '../../src/rollback-recovery/pattern.js';
 import { recover } from '../../src/rollback-recovery/recovery.js';
 import { lastInterval, rollbackGraph } from '../../src/rollback-recovery/rollback-graph.js';
 import { simulate } from '../../src/rollback-recovery/simulate.js';

@@ -1,17 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withCrashes } from '../../src/rollback-recovery/crash.js';
 import type { Cut } from '../../src/rollback-recovery/cut.js';
 import { keptBy } from '../../src/rollback-recovery/cut.js';
-import { garbage } from '../../src/rollback-recovery/garbage.js';
-import { patternOf } from '../../src/rollback-recovery/pattern.js';
+import { garbage, uselessCheckpoints } from '../../src/rollback-recovery/garbage.js';
+import { patternOf, withCrashes } from '../../src/rollback-recovery/pattern.js';
 import type { Recovery } from '../../src/rollback-recovery/recovery.js';
 import { propagate, recover } from '../../src/rollback-recovery/recovery.js';
 import {
   lineByCheckpointGraph,
   lineByRollbackGraph,
 } from '../../src/rollback-recovery/rollback-graph.js';
-import { uselessCheckpoints } from '../../src/rollback-recovery/useless.js';
 import { runFault } from '../../src/run/fault.js';
 import type { Event, Run } from '../../src/run/run.js';
 import { runIn } from '../run/format/run-in.js';

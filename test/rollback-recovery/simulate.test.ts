@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { groupBy } from '../../src/collections/groups.js';
 import { Random } from '../../src/random.js';
 import { crashedAt } from '../../src/rollback-recovery/compare.js';
+import { uselessCheckpoints } from '../../src/rollback-recovery/garbage.js';
 import { patternOf } from '../../src/rollback-recovery/pattern.js';
 import { recover } from '../../src/rollback-recovery/recovery.js';
 import {
@@ -10,7 +11,6 @@ import {
   type Simulation,
   simulate,
 } from '../../src/rollback-recovery/simulate.js';
-import { uselessCheckpoints } from '../../src/rollback-recovery/useless.js';
 import { type Workload, workload } from '../../src/rollback-recovery/workload.js';
 import { runFault } from '../../src/run/fault.js';
 import type { Event, Run } from '../../src/run/run.js';

@@ -1,7 +1,7 @@
 import { deepEqual } from 'node:assert/strict';
 import { expect, test } from 'vitest';
+import { uselessCheckpoints } from '../../src/rollback-recovery/garbage.js';
 import { type Checkpoint, patternOf } from '../../src/rollback-recovery/pattern.js';
-import { uselessCheckpoints } from '../../src/rollback-recovery/useless.js';
 import { findZigzagPaths, zigzagPaths } from '../../src/rollback-recovery/zigzag.js';
 import type { Run } from '../../src/run/run.js';
 import { runToEnd } from '../../src/work.js';

@@ -80,7 +80,7 @@ export function newest(attempts: readonly Attempt[]): Attempt | undefined {
   return isClear ? last : undefined;
 }
 
-export function isHtml(text: string): boolean {
+function isHtml(text: string): boolean {
   return /^\s*<(?:!doctype html|html|body|p|div|pre|span)[\s>]/i.test(text);
 }
 

@@ -67,7 +67,7 @@ export const en = {
     notation: (n: number) =>
       `In a file, ${'1'.padEnd(n, '0')} p0@1-p2 is the execution with these inputs in which p0 ` +
       'crashes in round 1, and reaches all but p2. With p0@1:p2 it reaches only p2, and with ' +
-      'p0@1 nobody.',
+      'p0@1 no process.',
   },
   round: 'round',
   /** Other words for the legends of pictures, which are English by themselves. */
@@ -138,8 +138,8 @@ export const en = {
   continue: {
     title: (end: string) => `Continue to ${end}`,
     task: (end: string, links: number) =>
-      `Continue the chain from γ_1 to ${end}, in which nobody crashes, with ${links} links or ` +
-      'more. Find the executions in between, and name the witnesses.',
+      `Continue the chain from γ_1 to ${end}, in which no process crashes, with ${links} links ` +
+      'or more. Find the executions in between, and name the witnesses.',
   },
   shorter: {
     title: 'Find a shorter one',

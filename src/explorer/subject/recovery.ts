@@ -1,10 +1,10 @@
 import { MOST_MESSAGES as MOST_DRAWN_MESSAGES } from '../../draw/diagram.js';
 import { labelled, nameRemarks, recoveryStages } from '../../present/rollback-recovery/picture.js';
 import { EXTENT_WORDS, shortList, verdictWords } from '../../present/rollback-recovery/words.js';
+import { uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { type Recovery, recover } from '../../rollback-recovery/recovery.js';
-import { uselessCheckpoints } from '../../rollback-recovery/useless.js';
-import { nameOf } from '../../run/format/name.js';
 import type { NamedRun } from '../../run/named-run.js';
+import { nameOf } from '../../run/named-run.js';
 import { groupedCount } from '../../words/count.js';
 import { grouped } from '../../words/grouped.js';
 import { sentence } from '../../words/sentence.js';

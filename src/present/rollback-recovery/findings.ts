@@ -2,8 +2,8 @@ import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Garbage } from '../../rollback-recovery/garbage.js';
 import type { Checkpoint } from '../../rollback-recovery/pattern.js';
 import type { Recovery } from '../../rollback-recovery/recovery.js';
-import { nameOf } from '../../run/format/name.js';
 import type { NamedRun } from '../../run/named-run.js';
+import { nameOf } from '../../run/named-run.js';
 import type { EventPosition } from '../../run/run.js';
 import { count, plural } from '../../words/count.js';
 import type { Finding } from '../answer.js';
@@ -76,8 +76,8 @@ function remarks({ subject, recovery, useless, garbage }: Findings): string {
   const entries: readonly (readonly [readonly unknown[], string])[] = [
     [
       lost,
-      `Lost: ${names(lost)}. The receipt is undone, but not the send, and nobody logged the ` +
-        `${plural(lost.length, 'message')}.`,
+      `Lost: ${names(lost)}. The receipt is undone, but not the send, and no process logged ` +
+        `the ${plural(lost.length, 'message')}.`,
     ],
     [replayed, `Received again from the log: ${names(replayed)}.`],
     [underway, `Still underway: ${names(underway)}.`],

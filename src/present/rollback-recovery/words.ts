@@ -1,8 +1,8 @@
 import type { CheckpointPattern } from '../../rollback-recovery/pattern.js';
 import type { Recovery, Rollback } from '../../rollback-recovery/recovery.js';
 import { totalLoss } from '../../rollback-recovery/recovery.js';
-import { nameOf } from '../../run/format/name.js';
 import type { NamedRun } from '../../run/named-run.js';
+import { nameOf } from '../../run/named-run.js';
 import { count, plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
 
@@ -59,7 +59,7 @@ export function rollbackWords(
 /** How far the rollback spreads, and how much is undone. */
 export function verdictWords(subject: NamedRun, recovery: Recovery): string {
   const { extent, line, pattern, steps } = recovery;
-  if (extent === 'none') return 'nobody crashes, so nobody goes back.';
+  if (extent === 'none') return 'no process crashes, so none goes back.';
   const { processes: goBack, lost: undone, of: all } = totalLoss(recovery);
   const sum =
     `${goBack.length} of ${count(line.length, 'process')} ` +
@@ -70,10 +70,10 @@ export function verdictWords(subject: NamedRun, recovery: Recovery): string {
   ];
   const names = (processes: readonly number[]) =>
     shortList([...processes].sort((a, b) => a - b).map((p) => subject.names[p] ?? ''));
-  if (extent === 'contained') return `nobody else has to go back. ${sum}`;
+  if (extent === 'contained') return `no other process has to go back. ${sum}`;
   if (extent === 'propagated')
     return (
-      `the rollback spreads to ${names(others)}, but drives nobody back to an initial ` +
+      `the rollback spreads to ${names(others)}, but drives no process back to an initial ` +
       `state. ${sum}`
     );
   const driven = others.filter((p) => pattern.states[p]![line[p]!]!.kind === 'initial');

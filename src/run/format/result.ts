@@ -4,8 +4,8 @@ import { plural } from '../../words/count.js';
 import { range } from '../../words/range.js';
 import { type RunFault, runFault } from '../fault.js';
 import type { NamedRun } from '../named-run.js';
+import { nameOf } from '../named-run.js';
 import type { Run } from '../run.js';
-import { nameOf } from './name.js';
 
 /** The run in a file. */
 export interface ReadRun extends NamedRun {

@@ -151,7 +151,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     return invalid(
       'run.no-receiver',
       this.#placeOfMessage(number),
-      `nobody receives ${name}`,
+      `no process receives ${name}`,
       `write where it goes: ${name}!p1, or ${name}!-p1 if it is lost`,
     );
   }

@@ -18,7 +18,7 @@ describe('recover line', () => {
     );
     expect(await recover('-', 'p0: a!\np1: a?\n')).toMatchObject({
       exit: 0,
-      stdout: expect.stringContaining('no crash: nobody crashes'),
+      stdout: expect.stringContaining('no crash: no process crashes'),
     });
     expect((await recover('- --crash p0,p1 --format json')).stdout).toContain(
       '"crashed": [\n    "p0",\n    "p1"\n  ]',

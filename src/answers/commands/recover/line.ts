@@ -9,10 +9,9 @@ import {
   recoveryText,
 } from '../../../present/rollback-recovery/findings.js';
 import { fitsText, recoveryPicture } from '../../../present/rollback-recovery/picture.js';
-import { garbage } from '../../../rollback-recovery/garbage.js';
+import { garbage, uselessCheckpoints } from '../../../rollback-recovery/garbage.js';
 import { patternOf } from '../../../rollback-recovery/pattern.js';
 import { recover } from '../../../rollback-recovery/recovery.js';
-import { uselessCheckpoints } from '../../../rollback-recovery/useless.js';
 import { formatRun } from '../../../run/format/write.js';
 import type { NamedRun } from '../../../run/named-run.js';
 import { assertDrawable } from '../../drawable.js';

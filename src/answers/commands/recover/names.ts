@@ -1,8 +1,8 @@
 import { groupBy } from '../../../collections/groups.js';
-import { withCrashes } from '../../../rollback-recovery/crash.js';
 import type { Checkpoint } from '../../../rollback-recovery/pattern.js';
-import { nameOf } from '../../../run/format/name.js';
+import { withCrashes } from '../../../rollback-recovery/pattern.js';
 import type { NamedRun } from '../../../run/named-run.js';
+import { nameOf } from '../../../run/named-run.js';
 import { count } from '../../../words/count.js';
 import { list } from '../../../words/list.js';
 import { quote } from '../../../words/quote.js';

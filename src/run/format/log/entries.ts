@@ -140,10 +140,10 @@ function repeated(entry: Entry, before: Entry | undefined): string | undefined {
 }
 
 function forgotten({ host, clock }: Entry, before: Entry | undefined): string | undefined {
-  for (const [other, known] of before?.clock ?? []) {
+  for (const [other, had] of before?.clock ?? []) {
     const now = clock.get(other) ?? 0;
-    if (now < known)
-      return `the clock of ${host} knew ${count(known, 'event')} of ${other} before, and now ${now}`;
+    if (now < had)
+      return `the clock of ${host} knew ${count(had, 'event')} of ${other} before, and now ${now}`;
   }
   return undefined;
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { withCrashes } from '../../../../src/rollback-recovery/crash.js';
+import { withCrashes } from '../../../../src/rollback-recovery/pattern.js';
 import { recover } from '../../../../src/rollback-recovery/recovery.js';
 import { linearExtension } from '../../../../src/run/causal.js';
 import type { NamedRun } from '../../../../src/run/named-run.js';
