@@ -1,4 +1,6 @@
-import type { Block, Item } from './figure.js';
+import type { Block, Item, TextRole } from './figure.js';
+import { group, text } from './items.js';
+import { lines, measure } from './label.js';
 
 /** Blocks below each other. */
 export function stack(blocks: readonly Block[], gap: number, align: 'left' | 'centre'): Block {
@@ -7,7 +9,7 @@ export function stack(blocks: readonly Block[], gap: number, align: 'left' | 'ce
   const items = blocks.map((block): Item => {
     const at = { x: align === 'left' ? 0 : (width - block.width) / 2, y };
     y += block.height + gap;
-    return { kind: 'group', at, items: block.items };
+    return group(block.items, at);
   });
   return { width, height: Math.max(0, y - gap), items };
 }
@@ -19,9 +21,20 @@ export function row(blocks: readonly Block[], gap: number): Block {
   const items = blocks.map((block): Item => {
     const at = { x, y: height - block.height };
     x += block.width + gap;
-    return { kind: 'group', at, items: block.items };
+    return group(block.items, at);
   });
   return { width: Math.max(0, x - gap), height, items };
+}
+
+/** A block with a margin on all sides. */
+export function padded({ width, height, items }: Block, margin: number): Block {
+  const inner = group(items, { x: margin, y: margin });
+  return { width: width + 2 * margin, height: height + 2 * margin, items: [inner] };
+}
+
+/** The rows of `flow`, each as one block. */
+export function flowedRows(blocks: readonly Block[], width: number, gap: number): readonly Block[] {
+  return flow(blocks, width, gap).map((it) => row(it, gap));
 }
 
 /** Blocks in rows of at most `width`; a block that is wider has a row for itself. */
@@ -41,4 +54,15 @@ export function flow<B extends { readonly width: number }>(
     rows.at(-1)?.push(block);
   }
   return rows;
+}
+
+/** Centred text in as many lines as it takes. */
+export function textBlock(content: string, width: number, size: number, role: TextRole): Block {
+  const broken = lines(content, width, size);
+  const widest = Math.max(...broken.map((it) => measure(it, size)));
+  const height = 1.5 * size;
+  const items = broken.map((it, i) =>
+    text({ x: widest / 2, y: (i + 0.5) * height }, 'middle', it, size, role),
+  );
+  return { width: widest, height: broken.length * height, items };
 }

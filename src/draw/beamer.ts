@@ -1,6 +1,6 @@
 import type { Figure } from './figure.js';
+import type { Room } from './geometry.js';
 import { group } from './items.js';
-import type { Room } from './stretch.js';
 import { tex } from './tex.js';
 import { type TikzOptions, tikz, UNIT } from './tikz.js';
 

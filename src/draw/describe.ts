@@ -1,9 +1,10 @@
-import { isFault } from '../lower-bound/failures/omissions.js';
+import { groupBy } from '../collections/groups.js';
+import type { OmissionKind } from '../kernel/model/model.js';
+import { isFault, OMISSION_KINDS, OMISSION_SIGNS } from '../lower-bound/failures/omissions.js';
 import { fates } from '../run/fates.js';
 import type { Event, Message, Run } from '../run/run.js';
 import { count } from '../words/count.js';
 import { list } from '../words/list.js';
-import { omissionWords } from './omission.js';
 
 /** More processes than this are counted, not listed. */
 const MOST_LISTED = 6;
@@ -22,6 +23,10 @@ export function describe(run: Run): string {
     ...events,
     ...omissionSentences(run),
   ].join(' ');
+}
+
+export function processWords(all: readonly number[]): string {
+  return all.length > MOST_LISTED ? `${all.length} others` : list(all.map((p) => `p${p}`));
 }
 
 function valueSentence(run: Run): readonly string[] {
@@ -43,7 +48,7 @@ function lossWords(lost: readonly number[]): string {
   if (lost.length === 0) return '';
   return lost.length > MOST_LISTED
     ? `, and ${lost.length} of its messages are lost`
-    : `, and what it sends to ${list(lost.map((p) => `p${p}`))} is lost`;
+    : `, and what it sends to ${processWords(lost)} is lost`;
 }
 
 /** By sender: the receivers that have not crashed themselves. */
@@ -58,11 +63,10 @@ function lostByCrash(run: Run): ReadonlyMap<number, readonly number[]> {
 
 /** A sentence for each omission, and for each faulty process that loses no message by it. */
 function omissionSentences({ messages, omitters = [] }: Run): readonly string[] {
-  const omissions = new Map<string, Omission[]>();
-  for (const omission of messages.flatMap(omissionOf)) {
-    const key = `${omission.round} ${omission.kind} ${omission.process}`;
-    omissions.set(key, [...(omissions.get(key) ?? []), omission]);
-  }
+  const omissions = groupBy(
+    messages.flatMap(omissionOf),
+    (it) => `${it.round} ${it.kind} ${it.process}`,
+  );
   const faulty = new Set(omitters.map(({ process }) => process));
   for (const [first] of omissions.values()) faulty.delete(first!.process);
   return [
@@ -88,11 +92,35 @@ function omissionOf({ from, to, omitted: kind, round }: Message): readonly Omiss
 /** The messages of one round that one process omits. */
 function omissionSentence(omissions: readonly Omission[]): string {
   const { process, kind, round } = omissions[0]!;
-  const peers =
-    omissions.length > MOST_LISTED
-      ? `${omissions.length} others`
-      : list(omissions.map(({ peer }) => `p${peer}`));
+  const peers = processWords(omissions.map(({ peer }) => peer));
   if (!isFault(kind)) return `What p${process} sends to ${peers} in round ${round} is lost.`;
   const direction = kind === 'send' ? 'to' : 'from';
   return `p${process} ${omissionWords([kind])} ${direction} ${peers} in round ${round}.`;
+}
+
+/** What a process omits. `changed`: in the other execution it omits something else. */
+export interface ShownOmissions {
+  readonly kinds: readonly OmissionKind[];
+  readonly changed: boolean;
+  /** Whether the process keeps a change from the others by what it omits. */
+  readonly hides?: boolean | undefined;
+}
+
+/** `omits to send and to receive`. */
+export function omissionWords(kinds: readonly OmissionKind[]): string {
+  return `omits ${kinds.map((kind) => `to ${kind}`).join(' and ')}`;
+}
+
+/** The meaning of the signs that occur in the diagrams. */
+export function omissionLegend(
+  diagrams: readonly {
+    readonly rows: readonly { readonly omits?: ShownOmissions | undefined }[];
+  }[],
+): readonly string[] {
+  const kinds = new Set(
+    diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.omits?.kinds ?? [])),
+  );
+  return OMISSION_KINDS.filter((kind) => kinds.has(kind)).map(
+    (kind) => `${OMISSION_SIGNS[kind]} ${omissionWords([kind])}`,
+  );
 }

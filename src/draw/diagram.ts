@@ -4,8 +4,8 @@ import { causalPast, type Prefix } from '../run/causal.js';
 import { crashRounds, type Fate, fates } from '../run/fates.js';
 import type { Event, Run } from '../run/run.js';
 import type { Changes } from './changes.js';
+import type { ShownOmissions } from './describe.js';
 import { type Column, type Grid, grid, type Spot } from './grid.js';
-import type { ShownOmissions } from './omission.js';
 
 /**
  * `lit` is what the highlighted process has seen, or what a rollback keeps; `muted` is the rest.
@@ -109,8 +109,6 @@ export interface DiagramOptions {
   readonly changes?: Changes | undefined;
 }
 
-/** If there are more rounds than this, uneventful ones are left out. */
-const MOST_ROUNDS = 16;
 /** If there are more messages than this, only the interesting ones are drawn. */
 export const MOST_MESSAGES = 1500;
 /** A text with more characters than this is shortened, and stands in full below the picture. */
@@ -148,11 +146,12 @@ class DiagramBuilder {
     readonly options: DiagramOptions,
   ) {
     const { kept, highlight } = options;
-    this.grid = grid(run, MOST_ROUNDS);
+    this.grid = grid(run);
     this.#lit = kept ?? (highlight === undefined ? undefined : causalPast(run, highlight));
     this.#fates = fates(run);
     this.#crashRounds = crashRounds(run);
-    this.#seen = receivedIn(run.events.map((log, p) => log.slice(0, this.#lit?.[p] ?? 0)));
+    const lit = run.events.flatMap((log, p) => log.slice(0, this.#lit?.[p] ?? 0));
+    this.#seen = new Set(lit.flatMap((it) => (it.kind === 'receive' ? it.message : [])));
   }
 
   row(log: readonly Event[], process: number): Row {
@@ -281,13 +280,6 @@ class DiagramBuilder {
     if (this.#lit === undefined) return 'plain';
     return isLit ? 'lit' : 'muted';
   }
-}
-
-function receivedIn(events: Run['events']): ReadonlySet<number> {
-  const received = new Set<number>();
-  for (const log of events)
-    for (const event of log) if (event.kind === 'receive') received.add(event.message);
-  return received;
 }
 
 function gapNotes(columns: readonly Column[]): readonly string[] {

@@ -1,6 +1,6 @@
 import type { Model } from '../kernel/model/model.js';
 import type { CausalPast } from '../lower-bound/link/causal-past.js';
-import type { ComparedExecution } from '../lower-bound/link/comparison.js';
+import type { ComparedExecution, Comparison } from '../lower-bound/link/comparison.js';
 import { type LinkMarks, messageNumber } from '../lower-bound/link/link-marks.js';
 import { count } from '../words/count.js';
 import type { Arrow, Diagram, Emphasis, Mark, Row } from './diagram.js';
@@ -31,7 +31,7 @@ export function executionDiagram(drawing: ExecutionDrawing): Diagram {
   const builder = new DiagramBuilder(drawing);
   const processes = drawing.viewport.processes;
   return {
-    columns: builder.columns.all,
+    columns: builder.columns,
     rows: builder.rows.map((row) => (typeof row === 'number' ? builder.row(row) : omittedRow(row))),
     arrows: processes.flatMap((process) => builder.arrows(process)),
     marks: processes.flatMap((process) => builder.marks(process)),
@@ -43,12 +43,12 @@ export function executionDiagram(drawing: ExecutionDrawing): Diagram {
 
 class DiagramBuilder {
   readonly rows: readonly (number | OmittedProcesses)[];
-  readonly columns: Columns;
+  readonly columns: readonly Column[];
 
   constructor(readonly drawing: ExecutionDrawing) {
     const { model, viewport } = drawing;
     this.rows = rowsOf(model.n, viewport.processes);
-    this.columns = new Columns(model.rounds, viewport);
+    this.columns = columnsOf(model.rounds, viewport);
   }
 
   row(process: number): Row {
@@ -87,7 +87,7 @@ class DiagramBuilder {
     if (past.process === process) return 'end';
     const last = past.lastSend(process);
     if (last < viewport.from) return undefined;
-    return last > viewport.to && this.columns.all.at(-1)?.kind === 'round'
+    return last > viewport.to && this.columns.at(-1)?.kind === 'round'
       ? 'end'
       : this.#spot(process, last, 'start');
   }
@@ -164,35 +164,20 @@ class DiagramBuilder {
   }
 
   #spot(process: number, round: number, side: Spot['side']): Spot {
-    return { row: this.rows.indexOf(process), column: this.columns.of(round), side };
+    return { row: this.rows.indexOf(process), column: columnOf(round, this.columns), side };
   }
 }
 
 /** The rounds in the viewport as columns, with a gap for the rounds before and after them. */
-class Columns {
-  readonly all: readonly Column[];
-  readonly #before: readonly Column[];
+function columnsOf(rounds: number, { from, to }: Viewport): readonly Column[] {
+  const columns: Column[] = from > 1 ? [{ kind: 'gap', from: 1, to: from - 1 }] : [];
+  for (let round = from; round <= to; round++) columns.push({ kind: 'round', round });
+  return to < rounds ? [...columns, { kind: 'gap', from: to + 1, to: rounds }] : columns;
+}
 
-  constructor(
-    rounds: number,
-    readonly viewport: Viewport,
-  ) {
-    const { from, to } = viewport;
-    const shown = Array.from(
-      { length: to - from + 1 },
-      (_, i): Column => ({ kind: 'round', round: from + i }),
-    );
-    this.#before = from > 1 ? [{ kind: 'gap', from: 1, to: from - 1 }] : [];
-    const after: readonly Column[] = to < rounds ? [{ kind: 'gap', from: to + 1, to: rounds }] : [];
-    this.all = [...this.#before, ...shown, ...after];
-  }
-
-  /** The column of a round, or of the gap in which it is. */
-  of(round: number): number {
-    const { from, to } = this.viewport;
-    if (round < from) return 0;
-    return round > to ? this.all.length - 1 : this.#before.length + round - from;
-  }
+/** The column of a round, or of the gap in which it is. */
+function columnOf(round: number, columns: readonly Column[]): number {
+  return columns.findIndex((column) => lastRoundOf(column) >= round);
 }
 
 /** Processes in a row that are not in the viewport. */
@@ -245,4 +230,32 @@ function notesOf({ model, viewport }: ExecutionDrawing): readonly string[] {
       : []),
     ...(isCut ? [`of ${count(model.rounds, 'round')}, ${from} to ${to} are drawn`] : []),
   ];
+}
+
+/**
+ * The rows of a diagram of one of two executions, with what the kernel says about each process up
+ * to the end of a round: since when it can tell them apart, and whether it is a witness.
+ */
+export function comparedRows(
+  { rows, columns }: Diagram,
+  { standings, model }: Comparison,
+  until = model.rounds,
+): readonly Row[] {
+  return rows.map((it, row): Row => {
+    // Such a line stands for several processes.
+    if (it.name !== undefined) return it;
+    const { difference, faulty } = standings[it.process]!;
+    const sign = faulty || until < model.rounds ? undefined : difference ? '≠' : '=';
+    if (difference === undefined || difference.round > until) return { ...it, sign };
+    const column = columnOf(difference.round, columns);
+    return {
+      ...it,
+      sign,
+      notices: difference.round === 0 ? 'before' : { row, column, side: 'end' },
+    };
+  });
+}
+
+export function lastRoundOf(column: Column): number {
+  return column.kind === 'round' ? column.round : column.kind === 'gap' ? column.to : 0;
 }

@@ -74,6 +74,9 @@ interface RoundItem {
   readonly emphasis: Emphasis;
 }
 
+/** A rectangle, by its centre. */
+export type CentredBox = Pick<BoxItem, 'at' | 'width' | 'height'>;
+
 /** A rectangle around the point `at`, with round corners. */
 export interface BoxItem {
   readonly kind: 'box';

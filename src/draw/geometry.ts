@@ -1,8 +1,8 @@
+import { groupBy } from '../collections/groups.js';
 import { type Arrow, type Diagram, type Mark, rowName } from './diagram.js';
-import type { Point } from './figure.js';
+import type { CentredBox, Point } from './figure.js';
 import type { Column, Spot } from './grid.js';
-import type { CentredBox } from './label-places.js';
-import { measure } from './measure.js';
+import { measure } from './label.js';
 import type { Metrics } from './metrics.js';
 import { type ColumnRange, panels } from './panels.js';
 import { along, distance, moved } from './plane.js';
@@ -168,16 +168,15 @@ export class Geometry {
     const busy = columns.map((): Set<number> => new Set());
     const spots = [...arrows.flatMap(({ from, to }) => [from, to]), ...marks.map(({ at }) => at)];
     for (const { row, column, side } of spots) if (side === 'middle') busy[column]?.add(row);
-    const decisions = columns.map((): Mark[] => []);
-    for (const mark of marks)
-      if (mark.kind === 'decide' && mark.at.side === 'middle')
-        decisions[mark.at.column]?.push(mark);
+    const decided = marks.filter(({ kind, at }) => kind === 'decide' && at.side === 'middle');
+    const decisions = groupBy(decided, ({ at }) => at.column);
     const free = rows.map(() => 0);
     const edges = [start];
     for (const [i, column] of columns.entries()) {
       const left = Math.max(edges[i]!, ...[...busy[i]!].map((row) => free[row]!));
       edges[i] = left;
-      for (const mark of decisions[i]!) free[mark.at.row] = left + this.#decisionWidth(mark);
+      for (const mark of decisions.get(i) ?? [])
+        free[mark.at.row] = left + this.#decisionWidth(mark);
       edges.push(left + this.#widthOf(column));
     }
     return edges;
@@ -213,4 +212,46 @@ function valueWidthOf({ rows }: Diagram, { small, pill }: Metrics): number {
   const values = rows.flatMap(({ value }) => (value === undefined ? [] : [value]));
   if (values.length === 0) return 0;
   return Math.max(2 * pill, Math.max(...values.map((value) => measure(value, small))) + pill);
+}
+
+/** The space that a diagram may take, in units. */
+export interface Room {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The least and the greatest height of a row, and width of a round or an event. */
+export type StretchLimits = Readonly<Record<'row' | 'column', readonly [number, number]>>;
+
+/** The metrics with which a diagram fills a room, as far as the limits allow. */
+export function stretched(
+  diagram: Diagram,
+  base: Metrics,
+  room: Room,
+  limits: StretchLimits,
+): Metrics {
+  const { rows, columns } = diagram;
+  const { margin, isHeaded } = new Geometry(diagram, base);
+  const gaps = columns.filter(({ kind }) => kind === 'gap').length;
+  const width = (room.width - margin - gaps * base.gap) / Math.max(1, columns.length - gaps);
+  const height = room.height - (isHeaded ? base.header : base.edge) - base.edge;
+  // Above the first line and below the last one, high rows need less than half their height.
+  const high = (height - 4 * base.small) / Math.max(1, rows.length - 1);
+  const row = within(Math.max(height / rows.length, high), limits.row);
+  const column = within(width, limits.column);
+  return {
+    ...base,
+    row,
+    crowdedRow: row,
+    flat: 1,
+    roundMin: column,
+    roundMax: column,
+    event: column,
+    font: within(0.6 * row, [base.small, base.font]),
+    pill: Math.min(base.pill, 0.42 * row),
+  };
+}
+
+function within(value: number, [least, most]: readonly [number, number]): number {
+  return Math.min(most, Math.max(least, value));
 }

@@ -1,5 +1,5 @@
 import { visible } from '../words/visible.js';
-import { codePoint } from './code-point.js';
+import { codePoint } from './label.js';
 
 /** The characters of a text picture. Each of them is one cell wide. */
 export interface Glyphs {

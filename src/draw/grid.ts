@@ -30,12 +30,12 @@ export interface Grid {
   readonly targetOf: (message: number, send: Spot) => Spot | undefined;
 }
 
-/**
- * The grid of a run. Its columns are rounds if all messages and computations have a round, else
- * causal steps. If there are more than `fold` rounds, uneventful ones are left out.
- */
-export function grid(run: Run, fold: number): Grid {
-  return isSynchronous(run) ? roundGrid(run, fold) : eventGrid(run);
+/** If there are more rounds than this, uneventful ones are left out. */
+const MOST_ROUNDS = 16;
+
+/** The columns are rounds if all messages and computations have a round, else causal steps. */
+export function grid(run: Run): Grid {
+  return isSynchronous(run) ? roundGrid(run) : eventGrid(run);
 }
 
 function isSynchronous(run: Run): boolean {
@@ -66,8 +66,8 @@ function eventWidth(run: Run, table: readonly (readonly number[])[]): number {
   return width;
 }
 
-function roundGrid(run: Run, fold: number): Grid {
-  const columns = roundColumns(run, fold);
+function roundGrid(run: Run): Grid {
+  const columns = roundColumns(run);
   const columnOf = new Map(
     columns.flatMap((column, i) => (column.kind === 'round' ? [[column.round, i]] : [])),
   );
@@ -109,11 +109,11 @@ function roundOf(run: Run, event: Event): number | undefined {
 }
 
 /** One column for each round. In a long run, three or more uneventful rounds in a row are a gap. */
-function roundColumns(run: Run, fold: number): readonly Column[] {
+function roundColumns(run: Run): readonly Column[] {
   const { last, eventful } = eventfulRounds(run);
   const columns: Column[] = [];
   for (let round = 1; round <= last; round++) {
-    const to = last > fold ? lastQuietRound(eventful, round, last) : round;
+    const to = last > MOST_ROUNDS ? lastQuietRound(eventful, round, last) : round;
     if (to - round < 2) columns.push({ kind: 'round', round });
     else {
       columns.push({ kind: 'gap', from: round, to });

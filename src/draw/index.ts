@@ -6,6 +6,7 @@
 
 export type { Event, EventPosition, Message, Run } from '../run/run.js';
 export { unfold } from '../run/unfold.js';
+export type { ShownOmissions } from './describe.js';
 export type { Arrow, Diagram, Emphasis, Mark, Row } from './diagram.js';
 export type {
   BoxItem,
@@ -28,11 +29,10 @@ export {
 export type { LegendWords } from './legend.js';
 export { mermaid as toMermaid, mermaidOutline as outlineToMermaid } from './mermaid.js';
 export type { Size } from './metrics.js';
-export type { ShownOmissions } from './omission.js';
 export type { ChainOutline } from './outline.js';
 export type { OverviewOptions } from './overview.js';
 export { overview } from './overview.js';
-export type { DrawnLink, DrawnStep, PictureCell } from './picture.js';
+export type { DrawnLink, DrawnRelation, DrawnStep, PictureCell } from './picture.js';
 export {
   type DrawnRun,
   /** @deprecated Now called linkPicture. */ link,
@@ -44,9 +44,7 @@ export {
   /** @deprecated Now called chainPicture. */ strip,
   strip as chainPicture,
 } from './picture.js';
-export type { DrawnRelation } from './relation.js';
 export { type SvgOptions, svg as toSvg } from './svg.js';
 export type { PictureTheme } from './svg-style.js';
-export { type TextOptions, text as toText } from './text.js';
-export { textOutline as outlineToText } from './text-outline.js';
+export { type TextOptions, text as toText, textOutline as outlineToText } from './text.js';
 export { type TikzOptions, tikz as toTikz } from './tikz.js';

@@ -1,12 +1,11 @@
-import { flow, row, stack } from './arrange.js';
+import { flow, flowedRows, padded, row, stack, textBlock } from './arrange.js';
 import type { Block, Figure } from './figure.js';
-import { group, line, text } from './items.js';
+import { line, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
 import { type LegendWords, legendBlock, legendOf } from './legend.js';
 import { METRICS, type Size } from './metrics.js';
 import type { Picture, PictureCell } from './picture.js';
-import { type DrawnRelation, signOf } from './relation.js';
-import { textBlock } from './text-block.js';
+import { type DrawnRelation, signOf } from './picture.js';
 
 /** How a picture is fitted into the plane. */
 export interface SheetOptions {
@@ -45,9 +44,7 @@ export function layOutPicture(picture: Picture, options: SheetOptions = {}): Fig
     title: picture.title,
     description: picture.description,
     stroke,
-    width: whole.width + 2 * MARGIN,
-    height: whole.height + 2 * MARGIN,
-    items: [group(whole.items, { x: MARGIN, y: MARGIN })],
+    ...padded(whole, MARGIN),
   };
 }
 
@@ -62,7 +59,7 @@ function linesOf({ cells }: Picture, size: Size, limit: number): readonly Block[
   const inOneLine = flow(blocks, limit, gap).length === 1;
   const isRelated = cells.some((cell) => cell.relation !== undefined);
   const aligned = inOneLine || !isRelated ? blocks : indented(blocks, size);
-  return flow(aligned, limit, gap).map((line) => row(line, gap));
+  return flowedRows(aligned, limit, gap);
 }
 
 /** Later lines begin with a relation; the first one begins with as much room. */

@@ -4,11 +4,11 @@ import type { Block, Item, Role } from './figure.js';
 import { Geometry } from './geometry.js';
 import type { Column } from './grid.js';
 import { box, group, line, text } from './items.js';
-import { measure } from './measure.js';
+import { measure } from './label.js';
 import type { Metrics } from './metrics.js';
+import { slice, withLetters } from './panels.js';
 import { moved } from './plane.js';
 import { arrow, cross, disc, dot, equality, halo, stub } from './signs.js';
-import { slice, withLetters } from './slice.js';
 
 /**
  * Items that were laid out before, by what they show: the executions of a chain show the same few

@@ -1,10 +1,10 @@
-import { flow, row, stack } from './arrange.js';
+import { flowedRows, stack } from './arrange.js';
+import { omissionLegend } from './describe.js';
 import type { Diagram } from './diagram.js';
 import type { Block, Item } from './figure.js';
 import { box, group, line, text } from './items.js';
+import { measure } from './label.js';
 import { drawnPart, hasCut, isNews, roleOf } from './layout.js';
-import { measure } from './measure.js';
-import { omissionLegend } from './omission.js';
 import { arrow, cross, disc, dot, equality, halo, stub } from './signs.js';
 
 /** The size of a sign in a legend. */
@@ -89,9 +89,5 @@ export function legendBlock(entries: readonly LegendEntry[], width: number, size
     const label = text({ x, y: MIDDLE.y }, 'start', words, size, 'note');
     return { width: x + measure(words, size), height: KEY.height, items: [group(items), label] };
   });
-  return stack(
-    flow(blocks, width, size / 2).map((it) => row(it, size / 2)),
-    2,
-    'centre',
-  );
+  return stack(flowedRows(blocks, width, size / 2), 2, 'centre');
 }

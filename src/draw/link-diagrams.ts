@@ -3,8 +3,7 @@ import type { Comparison } from '../lower-bound/link/comparison.js';
 import { type LinkMarks, linkMarks } from '../lower-bound/link/link-marks.js';
 import type { LinkReason } from '../lower-bound/link/link-reason.js';
 import type { Arrow, Diagram } from './diagram.js';
-import { comparedRows } from './difference.js';
-import { type Decisions, executionDiagram } from './execution-diagram.js';
+import { comparedRows, type Decisions, executionDiagram } from './execution-diagram.js';
 import type { Viewport } from './viewport.js';
 
 /** What the pictures of a link show of the messages; `essential`: only what the link is about. */

@@ -1,17 +1,15 @@
 import { abbreviated } from '../words/grouped.js';
-import { stack } from './arrange.js';
+import { padded, stack } from './arrange.js';
 import type { Block, Figure, Item, Point } from './figure.js';
-import { box, group, line, text } from './items.js';
-import { lines, measure } from './measure.js';
+import { box, line, text } from './items.js';
+import { lines, measure } from './label.js';
 import {
   type ChainOutline,
   isOpened,
-  lengthOf,
   linkCount,
   OPENED_NOTE,
   type OutlineEntry,
   outlineEntries,
-  titleOf,
 } from './outline.js';
 
 export interface OverviewOptions {
@@ -37,12 +35,12 @@ export function overview(
   { width = 900, depth = 10 }: OverviewOptions = {},
 ): Figure {
   const rows = rowsBelow(outline, depth);
-  const isDeeper = rows.length === depth && openedIn(rows.at(-1)) !== undefined;
+  const isDeeper = rows.length === depth && rows.at(-1)?.entries.some(isOpened);
   const notes = [
     `${OPENED_NOTE}; widths are not to scale`,
     ...(isDeeper ? ['the levels below the last row are not drawn'] : []),
   ];
-  const whole: BarRow = { entries: [{ kind: 'part', outline }], opened: 0 };
+  const whole: BarRow = { entries: [outline], opened: 0 };
   const chart = chartOf([whole, ...rows], width - 2 * MARGIN);
   const block = stack([chart, ...notes.map(noteBlock)], 6, 'left');
   return {
@@ -51,9 +49,8 @@ export function overview(
       'The lemmas of the chain as rows of bars, below each row the parts of one of its ' +
       `bars. ${notes.join('; ')}.`,
     stroke: 1,
+    ...padded(block, MARGIN),
     width,
-    height: block.height + 2 * MARGIN,
-    items: [group(block.items, { x: MARGIN, y: MARGIN })],
   };
 }
 
@@ -67,13 +64,8 @@ function rowsBelow(outline: ChainOutline, depth: number): readonly BarRow[] {
   const entries = outlineEntries(outline);
   if (depth === 0 || entries.length === 0) return [];
   const row = { entries, opened: entries.findIndex(isOpened) };
-  const next = openedIn(row);
+  const next = entries[row.opened];
   return [row, ...(next === undefined ? [] : rowsBelow(next, depth - 1))];
-}
-
-function openedIn(row: BarRow | undefined): ChainOutline | undefined {
-  const entry = row?.entries[row.opened];
-  return entry?.kind === 'part' ? entry.outline : undefined;
 }
 
 function chartOf(rows: readonly BarRow[], width: number): Block {
@@ -100,7 +92,7 @@ function zoomLine(from: Point, to: Point): Item {
 
 /** Where each bar of a row begins, and where the last one ends. */
 function edgesOf({ entries }: BarRow, width: number): readonly number[] {
-  const weights = entries.map((entry) => weight(lengthOf(entry)));
+  const weights = entries.map((entry) => weight(entry.length));
   const total = weights.reduce((sum, it) => sum + it, 0);
   const edges = [0];
   for (const it of weights) edges.push(edges.at(-1)! + (width * it) / total);
@@ -113,11 +105,11 @@ function weight(length: bigint): number {
 }
 
 function bar(entry: OutlineEntry, left: number, right: number, top: number): readonly Item[] {
-  const length = lengthOf(entry);
-  const isLink = entry.kind === 'part' && length === 1n;
+  const { title, length, isRest } = entry;
+  const isLink = !isRest && length === 1n;
   const [at, width] = [{ x: (left + right) / 2, y: top + HEIGHT / 2 }, right - left - 4];
-  const role = isLink ? 'link' : entry.kind === 'more' ? 'more' : 'lemma';
-  const names = lines(titleOf(entry), width - 8, FONT).slice(0, 2);
+  const role = isLink ? 'link' : isRest ? 'more' : 'lemma';
+  const names = lines(title, width - 8, FONT).slice(0, 2);
   const words = [...names, ...(isLink ? [] : [linkCount(length)])];
   const labels = words.map((it, i) => {
     const y = at.y + (i - (words.length - 1) / 2) * LINE;

@@ -1,10 +1,8 @@
 import type { Run } from '../run/run.js';
 import { count, plural } from '../words/count.js';
-import { list } from '../words/list.js';
 import { changes } from './changes.js';
-import { describe } from './describe.js';
+import { describe, processWords } from './describe.js';
 import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';
-import { type DrawnRelation, signOf } from './relation.js';
 
 /** A run to be drawn, and its name. */
 export interface DrawnRun {
@@ -104,11 +102,6 @@ function judgement({ kind, witness }: DrawnLink['relation'], differ: readonly nu
     : `${same}; ${processWords(differ)} ${plural(differ.length, 'does', 'do')} not`;
 }
 
-/** Many processes are counted, not listed. */
-function processWords(processes: readonly number[]): string {
-  return processes.length > 6 ? `${processes.length} others` : list(processes.map((p) => `p${p}`));
-}
-
 /** An execution of a strip, with its relation to the one before. */
 export interface DrawnStep extends DrawnRun {
   readonly relation: DrawnRelation | undefined;
@@ -152,8 +145,8 @@ export function picture(
   title: string,
   description: string,
   cells: readonly PictureCell[],
-  caption: string | undefined,
-  { remarks = [] }: PictureOptions,
+  caption?: string,
+  { remarks = [] }: PictureOptions = {},
 ): Picture {
   const isCommon = (note: string): boolean =>
     cells.every(({ diagram }) => diagram.notes.includes(note));
@@ -162,4 +155,32 @@ export function picture(
   );
   const all = [...new Set([...remarks, ...notes])];
   return { kind: 'diagrams', title, description, cells, caption, notes: all };
+}
+
+/**
+ * How an execution relates to the one before. Similar: the witness sees the same in both.
+ * Different: the named process sees a difference, or, if none is named, all correct ones. Asked:
+ * there is room to write the witness down. Connected: a chain of links leads there.
+ */
+export type DrawnRelation =
+  | {
+      readonly kind: 'similar' | 'different' | 'connected';
+      readonly witness: number | undefined;
+      /** What the witness is called, if not p0, p1 … */
+      readonly name?: string | undefined;
+    }
+  | { readonly kind: 'asked' };
+
+const SIGNS = { similar: '~', different: '≁', connected: '≈' } as const;
+
+/** The sign between two executions, and the process below it. */
+export function signOf(relation: DrawnRelation): {
+  readonly sign: '~' | '≁' | '≈';
+  readonly witness: string;
+} {
+  if (relation.kind === 'asked') return { sign: '~', witness: 'p_' };
+  return {
+    sign: SIGNS[relation.kind],
+    witness: relation.witness === undefined ? '' : (relation.name ?? `p${relation.witness}`),
+  };
 }

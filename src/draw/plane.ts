@@ -27,3 +27,8 @@ export function arrowHead(arrow: LineItem, stroke: number): readonly Point[] {
   const [inset, size] = [1.5 * lookOf(arrow).width! * stroke, 4.6 * Math.sqrt(stroke)];
   return [back(inset), ...across(from, back(inset + size), 0.37 * size)];
 }
+
+/** A number with at most two decimals, and no needless zeros. */
+export function decimal(value: number): string {
+  return String(Math.round(value * 100) / 100 || 0);
+}

@@ -1,8 +1,9 @@
-import { flow, row, stack } from './arrange.js';
+import { flowedRows, padded, stack, textBlock } from './arrange.js';
 import type { Block, Figure, Point, SimpleItem } from './figure.js';
-import { box, group, line, text } from './items.js';
-import { measure } from './measure.js';
-import { textBlock } from './text-block.js';
+import { box, group, text } from './items.js';
+import { measure } from './label.js';
+import { distance } from './plane.js';
+import { arrow } from './signs.js';
 
 /** Processes around a ring, and windows on it that are lit in turn. */
 export interface Ring {
@@ -47,24 +48,14 @@ const [MARGIN, NODE, GAP] = [16, 24, 20];
 export function ringFigure(ring: Ring, width = 960): Figure {
   const rings = ring.windows.map((it) => windowBlock(ring, it));
   const height = Math.max(...rings.map((it) => it.height));
-  const rows = flow(
-    rings.map((it) => ({ ...it, height })),
-    width - 2 * MARGIN,
-    GAP,
-  );
-  const body = stack(
-    rows.map((it) => row(it, GAP)),
-    GAP,
-    'centre',
-  );
+  const equal = rings.map((it) => ({ ...it, height }));
+  const body = stack(flowedRows(equal, width - 2 * MARGIN, GAP), GAP, 'centre');
   const all = stack([body, textBlock(RING_LEGEND, body.width, 12, 'note')], 10, 'centre');
   return {
     title: ring.title,
     description: ring.windows.map((it) => `${it.title}. ${it.note}`).join(' '),
     stroke: 1,
-    width: all.width + 2 * MARGIN,
-    height: all.height + 2 * MARGIN,
-    items: [group(all.items, { x: MARGIN, y: MARGIN })],
+    ...padded(all, MARGIN),
   };
 }
 
@@ -106,11 +97,10 @@ export function ringDrawing({ nodes }: Ring, members: readonly number[]) {
     return { x: width / 2 - radius * Math.cos(angle), y: height / 2 - radius * Math.sin(angle) };
   });
   const arrows = nodes.flatMap(({ hears }, to) =>
-    hears.map((from): SimpleItem => {
+    hears.map((from) => {
       const ends = arrowEnds(points[from]!, points[to]!, size / 2 + 5);
-      if (!members.includes(to)) return { ...line(...ends, 'message', 'muted'), head: true };
-      const look = members.includes(from) ? line(...ends, 'message', 'lit') : line(...ends, 'cut');
-      return { ...look, head: true };
+      if (!members.includes(to)) return arrow(...ends, 'muted');
+      return members.includes(from) ? arrow(...ends, 'lit') : arrow(...ends, 'plain', 'cut');
     }),
   );
   const boxes = nodes.flatMap((it, i) =>
@@ -138,7 +128,7 @@ function nodeItems(
 
 /** An arrow keeps clear of its nodes, and keeps right, so that the opposite one has room. */
 function arrowEnds(from: Point, to: Point, clearance: number): [Point, Point] {
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const length = distance(from, to);
   const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const along = (way: number): Point => ({
     x: from.x + way * x - 4 * y,

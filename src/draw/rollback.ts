@@ -2,7 +2,7 @@ import type { Prefix } from '../run/causal.js';
 import type { Run } from '../run/run.js';
 import { describe } from './describe.js';
 import { diagram } from './diagram.js';
-import { type Picture, type PictureCell, type PictureOptions, picture } from './picture.js';
+import { type Picture, type PictureOptions, picture } from './picture.js';
 
 /** One stage of a rollback. */
 export interface RollbackStage {
@@ -23,13 +23,15 @@ export function rollback(
   title: string,
   options: PictureOptions = {},
 ): Picture {
-  const cells = stages.map(({ kept, orphan, name }): PictureCell => {
-    const changes = {
-      values: new Set<number>(),
-      messages: new Set(orphan === undefined ? [] : [orphan]),
-      crashes: new Set<number>(),
-    };
-    return { diagram: diagram(run, { ...options, kept, changes }), name, relation: undefined };
-  });
+  const cells = stages.map((it) => ({
+    diagram: stageDiagram(run, it, options),
+    name: it.name,
+    relation: undefined,
+  }));
   return picture(title, `${title}. ${describe(run)}`, cells, undefined, options);
+}
+
+export function stageDiagram(run: Run, { kept, orphan }: RollbackStage, options?: PictureOptions) {
+  const [none, messages] = [new Set<number>(), new Set(orphan === undefined ? [] : [orphan])];
+  return diagram(run, { ...options, kept, changes: { values: none, messages, crashes: none } });
 }

@@ -1,6 +1,6 @@
-import { decimal } from './decimal.js';
 import type { SimpleItem } from './figure.js';
 import { COLOURS, type ColourName, lookName, lookOf } from './looks.js';
+import { decimal } from './plane.js';
 
 /** The colours of a picture; `auto`: as the screen of its reader. */
 export type PictureTheme = 'light' | 'dark' | 'auto';

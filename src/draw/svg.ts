@@ -1,12 +1,9 @@
 import { escapeXml } from '../words/xml.js';
-import { decimal } from './decimal.js';
 import type { BoxItem, Figure, Item, LineItem, Point, SimpleItem, TextItem } from './figure.js';
-import { fingerprint } from './fingerprint.js';
 import { box } from './items.js';
-import { labelParts } from './label.js';
+import { labelParts, scriptWidth } from './label.js';
 import { lookName, lookOf } from './looks.js';
-import { scriptWidth } from './measure.js';
-import { arrowHead } from './plane.js';
+import { arrowHead, decimal, moved } from './plane.js';
 import { type PictureTheme, pageLook, style } from './svg-style.js';
 
 export interface SvgOptions {
@@ -235,9 +232,23 @@ function spans(label: string, size: number): string {
 }
 
 function sum(a: Point, b: Point): Point {
-  return { x: a.x + b.x, y: a.y + b.y };
+  return moved(a, b.x, b.y);
 }
 
 function point({ x, y }: Point): string {
   return `${decimal(x)},${decimal(y)}`;
+}
+
+/**
+ * A short name for a text. Two different texts have the same one with a probability of 2^−52
+ * (FNV-1a twice, after Fowler, Noll and Vo).
+ */
+function fingerprint(text: string): string {
+  let [low, high] = [0x811c9dc5, 0x01000193];
+  for (let i = 0; i < text.length; i++) {
+    const unit = text.charCodeAt(i);
+    low = Math.imul(low ^ unit, 0x01000193);
+    high = Math.imul(high ^ unit ^ (low >>> 15), 0x85ebca6b);
+  }
+  return (low >>> 0).toString(36) + ((high >>> 0) & 0xfffff).toString(36);
 }

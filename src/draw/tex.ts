@@ -1,5 +1,4 @@
-import { codePoint } from './code-point.js';
-import { type LabelPart, labelParts } from './label.js';
+import { codePoint, type LabelPart, labelParts } from './label.js';
 
 /** A label as TeX: its symbols as mathematics, everything else as text without commands. */
 export function tex(label: string): string {

@@ -4,8 +4,7 @@ import { Canvas } from './canvas.js';
 import { type Arrow, type Diagram, type Mark, type Row, rowName } from './diagram.js';
 import type { Glyphs } from './glyphs.js';
 import type { Column } from './grid.js';
-import { eventLanes, type Lanes, roundLanes } from './lanes.js';
-import { Tracks } from './tracks.js';
+import { eventLanes, type Lanes, roundLanes, Tracks } from './lanes.js';
 
 /** A piece of a text picture, in characters. */
 export interface TextBlock {
@@ -20,11 +19,7 @@ export interface TextBlock {
  * A diagram in characters. It becomes as many panels as it takes to keep each within `width`
  * columns of a terminal.
  */
-export function textPanels(diagram: Diagram, glyphs: Glyphs, width: number): readonly TextBlock[] {
-  return new TextDiagram(diagram, glyphs, width).panels(width);
-}
-
-class TextDiagram {
+export class TextDiagram {
   /** Everything right of the names and the initial values. */
   readonly #canvas = new Canvas();
   readonly #nameWidth: number;
@@ -38,7 +33,7 @@ class TextDiagram {
   constructor(
     readonly diagram: Diagram,
     readonly glyphs: Glyphs,
-    width: number,
+    readonly width: number,
   ) {
     const { rows, columns, labels } = diagram;
     const isInRounds = columns.every((column) => column.kind !== 'event');
@@ -54,9 +49,9 @@ class TextDiagram {
     this.#draw();
   }
 
-  panels(width: number): readonly TextBlock[] {
+  panels(): readonly TextBlock[] {
     const { rows } = this.diagram;
-    return panelRanges(this.#lanes, width - this.#margin - 1).map(([from, to]) => {
+    return panelRanges(this.#lanes, this.width - this.#margin - 1).map(([from, to]) => {
       const canvas = new Canvas();
       canvas.place(this.#margin, 0, this.#canvas.slice(from, to + 1));
       for (const [y, row] of rows.entries()) this.#label(canvas, row, this.#y(y), from === 0);
@@ -181,11 +176,7 @@ function nameOf(row: Row, glyphs: Glyphs): string {
 
 /** What stands beside a change, or beside what spreads or hides it. */
 function markOf(
-  {
-    changed,
-    hides,
-    tells,
-  }: { readonly changed: boolean } & Pick<Mark, 'hides'> & Pick<Arrow, 'tells'>,
+  { changed, hides, tells }: Pick<Mark, 'changed' | 'hides'> & Pick<Arrow, 'tells'>,
   glyphs: Glyphs,
 ): string {
   return changed ? glyphs.changed : hides ? glyphs.hides : tells ? glyphs.tells : '';

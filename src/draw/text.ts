@@ -1,13 +1,23 @@
 import stringWidth from 'fast-string-width';
 import { isFault } from '../lower-bound/failures/omissions.js';
+import { abbreviated } from '../words/grouped.js';
 import { flow } from './arrange.js';
 import { Canvas } from './canvas.js';
+import { omissionLegend } from './describe.js';
 import type { Diagram } from './diagram.js';
 import { ASCII, type Glyphs, UNICODE } from './glyphs.js';
-import { omissionLegend } from './omission.js';
+import {
+  type ChainOutline,
+  linkCount,
+  OPENED_NOTE,
+  type OutlineLine,
+  outlineLines,
+} from './outline.js';
 import type { Picture, PictureCell } from './picture.js';
-import { signOf } from './relation.js';
-import { type TextBlock, textPanels } from './text-diagram.js';
+import { signOf } from './picture.js';
+import type { Ring } from './ring.js';
+import { edgesOf, nodeName } from './ring.js';
+import { type TextBlock, TextDiagram } from './text-diagram.js';
 
 export interface TextOptions {
   /** The columns of the terminal; default 80. */
@@ -55,7 +65,7 @@ function cellBlock(
 ): TextBlock {
   const sign = relation === undefined ? '' : relationText(relation, glyphs);
   const room = width - sign.length;
-  const panels = textPanels(diagram, glyphs, room);
+  const panels = new TextDiagram(diagram, glyphs, room).panels();
   const panelWidth = Math.max(...panels.map((panel) => panel.width));
   const nameWidth = Math.min(room, Math.max(panelWidth, NARROWEST_NAME));
   const heading = name === undefined ? [] : wrapped(wordsOf(glyphs.text(name)), ' ', nameWidth);
@@ -99,14 +109,8 @@ function wordsOf(content: string): readonly string[] {
 
 /** Lines of at most `width`, broken between words; a longer word has a line for itself. */
 function wrapped(words: readonly string[], space: string, width: number): readonly string[] {
-  const lines: string[] = [];
-  for (const word of words) {
-    const last = lines.at(-1);
-    if (last !== undefined && stringWidth(last + space + word) <= width)
-      lines[lines.length - 1] = `${last}${space}${word}`;
-    else lines.push(word);
-  }
-  return lines;
+  const sized = words.map((word) => ({ word, width: stringWidth(word) }));
+  return flow(sized, width, space.length).map((line) => line.map((it) => it.word).join(space));
 }
 
 /** The meaning of each sign that occurs. */
@@ -143,4 +147,87 @@ function litMeaning(diagrams: readonly Diagram[], { heavy }: Glyphs): readonly s
 function hasChange({ rows, arrows, marks }: Diagram): boolean {
   const omissions = rows.flatMap((row) => row.omits ?? []);
   return [...rows, ...omissions, ...arrows, ...marks].some((it) => it.changed);
+}
+
+/** Deeper levels would not fit on a line. */
+const DEPTH = 10;
+
+/** The lemmas of a chain as an indented list, with the number of links of each. */
+export function textOutline(
+  outline: ChainOutline,
+  { width = 80, ascii = false }: TextOptions = {},
+): string {
+  const glyphs = ascii ? ASCII : UNICODE;
+  const lines = outlineLines(outline, DEPTH);
+  const isDeeper = lines.some((line) => line.path.length === DEPTH && line.length > 1n);
+  const rows = lines.map(({ title, length, path }, i) => ({
+    title: branch(path) + glyphs.text(title),
+    number: glyphs.text(i === 0 ? linkCount(length) : abbreviated(length)),
+  }));
+  const widest = Math.max(...rows.map((row) => stringWidth(row.title) + 2 + row.number.length));
+  const text = [
+    ...rows.map(({ title, number }) => {
+      const room = Math.min(width, widest) - stringWidth(title);
+      return title + number.padStart(Math.max(number.length + 2, room));
+    }),
+    '',
+    `(${OPENED_NOTE})`,
+    ...(isDeeper ? [`(levels below the ${DEPTH}th are not shown)`] : []),
+  ];
+  return `${text.map(glyphs.line).join('\n')}\n`;
+}
+
+function branch(path: OutlineLine['path']): string {
+  if (path.length === 0) return '';
+  const above = path.slice(0, -1).map((isLast) => (isLast ? '   ' : '│  '));
+  return `${above.join('')}${path.at(-1) ? '└─ ' : '├─ '}`;
+}
+
+/** The ring in two lines for each window. Edges that do not follow the ring are listed below. */
+export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): string {
+  const glyphs = ascii ? ASCII : UNICODE;
+  const names = ring.nodes.map((it) => glyphs.text(nodeName(it)));
+  const size = names.length;
+  const others = edgesOf(ring)
+    .filter(({ from, to, isMutual }) => !isMutual || ![1, size - 1].includes(to - from))
+    .map(({ from, to, isMutual }) =>
+      isMutual
+        ? `${names[from]} and ${names[to]} hear each other`
+        : `${names[to]} hears ${names[from]}`,
+    );
+  const all = [
+    ...ring.windows.flatMap(({ title, note, members }) => [
+      glyphs.text(title),
+      ...loop(
+        ring,
+        names.map((name, i) => (members.includes(i) ? `[${name}]` : ` ${name} `)),
+      ),
+      glyphs.text(note),
+      '',
+    ]),
+    '[ ] correct in this window   ── hear each other',
+    ...others,
+  ];
+  return `${all.map(glyphs.line).join('\n')}\n`;
+}
+
+function loop({ nodes }: Ring, cells: readonly string[]): readonly string[] {
+  const size = nodes.length;
+  const half = Math.ceil(size / 2);
+  const width = Math.max(...cells.map((it) => stringWidth(it)));
+  /** The signs between node i and the next one, or blanks where they do not hear each other. */
+  const after = (i: number, signs: string): string => {
+    const next = (i + 1) % size;
+    const isJoined = nodes[i]!.hears.includes(next) && nodes[next]!.hears.includes(i);
+    return isJoined ? signs : ' '.repeat(signs.length);
+  };
+  const cell = (i: number, edge: number): string =>
+    cells[i] + after(edge, '─'.repeat(width + 2 - stringWidth(cells[i]!)));
+  const top = Array.from({ length: half }, (_, i) => cell(i, i));
+  const bottom = Array.from({ length: size - half }, (_, i) => cell(size - 1 - i, size - 2 - i));
+  const rest = '─'.repeat((size % 2) * (width + 2));
+  return [
+    `  ${after(size - 1, '┌──')}${top.join('')}${after(half - 1, '┐')}`.trimEnd(),
+    `  ${after(size - 1, '└──')}${bottom.join('')}${after(half - 1, `${rest}┘`)}`.trimEnd(),
+  ];
 }

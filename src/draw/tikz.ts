@@ -1,6 +1,6 @@
-import { decimal } from './decimal.js';
 import type { Figure, Item, Point, SimpleItem, TextItem } from './figure.js';
 import { COLOURS, type ItemLook, lookName, lookOf } from './looks.js';
+import { decimal } from './plane.js';
 import type { PictureTheme } from './svg-style.js';
 import { tex } from './tex.js';
 

@@ -1,6 +1,6 @@
 import type { Diagram } from '../draw/diagram.js';
+import { type Room, stretched } from '../draw/geometry.js';
 import { METRICS, type Metrics } from '../draw/metrics.js';
-import { type Room, stretched } from '../draw/stretch.js';
 
 /** How both diagrams of a link are drawn: each `width` pixels wide, and `scale` times larger. */
 export interface PairArrangement {

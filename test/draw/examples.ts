@@ -3,7 +3,7 @@ import { type DrawnStep, link, type Picture, single, strip } from '../../src/dra
 import { rollback } from '../../src/draw/rollback.js';
 import { Walk } from '../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
-import { lemmasOf } from '../../src/present/pictures/lemmas.js';
+import { lemmasOf } from '../../src/present/pictures/chain-picture.js';
 import type { Event, Run } from '../../src/run/run.js';
 import { unfold } from '../../src/run/unfold.js';
 import { x } from '../notation.js';

@@ -3,8 +3,7 @@ import { layOutPicture } from '../../src/draw/lay-out-picture.js';
 import { mermaid, mermaidOutline } from '../../src/draw/mermaid.js';
 import { overview } from '../../src/draw/overview.js';
 import { svg } from '../../src/draw/svg.js';
-import { text } from '../../src/draw/text.js';
-import { textOutline } from '../../src/draw/text-outline.js';
+import { text, textOutline } from '../../src/draw/text.js';
 import { tikz } from '../../src/draw/tikz.js';
 import { OUTLINES, PICTURES } from './examples.js';
 

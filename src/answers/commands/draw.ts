@@ -7,8 +7,8 @@ import {
   brokenLink,
   chainPicture,
   endsPicture,
+  lemmasOf,
 } from '../../present/pictures/chain-picture.js';
-import { lemmasOf } from '../../present/pictures/lemmas.js';
 import type { Drawable } from '../../present/pictures/render.js';
 import { PICTURE_FORMATS } from '../../present/pictures/render.js';
 import { range } from '../../words/range.js';
@@ -31,10 +31,9 @@ import { withPicture } from '../options/picture.js';
 import { perform } from '../perform.js';
 import type { Declare } from '../question.js';
 import { usageError } from '../refusal.js';
-import { fileExcerpt, generatedExcerpt } from './draw/excerpt.js';
-import { givenExecutions } from './draw/given-executions.js';
+import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
 import type { DrawOptions } from './draw/options.js';
-import { selectionOf } from './draw/selection.js';
+import { selectionOf } from './draw/options.js';
 
 const EXAMPLES = `
 Examples:

@@ -1,13 +1,18 @@
 import { Option } from '@commander-js/extra-typings';
 import { explorerPage } from '../../explorer/html.js';
+import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
+import type { Context } from '../context.js';
 import { ALGORITHMS, coinOption, withLimits, withProblem } from '../options/algorithm.js';
-import { strategyOption } from '../options/chain.js';
-import { withLogOptions } from '../options/log.js';
+import { assertBuilt, strategyOption } from '../options/chain.js';
+import { logOptionIn, withLogOptions } from '../options/log.js';
+import type { OrLying } from '../options/model.js';
 import {
   failuresOrLyingOption,
   faultyOption,
+  modelOf,
   processesOption,
   roundsOption,
+  withoutLying,
 } from '../options/model.js';
 import { offering } from '../options/offered.js';
 import { outputOption } from '../options/output.js';
@@ -15,7 +20,8 @@ import { headerOption } from '../options/trace.js';
 import type { Declare, Form } from '../question.js';
 import { usageError } from '../refusal.js';
 import { fileSubject } from './explore/file-subject.js';
-import { generatedPage } from './explore/generated-page.js';
+import type { SubjectOptions } from './explore/options.js';
+import { windowsSubject } from './lying.js';
 
 const HELP = `
 The page is one file that needs no network. Exit code: 0 if it is written, whatever it shows.
@@ -88,3 +94,30 @@ export const declare: Declare = (command, context, answering) => {
       }),
     );
 };
+
+/** The page of a generated chain, or of an algorithm. @throws Refusal */
+export async function generatedPage(
+  context: Context,
+  given: OrLying<SubjectOptions>,
+): Promise<string> {
+  const options = withoutLying(given);
+  if (options === undefined)
+    return explorerPage(await windowsSubject(given), await context.pageAssets());
+  const { processes, faulty, strategy = 'textbook', algorithm, crash } = options;
+  if (processes === undefined || faulty === undefined)
+    throw usageError(
+      'nothing to explore: give -n and -f, or a file',
+      'as in "sameview explore -n 5 -f 3 -o proof.html"',
+    );
+  const ofRun = logOptionIn(options) ?? (crash === undefined ? undefined : '--crash');
+  if (ofRun !== undefined) throw usageError(`${ofRun} is for a file with a run`);
+  const size = { ...options, processes, faulty };
+  if (algorithm !== undefined)
+    return (await import('./explore/algorithm-page.js')).algorithmPage(context, algorithm, size);
+  const model = modelOf(size);
+  assertBuilt(strategy, model);
+  return explorerPage(
+    generatedChainSubject(model, strategy, undefined),
+    await context.pageAssets(),
+  );
+}

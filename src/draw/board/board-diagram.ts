@@ -1,6 +1,6 @@
 import { count } from '../../words/count.js';
 import type { Arrow, Diagram, Mark, Row } from '../diagram.js';
-import { comparedRows } from '../difference.js';
+import { comparedRows } from '../execution-diagram.js';
 import { text } from '../items.js';
 import { type LegendEntry, legendOf, MIDDLE } from '../legend.js';
 import { distance } from '../plane.js';

@@ -1,11 +1,10 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { Diagram } from '../diagram.js';
 import type { Point } from '../figure.js';
-import { Geometry } from '../geometry.js';
+import { Geometry, stretched } from '../geometry.js';
 import type { Spot } from '../grid.js';
 import { METRICS, type Metrics } from '../metrics.js';
 import { along, distance } from '../plane.js';
-import { stretched } from '../stretch.js';
 import type { Handle, MessageHandle } from './board.js';
 
 /** A touch this far from a handle still means it. */

@@ -1,4 +1,4 @@
-import { stack } from '../arrange.js';
+import { stack, textBlock } from '../arrange.js';
 import type { Block, Figure, Item, Point } from '../figure.js';
 import { Geometry } from '../geometry.js';
 import { text } from '../items.js';
@@ -6,11 +6,10 @@ import { layOutPanel } from '../layout.js';
 import { legendBlock } from '../legend.js';
 import { disc, equality } from '../signs.js';
 import { elements } from '../svg.js';
-import { textBlock } from '../text-block.js';
 import { type Board, boardWords, type Handle, handleName, lineEnd, messageWords } from './board.js';
 import { boardDiagram, boardLegend } from './board-diagram.js';
 import { BoardLayout } from './board-layout.js';
-import { tag } from './signs.js';
+import { tag } from './strip-svg.js';
 
 /** Lines are this many times as wide as in print. */
 const STROKE = 1.4;

@@ -1,7 +1,9 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { escapeXml } from '../../words/xml.js';
+import { disc as discItems } from '../signs.js';
+import { elements } from '../svg.js';
 import { properties } from '../svg-style.js';
-import { type BoardSpot, caption, disc, stroke, tag } from './signs.js';
 
 /**
  * A whole chain at a glance: a row for each process, a column for each execution. A row is as thick
@@ -110,4 +112,31 @@ function voice({ n, rounds }: Model, { crashes, omissions = [] }: Execution, p: 
   const crash = crashes.find(({ process }) => process === p);
   const sent = crash ? (crash.round - 1) * (n - 1) + crash.reaches.length : all;
   return (sent - omissions.flatMap((it) => (it.process === p ? it.peers : [])).length) / all;
+}
+
+/* SVG for what only the page shows: the strip, and handles. A style sheet knows their classes. */
+
+type BoardSpot = readonly [x: number, y: number];
+
+export function tag(
+  name: string,
+  attributes: Readonly<Record<string, string | number>>,
+  ...content: readonly string[]
+): string {
+  const pairs = Object.entries(attributes).map(([key, it]) => ` ${key}="${escapeXml(String(it))}"`);
+  return `<${name}${pairs.join('')}>${content.join('')}</${name}>`;
+}
+
+function stroke(kind: string, ...spots: readonly BoardSpot[]): string {
+  const d = spots.map((spot) => spot.map((it) => it.toFixed(1))).join('L');
+  return tag('path', { class: kind, d: `M${d}` });
+}
+
+/** A text whose middle is at the height of the spot. */
+function caption(kind: string, [x, y]: BoardSpot, words: string): string {
+  return tag('text', { class: kind, x, y, dy: '.35em' }, escapeXml(words));
+}
+
+function disc([x, y]: BoardSpot, value: string, pill: number): string {
+  return elements(discItems({ x, y }, value, { pill, small: 1.3 * pill }));
 }

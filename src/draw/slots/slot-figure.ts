@@ -1,7 +1,7 @@
-import { flow, row, stack } from '../arrange.js';
+import { flow, flowedRows, padded, row, stack } from '../arrange.js';
 import type { Block, Figure, Item, Point } from '../figure.js';
-import { box, group, text } from '../items.js';
-import { lines, measure } from '../measure.js';
+import { box, text } from '../items.js';
+import { lines, measure } from '../label.js';
 import {
   describeSlots,
   type SlotCell,
@@ -13,7 +13,7 @@ import {
 /** All tables in one figure: as many side by side as fit, and one legend. */
 export function slotFigure(tables: SlotTables, width = 960): Figure {
   const room = width - 2 * MARGIN;
-  const rows = flow(tableBlocks(tables, room), room, BETWEEN).map((it) => row(it, BETWEEN));
+  const rows = flowedRows(tableBlocks(tables, room), room, BETWEEN);
   return framed(tables, stack(rows, BETWEEN / 2, 'left'));
 }
 
@@ -30,17 +30,14 @@ const CELL = { width: 30, height: 36 } as const;
 const CAPTION = 360;
 
 function framed(tables: SlotTables, body: Block): Figure {
-  const keys = flow(slotLegend(tables).map(legendKey), body.width, GAP).map((it) => row(it, GAP));
-  const { width, height, items } = stack([body, ...keys], GAP, 'left');
+  const keys = flowedRows(slotLegend(tables).map(legendKey), body.width, GAP);
   return {
     title: tables.title,
     get description() {
       return describeSlots(tables);
     },
     stroke: 1,
-    width: width + 2 * MARGIN,
-    height: height + 2 * MARGIN,
-    items: [group(items, { x: MARGIN, y: MARGIN })],
+    ...padded(stack([body, ...keys], GAP, 'left'), MARGIN),
   };
 }
 

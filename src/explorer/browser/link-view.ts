@@ -4,8 +4,7 @@ import { layOutPicture } from '../../draw/lay-out-picture.js';
 import { layOut } from '../../draw/layout.js';
 import { legendOf } from '../../draw/legend.js';
 import { defaultMessages, linkDiagrams } from '../../draw/link-diagrams.js';
-import { picture } from '../../draw/picture.js';
-import { type DrawnRelation, signOf } from '../../draw/relation.js';
+import { type DrawnRelation, picture, signOf } from '../../draw/picture.js';
 import {
   defaultZoom,
   holdsLink,
@@ -84,7 +83,7 @@ export class LinkView implements Panel {
       { diagram: second, name: names[1], relation: this.#relationOf() },
     ];
     const summaries = [before, after].map(({ execution }) => executionSummary(execution));
-    const both = picture(names.join(' and '), summaries.join(' and '), cells, undefined, {});
+    const both = picture(names.join(' and '), summaries.join(' and '), cells);
     return layOutPicture(both, { size: 'full', width: 1400 });
   }
 

@@ -47,7 +47,7 @@ export function runView(subject: AnnotatedRun): StepView {
       const { words } = steps[step]!;
       const name = table ? undefined : words;
       const cell = { diagram: stepDiagram(subject, step), name, relation: undefined };
-      const shown = picture(title, table?.description ?? words, [cell], undefined, {});
+      const shown = picture(title, table?.description ?? words, [cell]);
       const diagram = layOutPicture(shown, { size: 'full', width, legend: table && LEGEND });
       return table ? { ...diagram, ...stack([table, diagram], 0, 'left') } : diagram;
     },

@@ -1,6 +1,5 @@
 import type { Diagram } from '../../draw/diagram.js';
-import { comparedRows, lastRoundOf } from '../../draw/difference.js';
-import { executionDiagram } from '../../draw/execution-diagram.js';
+import { comparedRows, executionDiagram, lastRoundOf } from '../../draw/execution-diagram.js';
 import type { Spot } from '../../draw/grid.js';
 import type { Viewport } from '../../draw/viewport.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';

@@ -1,5 +1,6 @@
-import { type Diagram, diagram } from '../../draw/diagram.js';
+import type { Diagram } from '../../draw/diagram.js';
 import type { Spot } from '../../draw/grid.js';
+import { stageDiagram } from '../../draw/rollback.js';
 import { withNames } from '../../present/rollback-recovery/row-names.js';
 import type { Prefix } from '../../run/causal.js';
 import type { Event, Run } from '../../run/run.js';
@@ -14,9 +15,7 @@ export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
   const { blamed, learned } = steps[step]!;
   const { run, lengthsOf } = partAround(subject, step);
   const kept = lengthsOf(steps[step]!.kept);
-  const messages = new Set(blamed === undefined ? [] : [blamed]);
-  const changes = { values: new Set<number>(), messages, crashes: new Set<number>() };
-  const drawn = withNames(diagram(run, { kept, changes }), subject.names);
+  const drawn = withNames(stageDiagram(run, { kept, orphan: blamed }), subject.names);
   if (learned === undefined) return drawn;
   const current = messagesOf(run, step === 0 ? kept : lengthsOf(steps[step - 1]!.kept), kept);
   const arrows = drawn.arrows.map((arrow) =>

@@ -1,6 +1,8 @@
 import { describe } from '../../draw/describe.js';
 import type { Diagram } from '../../draw/diagram.js';
 import { defaultMessages, linkDiagrams } from '../../draw/link-diagrams.js';
+import type { ChainOutline } from '../../draw/outline.js';
+import type { DrawnLink } from '../../draw/picture.js';
 import {
   type DrawnStep,
   link,
@@ -8,16 +10,17 @@ import {
   type PictureCell,
   type PictureOptions,
   picture,
+  signOf,
   single,
   strip,
   stripCell,
   stripOf,
 } from '../../draw/picture.js';
-import { type DrawnRelation, signOf } from '../../draw/relation.js';
 import { defaultZoom, viewportOf } from '../../draw/viewport.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { children, type Derivation, length, title } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { executionSummary } from '../../lower-bound/link/execution-summary.js';
@@ -50,18 +53,20 @@ export function* chainPicture(
   const links = () => linksOf(excerpt, options);
   if (arrangement === 'link' && !blank)
     return { ...linkOf(excerpt, { ...options, remarks }), links };
+  const stepAt = (i: number): DrawnStep => ({ ...shownStep(excerpt, i, arrangement), blank });
+  if (arrangement === 'single') return single(stepAt(0), { ...options, remarks });
+  if (arrangement === 'link')
+    return link(
+      { first: stepAt(0), second: stepAt(1), ...linkTo(excerpt, 1) },
+      { ...options, remarks },
+    );
   const shown: DrawnStep[] = [];
   const cells: PictureCell[] = [];
   for (const i of excerpt.steps.keys()) {
-    const step = { ...shownStep(excerpt, i, arrangement), blank };
-    if (arrangement === 'strip') cells.push(stripCell(step, shown.at(-1), options));
-    shown.push(step);
+    shown.push(stepAt(i));
+    cells.push(stripCell(shown[i]!, shown[i - 1], options));
     yield shown.length;
   }
-  const [first, second] = shown;
-  if (arrangement === 'link' && first && second)
-    return link({ first, second, ...linkTo(excerpt, 1) }, { ...options, remarks });
-  if (arrangement === 'single' && first) return single(first, { ...options, remarks });
   return { ...stripOf(shown, cells, options), links: blank ? undefined : links };
 }
 
@@ -142,13 +147,7 @@ function longName({ name, index }: NumberedStep): readonly string[] {
 }
 
 /** How step `i` relates to the one before, and which processes can tell them apart. */
-function linkTo(
-  { model, steps }: Excerpt,
-  i: number,
-): {
-  readonly relation: Exclude<DrawnRelation, { kind: 'asked' }>;
-  readonly differ: readonly number[];
-} {
+function linkTo({ model, steps }: Excerpt, i: number): Pick<DrawnLink, 'relation' | 'differ'> {
   const [before, step] = [steps[i - 1], steps[i]];
   const result = before && step && similarity(model, before.execution, step.execution);
   if (result?.kind !== 'compared') throw new Error('an excerpt has an execution that is not valid');
@@ -165,7 +164,7 @@ export interface PicturedLink {
   readonly model: Model;
   readonly executions: readonly [Execution, Execution];
   readonly names: readonly [string, string];
-  readonly relation: Exclude<DrawnRelation, { kind: 'asked' }>;
+  readonly relation: DrawnLink['relation'];
 }
 
 /** The run of more processes has too many messages to be told. */
@@ -220,5 +219,14 @@ function adapted(diagram: Diagram, { labels = true, values, lost }: PictureOptio
         ? diagram.rows.map((row) => ({ ...row, value: undefined, changed: false }))
         : diagram.rows,
     arrows: diagram.arrows.filter(({ fate }) => lost !== 'hide' || fate === 'received'),
+  };
+}
+
+/** A derivation as the outline of its lemmas. */
+export function lemmasOf(derivation: Derivation): ChainOutline {
+  return {
+    title: title(derivation),
+    length: length(derivation),
+    parts: () => children(derivation).map(lemmasOf),
   };
 }

@@ -1,12 +1,24 @@
 import { renumbered } from '../../../input/diagnostic.js';
+import { textLine } from '../../../input/text-line.js';
+import type { Failures } from '../../../kernel/model/model.js';
 import type { Chain } from '../../../lower-bound/chain/chain.js';
 import { length } from '../../../lower-bound/chain/derivation.js';
+import type { NumberedStep } from '../../../lower-bound/chain/excerpt.js';
 import { type Excerpt, excerpt } from '../../../lower-bound/chain/excerpt.js';
 import { readExcerpt } from '../../../lower-bound/chain/format/read-excerpt.js';
+import { formatExecution } from '../../../lower-bound/chain/notation.js';
+import { FAILURES, failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
+import {
+  FAILURE_SIGN,
+  OMISSION_KINDS,
+  OMISSION_SIGNS,
+} from '../../../lower-bound/failures/omissions.js';
 import { renameProcesses } from '../../../present/pictures/naming.js';
 import { assertChainDrawable, MOST_EXECUTIONS, tooManyExecutions } from '../../drawable.js';
 import type { InputFile } from '../../input.js';
+import { executionArgument } from '../../options/execution.js';
 import { Refusal, usageError } from '../../refusal.js';
+import type { DrawOptions } from './options.js';
 
 /**
  * The executions `from` to `to` of a generated chain.
@@ -49,7 +61,7 @@ export async function fileExcerpt(
 }
 
 /** A name as a picture keeps it, with processes counted from 0; its writer counts from `first`. */
-export function givenName(name: string | undefined, first = 0): string | undefined {
+function givenName(name: string | undefined, first = 0): string | undefined {
   return renameProcesses(name?.trim() ?? '', { first: -first }) || undefined;
 }
 
@@ -57,4 +69,75 @@ function beyondEnd(asked: bigint, last: bigint): Refusal {
   return usageError(
     `there is no execution ${asked}, nor a link to it: this chain ends with execution ${last}`,
   );
+}
+
+/**
+ * One or two executions that are written on the command line, in the smallest model that has them
+ * unless the options say more. A comment is the name.
+ */
+export function givenExecutions(lines: readonly string[], options: DrawOptions): Excerpt {
+  const parsed = lines.map((line) => textLine(line, 1));
+  const texts = parsed.map((it) => it?.text ?? '');
+  if ((options.at ?? options.link ?? options.strip) !== undefined)
+    throw usageError('--at, --link and --strip are for chains');
+  if (texts.length > 2)
+    throw usageError(
+      `cannot draw ${texts.length} executions`,
+      'write a chain with them into a file',
+    );
+  const size = smallestModel(texts, options);
+  const read = texts.map((text, i) => {
+    const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
+    return { text, ...executionArgument(text, source, { ...size, first: options.first }) };
+  });
+  const { model } = read[0]!;
+  assertChainDrawable(model, read.length);
+  if (read.some((it) => it.model.n !== model.n))
+    throw usageError('the two executions have different numbers of processes');
+  const steps = read.map(
+    ({ text, execution }, i): NumberedStep => ({
+      index: BigInt(i),
+      execution,
+      witness: undefined,
+      name:
+        givenName(parsed[i]?.comment, options.first) ??
+        (options.first ? formatExecution(execution) : text),
+    }),
+  );
+  return { model, steps };
+}
+
+const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
+
+/** Where f counts messages, all of them may be lost: a picture does not show f. */
+function smallestModel(
+  texts: readonly string[],
+  { faulty, rounds, failures = mildestFailures(texts) }: DrawOptions,
+): { faulty: number; rounds: number; failures: Failures; values: number } {
+  const named = texts.map((text) => [...text.matchAll(FAILURE)]);
+  const faultyIn = named.map((matches) => new Set(matches.map((it) => it[1])).size);
+  const roundsIn = named.flat().map((it) => Number(it[2]));
+  const n = Math.min(...texts.map((text) => /\d+/.exec(text)?.[0].length ?? 1));
+  const f = failuresOf({ failures }).blamesProcesses ? Math.max(...faultyIn) : n * (n - 1);
+  return {
+    faulty: faulty ?? f,
+    rounds: rounds ?? faulty ?? Math.max(1, ...roundsIn),
+    failures,
+    values: Math.max(2, ...texts.map(valuesIn)),
+  };
+}
+
+/** The mildest kind of failures with which messages are lost as in all of these executions. */
+function mildestFailures(texts: readonly string[]): Failures {
+  const omitted = OMISSION_KINDS.filter((kind) =>
+    texts.some((text) => text.includes(OMISSION_SIGNS[kind])),
+  );
+  const isEnough = (failures: Failures): boolean =>
+    omitted.every((kind) => failuresOf({ failures }).omits.includes(kind));
+  return omitted.length === 0 ? 'crash' : (FAILURES.find(isEnough) ?? FAILURES.at(-1)!);
+}
+
+/** How many values a model needs so that these inputs can be proposed in it. */
+function valuesIn(text: string): number {
+  return 1 + Math.max(...Array.from(/^\d*/.exec(text)?.[0] ?? '', Number));
 }

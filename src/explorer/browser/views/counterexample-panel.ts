@@ -34,7 +34,7 @@ export function counterexamplePanel(algorithm: RefutedAlgorithm, model: Model): 
     ),
     hasViewer: false,
     show: () => drawing.show(diagram, `Space-time diagram of the counterexample ${name}`),
-    figure: () => layOutPicture(picture(verdict, violation, cells, violation, {})),
+    figure: () => layOutPicture(picture(verdict, violation, cells, violation)),
   };
 }
 

@@ -72,7 +72,7 @@ export class WhoKnows implements Panel {
     const cells = [this.#hidden, this.#leaking].flatMap((it) =>
       it.element.hidden ? [] : it.cell!,
     );
-    return layOutPicture(picture(LEAD, LEAD, cells, this.#when.value, {}));
+    return layOutPicture(picture(LEAD, LEAD, cells, this.#when.value));
   }
 
   /** A difference spreads within one round, so nothing new comes after the last step. */

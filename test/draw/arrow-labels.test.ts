@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { type CentredBox, type Obstacles, placeLabels } from '../../src/draw/label-places.js';
+import { type Obstacles, placeLabels } from '../../src/draw/arrow-labels.js';
+import type { CentredBox } from '../../src/draw/figure.js';
 
 const SIZE = { width: 40, height: 13 };
 const NOTHING: Obstacles = { boxes: [], lines: [0, 80], arrows: [] };
