@@ -75,7 +75,7 @@ export class AlgorithmPage {
     ];
     const controls = h(
       'div',
-      { class: 'controls' },
+      { class: 'controls row' },
       button('←', 'Previous round (←)', () => this.#step(-1)),
       this.#round,
       button('→', 'Next round (→)', () => this.#step(1)),

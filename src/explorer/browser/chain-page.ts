@@ -50,7 +50,7 @@ export class ChainPage implements Mode, ChainContext {
   });
   readonly #viewerLabel = h(
     'label',
-    { class: 'viewer' },
+    { class: 'viewer minor' },
     h('span', {}, 'as seen by '),
     this.#viewer,
   );

@@ -108,6 +108,6 @@ function powers(text: string): readonly Node[] {
     const exponent = /^10\^(\d+)$/u.exec(part)?.[1];
     return exponent === undefined
       ? document.createTextNode(part)
-      : h('span', { class: 'power' }, '10', h('sup', {}, exponent));
+      : h('span', {}, '10', h('sup', {}, exponent));
   });
 }

@@ -60,7 +60,11 @@ function openHelp(page: HelpPage): void {
   dialog.append(
     h('h2', {}, 'Keys'),
     h('dl', {}, [...KEYS[page], ...ON_EVERY_PAGE].map(keyRow)),
-    h('p', {}, `${outline}The address of the page always leads back to where you are.`),
+    h(
+      'p',
+      { class: 'minor' },
+      `${outline}The address of the page always leads back to where you are.`,
+    ),
     textButton('Close', () => dialog.close()),
   );
   document.body.append(dialog);

@@ -55,7 +55,7 @@ export function header({ title, verdict, facts, help, picture, hasLesson }: Head
     h(
       'div',
       { class: 'claim' },
-      h('div', { class: 'brand' }, 'sameview', h('ul', { class: 'facts' }, ...list)),
+      h('div', { class: 'brand' }, 'sameview', h('ul', { class: 'facts row minor' }, ...list)),
       h('h1', {}, label(title)),
       verdict,
     ),
@@ -65,7 +65,7 @@ export function header({ title, verdict, facts, help, picture, hasLesson }: Head
 
 /** The pane in the middle, with the pictures. */
 export function mainPane(head: Child, ...content: readonly Child[]): HTMLElement {
-  return h('main', { id: 'stage', tabindex: -1 }, h('div', { class: 'head' }, head), content);
+  return h('main', { id: 'stage', tabindex: -1 }, h('div', { class: 'head row' }, head), content);
 }
 
 /** Leads to another mode of the page. */

@@ -41,7 +41,11 @@ export interface ChainContext {
 
 /** Tabs, and their panels, of which one is shown. */
 export class Tabs {
-  readonly element = h('div', { class: 'tabs', role: 'tablist', 'aria-label': 'What to show' });
+  readonly element = h('div', {
+    class: 'tabs group',
+    role: 'tablist',
+    'aria-label': 'What to show',
+  });
   readonly elements: readonly HTMLElement[];
   readonly #buttons: readonly HTMLElement[];
 

@@ -50,7 +50,7 @@ export class PositionBar {
     const jump = ({ index }: Milestone): void => this.#go(index);
     return h(
       'div',
-      { class: 'controls' },
+      { class: 'controls row' },
       this.#stepButtons(),
       this.#speed,
       this.#jump.element,
@@ -124,7 +124,7 @@ function decisionLegend(): HTMLElement {
     h('span', {}, h('span', { class: `swatch decides-${decides}` }), words);
   return h(
     'span',
-    { class: 'legend' },
+    { class: 'legend row minor' },
     key('0', 'all decide 0'),
     key('1', 'all decide 1'),
     key('broken', 'they disagree'),
@@ -148,7 +148,7 @@ class JumpForm {
   ) {
     this.element = h(
       'form',
-      { class: 'jump', onsubmit: (event: Event) => this.#submit(event) },
+      { class: 'jump row', onsubmit: (event: Event) => this.#submit(event) },
       h('label', {}, track.noun, this.#input),
       h('span', { class: 'of' }, label(`of ${abbreviated(track.last)}`)),
       h('button', { type: 'submit' }, 'Go'),

@@ -59,7 +59,7 @@ export class ReasonPanel {
       processes.length <= MOST_BUTTONS
         ? h('span', { class: 'who' }, ...processes.map((p) => this.#button(p, p === chosen)))
         : h('span', {}, label(processNames(processes)));
-    return h('li', { class: role }, names, h('span', { class: 'words' }, label(words)));
+    return h('li', { class: role }, names, h('div', { class: 'minor' }, label(words)));
   }
 
   #button(process: number, isPressed: boolean): HTMLElement {
@@ -81,10 +81,10 @@ function purposeBox(lemmas: ChainPart, { after, comparison }: ShownLink): HTMLEl
     'div',
     { class: 'purpose' },
     h('p', {}, h('b', {}, 'What for: '), label(purpose)),
-    h('p', { class: 'place' }, label(shown.join(' ⊃ '))),
+    h('p', { class: 'place minor' }, label(shown.join(' ⊃ '))),
     h(
       'p',
-      { class: 'place' },
+      { class: 'place minor' },
       `crashes used: ${after.execution.crashes.length} of ${comparison.model.f}`,
     ),
   );
@@ -116,13 +116,14 @@ function faultWords(words: string): HTMLElement {
 /** The middle of a name that is a long path through the lemmas is shown when it is asked for. */
 function nameWords(name: string): HTMLElement {
   const lemmas = name.split(' · ');
-  if (lemmas.length <= MOST_LEMMAS) return h('p', { class: 'place' }, 'This is ', label(name), '.');
+  if (lemmas.length <= MOST_LEMMAS)
+    return h('p', { class: 'place minor' }, 'This is ', label(name), '.');
   const more = `… ${lemmas.length - 6} more …`;
   const short = [...lemmas.slice(0, 3), more, ...lemmas.slice(-3)].join(' · ');
   const full = h('p');
   return h(
     'details',
-    { class: 'place', ontoggle: () => fill(full, label(name)) },
+    { class: 'place minor', ontoggle: () => fill(full, label(name)) },
     h('summary', {}, 'This is ', label(short)),
     full,
   );

@@ -10,7 +10,11 @@ const [MOST_ROUNDS, MOST_PROCESSES] = [16, 30];
 
 /** Buttons that choose which rounds, and how many processes, are drawn. */
 export class ZoomControls {
-  readonly element = h('div', { class: 'zoom', role: 'group', 'aria-label': 'What is drawn' });
+  readonly element = h('div', {
+    class: 'zoom row minor',
+    role: 'group',
+    'aria-label': 'What is drawn',
+  });
 
   constructor(readonly onZoom: (zoom: Zoom) => void) {}
 

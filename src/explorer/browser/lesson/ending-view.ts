@@ -24,7 +24,7 @@ export function endingView(
   const note = h('p', { role: 'status' });
   const tools = h(
     'div',
-    { class: 'lesson-row' },
+    { class: 'row' },
     textButton('Copy link', () => void copy(`#lesson=end&${moves}`, note)),
     textButton('Save picture', () => save('my-proof.svg', svgBlob(stripPoster(strip, CLAIM)))),
     textButton('Save as .chain', () => save('my-proof.chain', new Blob([chainFile(chain)]))),

@@ -23,7 +23,7 @@ export class LessonPage implements Mode, LessonStage {
   readonly #more = h('p', { class: 'explanation' });
   readonly #ask = textButton('More', () => this.#explain(Boolean(this.#more.hidden)));
   readonly #content = h('div', { class: 'mode' });
-  readonly #footer = h('footer', { class: 'lesson-row' });
+  readonly #footer = h('footer', { class: 'row' });
   readonly #next = textButton('', () => this.#leave());
   #progress = new LessonProgress(stored());
   /** The proof in the address. It leaves the reader's own progress alone. */
@@ -40,13 +40,13 @@ export class LessonPage implements Mode, LessonStage {
   ) {
     const presenter = presenterKeys(this.element, () => this.#go(this.#scene));
     const present = textButton('Present', presenter.p);
-    const forKeys = h('span', { class: 'for-keys' }, present, helpButton('lesson'));
+    const forKeys = h('span', { class: 'for-keys row' }, present, helpButton('lesson'));
     this.element.append(
-      h('header', { class: 'lesson-row' }, this.#scenes, links, forKeys, themeButton()),
+      h('header', { class: 'row' }, this.#scenes, links, forKeys, themeButton()),
       h(
         'main',
         {},
-        h('div', { class: 'lesson-row' }, this.#title, this.#ask),
+        h('div', { class: 'row' }, this.#title, this.#ask),
         this.#sentence,
         this.#more,
         this.#content,

@@ -103,7 +103,7 @@ export class ViewPanel implements Panel {
     const cell = h(
       'td',
       { colspan: 3, class: 'nested' },
-      h('p', {}, label(`What p${process} tells in round ${round}${note}:`)),
+      h('p', { class: 'minor' }, label(`What p${process} tells in round ${round}${note}:`)),
       this.#table(comparison, process, round - 1, path),
     );
     return h('tr', {}, cell);

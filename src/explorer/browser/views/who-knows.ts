@@ -49,7 +49,7 @@ export class WhoKnows implements Panel {
     'section',
     { class: 'who-knows' },
     h('p', { class: 'lead' }, LEAD),
-    h('div', { class: 'stepper' }, this.#player.button, this.#when, this.#round),
+    h('div', { class: 'stepper row' }, this.#player.button, this.#when, this.#round),
     h('div', { class: 'beside' }, this.#hidden.element, this.#leaking.element),
   );
   #last = 0;
