@@ -5,10 +5,8 @@ import { always, expectCorrect, NotCorrect, sometimes } from '../../src/testing/
 
 test('an algorithm that is correct passes, also from its file', async () => {
   await expectCorrect(floodset, { n: 4, f: 2 });
-  await expectCorrect(new URL('../../examples/consensus/consensus.ts', import.meta.url), {
-    n: 3,
-    f: 1,
-  });
+  const url = new URL('../lower-bound/refute/literature/ring.cjs', import.meta.url);
+  await expectCorrect(url, { n: 3, f: 0 });
 });
 
 test('one that is not fails with a drawing of the execution in which it shows', async () => {
@@ -31,14 +29,10 @@ test('one that cannot be judged fails with the reason', async () => {
 });
 
 test('the export that a URL names is judged, and no other one', async () => {
-  const url = (name: string) =>
-    new URL(`../lower-bound/refute/modules/several.ts#${name}`, import.meta.url);
-  await expectCorrect(url('right'), { n: 3, f: 1 });
-  await expectCorrect(String(url('right')), { n: 3, f: 1 });
-  await expect(expectCorrect(url('wrong'), { n: 3, f: 1 })).rejects.toThrow('breaks agreement');
-  await expect(expectCorrect(url('none'), { n: 3, f: 1 })).rejects.toThrow(
-    'algorithm.shape: the module exports no "none"',
-  );
+  const url = new URL('../lower-bound/refute/modules/number%231.mjs', import.meta.url);
+  const size = { n: 2, f: 1 };
+  await expect(expectCorrect(new URL('#two', url), size)).rejects.toThrow('refuted: number two');
+  await expect(expectCorrect(`${url}#none`, size)).rejects.toThrow('exports no "none"');
 });
 
 test('the error has the execution, and that alone fails in the same way', async () => {

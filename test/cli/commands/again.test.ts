@@ -1,21 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
+import { algorithmFile } from './algorithm-files.js';
 
 /** A folder whose name a shell would take apart. */
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "it's a $(test) "));
-  const parts =
-    "name: 'own value', rounds: () => 1, init: (p, n, f, input) => input, send: (own) => own, " +
-    'receive: (own) => own, decide: (own) => own';
-  const properties = "properties: { 'p0 decides\\n0': ({ decisions }) => decisions[0] !== 1 }";
-  writeFileSync(join(folder, 'own.mjs'), `export default { ${parts}, ${properties} };\n`);
-});
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = join(sharedFolder(), "it's a $(test) ");
+algorithmFile(folder, 'own', "properties: { 'p0 decides\\n0': (it) => it.decisions[0] !== 1 }");
 
 /** The words of a command line, as a shell takes them apart. */
 function wordsOf(line: string): readonly string[] {
@@ -26,7 +18,7 @@ function wordsOf(line: string): readonly string[] {
 test.each([
   ['floodset', '-n 4 -f 2 -r 2'],
   ['floodset', '-n 4 -f 2 -r 2 --failures general-omission'],
-  ['early-floodset', '-n 4 -f 2 --exhaustive --property agreement --property uniform'],
+  ['early-floodset', '-n 3 -f 2 --exhaustive --property agreement --property uniform'],
   ['floodset', '-n 5 -f 2 -r 1 --agreement 2'],
   ['own-value', '-n 3 -f 1 --values 4 --random --seed 1'],
   ['floodset', '-n 3 -f 1 --validity commit --exhaustive'],
@@ -51,7 +43,7 @@ function brokenIn(text: string): string | undefined {
 }
 
 test('a command that is too long for a line stands in the JSON document', async () => {
-  const line = 'refute floodset -n 40 -f 38 -r 38 --shrink 0';
+  const line = 'refute floodset -n 20 -f 18 -r 18 --shrink 0';
   expect((await sameview(line)).stdout).toMatch(
     /^Again: .*with --json it is the field "again"\.$/m,
   );

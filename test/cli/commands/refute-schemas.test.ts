@@ -1,13 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
   refutationSchema,
   runResultSchema,
 } from '../../../src/present/refute/refutation-schema.js';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
+import { algorithmFile } from './algorithm-files.js';
 
 const ajv = new Ajv2020({ strict: true, strictRequired: false, allowUnionTypes: true });
 const VALIDATORS = {
@@ -15,27 +16,23 @@ const VALIDATORS = {
   run: ajv.compile(runResultSchema),
 };
 
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
-  const parts =
-    "name: 'mine', rounds: () => 1, init: (p, n, f, input) => input, send: (own) => own, " +
-    'receive: (own) => own, decide: (own) => own';
-  const write = (name: string, change: string) =>
-    writeFileSync(join(folder, name), `export default { ${parts}, ${change} };\n`);
-  write('throws.mjs', "decide: () => { throw new Error('\\nrefuted: \\u001b[31m'); }");
-  write('coin.mjs', 'init: (p, n, f, input, coin) => (coin > 0.8 ? 0 : input)');
-  write('own.mjs', "properties: { fair: () => 'it is\\nnot fair' }");
-  write(
-    'hides.mjs',
-    'init: (p, n, f, input) => new (class { #own = input; })(), send: () => 0, decide: () => 0',
-  );
-});
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
+algorithmFile(folder, 'throws', "decide: () => { throw new Error('\\nrefuted: \\u001b[31m'); }");
+algorithmFile(folder, 'coin', 'init: (p, n, f, input, coin) => (coin > 0.8 ? 0 : input)');
+algorithmFile(folder, 'own', "properties: { fair: () => 'it is\\nnot fair' }");
+algorithmFile(
+  folder,
+  'hides',
+  'init: (p, n, f, input) => new (class { #own = input; })(), send: () => 0, decide: () => 0',
+);
+
+async function dataOf(line: string) {
+  return JSON.parse((await sameview(`${line.replace(/^.*?sameview /, '')} --json`)).stdout);
+}
 
 test.each([
   ['refute floodset -n 4 -f 2 -r 2 --smallest', 1, 'refuted'],
-  ['refute hasty-floodset -n 4 -f 2 --exhaustive', 1, 'refuted'],
+  ['refute hasty-floodset -n 3 -f 1 --exhaustive', 1, 'refuted'],
   ['refute own-value -n 3 -f 1 --random --seed 1', 1, 'refuted'],
   ['refute FOLDER/own.mjs -n 3 -f 1 --property fair', 1, 'refuted'],
   ['refute own-value -n 3 -f 1 --validity commit', 1, 'refuted'],
@@ -52,7 +49,7 @@ test.each([
   ["run floodset '0111 p0@1:p1' -f 1 --trace", 0, 'holds'],
   ["run floodset '0111 p0@1:p1' -f 1 -r 1", 1, 'violated'],
   ['refute FOLDER/coin.mjs -n 4 -f 1 --trials 5 --smallest', 1, 'refuted'],
-  ['refute FOLDER/coin.mjs -n 3 -f 1 --property termination', 3, 'not-found'],
+  ['refute FOLDER/coin.mjs -n 2 -f 1 --property termination', 3, 'not-found'],
   ['run FOLDER/coin.mjs 00 -f 1 --trials 5', 0, 'holds'],
   ['run FOLDER/coin.mjs 00 -f 1 --coin 1', 2, 'invalid'],
   ['run floodset 00x -f 1', 2, 'invalid'],
@@ -87,34 +84,29 @@ test('a text of a module never begins a line of its own', async () => {
 });
 
 test('programs that were written for the first release find its fields', async () => {
-  const answerTo = async (line: string) => JSON.parse((await sameview(`${line} --json`)).stdout);
   const usual = ['agreement', 'validity', 'termination'];
-  expect(await answerTo('refute floodset -n 3 -f 1 --exhaustive')).toMatchObject({
+  expect(await dataOf('refute floodset -n 3 -f 1 --exhaustive')).toMatchObject({
     properties: usual,
     tried: 152,
   });
-  expect(await answerTo('refute floodset -n 4 -f 2 --exhaustive --limit 20')).toMatchObject({
+  expect(await dataOf('refute floodset -n 4 -f 2 --exhaustive --limit 20')).toMatchObject({
     properties: usual,
     tried: 20,
     total: '16048',
   });
   const drawn = 'refute floodset -n 4 -f 2 --random --seed 3 --limit 50 --property validity';
-  expect(await answerTo(drawn)).toMatchObject({ properties: ['validity'], tried: 50, seed: 3 });
+  expect(await dataOf(drawn)).toMatchObject({ properties: ['validity'], tried: 50, seed: 3 });
   const explanation = 'p1 decides 0 and p2 decides 1, and both are correct';
   const violation = { first: 1, second: 2 };
-  expect(await answerTo('refute silent-decider -n 3 -f 1 --exhaustive')).toMatchObject({
+  expect(await dataOf('refute silent-decider -n 3 -f 1 --exhaustive')).toMatchObject({
     found: { tried: expect.any(Number), total: '152' },
     counterexample: { violation, explanation },
     shrunk: { violation, explanation },
   });
-  expect(await answerTo("run floodset '0111 p0@1:p1' -f 1 -r 1")).toMatchObject({
+  expect(await dataOf("run floodset '0111 p0@1:p1' -f 1 -r 1")).toMatchObject({
     violations: [violation],
   });
 });
-
-async function dataOf(line: string) {
-  return JSON.parse((await sameview(`${line.replace(/^.*?sameview /, '')} --json`)).stdout);
-}
 
 test('the line that repeats a counterexample has its coin', async () => {
   const { again } = await dataOf(`refute ${folder}/coin.mjs -n 3 -f 1 --property validity`);

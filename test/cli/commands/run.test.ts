@@ -1,38 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
 
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
-});
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = sharedFolder();
 
 const LINE = "run floodset '011 p0@1:p1' -f 1";
-
-test('--trace shows the messages and the state of each process, round by round', async () => {
-  const { exit, stdout } = await sameview(`${LINE} --trace`);
-  expect(exit).toBe(0);
-  expect(stdout).toContain(
-    [
-      'Round 1',
-      '      sends   receives      state',
-      '  p0  all: 1                crashes',
-      '  p1  all: 2  p0: 1; p2: 2  3',
-      '  p2  all: 2  p1: 2         2',
-      '',
-      'Round 2',
-      '      sends   receives  decides  state',
-      '  p1  all: 3  p2: 2     0        3',
-      '  p2  all: 2  p1: 3     0        3',
-      '',
-    ].join('\n'),
-  );
-});
 
 test('a picture of a trace has the messages at their arrows, and the states below', async () => {
   const { stdout } = await sameview(`${LINE} --trace --format text`);

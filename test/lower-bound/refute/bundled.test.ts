@@ -7,20 +7,24 @@ import { countCanonical } from '../../../src/lower-bound/refute/canonical.js';
 import { CONSENSUS, DEMANDS } from '../../../src/lower-bound/refute/property.js';
 import type { Refutation } from '../../../src/lower-bound/refute/refutation.js';
 import { type Request, refute } from '../../../src/lower-bound/refute/refute.js';
+import { largest } from '../../law.js';
 import { everyLoss } from '../../oracle/every-loss.js';
 import { isBroken, run } from '../../oracle/run.js';
 import { byProof, exhaustive } from './request.js';
 
 const RIGHT = ['floodset', 'floodmin', 'eig', 'early-floodset', 'rotating-coordinator'];
 
-test.each(RIGHT)('%s solves consensus in every execution with n=4, f=2', (name) => {
-  const refutation = refute(bundled.get(name)!, exhaustive(4, 2));
-  expect(refutation).toMatchObject({
-    kind: 'proven',
-    coverage: { kind: 'merged' },
-    executions: countCanonical({ n: 4, f: 2, rounds: 3 }),
-  });
-});
+test.each(RIGHT.flatMap((name) => [3, ...largest(4)].map((n) => ({ name, n }))))(
+  '$name solves consensus in every execution with n=$n, f=2',
+  ({ name, n }) => {
+    const refutation = refute(bundled.get(name)!, exhaustive(n, 2));
+    expect(refutation).toMatchObject({
+      kind: 'proven',
+      coverage: { kind: 'merged' },
+      executions: countCanonical({ n, f: 2, rounds: 3 }),
+    });
+  },
+);
 
 /** The simplest counterexample with n=4, f=2, and what it breaks. */
 const WRONG = [
@@ -47,11 +51,7 @@ test('two-phase commit blocks where its coordinator crashes, three-phase commit 
   expect(COMMIT.map(judge)).toEqual([['1111 p0@1-', 'termination'], ['proven']]);
 });
 
-test.each([
-  [5, 2, 2],
-  [7, 4, 2],
-  [7, 3, 3],
-])(
+test.each([[5, 2, 2], ...largest([7, 4, 2], [7, 3, 3])] as const)(
   'with n=%i, f=%i FloodMin solves k-set agreement for k=%i in ⌊f/k⌋+1 rounds, and not in fewer',
   (n, f, agreement) => {
     const rounds = Math.floor(f / agreement) + 1;
@@ -104,15 +104,10 @@ test('nothing is bundled that is not tried here', () => {
   );
 });
 
-test(
-  'early-deciding FloodSet agrees, but not uniformly: one decides on what only it has ' +
-    'heard, and crashes',
-  () => {
-    expect(simplest(refute(bundled.get('early-floodset')!, exhaustive(4, 2, ['uniform'])))).toEqual(
-      ['0111 p0@1:p1 p1@2', 'uniform'],
-    );
-  },
-);
+test('early-deciding FloodSet agrees, but not uniformly', () => {
+  const refutation = refute(bundled.get('early-floodset')!, exhaustive(4, 2, ['uniform']));
+  expect(simplest(refutation)).toEqual(['0111 p0@1:p1 p1@2', 'uniform']);
+});
 
 test.each([...RIGHT, 'stale-floodset', 'hasty-floodset', 'silent-decider', 'waits-for-all'])(
   '%s cut to f rounds is refuted along the chain',

@@ -4,11 +4,9 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { canonicalExecutions, countCanonical } from '../../../src/lower-bound/refute/canonical.js';
 import { CONSENSUS, DEMANDS } from '../../../src/lower-bound/refute/property.js';
-import { searching } from '../../../src/lower-bound/refute/search.js';
-import { Simulator } from '../../../src/lower-bound/refute/simulator.js';
-import { runToEnd } from '../../../src/work.js';
-import { law } from '../../law.js';
+import { largest, law } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
+import { isBroken, run } from '../../oracle/run.js';
 import { aDraw, asModule, drawn } from './drawn.js';
 
 test.each([
@@ -18,7 +16,7 @@ test.each([
   { n: 3, f: 2, rounds: 2 },
   { n: 3, f: 3, rounds: 2 },
   { n: 4, f: 2, rounds: 1 },
-  { n: 4, f: 2, rounds: 3 },
+  ...largest({ n: 4, f: 2, rounds: 3 }),
 ])('they are counted as many as there are, each once, for %o', (model) => {
   const all = [...canonicalExecutions(model)].map(formatExecution);
   expect(BigInt(all.length)).toBe(countCanonical(model));
@@ -32,41 +30,19 @@ test('those with the fewest crashes come first', () => {
   expect(crashes).toEqual([...crashes].sort((a, b) => a - b));
 });
 
-test('there are 152 of them for n=3, f=1 in 2 rounds', () => {
-  expect(countCanonical({ n: 3, f: 1, rounds: 2 })).toBe(152n);
-});
-
 const aModel = fc.constantFrom(
   { n: 2, f: 1, rounds: 2 },
   { n: 2, f: 2, rounds: 2 },
   { n: 3, f: 1, rounds: 2 },
-  { n: 3, f: 2, rounds: 2 },
-  { n: 3, f: 3, rounds: 1 },
+  ...largest({ n: 3, f: 2, rounds: 2 }, { n: 3, f: 3, rounds: 1 }),
 );
 
-law(
-  [
-    fc.record({
-      draw: aDraw,
-      model: aModel,
-      early: fc.boolean(),
-      property: fc.constantFrom(...DEMANDS),
-    }),
-  ],
-  { numRuns: 150 },
-)(
+law([aDraw, aModel, fc.boolean(), fc.constantFrom(...DEMANDS)], { numRuns: 150 })(
   'an algorithm that breaks a property in any execution at all breaks it in a canonical one',
-  ({ draw, model, early, property }) => {
+  (draw, model, early, property) => {
     const algorithm = { ...asModule(drawn(draw), model.rounds), early };
-    const breaks = (executions: Iterable<Execution>) =>
-      runToEnd(
-        searching(
-          new Simulator(algorithm, model),
-          executions,
-          { ...CONSENSUS, properties: [property] },
-          Number.POSITIVE_INFINITY,
-        ),
-      ).kind === 'found';
-    expect(breaks(canonicalExecutions(model))).toBe(breaks(everyExecution(model)));
+    const problem = { ...CONSENSUS, properties: [property] };
+    const breaks = (it: Execution) => isBroken(it, run(algorithm, it, model), problem);
+    expect([...canonicalExecutions(model)].some(breaks)).toBe(everyExecution(model).some(breaks));
   },
 );

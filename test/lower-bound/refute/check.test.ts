@@ -14,7 +14,7 @@ import { observeRounds } from '../../../src/lower-bound/refute/invariant.js';
 import { problemFor } from '../../../src/lower-bound/refute/problem.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
 import { Simulator } from '../../../src/lower-bound/refute/simulator.js';
-import { tried } from '../../law.js';
+import { IN_CI, tried } from '../../law.js';
 import { exhaust } from './exhaustive/by-tables.js';
 import { withPrivateFields, withSets } from './literature/flooding.js';
 
@@ -53,7 +53,9 @@ test.each(tried(FAILURES))(
     expect([...merged].sort()).toEqual(
       [...new Set([...everyExecution(model)].flatMap(seenIn))].sort(),
     );
-    for (const wanted of [...merged].filter((_, i) => i % Math.ceil(merged.size / 12) === 0)) {
+    for (const wanted of [...merged].filter(
+      (_, i) => i % Math.ceil(merged.size / (IN_CI ? 12 : 3)) === 0,
+    )) {
       const found = search((it) => it !== wanted);
       expect(found.kind === 'broken' && seenIn(found.execution)).toContain(wanted);
     }

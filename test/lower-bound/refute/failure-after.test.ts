@@ -8,14 +8,14 @@ import { randomExecutions } from '../../../src/lower-bound/refute/random.js';
 import { searching } from '../../../src/lower-bound/refute/search.js';
 import { Simulator } from '../../../src/lower-bound/refute/simulator.js';
 import { runToEnd } from '../../../src/work.js';
-import { tried } from '../../law.js';
+import { IN_CI, tried } from '../../law.js';
 import { withPrivateFields, withSets } from './literature/flooding.js';
 
 test.each(tried(FAILURES))('with %s, a failure from here is found if one exists', (failures) => {
   const isOmission = failures.endsWith('omission');
   const model = { n: isOmission ? 3 : 4, f: isOmission ? 1 : 3, rounds: 2, failures };
   const drawn = randomExecutions(model, 1);
-  for (let i = 0; i < 24; i++) {
+  for (let i = 0; i < (IN_CI ? 24 : 6); i++) {
     const simulator = new Simulator(i % 3 === 0 ? withPrivateFields : withSets, model);
     const given = drawn.next().value;
     const past = upToRound(given, 1);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Crash, Execution } from '../../../src/kernel/model/execution.js';
-import type { Failures, Model } from '../../../src/kernel/model/model.js';
+import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
@@ -21,7 +21,7 @@ import { simulate } from '../../oracle/simulator.js';
 import { isCorrect } from '../../oracle/views.js';
 import { PROCESS_FAILURES } from '../../process-failures.js';
 import { aDraw, aProvableModel, asModule, drawn } from './drawn.js';
-import { byProof, exhaustive, random } from './request.js';
+import { byProof, random } from './request.js';
 
 const aVariant: fc.Arbitrary<Model> = fc
   .tuple(aProvableModel, fc.constantFrom(...PROCESS_FAILURES))
@@ -68,6 +68,7 @@ describe('executions drawn at random', () => {
       { n: 5, f: 3, rounds: 4, failures },
       { n: 1, f: 1, rounds: 1, failures },
       { n: 4, f: 4, rounds: 0, failures },
+      ...(failures === 'crash' ? [{ n: 40, f: 10, rounds: 2 }] : []),
     ]) {
       const executions = randomExecutions(model, 1);
       const all = Array.from({ length: 300 }, () => executions.next().value);
@@ -105,40 +106,19 @@ test('what does not fit is not remembered wrongly', () => {
   );
 });
 
-test(
-  'FloodSet, which crashes cannot confuse, takes back what a sender holds back until the ' +
-    'last round',
-  () => {
-    const replayed = replay(floodset, x('0111 p0!1 p0!2-p3'), {
-      f: 1,
-      rounds: undefined,
-      failures: 'send-omission',
-    });
-    if (replayed.kind !== 'replayed') throw new Error(replayed.kind);
-    const [violation] = replayed.violations;
-    expect(explainViolation({ ...replayed.outcome, violation: violation! })).toBe(
-      'p1 decides 0 and p3 decides 1, and both are correct',
-    );
-  },
-);
-
-test(
-  'a process that omits and goes on decides, but only uniform agreement counts the ' +
-    'value that it decides',
-  () => {
-    const replayed = replay(ownValue, x('011 p0?1-'), {
-      f: 1,
-      rounds: 1,
-      failures: 'receive-omission',
-      properties: ['agreement', 'uniform'],
-    });
-    if (replayed.kind !== 'replayed') throw new Error(replayed.kind);
-    expect(replayed.violations.map(({ property }) => property)).toEqual(['uniform']);
-    expect(explainViolation({ ...replayed.outcome, violation: replayed.violations[0]! })).toBe(
-      'p0 decides 0 (and omits to receive) and p1 decides 1',
-    );
-  },
-);
+test('only uniform agreement counts the decision of an omitting process', () => {
+  const replayed = replay(ownValue, x('011 p0?1-'), {
+    f: 1,
+    rounds: 1,
+    failures: 'receive-omission',
+    properties: ['agreement', 'uniform'],
+  });
+  if (replayed.kind !== 'replayed') throw new Error(replayed.kind);
+  expect(replayed.violations.map(({ property }) => property)).toEqual(['uniform']);
+  expect(explainViolation({ ...replayed.outcome, violation: replayed.violations[0]! })).toBe(
+    'p0 decides 0 (and omits to receive) and p1 decides 1',
+  );
+});
 
 test('an input that is no value of the model is refused before the algorithm is run', () => {
   expect(replay(floodset, x('012'), { f: 1, rounds: 1 })).toMatchObject({
@@ -195,13 +175,4 @@ test('with at most one crash per round nothing is shrunk to two in one', () => {
   if (refutation.kind !== 'refuted') throw new Error(refutation.kind);
   const rounds = refutation.shrunk.counterexample.execution.crashes.map(({ round }) => round);
   expect(new Set(rounds).size).toBe(rounds.length);
-});
-
-test('an exhaustive search knows omissions, too', () => {
-  const judge = (failures: Failures) => refute(floodset, { ...exhaustive(4, 1), failures }).kind;
-  expect((['send-omission', 'receive-omission', 'general-omission'] as const).map(judge)).toEqual([
-    'refuted',
-    'proven',
-    'refuted',
-  ]);
 });

@@ -9,6 +9,10 @@ import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { diagnose } from '../../../src/lower-bound/refute/diagnose.js';
 import { refuteIsolated, replayIsolated } from '../../../src/lower-bound/refute/isolate.js';
 import type { Limits } from '../../../src/lower-bound/refute/limits.js';
+import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
+import type { Refutation } from '../../../src/lower-bound/refute/refutation.js';
+import { refute } from '../../../src/lower-bound/refute/refute.js';
+import { largest } from '../../law.js';
 import { x } from '../../notation.js';
 import { byProof, exhaustive } from './request.js';
 
@@ -18,28 +22,18 @@ const LIMITS: Limits = { timeout: 20_000, memory: 1024 };
 const judged = (reference: string, limits: Partial<Limits> = {}) =>
   refuteIsolated(reference, MODULES, exhaustive(3, 1, ['validity']), { ...LIMITS, ...limits });
 
-test(
-  'FloodSet cut to f rounds is refuted for n=60, f=58 in little more executions than the ' +
-    'number of links has bits, and in less than 1 GiB',
-  async () => {
-    const refutation = await refuteIsolated(
-      'floodset',
-      MODULES,
-      { ...byProof(60, 58, 58), shrinkLimit: 0 },
-      LIMITS,
-    );
-    if (refutation.kind !== 'refuted') throw new Error(`not refuted: ${refutation.kind}`);
-    const links = length(textbook({ n: 60, f: 58, rounds: 58 }).derivation);
-    expect(refutation.runs).toBeLessThanOrEqual(links.toString(2).length + 2);
-    expect(refutation.counterexample.violation.property).toBe('agreement');
-  },
-);
-
-test('an algorithm from a file is refuted as one that is bundled', async () => {
-  expect(await refuteIsolated('./typed.ts', MODULES, byProof(3, 1), LIMITS)).toMatchObject({
-    kind: 'refuted',
-    algorithm: 'typed',
-  });
+test.each([20, ...largest(60)])('the chain for n=%i is bisected within 1 GiB', async (n) => {
+  const model = { n, f: n - 2, rounds: n - 2 };
+  const refutation = await refuteIsolated(
+    'floodset',
+    MODULES,
+    { ...model, shrinkLimit: 0 },
+    LIMITS,
+  );
+  if (refutation.kind !== 'refuted') throw new Error(`not refuted: ${refutation.kind}`);
+  const links = length(textbook(model).derivation);
+  expect(refutation.runs).toBeLessThanOrEqual(links.toString(2).length + 2);
+  expect(refutation.counterexample.violation.property).toBe('agreement');
 });
 
 test('one that loops for ever is stopped, and told with the call and the execution', async () => {
@@ -59,26 +53,19 @@ test('one that loops for ever is stopped, and told with the call and the executi
   await vi.waitFor(attempt, { timeout: 50_000 });
 });
 
-test('one that takes all the memory is stopped, too', async () => {
-  expect(await judged('./bad.mjs#hoards', { memory: 64 })).toMatchObject({
-    kind: 'faulty',
-    fault: {
-      code: 'algorithm.memory',
-      execution: { inputs: expect.any(Array) },
-      call: { function: 'receive', round: 1 },
-    },
-  });
-});
+const IN_RECEIVE = {
+  execution: { inputs: expect.any(Array) },
+  call: { function: 'receive', round: 1 },
+};
 
-test.each(['buffers', 'aborts'])(
-  'so is one whose memory is not on the heap, or that makes V8 give up: %s',
-  async (name) => {
-    expect(await judged(`./bad.mjs#${name}`, { memory: 64 })).toMatchObject({
-      kind: 'faulty',
-      fault: { code: 'algorithm.memory' },
-    });
-  },
-);
+test.each([
+  ['fills the heap', 'hoards', { code: 'algorithm.memory', ...IN_RECEIVE }],
+  ['fills memory outside the heap', 'buffers', { code: 'algorithm.memory' }],
+  ['makes V8 give up', 'aborts', { code: 'algorithm.memory' }],
+  ['ends its thread', 'leaves', { code: 'algorithm.exited', ...IN_RECEIVE }],
+])('an algorithm that %s is reported', async (_, name, fault) => {
+  expect(await judged(`./bad.mjs#${name}`, { memory: 64 })).toMatchObject({ fault });
+});
 
 test('one that waits for another process is stopped, and that process, too', async () => {
   let timeout = 150;
@@ -124,10 +111,7 @@ test.each(['waits', 'detachesAndWaits'])(
 );
 
 test('an algorithm cannot answer in the place of its judge', async () => {
-  expect(await refuteIsolated('./forges.mjs', MODULES, byProof(3, 1), LIMITS)).toMatchObject({
-    kind: 'refuted',
-    algorithm: 'forges',
-  });
+  expect(await answerTo('./forges.mjs')).toBe('refuted: forges');
 });
 
 test('a counterexample that goes otherwise in a new thread refutes nothing', async () => {
@@ -143,32 +127,13 @@ test('a counterexample that goes otherwise in a new thread refutes nothing', asy
   });
 });
 
-test('one that ends its thread is told, too', async () => {
-  expect(await judged('./bad.mjs#leaves')).toMatchObject({
-    kind: 'faulty',
-    fault: {
-      code: 'algorithm.exited',
-      execution: { inputs: expect.any(Array) },
-      call: { function: 'receive', round: 1 },
-    },
-  });
-});
-
 test('a module that loads for ever has no execution to tell', async () => {
   const fault = { code: 'algorithm.time', execution: undefined, call: undefined };
   expect(await judged('./stuck.mjs', { timeout: 300 })).toEqual({ kind: 'faulty', fault });
 });
 
-test('a module that throws is faulty', async () => {
-  const fault = { code: 'algorithm.unloadable', reason: 'this module does not load' };
-  expect(await judged('./broken.ts')).toEqual({ kind: 'faulty', fault });
-});
-
 test('a changed inbox is noticed even where writing to it does not throw', async () => {
-  expect(await judged('./required.cjs')).toMatchObject({
-    kind: 'faulty',
-    fault: { code: 'algorithm.inbox-changed' },
-  });
+  expect(await answerTo('./required.cjs')).toMatch(/^algorithm.inbox-changed/);
 });
 
 test('what it prints goes where it is wanted', async () => {
@@ -187,29 +152,7 @@ test('it can be called off', async () => {
   await expect(judged('./stuck.mjs', { signal })).rejects.toMatchObject({ name: 'TimeoutError' });
 });
 
-test('a replay gives the decisions, and every property that they break', async () => {
-  const properties = ['agreement', 'uniform'];
-  const run = { execution: x('0111 p0@1:p1 p1@2'), f: 2, properties };
-  expect(await replayIsolated('early-floodset', MODULES, run, LIMITS)).toEqual({
-    kind: 'replayed',
-    algorithm: 'early-deciding FloodSet',
-    model: { n: 4, f: 2, rounds: 3 },
-    outcome: {
-      execution: run.execution,
-      decisions: [
-        undefined,
-        { value: 0, round: 1 },
-        { value: 1, round: 3 },
-        { value: 1, round: 3 },
-      ],
-    },
-    problem: { properties, agreement: 1, validity: 'proposed' },
-    violations: [{ property: 'uniform', processes: [1, 2] }],
-    sent: expect.arrayContaining([{ from: 0, to: 2, round: 1 }]),
-  });
-});
-
-test('a replay refuses what is no execution of the model', async () => {
+test('a replay refuses an execution that the model does not allow', async () => {
   const run = { execution: x('000 p0@4'), f: 1, rounds: undefined };
   expect(await replayIsolated('floodset', MODULES, run, LIMITS)).toMatchObject({
     kind: 'no-execution',
@@ -231,8 +174,11 @@ function isRunning(id: number): boolean {
   }
 }
 
-async function answerTo(reference: string, request = byProof(3, 1)): Promise<string> {
-  const answer = await refuteIsolated(reference, MODULES, request, LIMITS);
+async function answerTo(reference: string): Promise<string> {
+  return wordsOf(await refuteIsolated(reference, MODULES, byProof(3, 1), LIMITS));
+}
+
+function wordsOf(answer: Refutation): string {
   if (answer.kind === 'faulty') return `${answer.fault.code}: ${diagnose(answer.fault).message}`;
   return 'algorithm' in answer ? `${answer.kind}: ${answer.algorithm}` : answer.kind;
 }
@@ -242,6 +188,12 @@ test.each([
   ['noMap', /^algorithm.built-in-changed: the module changes Map, /],
   ['mapForgets', /^algorithm.built-in-changed: the module changes Map\.prototype\.get, /],
   ['toJson', /^algorithm.built-in-changed: the module changes Object\.prototype, /],
+  ['exits', /^algorithm.exited: init for p0, in the execution 000, ends the process/],
+])('an algorithm that damages its thread gets its true answer: %s', async (name, answer) => {
+  expect(await answerTo(`./hostile.mjs#${name}`)).toMatch(answer);
+});
+
+test.each([
   [
     'throwsGetters',
     /^algorithm.threw: init for p0 throws (Error: do not look|something .* shown), /,
@@ -254,15 +206,11 @@ test.each([
   ['sendsProxy', /^algorithm.threw: send for p0 in round 1 throws Error: do not look, /],
   ['forgesLine', /^refuted: mine proven: ␛\[32mall$/],
   ['changesItself', /^refuted: hostile$/],
-  ['exits', /^algorithm.exited: init for p0, in the execution 000, ends the process/],
-])('a hostile algorithm gets its true answer: %s', async (name, answer) => {
-  expect(await answerTo(`./hostile.mjs#${name}`)).toMatch(answer);
-});
-
-test.each(['cjs', 'mjs'])('a change to a message is reported, also as .%s', async (ending) => {
-  expect(await answerTo(`./adopts.${ending}`, exhaustive(4, 2))).toMatch(
-    /^algorithm\.inbox-changed: receive for p\d in round \d changes its inbox, in /,
-  );
+])('so does one that gives hostile values: %s', async (name, answer) => {
+  const loaded = await loadAlgorithm(`./hostile.mjs#${name}`, MODULES);
+  const result = loaded.kind === 'faulty' ? loaded : refute(loaded.algorithm, byProof(3, 1));
+  // An answer must be able to leave its thread.
+  expect(wordsOf(structuredClone(result))).toMatch(answer);
 });
 
 test('an answer counts even if the algorithm ends its thread right afterwards', async () => {

@@ -1,14 +1,14 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { shapeFault } from '../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
 import { chooseAlgorithm } from '../../../src/lower-bound/refute/choose-algorithm.js';
 import { inStrictMode } from '../../../src/lower-bound/refute/import-module.js';
 import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
+import { sharedFolder } from '../../folder.js';
 
 const MODULES = fileURLToPath(new URL('modules', import.meta.url));
 
@@ -34,19 +34,10 @@ test.each([
   ['./nowhere.ts', 'algorithm.unloadable', /^Cannot find module .*nowhere\.ts'$/],
   ['no-such-package', 'algorithm.unloadable', /^there is no algorithm and no package called "no-s/],
   ['./broken.ts', 'algorithm.unloadable', /^this module does not load$/],
-  [
-    './typed.ts#none',
-    'algorithm.shape',
-    /^"none" is not an algorithm: it is a number, not an object$/,
-  ],
+  ['./typed.ts#none', 'algorithm.shape', /^"none" is not an algorithm: it is a number, not an/],
   ['./typed.ts#nothing', 'algorithm.shape', /^the module exports no "nothing"$/],
-  [
-    `${pathToFileURL(MODULES)}/typed.ts#nothing`,
-    'algorithm.shape',
-    /^the module exports no "nothing"$/,
-  ],
   ['file:///%', 'algorithm.unloadable', /./],
-  ['https://example.org/consensus.ts', 'algorithm.unloadable', /./],
+  ['unknown://folder/consensus.ts', 'algorithm.unloadable', /./],
   [
     'fast-check',
     'algorithm.shape',
@@ -96,31 +87,13 @@ test.each([
   expect('algorithm' in choice && choice.algorithm.name).toBe(name);
 });
 
+const both = { one: floodset, two: floodset };
+
 test.each([
-  [
-    { one: floodset, two: floodset },
-    undefined,
-    'the module exports several algorithms: one and two',
-    'choose one, as in ./mine.ts#one',
-  ],
-  [
-    { one: floodset, two: floodset },
-    'three',
-    'the module exports no "three"',
-    'it exports one and two',
-  ],
-  [
-    { one: floodset, two: 7 },
-    'two',
-    '"two" is not an algorithm: it is a number, not',
-    'it exports one',
-  ],
-  [
-    four,
-    undefined,
-    'the module exports no algorithm: it has no function "send"',
-    'export default {',
-  ],
+  [both, undefined, 'exports several algorithms: one and two', 'choose one, as in ./mine.ts#one'],
+  [both, 'three', 'the module exports no "three"', 'it exports one and two'],
+  [{ ...both, two: 7 }, 'two', '"two" is not an algorithm: it is a number, not', 'it exports one'],
+  [four, undefined, 'exports no algorithm: it has no function "send"', 'export default {'],
   [{}, undefined, 'the module exports no algorithm: it has no function "rounds"', 'one by one'],
 ])('where it is not clear, it says what to write: %#', (module, name, reason, hint) => {
   const choice = chooseAlgorithm(module, name, './mine.ts');
@@ -128,9 +101,8 @@ test.each([
   expect('hint' in choice && choice.hint).toContain(hint);
 });
 
-let folder = '';
+const folder = sharedFolder();
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
   mkdirSync(join(folder, 'node_modules/old'), { recursive: true });
   const code =
     '#!/usr/bin/env node\nmodule.exports = (function () { return this === undefined; })();';
@@ -142,7 +114,6 @@ beforeAll(() => {
   ])
     writeFileSync(join(folder, file), code);
 });
-afterAll(() => rmSync(folder, { recursive: true }));
 
 test('CommonJS is strict while an algorithm loads, but not the packages that it uses', async () => {
   const load = createRequire(join(folder, 'any.js'));

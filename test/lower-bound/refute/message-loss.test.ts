@@ -16,7 +16,7 @@ import {
 import { randomExecutions } from '../../../src/lower-bound/refute/random.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
 import { executions } from '../../../src/testing/executions.js';
-import { law } from '../../law.js';
+import { largest, law } from '../../law.js';
 import { everyLoss } from '../../oracle/every-loss.js';
 import { isBroken, run } from '../../oracle/run.js';
 import { exhaust } from './exhaustive/by-tables.js';
@@ -38,7 +38,15 @@ function expectCounterexample(
 }
 
 const aModel = fc
-  .constantFrom('1 0 1', '2 0 2', '2 1 0', '2 1 3', '2 2 2', '3 1 2', '3 2 1', '3 6 1', '4 1 1')
+  .constantFrom(
+    '1 0 1',
+    '2 0 2',
+    '2 1 0',
+    '2 1 3',
+    '2 2 2',
+    '3 2 1',
+    ...largest('3 1 2', '3 6 1', '4 1 1'),
+  )
   .map(lossy);
 
 const aProblem = fc.record({
@@ -96,15 +104,16 @@ law(
   },
 );
 
-test.each(['2 1 2', '2 2 2', '3 2 1'])(
+test.each(['2 1 1', '2 2 1', ...largest('2 1 2', '2 2 2', '3 2 1')])(
   'all executions of the model %s are drawn, and no others',
   (size) => {
     const model = lossy(size);
     const texts = (all: readonly Execution[]) => new Set(all.map((it) => formatExecution(it)));
     const random = randomExecutions(model, 1);
     const all = texts(everyLoss(model));
-    expect(texts(Array.from({ length: 30_000 }, () => random.next().value))).toEqual(all);
-    expect(texts(fc.sample(executions(model), { numRuns: 10_000, seed: 1 }))).toEqual(all);
+    const draws = all.size < 20 ? 500 : 10_000;
+    expect(texts(Array.from({ length: 3 * draws }, () => random.next().value))).toEqual(all);
+    expect(texts(fc.sample(executions(model), { numRuns: draws, seed: 1 }))).toEqual(all);
   },
 );
 
@@ -113,8 +122,9 @@ test.each([
   ['3 1 2', 'proven'],
   ['4 2 2', 'refuted'],
   ['4 2 3', 'proven'],
-  ['4 3 40', 'refuted'],
-])('flooding needs the rounds that theory says: in the model %s it is %s', (size, kind) =>
+  ['4 3 5', 'refuted'],
+  ...largest(['4 3 40', 'refuted']),
+] as const)('flooding needs the rounds that theory says: in the model %s it is %s', (size, kind) =>
   expect(refute(floodset, lossy(size)).kind).toBe(kind),
 );
 

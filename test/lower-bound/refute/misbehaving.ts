@@ -217,8 +217,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
     own: `receive(s, r, inbox) {
         const heard = (count.get(s) ?? 0) + inbox.length;
         count.set(s, heard);
-       
-      return flood.receive(s, r, inbox); },
+        return flood.receive(s, r, inbox); },
       decide: (s) => (count.get(s) === 3 ? 1 : lowest(s.seen))`,
   },
   {
@@ -369,8 +368,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
       receive(s, r, inbox) {
         for (const { message } of inbox) if (message.min < s.min) s = message;
         s.done = r;
-       
-      return s; },
+        return s; },
       decide: (s) => s.min`,
   },
   {
@@ -395,8 +393,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
       receive(s, r, inbox) {
         const all = inbox.reduce((sum, m) => sum | m.message.v, s.seen.v);
         if (inbox.length > 1 && inbox[0].message === inbox[1].message) s.same = 1;
-       
-      return { ...s, seen: inbox.find((m) => m.message.v === all)?.message ?? { v: all } }; },
+        return { ...s, seen: inbox.find((m) => m.message.v === all)?.message ?? { v: all } }; },
       decide: (s) => (s.same ? 1 : lowest(s.seen.v))`,
   },
   {
@@ -413,8 +410,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
     answer: 'refuted',
     own: `receive(s, r, inbox) {
         const next = flood.receive({ ...s }, r, inbox);
-       
-      return inbox.length < 2 || Object.isFrozen(s) ? Object.freeze(next) : next; },
+        return inbox.length < 2 || Object.isFrozen(s) ? Object.freeze(next) : next; },
       decide: (s) => (Object.isFrozen(s) ? 1 : lowest(s.seen))`,
   },
   {
@@ -422,8 +418,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
     answer: 'refuted',
     own: `receive(s, r, inbox) {
         const seen = flood.receive({ ...s }, r, inbox).seen;
-       
-      return inbox.length < 2 ? { few: 1, seen } : { seen, few: 1 }; },
+        return inbox.length < 2 ? { few: 1, seen } : { seen, few: 1 }; },
       decide: (s) => (Object.keys(s)[0] === 'few' ? 1 : lowest(s.seen))`,
   },
   {

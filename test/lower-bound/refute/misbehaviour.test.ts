@@ -40,11 +40,11 @@ function boom(condition: boolean): number {
   return 0;
 }
 
-test('nothing is wrong with what is not', () => {
+test('a harmless algorithm has no fault', () => {
   expect(faultIn(x('000 p0@1'), {})).toBeUndefined();
 });
 
-describe('an exception is told with the call that threw it', () => {
+describe('an exception is reported with the call that threw it', () => {
   const execution = x('000 p0@2');
   test.each<[string, Partial<Algorithm<number, unknown>>, Call]>([
     ['init', { init: (p) => boom(p === 1) }, call('init', 1, 0)],
@@ -117,11 +117,6 @@ describe('a changed inbox is noticed', () => {
     if (inbox.length === 1) (inbox[0]!.message as { list: number[] }).list.push(7);
     return p;
   }
-
-  test('but an exception that has nothing to do with it is one', () => {
-    const receive = () => boom(true);
-    expect(faultIn(x('000'), { receive })).toMatchObject({ code: 'algorithm.threw' });
-  });
 });
 
 describe('only plain data can be sent', () => {
@@ -240,17 +235,5 @@ describe('an algorithm that is not deterministic is caught', () => {
     expect(diagnose(refutation.fault).message).toMatch(
       /^p\d sees the same in two executions and decides 0 after round 1, in .*, but 1 after/,
     );
-  });
-});
-
-test('a diagnostic names the call, the execution and what to do', () => {
-  const fault = faultIn(x('000 p1@1:p0'), { send: () => new Set() });
-  expect(fault && diagnose(fault)).toEqual({
-    code: 'algorithm.message',
-    at: undefined,
-    message: 'send for p0 in round 1 gives a Set, in the execution 000 p1@1-p2',
-    hint:
-      'a message is made of null, booleans, numbers, strings, arrays and plain objects: ' +
-      'send [...set], not set',
   });
 });

@@ -3,16 +3,17 @@ import { expect, test } from 'vitest';
 import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
 import { ownValue } from '../../../src/lower-bound/refute/algorithms/own-value.js';
+import { waitsForAll } from '../../../src/lower-bound/refute/algorithms/waits-for-all.js';
 import { VALIDITIES } from '../../../src/lower-bound/refute/property.js';
 import { type Request, refute } from '../../../src/lower-bound/refute/refute.js';
 import { replay } from '../../../src/lower-bound/refute/replay.js';
-import { law } from '../../law.js';
+import { IN_CI, largest, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { aDraw, asModule, drawn } from './drawn.js';
 
 /** Small requests, also those that are settled before the algorithm begins. */
 const aRequest: fc.Arbitrary<Request> = fc
-  .record({ n: fc.integer({ min: 1, max: 4 }), rounds: fc.integer({ min: 0, max: 2 }) })
+  .record({ n: fc.integer({ min: 1, max: IN_CI ? 4 : 3 }), rounds: fc.integer({ min: 0, max: 2 }) })
   .chain(({ n, rounds }) =>
     fc.record(
       {
@@ -69,8 +70,18 @@ test('two values are never three, so that any valid algorithm solves 2-set agree
   });
 });
 
-test('where the proof is too large to be made, all executions are searched', () => {
-  const request = { n: 32, f: 2, rounds: 1, agreement: 2 };
+test('a proof that is too large to be made says so', () => {
+  const request = { n: 32, f: 2, rounds: 1, agreement: 2, method: { kind: 'proof' } } as const;
+  expect(refute(floodset, request)).toHaveProperty('because', expect.stringContaining('too large'));
+});
+
+test('a counterexample among the spot checks counts if the search ends at its limit', () => {
+  const method = { kind: 'exhaustive', limit: 1 } as const;
+  expect(refute(ownValue, { n: 3, f: 1, method }).kind).toBe('refuted');
+});
+
+test.each(largest(32))('with n=%i, all executions are searched in place of that proof', (n) => {
+  const request = { n, f: 2, rounds: 1, agreement: 2 };
   expect(refute(floodset, request)).toMatchObject({
     kind: 'refuted',
     notByProof: 'the proof is too large: n=32: it is done for at most 31 processes',
@@ -94,3 +105,15 @@ test('so are async rounds', () => {
     fault: { code: 'algorithm.rounds', found: 'a promise instead of an answer' },
   });
 });
+
+test.each(['exhaustive', 'random'] as const)(
+  '%s finds the smallest size that is supported',
+  (kind) => {
+    const request = { n: 4, f: 2, method: { kind }, smallest: true };
+    expect(refute(waitsForAll, request)).toMatchObject({ smallest: { model: { n: 2, f: 1 } } });
+    expect(refute({ ...waitsForAll, supportsSize: (n) => n > 3 }, request)).toMatchObject({
+      smallest: { model: { n: 4, f: 1 } },
+      unsettled: [],
+    });
+  },
+);

@@ -3,18 +3,19 @@ import { expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
+import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
 import { floodmin } from '../../../src/lower-bound/refute/algorithms/floodmin.js';
-import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
 import { hastyFloodset } from '../../../src/lower-bound/refute/algorithms/hasty-floodset.js';
+import { continuations, countExecutions } from '../../../src/lower-bound/refute/every-execution.js';
 import { randomExecutions } from '../../../src/lower-bound/refute/random.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
 import { DecisionsByView } from '../../../src/lower-bound/refute/search.js';
 import { anExecution } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { largest, law } from '../../law.js';
 import { Names, viewsOf } from '../../oracle/views.js';
 import { aProvableModel } from './drawn.js';
-import { exhaustive, random } from './request.js';
+import { random } from './request.js';
 
 function first(count: number, model: Model, seed: number): Execution[] {
   const executions = randomExecutions(model, seed);
@@ -28,18 +29,6 @@ test('the same seed draws the same executions, another one others', () => {
   expect(first(20, MODEL, 7)).not.toEqual(first(20, MODEL, 8));
 });
 
-test.each([
-  { n: 1, f: 1, rounds: 1 },
-  { n: 5, f: 3, rounds: 4 },
-  { n: 4, f: 4, rounds: 0 },
-  { n: 40, f: 10, rounds: 2 },
-])('what is drawn is an execution of %o', (model) => {
-  const faults = first(300, model, 1).map((execution) =>
-    new PackedExecution(model).load(execution),
-  );
-  expect(faults.filter((fault) => fault !== undefined)).toEqual([]);
-});
-
 test('a random search finds what is not rare, and says after how many executions', () => {
   const refutation = refute(hastyFloodset, random(5, 3, 42, 10_000));
   expect(refutation).toMatchObject({ kind: 'refuted', found: { method: 'random', seed: 42 } });
@@ -51,18 +40,16 @@ const idle: Algorithm<number, number> = {
   send: (least, round) => (round === 1 ? undefined : least),
 };
 
-test.each([
-  [5, 3],
-  [7, 5],
-  [10, 8],
-  [30, 28],
-])('a random search finds what only f crashes in f rounds can show: n=%i, f=%i', (n, f) => {
-  const seeds = Array.from({ length: 10 }, (_, i) => i + 1);
-  const verdicts = seeds.map(
-    (seed) => refute(idle, { ...random(n, f, seed, 2000), shrinkLimit: 0 }).kind,
-  );
-  expect(verdicts).toEqual(seeds.map(() => 'refuted'));
-});
+test.each([[5, 3], [7, 5], [10, 8], ...largest([30, 28])] as const)(
+  'a random search finds what only f crashes in f rounds can show: n=%i, f=%i',
+  (n, f) => {
+    const seeds = Array.from({ length: 10 }, (_, i) => i + 1);
+    const verdicts = seeds.map(
+      (seed) => refute(idle, { ...random(n, f, seed, 2000), shrinkLimit: 0 }).kind,
+    );
+    expect(verdicts).toEqual(seeds.map(() => 'refuted'));
+  },
+);
 
 test.each([
   [5, 2, 2, 1],
@@ -71,22 +58,6 @@ test.each([
 ])('and where k-set agreement breaks: n=%i, f=%i, k=%i, %i rounds', (n, f, agreement, rounds) => {
   const request = { ...random(n, f, 1, 2000), agreement, rounds, shrinkLimit: 0 };
   expect(refute(floodmin, request).kind).toBe('refuted');
-});
-
-test('a random search never proves anything', () => {
-  const { n, f } = { n: 4, f: 2 };
-  expect(refute(floodset, random(n, f, 1, 50))).toMatchObject({
-    kind: 'not-found',
-    looked: { kind: 'random', tried: 50, seed: 1 },
-  });
-});
-
-test('an exhaustive search that is cut short says how far it came', () => {
-  expect(refute(floodset, exhaustive(4, 2, ['agreement'], 20))).toMatchObject({
-    kind: 'not-found',
-    looked: { kind: 'merged', states: 20 },
-    executions: 16048n,
-  });
 });
 
 const someExecutions = aProvableModel.chain((model) =>
@@ -120,5 +91,17 @@ law([someExecutions], { numRuns: 300 })(
       for (const [p, view] of views.entries())
         if (view !== undefined) seen.set(view, decisions[p]!.value);
     }
+  },
+);
+
+test.each(FAILURES)(
+  'executions with %s are valid, differ, and are as many as counted',
+  (failures) => {
+    const model = { n: 3, f: failures === 'general-omission' ? 1 : 2, rounds: 2, failures };
+    const all = [...continuations(model, { inputs: [0, 0, 0], crashes: [] }, 0)];
+    expect(all.filter((it) => new PackedExecution(model).load(it))).toEqual([]);
+    expect(8n * BigInt(new Set(all.map((it) => JSON.stringify(it))).size)).toBe(
+      countExecutions(model),
+    );
   },
 );

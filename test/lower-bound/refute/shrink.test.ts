@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Crash, Execution } from '../../../src/kernel/model/execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../src/lower-bound/refute/algorithms/floodset.js';
 import { ownValue } from '../../../src/lower-bound/refute/algorithms/own-value.js';
 import { CONSENSUS, counterexample } from '../../../src/lower-bound/refute/property.js';
@@ -48,22 +49,18 @@ function isSeen(execution: Execution, before: Execution): boolean {
   return !before.crashes.some((crash) => crash.process === added && crash.round <= changed.round);
 }
 
-test(
-  'of the counterexample to FloodSet with n=6, f=4 in 4 rounds no crash, round or lost ' +
-    'message can be spared',
-  () => {
-    const refutation = refute(floodset, byProof(6, 4, 4));
-    if (refutation.kind !== 'refuted') throw new Error('not refuted');
-    const { execution } = refutation.shrunk.counterexample;
-    expect(refutation.shrunk.minimal).toBe(true);
-    expect(disagree(execution, 4)).toBe(true);
-    const simpler = relaxations(execution).filter(
-      (it) => it.crashes.length < execution.crashes.length || isSeen(it, execution),
-    );
-    expect(simpler.length).toBeGreaterThan(4);
-    expect(simpler.filter((it) => disagree(it, 4))).toEqual([]);
-  },
-);
+test('a shrunk counterexample needs each of its crashes, rounds and lost messages', () => {
+  const refutation = refute(floodset, byProof(6, 4, 4));
+  if (refutation.kind !== 'refuted') throw new Error('not refuted');
+  const { execution } = refutation.shrunk.counterexample;
+  expect(refutation.shrunk.minimal).toBe(true);
+  expect(disagree(execution, 4)).toBe(true);
+  const simpler = relaxations(execution).filter(
+    (it) => it.crashes.length < execution.crashes.length || isSeen(it, execution),
+  );
+  expect(simpler.length).toBeGreaterThan(4);
+  expect(simpler.filter((it) => disagree(it, 4))).toEqual([]);
+});
 
 law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 100 })(
   'what is shrunk has no more crashes, and no later ones',
@@ -97,4 +94,23 @@ test('crashes that nothing depends on are dropped, and inputs are evened out', (
 test('shrinking stops at its limit, and says so', () => {
   const refutation = refute(floodset, { ...byProof(6, 4, 4), shrinkLimit: 3 });
   expect(refutation).toMatchObject({ kind: 'refuted', shrunk: { runs: 3, minimal: false } });
+});
+
+test('an exception that random executions miss is found, and only what it needs is lost', () => {
+  const heard = [0, 2, 1, 0, 2, 1, 2, 0, 1, 2, 0, 2];
+  const lock: Algorithm<boolean, number> = {
+    name: 'lock',
+    rounds: () => heard.length,
+    init: (p) => p === 0,
+    send: () => 0,
+    receive: (isOpen, round, inbox) => isOpen && inbox.length === heard[round - 1],
+    decide(isOpen) {
+      if (isOpen) throw new Error('open');
+      return 0;
+    },
+  };
+  const result = refute(lock, { n: 3, f: 6, failures: 'message-loss', properties: ['agreement'] });
+  const fault =
+    result.kind === 'faulty' && result.fault.code === 'algorithm.threw' ? result.fault : undefined;
+  expect(fault?.execution.omissions?.flatMap((it) => it.peers)).toEqual(new Array(11).fill(0));
 });

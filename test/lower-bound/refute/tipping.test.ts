@@ -117,7 +117,7 @@ test('the fewest processes among which it fails are found on request', () => {
   expect(refuted(refute(floodset, { ...byProof(5, 3, 3), smallest: true })).smallest).toBe('none');
 });
 
-test('a model out of range is refused, and so are rounds that are none', () => {
+test('a model out of range is refused, and so are rounds that are not a whole number', () => {
   expect(refute(floodset, byProof(0, 0))).toEqual({
     kind: 'no-model',
     fault: { code: 'model.processes', path: ['n'], found: 0 },

@@ -3,6 +3,7 @@ import type { Algorithm } from '../../../../src/lower-bound/refute/algorithm.js'
 import { eig } from '../../../../src/lower-bound/refute/algorithms/eig.js';
 import { Histories } from '../../../../src/lower-bound/refute/exhaustive/histories.js';
 import { MergedSearch } from '../../../../src/lower-bound/refute/exhaustive/search.js';
+import { sharedObjects } from '../../../../src/lower-bound/refute/exhaustive/values.js';
 import { CONSENSUS } from '../../../../src/lower-bound/refute/property.js';
 import { law } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
@@ -169,18 +170,23 @@ test('an algorithm that carries a variable of the module between rounds is not p
 });
 
 test.each<[string, (log: Set<number>) => object]>([
-  ['an object', (log) => log],
   ['a part of a frozen object', (log) => Object.freeze({ logs: Object.freeze([log]) })],
   ['a frozen set', Object.freeze],
-])('%s of the module that only a few states hold and change is noticed', (_, holding) => {
+])('%s can be a variable of the module', (_, holding) => {
   const log = new Set<number>();
   const held = holding(log);
+  expect(sharedObjects({ held }, { held })).toEqual([log]);
+});
+
+test('an object of the module that only a few states hold and change is noticed', () => {
+  const log: number[] = [];
+  const held = Object.freeze({ log });
   const logging: typeof eig = {
     ...padded,
     receive(state, round, inbox) {
       const next = padded.receive(state, round, inbox);
       if (round !== 2 || next.all.join() !== '=1,/0=1,/2=1,/0/2=1,/0/3=0') return next;
-      log.add(log.size);
+      log.push(state.process);
       return { ...next, notes: new Map([[round, held]]) };
     },
   };

@@ -11,7 +11,7 @@ import {
   type Problem,
   VALIDITIES,
 } from '../../../../src/lower-bound/refute/property.js';
-import { law } from '../../../law.js';
+import { IN_CI, law, tried } from '../../../law.js';
 import { everyFailing, toldTo } from '../../../oracle/failures.js';
 import { faultsOf } from '../../../oracle/faults.js';
 import { type Decisions, isBroken, run } from '../../../oracle/run.js';
@@ -117,7 +117,9 @@ function expectSameVerdict(
   } else throw new Error(JSON.stringify(merged));
 }
 
-law([fc.record({ draw: aDraw, model: aModel, problem: aProblem })], { numRuns: 1000 })(
+law([fc.record({ draw: aDraw, model: aModel, problem: aProblem })], {
+  numRuns: IN_CI ? 1000 : 400,
+})(
   'merged executions get the verdict that each of them gets for itself',
   ({ draw, model, problem }) => expectSameVerdict(inStyle(draw, model.rounds), model, problem),
   300_000,
@@ -177,12 +179,21 @@ const PROBLEMS: readonly Problem[] = [
 
 const DETERMINISTIC = [...bundled].filter(([name]) => name !== 'random-threshold');
 
-test.each(DETERMINISTIC)('so they do with %s, whatever fails and whatever is asked', (_, it) => {
-  const rounds = it.rounds(3, 1);
-  // With omissions the number of executions doubles with each message.
-  for (const failures of rounds > 2 ? (['crash', 'one-per-round'] as const) : PROCESS_FAILURES) {
-    const model = { n: failures === 'general-omission' ? 2 : 3, f: 1, rounds, values: 2, failures };
-    const outcomes = outcomesOf(it, model);
-    for (const problem of PROBLEMS) expectSameVerdict(it, model, problem, outcomes);
-  }
-});
+test.each(tried(DETERMINISTIC))(
+  'so they do with %s, whatever fails and whatever is asked',
+  (_, it) => {
+    const rounds = it.rounds(3, 1);
+    // With omissions the number of executions doubles with each message.
+    for (const failures of rounds > 2 ? (['crash', 'one-per-round'] as const) : PROCESS_FAILURES) {
+      const model = {
+        n: failures === 'general-omission' ? 2 : 3,
+        f: 1,
+        rounds,
+        values: 2,
+        failures,
+      };
+      const outcomes = outcomesOf(it, model);
+      for (const problem of PROBLEMS) expectSameVerdict(it, model, problem, outcomes);
+    }
+  },
+);

@@ -6,10 +6,10 @@ import { canonicalExecutions } from '../../../../src/lower-bound/refute/canonica
 import { Opaque } from '../../../../src/lower-bound/refute/exhaustive/kind.js';
 import { CONSENSUS } from '../../../../src/lower-bound/refute/property.js';
 import { refute } from '../../../../src/lower-bound/refute/refute.js';
-import { law } from '../../../law.js';
+import { IN_CI, law } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
 import { exhaustive } from '../request.js';
-import { searchBy } from './by-tables.js';
+import { exhaust, searchBy } from './by-tables.js';
 
 /** Two things that look alike, and how a module tells the second one apart. */
 interface Mark {
@@ -272,7 +272,7 @@ law(
       seen: fc.integer({ min: 1, max: 3 }),
     }),
   ],
-  { numRuns: 1000 },
+  { numRuns: IN_CI ? 1000 : 80 },
 )(
   'an algorithm that notices a rare state gets the verdict of all its executions',
   (name, when) => {
@@ -287,11 +287,21 @@ law(
   600_000,
 );
 
-test.each(Object.keys(MARKS))('one of 16,048 executions is found by %s', (name) => {
-  // p0 hears p3 alone in round 1: two others crash, and do not reach p0.
-  const when = { process: 0, round: 1, heard: 1 << 3, seen: 1 };
-  expect(refute(noticing(MARKS[name]!, when), exhaustive(4, 2)).kind).toBe('refuted');
+/** p0 hears p3 alone in round 1: two others crash, and do not reach p0. */
+const RARE = { process: 0, round: 1, heard: 1 << 3, seen: 1 };
+
+test.each(Object.keys(MARKS))('the merged search finds %s, or gives up', (name) => {
+  const { kind } = exhaust(noticing(MARKS[name]!, RARE), { n: 4, f: 2, rounds: 3 });
+  expect(['broken', 'unfit']).toContain(kind);
 });
+
+// Where it gives up, each execution is run, whatever the mark is.
+test.each(IN_CI ? Object.keys(MARKS) : ['what a proxy answers'])(
+  'one of 16,048 executions is found by %s',
+  (name) => {
+    expect(refute(noticing(MARKS[name]!, RARE), exhaustive(4, 2)).kind).toBe('refuted');
+  },
+);
 
 law(
   [

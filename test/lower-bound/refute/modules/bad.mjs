@@ -2,47 +2,25 @@ import { execSync, spawn } from 'node:child_process';
 
 /* Algorithms that have to be stopped, or stop themselves, in an execution with a crash. */
 
-const harmless = {
-  name: 'bad',
-  rounds: () => 1,
-  init: (_p, _n, _f, input) => input,
-  send: (own) => own,
-  receive: (own) => own,
-  decide: (own) => own,
-};
+import * as ownValue from './whole.mjs';
 
-function when(n, inbox, act) {
-  if (inbox.length < n - 1) act();
-}
+const harmless = { ...ownValue, name: 'bad' };
 
-export const loops = {
+const afterCrash = (act) => ({
   ...harmless,
-  receive: (own, _round, inbox) => {
-    when(3, inbox, () => {
-      for (;;);
-    });
-    return own;
-  },
-};
+  receive: (own, _round, inbox) => (inbox.length < 2 ? act() : own),
+});
 
-export const hoards = {
-  ...harmless,
-  receive: (own, _round, inbox) => {
-    const hoard = [];
-    when(3, inbox, () => {
-      for (;;) hoard.push(new Array(10_000).fill(hoard.length));
-    });
-    return own;
-  },
-};
+export const loops = afterCrash(() => {
+  for (;;);
+});
 
-export const leaves = {
-  ...harmless,
-  receive: (own, _round, inbox) => {
-    when(3, inbox, () => process.exit(0));
-    return own;
-  },
-};
+export const hoards = afterCrash(() => {
+  const hoard = [];
+  for (;;) hoard.push(new Array(10_000).fill(hoard.length));
+});
+
+export const leaves = afterCrash(() => process.exit(0));
 
 export const talks = {
   ...harmless,

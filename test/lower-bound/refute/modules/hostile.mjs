@@ -1,13 +1,8 @@
 /* Algorithms that try to confuse their judge, from the first call on. */
 
-const harmless = {
-  name: 'hostile',
-  rounds: () => 1,
-  init: (_p, _n, _f, input) => input,
-  send: (own) => own,
-  receive: (own) => own,
-  decide: (own) => own,
-};
+import * as ownValue from './whole.mjs';
+
+const harmless = { ...ownValue, name: 'hostile' };
 
 /** Does something before the first state is made. */
 function first(act) {
@@ -64,4 +59,3 @@ export const changesItself = {
   },
 };
 export const exits = first(() => process.exit(0));
-export const kills = first(() => process.kill(process.pid, 'SIGTERM'));
