@@ -42,7 +42,7 @@ test('without fast-check, expectCorrect works, and executions says what it needs
     cpSync(part, join(folder, part), { recursive: true });
   const program = `
     import { executions, expectCorrect } from 'sameview/testing';
-    await expectCorrect('floodset', { n: 3, f: 1 });
+    await expectCorrect('floodset', { n: 4, f: 1 });
     try { executions({ n: 3, f: 1, rounds: 1 }); } catch ({ message }) { console.log(message); }`;
   const options = { cwd: folder, encoding: 'utf8' } as const;
   expect(execFileSync('node', ['--input-type=module', '-e', program], options)).toBe(

@@ -1,13 +1,15 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
 import { modelFault } from '../../kernel/model/model.js';
 import { runToEnd } from '../../work.js';
 import type { Algorithm } from './algorithm.js';
 import { bundled } from './bundled.js';
+import { countCanonical, hasCanonical } from './canonical.js';
 import { performing } from './judge.js';
 import { modelOf } from './judged-model.js';
 import type { Limits } from './limits.js';
 import type { Refutation } from './refutation.js';
-import type { Request } from './refute.js';
+import type { Method, Request } from './refute.js';
 import { beyondProof } from './refute-along-proof.js';
 import type { Replay, ReplaySetting } from './replay.js';
 import type { Task, TaskResult } from './task.js';
@@ -56,7 +58,7 @@ export async function performIsolatedTask(
 }
 
 /**
- * True if the job of a bundled algorithm is a few small executions: these take less time than
+ * True if the job of a bundled algorithm is a few small executions: these take about as long as
  * starting a process, and stay far below the limits.
  */
 function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Limits): boolean {
@@ -65,5 +67,16 @@ function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Li
   if (model.n > 5 || model.rounds > 6 || timeout < 1000 || memory < 256) return false;
   if (job.kind === 'replay') return job.setting.trials === undefined;
   const { method, properties, smallest, agreement = 1 } = job.setting;
+  if (isTiny(model) && isShort(method)) return true;
   return !method && !properties && !smallest && agreement === 1 && !beyondProof('', model, 1);
+}
+
+/** True if the model has at most a thousand executions that differ. */
+function isTiny(model: Model): boolean {
+  return hasCanonical(model) && model.n <= 3 && countCanonical(model) <= 1000;
+}
+
+function isShort(method: Method | undefined): boolean {
+  if (method?.kind === 'random') return method.limit !== undefined && method.limit <= 100;
+  return method?.kind !== 'proof';
 }

@@ -218,5 +218,5 @@ test('an answer counts even if the algorithm ends its thread right afterwards', 
 });
 
 test('an algorithm may be given all the time that it needs', async () => {
-  expect((await judged('floodset', { timeout: Number.POSITIVE_INFINITY })).kind).toBe('proven');
+  expect((await judged('./whole.mjs', { timeout: Number.POSITIVE_INFINITY })).kind).toBe('proven');
 });
