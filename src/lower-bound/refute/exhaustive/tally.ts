@@ -83,7 +83,8 @@ function byValues({ properties, agreement, validity }: Problem): Judge {
 
 /** All that a snapshot says beyond the running processes. */
 interface Past extends Summary {
-  readonly decidedAfter: RoundSnapshot['decidedAfter'];
+  /** Only checks can see this. */
+  readonly decidedAfter?: RoundSnapshot['decidedAfter'] | undefined;
 }
 
 /**
@@ -107,7 +108,7 @@ function byProcesses(problem: Problem): Judge {
       pasts.numberOf({
         inputs: [...inputs],
         decisions: inputs.map(() => undefined),
-        decidedAfter: seesRounds ? inputs.map(() => undefined) : [],
+        decidedAfter: seesRounds ? inputs.map(() => undefined) : undefined,
         isCorrect: inputs.map(() => false),
       }),
     add(tally, p, packed, isCorrect) {
@@ -115,7 +116,7 @@ function byProcesses(problem: Problem): Judge {
       return pasts.numberOf({
         ...past,
         decisions: past.decisions.with(p, decision?.value),
-        decidedAfter: seesRounds ? past.decidedAfter.with(p, decision?.round) : [],
+        decidedAfter: past.decidedAfter?.with(p, decision?.round),
         isCorrect: past.isCorrect.with(p, isCorrect),
       });
     },
@@ -128,7 +129,7 @@ function byProcesses(problem: Problem): Judge {
 }
 
 function snapshotOf(
-  { inputs, decisions, decidedAfter, isMessageLost = false }: Past,
+  { inputs, decisions, decidedAfter = [], isMessageLost = false }: Past,
   round: number,
   processes: readonly (VisitedProcess | undefined)[],
 ): RoundSnapshot {
