@@ -43,7 +43,7 @@ function brokenIn(text: string): string | undefined {
 }
 
 test('a command that is too long for a line stands in the JSON document', async () => {
-  const line = 'refute floodset -n 20 -f 18 -r 18 --shrink 0';
+  const line = 'refute floodset -n 21 -f 19 -r 19 --shrink 0';
   expect((await sameview(line)).stdout).toMatch(
     /^Again: .*with --json it is the field "again"\.$/m,
   );

@@ -31,7 +31,7 @@ async function dataOf(line: string) {
 }
 
 test.each([
-  ['refute floodset -n 4 -f 2 -r 2 --smallest', 1, 'refuted'],
+  ['refute floodset -n 3 -f 1 -r 1 --smallest', 1, 'refuted'],
   ['refute hasty-floodset -n 3 -f 1 --exhaustive', 1, 'refuted'],
   ['refute own-value -n 3 -f 1 --random --seed 1', 1, 'refuted'],
   ['refute FOLDER/own.mjs -n 3 -f 1 --property fair', 1, 'refuted'],
@@ -73,7 +73,7 @@ test.each(['github', 'junit', 'sarif'])('%s gets a report of every answer', asyn
     'algorithm.not-proven',
   );
   expect(await say("run floodset '0111 p0@1:p1' -f 1 -r 1")).toContain('algorithm.refuted');
-  expect(await say('refute FOLDER/throws.mjs -n 3 -f 1')).toContain('algorithm.threw');
+  expect(await say('refute random-threshold -n 3 -f 1')).toContain('algorithm.size');
 });
 
 test('a text of a module never begins a line of its own', async () => {
@@ -94,7 +94,7 @@ test('programs that were written for the first release find its fields', async (
     tried: 20,
     total: '16048',
   });
-  const drawn = 'refute floodset -n 4 -f 2 --random --seed 3 --limit 50 --property validity';
+  const drawn = 'refute floodset -n 3 -f 1 --random --seed 3 --limit 50 --property validity';
   expect(await dataOf(drawn)).toMatchObject({ properties: ['validity'], tried: 50, seed: 3 });
   const explanation = 'p1 decides 0 and p2 decides 1, and both are correct';
   const violation = { first: 1, second: 2 };

@@ -114,7 +114,7 @@ test('the fewest processes are found on request, and it says if there are no few
   expect((await sameview(['refute', file, '-n', '5', '-f', '3', '--smallest'])).stdout).toMatch(
     /is n=2, f=1\.\n\n.*n=2 processes/,
   );
-  expect((await sameview('refute floodset -n 4 -f 2 -r 2 --smallest')).stdout).toMatch(
+  expect((await sameview('refute floodset -n 3 -f 1 -r 1 --smallest')).stdout).toMatch(
     /It was refuted for no smaller n or f\.\n/,
   );
 });
