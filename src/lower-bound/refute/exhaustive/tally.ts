@@ -82,7 +82,8 @@ function byValues({ properties, agreement, validity }: Problem): Judge {
 }
 
 /** All that a snapshot says beyond the running processes. */
-interface Past extends Summary {
+interface Past extends Omit<Summary, 'isMessageLost'> {
+  readonly isMessageLost?: boolean | undefined;
   /** Only checks can see this. */
   readonly decidedAfter?: RoundSnapshot['decidedAfter'] | undefined;
 }
@@ -114,15 +115,17 @@ function byProcesses(problem: Problem): Judge {
     add(tally, p, packed, isCorrect) {
       const [past, decision] = [pasts.item(tally), unpackDecision(packed)];
       return pasts.numberOf({
-        ...past,
+        inputs: past.inputs,
         decisions: past.decisions.with(p, decision?.value),
         decidedAfter: past.decidedAfter?.with(p, decision?.round),
         isCorrect: past.isCorrect.with(p, isCorrect),
+        isMessageLost: past.isMessageLost,
       });
     },
     lose: (tally) => pasts.numberOf({ ...pasts.item(tally), isMessageLost: true }),
     isBroken(tally) {
-      const { decidedAfter: _, ...summary } = pasts.item(tally);
+      const { inputs, decisions, isCorrect, isMessageLost } = pasts.item(tally);
+      const summary = { inputs, decisions, isCorrect, ...(isMessageLost && { isMessageLost }) };
       return violationIn(summary, problem) !== undefined;
     },
   };
