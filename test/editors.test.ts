@@ -1,10 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { OMISSION_SIGNS } from '../src/lower-bound/failures/omissions.js';
 import { sameview } from './cli/sameview.js';
+import { ROOT } from './folder.js';
 
-const ROOT = fileURLToPath(new URL('../', import.meta.url));
 const SYNTAXES = `${ROOT}tools/editors/vscode/syntaxes/`;
 
 interface Grammar {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { stepsFrom } from '../../src/lower-bound/chain/chain.js';
 import { isProvenInCoq } from '../../src/lower-bound/chain/format/coq.js';
 import { short } from '../../src/lower-bound/chain/short/short.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
@@ -12,7 +13,6 @@ import { check } from '../kernel/chain/judged.js';
 import { aMutation, mutate } from '../kernel/chain/mutation.js';
 import { IN_CI } from '../law.js';
 import { read, written } from '../lower-bound/chain/format/reading.js';
-import { stepsOf } from '../lower-bound/chain/steps.js';
 import { lossMutants } from '../lower-bound/failures/loss-mutants.js';
 import { CASES } from '../rejects/cases.js';
 import { formal } from '../tool.js';
@@ -41,7 +41,7 @@ const VALID: readonly Claimed[] = [
   short({ n: 4, f: 2, rounds: 2, failures: 'general-omission' }),
   textbook({ n: 3, f: 2, rounds: 1, failures: 'send-omission' }),
   textbook({ n: 4, f: 2, rounds: 1, failures: 'receive-omission' }),
-].map((chain) => ({ model: chain.model, steps: [...stepsOf(chain)] }));
+].map((chain) => ({ model: chain.model, steps: [...stepsFrom(chain)] }));
 
 const aMutant = fc
   .tuple(fc.constantFrom(...VALID), fc.array(aMutation, { minLength: 1, maxLength: 2 }))

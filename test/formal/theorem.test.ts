@@ -1,25 +1,22 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EXIT } from '../../src/answers/exit.js';
 import { sameview } from '../cli/sameview.js';
+import { sharedFolder } from '../folder.js';
 import { formal } from '../tool.js';
+
+const folder = sharedFolder();
 
 /** What Coq says of a file, with the proofs that are built. */
 function coqc(text: string, proofs: string) {
-  const folder = mkdtempSync(join(tmpdir(), 'sameview-'));
-  try {
-    writeFileSync(join(folder, 'chain.v'), text);
-    const { status, stdout, stderr } = spawnSync('coqc', ['-Q', proofs, 'SameView', 'chain.v'], {
-      cwd: folder,
-      encoding: 'utf8',
-    });
-    return { status, said: stdout + stderr };
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  writeFileSync(join(folder, 'chain.v'), text);
+  const { status, stdout, stderr } = spawnSync('coqc', ['-Q', proofs, 'SameView', 'chain.v'], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
+  return { status, said: stdout + stderr };
 }
 
 test.for([

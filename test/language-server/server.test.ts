@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { fileURLToPath } from 'node:url';
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import type { CodeAction, CompletionItem } from 'vscode-languageserver';
@@ -13,11 +12,9 @@ import { lyingProof } from '../../src/lower-bound/lying/construction.js';
 import { formatWindows } from '../../src/lower-bound/lying/format.js';
 import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
 import { sameview } from '../cli/sameview.js';
-import { sharedFolder } from '../folder.js';
+import { PROGRAM, ROOT, sharedFolder } from '../folder.js';
 import { Editor, type RunningServer } from './editor.js';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-const PROGRAM = join(ROOT, 'bin/sameview.js');
 const JITI = join(ROOT, 'node_modules/jiti/lib/jiti-cli.mjs');
 const folder = sharedFolder();
 
@@ -80,7 +77,7 @@ test.each([
 
 const codeOf = ({ code }: { readonly code: number }): number => code;
 
-test.each([
+test.concurrent.each([
   ['initialize names', (id: number) => ({ words: [], processId: id })],
   [
     'its command line names',
@@ -98,7 +95,7 @@ test.each([
   connection.dispose();
 });
 
-test('ends with its input', async () => {
+test.concurrent('ends with its input', async () => {
   const server = startServer(PROGRAM, 'lsp');
   server.input.end();
   expect(await server.isOver).toBe(false);

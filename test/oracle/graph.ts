@@ -14,6 +14,22 @@ export interface Figures {
   readonly shortest: number | undefined;
 }
 
+/** Theory, section 7 (n, f, rounds). */
+export const FIGURES: readonly [n: number, f: number, rounds: number, Partial<Figures>][] = [
+  [3, 1, 1, { facets: 92, views: 48, components: 1, shortest: 8 }],
+  [4, 1, 1, { components: 1, shortest: 9 }],
+  [5, 1, 1, { components: 1, shortest: 11 }],
+  [6, 1, 1, { components: 1, shortest: 13 }],
+  [3, 2, 1, { components: 7, shortest: 8 }],
+  [4, 2, 1, { components: 1, shortest: 6 }],
+  [5, 2, 1, { facets: 20512, views: 720, components: 1, shortest: 7 }],
+  [4, 2, 2, { facets: 7304, views: 3856, components: 601, shortest: 43 }],
+  [3, 1, 2, { components: 68, shortest: undefined }],
+  [3, 2, 2, { components: 122, shortest: undefined }],
+  [4, 2, 3, { components: 4872, shortest: undefined }],
+  [5, 2, 2, { facets: 108032, views: 64080, components: 13521, shortest: 63 }],
+];
+
 /**
  * A facet is what the correct processes see at the end, as a list of view numbers; two facets with
  * a view in common are similar.

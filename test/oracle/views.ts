@@ -55,7 +55,10 @@ export function isUp(execution: Execution, p: number, round: number): boolean {
 
 /** Whose messages p receives in `round`, in increasing order. */
 export function sendersTo(execution: Execution, p: number, round: number): number[] {
-  return [...execution.inputs.keys()].filter((q) => isDelivered(execution, q, p, round));
+  // Only the omissions of this round matter: that saves much time among 100 processes.
+  const { inputs, crashes, omissions = [] } = execution;
+  const now = { inputs, crashes, omissions: omissions.filter((it) => it.round === round) };
+  return inputs.map((_, q) => q).filter((q) => isDelivered(now, q, p, round));
 }
 
 /** Does `to` receive the message that `from` would send it in `round`? */
@@ -79,10 +82,13 @@ export function isOmitted(
   to: number,
   round: number,
 ): boolean {
-  return omissions.some((it) => {
-    const [omitter, peer] = it.kind === 'receive' ? [to, from] : [from, to];
-    return it.round === round && it.process === omitter && it.peers.includes(peer);
-  });
+  return omissions.some(
+    ({ kind, process, peers, round: its }) =>
+      its === round &&
+      (kind === 'receive'
+        ? process === to && peers.includes(from)
+        : process === from && peers.includes(to)),
+  );
 }
 
 export function isCorrect({ crashes, omissions = [] }: Execution, p: number): boolean {

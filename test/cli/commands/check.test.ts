@@ -1,7 +1,8 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
-
-const WRONG = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1-p2\n';
 
 describe('check', () => {
   test('says of the chain read backwards that it is the bound backwards', async () => {
@@ -44,20 +45,8 @@ describe('check', () => {
     expect(stdout.split('\n').length).toBeLessThan(20);
   });
 
-  test(
-    'with few hints it says which link is wrong, and leaves it to the reader to find out ' + 'why',
-    async () => {
-      const { exit, stdout } = await sameview('check - --hints few', { stdin: WRONG });
-      expect(exit).toBe(1);
-      expect(stdout).toContain(
-        '<stdin>:4:2: link.view-differs: link 1, 000 ~ 000 p0@1-p2: p2 sees a difference\n' +
-          '  hint: go through the rounds',
-      );
-      expect(stdout).not.toMatch(/round 1|has the witness|hears p0/);
-    },
-  );
-
   test.each([
+    ['~p2 000 p0@1-p2', 'p2 sees a difference\n  hint: go through the rounds'],
     ['~p0 000 p0@1-p2', 'the witness p0 is faulty'],
     ['~ 000 p0@1', 'the two executions differ too much'],
     ['~p9 000 p0@1', 'there is no p9'],
@@ -66,7 +55,7 @@ describe('check', () => {
       stdin: `sameview/chain 1\nn=3 f=1 rounds=1\n000\n${link}\n`,
     });
     expect(stdout).toContain(words);
-    expect(stdout).not.toContain('this link has the witness');
+    expect(stdout).not.toMatch(/round 1|has the witness|hears p0/);
   });
 
   test('a chain on more values than two says so, whatever it claims', async () => {
@@ -80,6 +69,88 @@ describe('check', () => {
   test('a chain that is generated here is judged as the same chain in a file', async () => {
     const options = '-n 4 -f 2 --failures one-per-round --values 3';
     const { stdout: stdin } = await sameview(`generate ${options}`);
-    expect(await sameview(`check ${options}`)).toEqual(await sameview('check -', { stdin }));
+    for (const claim of ['', '--claim similar'])
+      expect(await sameview(`check ${options} ${claim}`)).toEqual(
+        await sameview(`check - ${claim}`, { stdin }),
+      );
+  });
+});
+
+const folder = sharedFolder();
+
+const head = (n: number, f: number, rounds = f) =>
+  `sameview/chain 1\nn=${n} f=${f} rounds=${rounds}\n\n`;
+
+describe('check with demands', () => {
+  test('what generate writes fulfils all demands, in whichever way an end is told', async () => {
+    const { stdout: stdin } = await sameview('generate -n 4 -f 2 --from 3 --count 30');
+    const [first, ...others] = stdin
+      .split('\n')
+      .flatMap((it) => /^(?:~p\d+ )?(\d{4}[^#]*)/.exec(it)?.[1]?.trim() ?? []);
+    const demands = ['-n', '4', '-f', '2', '--require-witnesses', '--min-links', '29'];
+    const ends = [
+      '--from',
+      first!.replace(/^(\d+) (\S+) (\S+)$/, '$1 $3 $2'),
+      '--to',
+      others.at(-1)!,
+    ];
+    expect((await sameview(['check', '-', ...demands, ...ends], { stdin })).exit).toBe(0);
+  });
+});
+
+test('several files are checked at once, and the worst result counts', async () => {
+  const [good, bad] = ['cut-short', 'wrong'].map((it) => join(folder, `${it}.chain`));
+  writeFileSync(good!, `${head(3, 1)}000\n~p1 000 p0@1-p2\n`);
+  writeFileSync(bad!, `${head(3, 1)}000\n~p2 000 p0@1-p2\n`);
+  const { exit, stdout } = await sameview(['check', good!, bad!, '--reporter', 'junit']);
+  expect(exit).toBe(1);
+  expect(stdout).toContain('tests="2" failures="1"');
+  const data = JSON.parse((await sameview(['check', good!, bad!, '--reporter', 'json'])).stdout);
+  expect(data.files).toMatchObject([{ verdict: 'accepted' }, { verdict: 'rejected' }]);
+});
+
+describe('check --all', () => {
+  const FAULTY = [
+    `${head(3, 1)}000`,
+    '~p2 000 p0@1-p2',
+    '~p2 000 p0@1',
+    '~p1 100 p0@9',
+    '~p1 100 p0@1',
+    '~p1 100 p0@1–p2',
+    '~p0 100',
+    '~p0 111',
+    '',
+  ].join('\n');
+
+  test('reports every fault, also behind unreadable lines, and counts right links', async () => {
+    const { exit, stdout } = await sameview('check - --strict --all --claim bound --hints few', {
+      stdin: FAULTY,
+    });
+    expect(stdout.match(/(?<=^<stdin>:)\S+ \w+/gm)).toEqual([
+      '5:2: link',
+      '7:12: execution',
+      '9:13: format',
+      '11:2: link',
+    ]);
+    expect(stdout).toContain('rejected: 1 of 7 links are right, but nothing is proven.\n');
+    expect(exit).toBe(1);
+  });
+
+  test('gives each fault to tools, and the numbers to programs', async () => {
+    const github = await sameview('check - --strict --all --reporter github', { stdin: FAULTY });
+    expect(github.stdout.match(/^::error /gm)).toHaveLength(4);
+    const { stdout } = await sameview('check - --strict --all --reporter json', { stdin: FAULTY });
+    expect(JSON.parse(stdout)).toMatchObject({ links: 1, of: 7, moreDiagnostics: 0 });
+  });
+
+  test('finds only the first fault of a chain where that is the only one', async () => {
+    const [line, stdin] = ['check - --reporter sarif', `${head(3, 1)}000\n~p2 000 p0@1-p2\n`];
+    expect(await sameview(`${line} --all`, { stdin })).toEqual(await sameview(line, { stdin }));
+  });
+
+  test('counts faults that it does not show', async () => {
+    const wrong = '~p1 000\n~p1 111\n'.repeat(60);
+    const { stdout } = await sameview('check - --all', { stdin: `${head(3, 1)}000\n${wrong}` });
+    expect(stdout).toContain('… and 19 more faults\n');
   });
 });

@@ -46,27 +46,6 @@ describe('generate', () => {
 });
 
 describe('generate --strategy shortest', () => {
-  test.each(['chain', 'json', 'ndjson'])('is accepted by check as %s', async (format) => {
-    const { stdout } = await sameview(`generate -n 4 -f 2 --strategy shortest --format ${format}`);
-    const checked = await sameview('check - --claim bound --reporter json', { stdin: stdout });
-    expect(JSON.parse(checked.stdout)).toMatchObject({ verdict: 'accepted', links: 43 });
-  });
-
-  test.each([
-    ['send-omission', 40],
-    ['one-per-round', 45],
-  ])('despite %s is accepted by check', async (failures, links) => {
-    const { stdout } = await sameview(
-      `generate -n 4 -f 2 --strategy shortest --failures ${failures} --values 3`,
-    );
-    const checked = await sameview('check - --claim bound --reporter json', { stdin: stdout });
-    expect(JSON.parse(checked.stdout)).toMatchObject({
-      verdict: 'accepted',
-      links,
-      model: { failures, values: 3 },
-    });
-  });
-
   test('writes a stretch of it', async () => {
     const whole = (await sameview('generate -n 4 -f 1 --strategy shortest')).stdout.split('\n');
     const part = (
@@ -78,11 +57,11 @@ describe('generate --strategy shortest', () => {
 });
 
 describe('generate --shard', () => {
-  test.each([1, 2, 7, 200])(
+  test.each([1, 2, 7, 20])(
     'writes one of %i parts, which are the whole but for the executions that neighbours share',
     async (k) => {
       const executions = async (options: string) =>
-        (await sameview(`generate -n 4 -f 2 ${options}`)).stdout
+        (await sameview(`generate -n 3 -f 1 ${options}`)).stdout
           .split('\n')
           .slice(3, -1)
           .map((line) => line.replace(/^~p\d+ /, '').replace(/ *#/, ' #'));

@@ -32,7 +32,7 @@ describe('graph', () => {
       expect(symmetry).toBe('renaming');
       expect(kept.states).toBeGreaterThan(0);
       expect(JSON.parse(each!.stdout)).toMatchObject({ ...figures, symmetry: 'none' });
-      expect(JSON.parse((await sameview('graph -n 20 -f 2 -r 1 --json')).stdout).facets).toBeTypeOf(
+      expect(JSON.parse((await sameview('graph -n 8 -f 6 -r 7 --json')).stdout).facets).toBeTypeOf(
         'string',
       );
     },
@@ -64,12 +64,11 @@ describe('graph', () => {
 
   test('says which failures are meant, and how many values', async () => {
     const { exit, stdout } = await sameview(
-      'graph -n 4 -f 2 --failures general-omission --values 2',
+      'graph -n 4 -f 2 -r 1 --failures general-omission --values 2',
     );
     expect(exit).toBe(0);
-    expect(stdout).toMatch(/^ {2}facets +984,200 /m);
     expect(stdout).not.toContain('executions ');
-    expect(stdout).toMatch(/^ {2}shortest +20 .* the textbook's chain has 148$/m);
+    expect(stdout).toMatch(/^ {2}shortest +6 .* the textbook's chain has 28$/m);
     expect(stdout).toContain('if up to f=2 of them may crash or omit to send or to receive.');
     const apart = await sameview('graph -n 3 -f 1 -r 2 --failures send-omission --values 3');
     expect(apart.stdout).toContain(

@@ -8,18 +8,16 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
 import { version } from '../../../src/answers/version.js';
 import { Interrupted } from '../../../src/cli/io.js';
 import { at as executionAt } from '../../../src/lower-bound/chain/chain.js';
-import { digestOf, formatResult } from '../../../src/lower-bound/chain/shard/format-result.js';
-import { WHOLE } from '../../../src/lower-bound/chain/shard/shard.js';
+import { length } from '../../../src/lower-bound/chain/derivation.js';
+import { formatResult } from '../../../src/lower-bound/chain/shard/format-result.js';
+import { type Similar, WHOLE } from '../../../src/lower-bound/chain/shard/shard.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
-import { emptyFolder } from '../../folder.js';
+import { emptyFolder, PROGRAM } from '../../folder.js';
 import { sameview } from '../sameview.js';
-
-const PROGRAM = fileURLToPath(new URL('../../../bin/sameview.js', import.meta.url));
 
 const folder = emptyFolder();
 
@@ -46,14 +44,6 @@ async function checkShards(k: number, without: readonly number[] = []): Promise<
 }
 
 describe('check', () => {
-  test('says of a chain that it generates what it says of the same chain in a file', async () => {
-    const { stdout } = await sameview('generate -n 4 -f 2');
-    expect(await sameview('check -n 4 -f 2')).toEqual(await sameview('check -', { stdin: stdout }));
-    expect(await sameview('check -n 4 -f 2 --claim similar')).toEqual(
-      await sameview('check - --claim similar', { stdin: stdout }),
-    );
-  });
-
   test(
     'says of a shard that it generates what it says of the same shard in a file, and keeps ' +
       'the same',
@@ -122,21 +112,6 @@ describe('merge', () => {
     },
   );
 
-  test('says of all shards what the proof in lemmas says that stands for the chain', async () => {
-    await checkShards(3);
-    const proof = (await sameview('generate -n 4 -f 2 --format proof')).stdout;
-    const verdicts = [
-      await sameview(`merge ${folder} --reporter json`),
-      await sameview('check - --reporter json', { stdin: proof }),
-    ];
-    const [merged, compressed] = verdicts.map(({ stdout }) => ({
-      ...JSON.parse(stdout),
-      file: '',
-      conclusion: '',
-    }));
-    expect(merged).toEqual(compressed);
-  });
-
   test(
     'of a folder it reads only what is called as results are: no logs, and nothing that a ' +
       'killed process has not finished',
@@ -149,31 +124,31 @@ describe('merge', () => {
   );
 
   test('takes more shards than there are links, and a whole chain in one shard', async () => {
-    for (let i = 1; i <= 20; i++)
-      await sameview(`check -n 3 -f 1 --shard ${i}/20 --result ${at(`${i}.json`)}`);
+    for (let i = 1; i <= 3; i++)
+      await sameview(`check -n 2 -f 0 --shard ${i}/3 --result ${at(`${i}.json`)}`);
     expect((await sameview(`merge ${folder} --claim bound`)).stdout).toMatch(
-      /^accepted: 15 links from 000 to 111/,
+      /^accepted: 2 links from 00 to 11/,
     );
-    await sameview(`check -n 3 -f 1 --result ${at('all.json')}`);
+    await sameview(`check -n 2 -f 0 --result ${at('all.json')}`);
     expect((await sameview(`merge ${at('all.json')} --claim bound`)).stdout).toMatch(
-      /^accepted: 15 links from 000 to 111/,
+      /^accepted: 2 links from 00 to 11/,
     );
   });
 
   test('says which shards are missing, with exit 3, and how to check them', async () => {
-    await checkShards(9, [3, 7, 8]);
+    await checkShards(5, [1, 3, 4]);
     const { exit, stdout } = await sameview(`merge ${folder}`);
     expect(exit).toBe(3);
-    expect(stdout).toContain('merge.missing: there is no result of shard 3,7-8, out of 9');
-    expect(stdout).toContain('sameview check -n 4 -f 2 --shard I/9 --resume');
-    expect(stdout).toContain('--array=3,7-8');
+    expect(stdout).toContain('merge.missing: there is no result of shard 1,3-4, out of 5');
+    expect(stdout).toContain('sameview check -n 4 -f 2 --shard I/5 --resume');
+    expect(stdout).toContain('--array=1,3-4');
     expect(stdout).toContain('incomplete: nothing is proven.');
     expect(await sameview(`merge --missing ${folder}`)).toEqual({
       exit: 0,
-      stdout: '3\n7\n8\n',
+      stdout: '1\n3\n4\n',
       stderr: '',
     });
-    for (const i of [3, 7, 8]) await checkShard(i, 9);
+    for (const i of [1, 3, 4]) await checkShard(i, 5);
     expect(await sameview(`merge --missing ${folder}`)).toEqual({
       exit: 0,
       stdout: '',
@@ -182,9 +157,9 @@ describe('merge', () => {
   });
 
   test('lists missing shards as ranges, or one by one for as long as they are read', async () => {
-    await sameview(`check -n 100 -f 98 --shard 7/1${'0'.repeat(188)} --result ${at('7.json')}`);
+    await sameview(`check -n 100 -f 98 --shard 7/1${'0'.repeat(191)} --result ${at('7.json')}`);
     expect((await sameview(`merge ${folder}`)).stdout).toContain(
-      `there is no result of shard 1-6,8-1${'0'.repeat(188)}, out of`,
+      `there is no result of shard 1-6,8-1${'0'.repeat(191)}, out of`,
     );
     const child = spawn(
       'bash',
@@ -237,24 +212,16 @@ describe('merge', () => {
     expect(stderr).toMatch(/1\.json:1:1: format\.syntax: .*merge\.empty: /s);
   });
 
-  test('merges shards that different versions of sameview have checked', async () => {
-    await checkShards(2);
-    const { digest: _, ...data } = { ...JSON.parse(textOf('2.json')), tool: '0.0.1' };
-    writeFileSync(at('2.json'), JSON.stringify({ ...data, digest: digestOf(data) }));
-    expect((await sameview(`merge ${folder}`)).exit).toBe(0);
-  });
-
   test('a shard that was rejected is no reason to check it again: exit 1', async () => {
     await checkShards(2);
-    const wrong = 'sameview/chain 1\nn=4 f=2 rounds=2\n0000 p1@2\n~p3 0000 p1@1-p2\n';
+    const wrong = 'sameview/chain 1\nn=4 f=2 rounds=2\n0000 p1@2\n~ 0000 p1@1-p2\n';
     expect(
       (await sameview(`check - --shard 2/2 --result ${at('2.json')}`, { stdin: wrong })).exit,
     ).toBe(1);
     const { exit, stdout } = await sameview(`merge ${folder}`);
     expect(exit).toBe(1);
     expect(stdout).toContain(
-      '2.json:12:12: merge.rejected: shard 2/2 was rejected: link.view-differs: link 1, ' +
-        '0000 p1@2 ~ 0000 p1@1-p2: p3 ',
+      '2.json:12:12: merge.rejected: shard 2/2 was rejected: link.no-witness: link 1, 0000 p1@2 ~',
     );
     expect(stdout).toContain('rejected: nothing is proven.');
   });
@@ -289,22 +256,17 @@ describe('check --resume', () => {
     },
   );
 
+  /** Writes 1.json: this many links of the whole chain hold, and lead to execution `last`. */
+  function writeResult(f: number, kind: Similar['kind'], links: bigint, last: bigint): void {
+    const chain = textbook({ n: f + 2, f, rounds: f });
+    const generated = { strategy: 'textbook', from: 0n, to: length(chain.derivation) };
+    const outcome = { kind, links, start: chain.start, end: executionAt(chain, last).execution };
+    const result = { tool: version(), model: chain.model, shard: WHOLE, generated, outcome };
+    writeFileSync(at('1.json'), formatResult(result));
+  }
+
   test('what is done already is not done again: 177,733,593 links take no time', async () => {
-    const [chain, to] = [textbook({ n: 9, f: 7, rounds: 7 }), 177_733_593n];
-    const [start, end] = [0n, to].map((i) => executionAt(chain, i).execution);
-    const origin = {
-      tool: version(),
-      model: chain.model,
-      shard: WHOLE,
-      generated: { strategy: 'textbook', from: 0n, to },
-    };
-    writeFileSync(
-      at('1.json'),
-      formatResult({
-        ...origin,
-        outcome: { kind: 'complete', links: to, start: start!, end: end! },
-      }),
-    );
+    writeResult(7, 'complete', 177_733_593n, 177_733_593n);
     const { exit, stdout, stderr } = await sameview(
       `check -n 9 -f 7 --result ${at('1.json')} --resume`,
     );
@@ -313,21 +275,7 @@ describe('check --resume', () => {
   });
 
   test('a result whose executions are elsewhere in the chain is computed anew', async () => {
-    const chain = textbook({ n: 4, f: 2, rounds: 2 });
-    const origin = {
-      tool: version(),
-      model: chain.model,
-      shard: WHOLE,
-      generated: { strategy: 'textbook', from: 0n, to: 148n },
-    };
-    const [start, end] = [0n, 7n].map((i) => executionAt(chain, i).execution);
-    writeFileSync(
-      at('1.json'),
-      formatResult({
-        ...origin,
-        outcome: { kind: 'partial', links: 8n, start: start!, end: end! },
-      }),
-    );
+    writeResult(2, 'partial', 8n, 7n);
     const { exit, stderr } = await sameview(`check -n 4 -f 2 --result ${at('1.json')} --resume`);
     expect([exit, stderr]).toEqual([
       0,

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Rejected } from '../../../src/kernel/chain/verdict.js';
 import type { Model } from '../../../src/kernel/model/model.js';
+import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { anyVariant, randomWalks, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
-import { stepsOf } from '../../lower-bound/chain/steps.js';
 import { x } from '../../notation.js';
 import { judge, type Step } from '../../oracle/judge.js';
 import { check, isTrue } from './judged.js';
@@ -23,7 +23,7 @@ const VALID: readonly (readonly [Model, readonly Step[]])[] = [
   { n: 4, f: 1, rounds: 1 },
   { n: 4, f: 3, rounds: 1 },
   { n: 4, f: 2, rounds: 2 },
-].map((model) => [model, [...stepsOf(textbook(model))]] as const);
+].map((model) => [model, [...stepsFrom(textbook(model))]] as const);
 
 describe.each(CLAIMS)('with claim %s', (claim) => {
   law([fc.constantFrom(...VALID), fc.array(aMutation, { minLength: 1, maxLength: 2 })], {
@@ -154,7 +154,7 @@ test('the first rejection is final, with the two executions of the link that fai
 test('to ask for the verdict changes nothing: what is pushed afterwards counts', () => {
   const checker = new Checker(model, 'bound');
   expect(checker.verdict()).toMatchObject({ kind: 'rejected', fault: { code: 'chain.empty' } });
-  for (const { execution, witness } of stepsOf(textbook(model))) {
+  for (const { execution, witness } of stepsFrom(textbook(model))) {
     expect(checker.push(execution, witness)).toBeUndefined();
     checker.verdict();
   }

@@ -1,6 +1,8 @@
+import { expect } from 'vitest';
 import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Claim, Verdict } from '../../../src/kernel/chain/verdict.js';
 import type { Model } from '../../../src/kernel/model/model.js';
+import { type Chain, Walk } from '../../../src/lower-bound/chain/chain.js';
 import type { Judgement, Step } from '../../oracle/judge.js';
 
 /** What the kernel says of a whole chain. */
@@ -8,6 +10,14 @@ export function check(model: Model, steps: Iterable<Step>, claim?: Claim): Verdi
   const checker = new Checker(model, claim);
   for (const { execution, witness } of steps) if (checker.push(execution, witness)) break;
   return checker.verdict();
+}
+
+/** Some links of a chain that is too long to walk must hold. */
+export function expectLinksFrom(chain: Chain, from: bigint, links: number): void {
+  const walk = new Walk(chain, from);
+  const steps: Step[] = [{ ...walk.current, witness: undefined }];
+  while (steps.length <= links) steps.push(walk.next()!);
+  expect(check(chain.model, steps, 'similar')).toMatchObject({ kind: 'accepted', links });
 }
 
 /** The verdict in the oracle's words: `execution.round-range crashes/0/round`. */

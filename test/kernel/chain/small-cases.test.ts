@@ -35,12 +35,13 @@ test.each([
   (model) => {
     const all = seenIn(model);
     const difference = new Difference(model);
+    const processes = everybody(model);
     const wrong: string[] = [];
     const zeros = all.filter(({ execution }) => execution.inputs.every((it) => it === 0));
     for (const a of tried(zeros)) {
       for (const b of all) {
         difference.propagate(a.pattern, b.pattern);
-        const expected = everybody(model).find(
+        const expected = processes.find(
           (p) => a.views[p] !== undefined && a.views[p] === b.views[p],
         );
         if (difference.witness(a.pattern, b.pattern) !== expected)

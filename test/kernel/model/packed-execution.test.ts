@@ -1,10 +1,98 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { type Execution, isUnanimous } from '../../../src/kernel/model/execution.js';
+import type { Path } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { anExecution, anyVariant, pairs } from '../../arbitraries.js';
 import { law } from '../../law.js';
 import { x } from '../../notation.js';
+import { faultsOf } from '../../oracle/faults.js';
 import { everybody } from '../../oracle/similar.js';
 import { isCorrect, isDelivered, isUp } from '../../oracle/views.js';
+
+const MODEL = { n: 3, f: 2, rounds: 2 };
+
+describe('an execution of 3 processes, 2 failures and 2 rounds is refused', () => {
+  const crash = (change: Partial<Execution['crashes'][number]>): Execution => ({
+    inputs: [0, 0, 0],
+    crashes: [{ process: 1, round: 1, reaches: [], ...change }],
+  });
+  test.each<[code: string, path: Path, Execution, details: object]>([
+    ['inputs-length', ['inputs'], x('00'), { found: 2 }],
+    ['inputs-length', ['inputs'], x('0000'), { found: 4 }],
+    ['input-value', ['inputs', 2], x('012'), { process: 2 }],
+    ['process-range', ['crashes', 0, 'process'], x('000 p3@1'), { found: 3 }],
+    ['process-range', ['crashes', 0, 'process'], crash({ process: -1 }), { found: -1 }],
+    ['process-range', ['crashes', 0, 'process'], crash({ process: 0.5 }), { found: 0.5 }],
+    ['round-range', ['crashes', 0, 'round'], x('000 p1@0'), { process: 1, found: 0 }],
+    ['round-range', ['crashes', 0, 'round'], x('000 p1@3'), { process: 1, found: 3 }],
+    ['process-range', ['crashes', 0, 'reaches', 1], x('000 p1@1:p0,p3'), { found: 3 }],
+    ['reaches-itself', ['crashes', 0, 'reaches', 0], x('000 p1@1:p1'), { process: 1 }],
+    [
+      'reached-twice',
+      ['crashes', 0, 'reaches', 2],
+      x('000 p1@1:p2,p0,p2'),
+      { process: 1, reached: 2 },
+    ],
+    ['crashed-twice', ['crashes', 1, 'process'], x('000 p1@1 p1@2'), { process: 1 }],
+    ['too-many-crashes', ['crashes', 2], x('000 p2@1 p0@1 p1@2'), { found: 3 }],
+  ])('with %s at %j: %j', (code, path, execution, details) => {
+    const fault = { code: `execution.${code}`, path, ...details };
+    expect(new PackedExecution(MODEL).load(execution)).toEqual(fault);
+    expect(faultsOf(MODEL, execution)).toEqual([`${fault.code} ${fault.path.join('/')}`]);
+  });
+
+  test('also where it comes later, after its crashes were read in another execution', () => {
+    const pattern = new PackedExecution(MODEL);
+    expect(pattern.load(x('000 p0@2-'))).toBeUndefined();
+    expect(pattern.load(x('000 p0@2- p1@2-'))).toBeUndefined();
+    expect(pattern.load(x('000 p0@2- p1@2- p2@2-'))).toMatchObject({
+      code: 'execution.too-many-crashes',
+    });
+  });
+});
+
+test('with no rounds no process can crash', () => {
+  expect(new PackedExecution({ n: 3, f: 2, rounds: 0 }).load(x('000 p0@1'))).toMatchObject({
+    code: 'execution.round-range',
+  });
+});
+
+test('where only one process may crash in each round, a second one may not', () => {
+  const execution = new PackedExecution({ ...MODEL, failures: 'one-per-round' });
+  expect(execution.load(x('000 p0@1 p1@2'))).toBeUndefined();
+  expect(execution.load(x('000 p0@1 p1@1'))).toEqual({
+    code: 'execution.crash-round-taken',
+    path: ['crashes', 1, 'round'],
+    process: 1,
+    round: 1,
+  });
+});
+
+test('α^0 has no omission, whether the list of them is empty or left out', () => {
+  const start = x('000');
+  expect(isUnanimous(start, 0)).toBe(true);
+  expect(isUnanimous({ ...start, omissions: [] }, 0)).toBe(true);
+  expect(isUnanimous(x('000 p1!1-'), 0)).toBe(false);
+});
+
+test('a process omits only what the failures of the model allow', () => {
+  const execution = new PackedExecution({ ...MODEL, failures: 'send-omission' });
+  expect(execution.load(x('000 p0?1-p1'))).toEqual({
+    code: 'execution.omission-kind',
+    path: ['omissions', 0, 'kind'],
+    process: 0,
+    kind: 'receive',
+  });
+});
+
+test('a process that omits counts as faulty, like one that crashes', () => {
+  const execution = new PackedExecution({ n: 3, f: 1, rounds: 1, failures: 'send-omission' });
+  expect(execution.load(x('000 p0@1 p1!1-p2'))).toEqual({
+    code: 'execution.too-many-faulty',
+    path: ['omissions', 0],
+    found: 2,
+  });
+});
 
 test('what is said twice is found whatever was loaded before', () => {
   const pattern = new PackedExecution({ n: 3, f: 2, rounds: 1, failures: 'send-omission' });

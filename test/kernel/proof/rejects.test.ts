@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Code } from '../../../src/input/codes.js';
 import { writeProofJson } from '../../../src/lower-bound/proof/format/write.js';
 import { sameview } from '../../cli/sameview.js';
 import { proofOf } from '../../lower-bound/proof/read.js';
-import { codesWithoutRow } from '../../refusals.js';
+import { type ByCode, codesWithoutRow, rowsOf } from '../../refusals.js';
 import { judged } from '../../rejects/judged.js';
 import { pageWith, type Slips, slips } from '../slips.js';
 import { SILENCE } from './silence.js';
@@ -302,72 +301,30 @@ test('every code of proofs has its case', () => {
 });
 
 /** The same page as JSON, with one part replaced. */
-const IN_JSON: readonly (readonly [
-  title: string,
-  code: Code,
-  pointer: string,
-  part: string,
-  instead: string,
-])[] = [
-  [
-    'a field is not known',
-    'format.schema',
-    '/theorem/0/colour',
-    '"name":"p","of"',
-    '"colour":1,"name":"p","of"',
+const IN_JSON: ByCode<readonly [part: string, instead: string, pointer: string]> = {
+  'format.schema': [
+    ['"name":"p","of"', '"colour":1,"name":"p","of"', '/theorem/0/colour'],
+    ['"kind":"use"', '"kind":"used"', '/lemmas/0/body/0/then/0/kind'],
+    ['"left":"k",', '', '/lemmas/0/body/0'],
+    ['"left":"k"', '"left":3', '/lemmas/0/body/0/left'],
+    ['"name":"p","of"', '"name":"others","of"', '/theorem/0/name'],
+    ['["q"]},"round"', '[]},"round"', '/lemmas/0/body/0/then/1/body/1/receivers/processes'],
   ],
-  [
-    'a statement is of an unknown kind',
-    'format.schema',
-    '/lemmas/0/body/0/then/0/kind',
-    '"kind":"use"',
-    '"kind":"used"',
+  'format.syntax': [
+    ['"left":"k"', '"left":"k times 2"', '/lemmas/0/body/0/left'],
+    ['"left":"k"', '"left":""', '/lemmas/0/body/0/left'],
   ],
-  ['a field is missing', 'format.schema', '/lemmas/0/body/0', '"left":"k",', ''],
-  ['a sum is a number', 'format.schema', '/lemmas/0/body/0/left', '"left":"k"', '"left":3'],
-  ['a sum is none', 'format.syntax', '/lemmas/0/body/0/left', '"left":"k"', '"left":"k times 2"'],
-  ['a sum is empty', 'format.syntax', '/lemmas/0/body/0/left', '"left":"k"', '"left":""'],
-  [
-    'a name is a word of the language',
-    'format.schema',
-    '/theorem/0/name',
-    '"name":"p","of"',
-    '"name":"others","of"',
+  'proof.unknown-name': [['"left":"k"', '"left":"m"', '/lemmas/0/body/0/left']],
+  'format.version': [['"version":1', '"version":2', '/version']],
+  'model.processes': [['"n":4', '"n":4000', '/model/n']],
+  'proof.failure': [['"but":false', '"but":true', '/lemmas/0/to/0']],
+  'proof.after-let': [
+    ['"theorem":[', '"theorem":[{"kind":"let","name":"s","end":"lowest","body":[]},', '/theorem/1'],
   ],
-  [
-    'a name is not known',
-    'proof.unknown-name',
-    '/lemmas/0/body/0/left',
-    '"left":"k"',
-    '"left":"m"',
-  ],
-  ['the version is not known', 'format.version', '/version', '"version":1', '"version":2'],
-  ['n is no number of processes', 'model.processes', '/model/n', '"n":4', '"n":4000'],
-  [
-    'there are no receivers',
-    'format.schema',
-    '/lemmas/0/body/0/then/1/body/1/receivers/processes',
-    '"processes":["q"]},"round":"k"',
-    '"processes":[]},"round":"k"',
-  ],
-  ['all but none are reached', 'proof.failure', '/lemmas/0/to/0', '"but":false', '"but":true'],
-  [
-    'something follows let',
-    'proof.after-let',
-    '/theorem/1',
-    '"theorem":[',
-    '"theorem":[{"kind":"let","name":"s","end":"lowest","body":[]},',
-  ],
-  [
-    'a message is given back that is there',
-    'proof.not-missing',
-    '/lemmas/0/body/0/then/1/body/1',
-    '"kind":"remove"',
-    '"kind":"restore"',
-  ],
-];
+  'proof.not-missing': [['"kind":"remove"', '"kind":"restore"', '/lemmas/0/body/0/then/1/body/1']],
+};
 
-test.each(IN_JSON)('in JSON: %s', async (_, code, pointer, part, instead) => {
+test.each(rowsOf(IN_JSON))('in JSON: %s for %j', async (code, [part, instead, pointer]) => {
   const { written, model } = await proofOf(PAGE);
   const page = JSON.stringify(JSON.parse(writeProofJson(written, model)));
   expect(page).toContain(part);
@@ -375,30 +332,23 @@ test.each(IN_JSON)('in JSON: %s', async (_, code, pointer, part, instead) => {
   expect(verdict).toMatchObject({ code, at: expect.stringMatching(new RegExp(`#${pointer}$`)) });
 });
 
-test('a proof for any model is judged only if a model is given, and in that one', async () => {
-  const page = pageWith(PAGE, { 2: '' });
-  expect(await judged('-', ['-n', '5', '-f', '3'], page)).toMatchObject({
-    kind: 'accepted',
-    links: 1805,
-  });
-  expect(await judged('-', ['-n', '5', '-f', '3', '-r', '1'], page)).toMatchObject({
-    kind: 'accepted',
-    links: 45,
-  });
-  expect(await sameview('check - -n 5', { stdin: page })).toMatchObject({
-    exit: 2,
-    stderr: expect.stringContaining('proof.no-model'),
-  });
-  expect(await sameview('check - -n 5 -f 9', { stdin: page })).toMatchObject({
-    exit: 2,
-    stderr: expect.stringContaining('model.faulty'),
-  });
+test.each([
+  ['-n 5 -f 3', 0, '1805 links'],
+  ['-n 5 -f 3 -r 1', 0, ' 45 links'],
+  ['-n 5', 2, 'proof.no-model'],
+  ['-n 5 -f 9', 2, 'model.faulty'],
+])('a proof without a model is judged in that of the options: %s', async (options, exit, words) => {
+  const said = await sameview(`check - ${options}`, { stdin: pageWith(PAGE, { 2: '' }) });
+  expect([said.exit, exit === 0 ? said.stdout : said.stderr]).toEqual([
+    exit,
+    expect.stringContaining(words),
+  ]);
 });
 
-test('statements that go through a thousand processes each count for more', async () => {
+test('the check gives up on a case of five million steps', async () => {
   const page =
     'sameview/proof 1\ntheorem:\n  for each other a, lowest first:\n    for each other ' +
-    'b, lowest first:\n      let c be the lowest other\n';
+    `b, lowest first:\n${'      if 1 = 1:\n        do nothing\n'.repeat(5)}`;
   expect(await sameview('check - -n 100 -f 98', { stdin: page })).toMatchObject({ exit: 0 });
   const { exit, stdout } = await sameview('check - -n 1000 -f 998', { stdin: page });
   expect({ exit, stdout }).toMatchObject({

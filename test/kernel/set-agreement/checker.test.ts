@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { SimplicesChecker } from '../../../src/kernel/set-agreement/checker.js';
-import type { SetAgreementModel } from '../../../src/kernel/set-agreement/model.js';
-import { executionModel, setAgreementModelFault } from '../../../src/kernel/set-agreement/model.js';
+import {
+  executionModel,
+  type SetAgreementModel,
+  setAgreementModelFault,
+} from '../../../src/kernel/set-agreement/model.js';
 import type { Simplex } from '../../../src/kernel/set-agreement/verdict.js';
 import { Walk } from '../../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
@@ -101,38 +104,15 @@ const LINE: Simplex = { execution: { inputs: [0, 1, 2], crashes: [] }, processes
 const NONE: SetAgreementModel = { n: 3, f: 1, rounds: 0, agreement: 2 };
 
 describe('what is wrong is said by its code', () => {
-  test.each<[string, Simplex, object]>([
-    [
-      'two processes',
-      { ...LINE, processes: [0, 1] },
-      { code: 'simplices.process-count', path: ['processes'], found: 2 },
-    ],
-    [
-      'four processes',
-      { ...LINE, processes: [0, 1, 2, 0] },
-      { code: 'simplices.process-count', found: 4 },
-    ],
-    [
-      'a process twice',
-      { ...LINE, processes: [0, 1, 0] },
-      { code: 'simplices.process-twice', path: ['processes', 2], process: 0 },
-    ],
-    [
-      'no such process',
-      { ...LINE, processes: [0, 3, 2] },
-      { code: 'simplices.process-range', path: ['processes', 1], found: 3 },
-    ],
-    [
-      'no number',
-      { ...LINE, processes: [0, Number.NaN, 2] },
-      { code: 'simplices.process-range', path: ['processes', 1] },
-    ],
-    [
-      'a value beyond k',
-      { ...LINE, execution: { inputs: [0, 1, 3], crashes: [] } },
-      { code: 'execution.input-value', path: ['inputs', 2] },
-    ],
-  ])('%s', (_, simplex, fault) => {
+  test.each([
+    [[0, 1], '012', { code: 'simplices.process-count', path: ['processes'], found: 2 }],
+    [[0, 1, 2, 0], '012', { code: 'simplices.process-count', found: 4 }],
+    [[0, 1, 0], '012', { code: 'simplices.process-twice', path: ['processes', 2], process: 0 }],
+    [[0, 3, 2], '012', { code: 'simplices.process-range', path: ['processes', 1], found: 3 }],
+    [[0, Number.NaN, 2], '012', { code: 'simplices.process-range', path: ['processes', 1] }],
+    [[0, 1, 2], '013', { code: 'execution.input-value', path: ['inputs', 2] }],
+  ])('the processes %o in %s', (processes, inputs, fault) => {
+    const simplex = { execution: x(inputs), processes };
     const checker = new SimplicesChecker(NONE);
     checker.push(LINE);
     expect(checker.push(simplex)).toMatchObject({ kind: 'rejected', index: 1, fault });

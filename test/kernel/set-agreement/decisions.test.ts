@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SetAgreementModel } from '../../../src/kernel/set-agreement/model.js';
 import type { Simplex } from '../../../src/kernel/set-agreement/verdict.js';
-import { largest, law } from '../../law.js';
+import { IN_CI, largest, law, tried } from '../../law.js';
 import { isCorrect } from '../../oracle/views.js';
 import { tool } from '../../tool.js';
 import { decisionFormula, hasNoDecision } from './no-decision.js';
@@ -47,7 +47,7 @@ test.for(SMALL.map((model) => [nameOf(model), model] as const))(
 
 test('without one of its simplices a way exists', (context) => {
   const cadical = tool('CaDiCaL', context);
-  const ways = PROOF.map((_, i) => solved(cadical, PROOF.toSpliced(i, 1), TWO));
+  const ways = tried([...PROOF.keys()]).map((i) => solved(cadical, PROOF.toSpliced(i, 1), TWO));
   expect(new Set(ways)).toEqual(new Set([SATISFIABLE]));
 });
 
@@ -62,7 +62,7 @@ test('a solver says the same as trying all ways does', (context) => {
       hasNoDecision(simplices, 1, 1),
     );
   };
-  fc.assert(fc.property(tampered(simplicesOf(model), model), check), { numRuns: 60 });
+  fc.assert(fc.property(tampered(simplicesOf(model), model), check), { numRuns: IN_CI ? 60 : 15 });
 });
 
 test('a SAT solver finds no way to decide for anything accepted after changes', (context) => {
@@ -71,7 +71,7 @@ test('a SAT solver finds no way to decide for anything accepted after changes', 
     if (verdictOn(TWO, simplices).kind === 'accepted')
       expect(solved(cadical, simplices, TWO)).toBe(UNSATISFIABLE);
   };
-  fc.assert(fc.property(tampered(PROOF, TWO), check), { numRuns: 300 });
+  fc.assert(fc.property(tampered(PROOF, TWO), check), { numRuns: IN_CI ? 300 : 75 });
 });
 
 /** Models with proofs, some of them too large for a solver. */

@@ -2,14 +2,11 @@ import { SimplicesChecker } from '../../../src/kernel/set-agreement/checker.js';
 import type { SetAgreementModel } from '../../../src/kernel/set-agreement/model.js';
 import type { Simplex, SimplicesVerdict } from '../../../src/kernel/set-agreement/verdict.js';
 import { subdivision } from '../../../src/lower-bound/set-agreement/subdivision.js';
+import { runToEnd } from '../../../src/work.js';
 
 /** The generator's simplices, all at once. */
 export function simplicesOf(model: SetAgreementModel): readonly Simplex[] {
-  const work = subdivision(model);
-  for (;;) {
-    const step = work.next();
-    if (step.done) return step.value;
-  }
+  return runToEnd(subdivision(model));
 }
 
 export function verdictOn(

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Crash, Value } from '../../../src/kernel/model/execution.js';
-import { type Chain, Walk } from '../../../src/lower-bound/chain/chain.js';
+import { type Chain, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import {
   type Change,
   children,
@@ -19,7 +19,6 @@ import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { tried } from '../../law.js';
 import { x } from '../../notation.js';
 import { provable, sizes } from './sizes.js';
-import { stepsOf } from './steps.js';
 
 /** What a derivation works on: the inputs, and each process's crash. */
 interface State {
@@ -99,7 +98,7 @@ function walked(derivation: Derivation, state: State, faults: string[]): State {
 }
 
 function applied({ inputs, crashes }: State, change: Change, faults: string[]): State {
-  if (change.kind === 'omissions') throw new Error('nobody omits in these trees');
+  if (change.kind === 'omissions') throw new Error('no process omits in these trees');
   const { process } = change;
   if (change.kind === 'input') {
     if (inputs[process] !== change.from || change.from === change.to)
@@ -141,8 +140,8 @@ test.each(provable(5))(
     'backwards, with the same witnesses',
   (model) => {
     const chain = textbook(model);
-    const steps = [...stepsOf(chain)];
-    const back = [...stepsOf(backwards(chain))].reverse();
+    const steps = [...stepsFrom(chain)];
+    const back = [...stepsFrom(backwards(chain))].reverse();
     expect(back.map(({ execution }) => execution)).toEqual(steps.map(({ execution }) => execution));
     expect(back.map(({ witness }) => witness)).toEqual([
       ...steps.slice(1).map(({ witness }) => witness),

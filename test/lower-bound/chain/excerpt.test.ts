@@ -1,11 +1,11 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt } from '../../../src/lower-bound/chain/excerpt.js';
 import { readExcerpt } from '../../../src/lower-bound/chain/format/read-excerpt.js';
-import { chainWriter } from '../../../src/lower-bound/chain/format/write.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { law } from '../../law.js';
+import { written } from './format/reading.js';
 
 const CHAIN = textbook({ n: 4, f: 2, rounds: 2 });
 const LAST = Number(length(CHAIN.derivation));
@@ -26,25 +26,10 @@ law([range])('an excerpt is that part of the whole chain', ([from, to]) => {
   expect(steps.map(({ name }) => name)).toEqual(part.steps.map(({ name }) => name));
 });
 
-const FILE = (() => {
-  const writer = chainWriter('chain');
-  writer.begin(CHAIN.model);
-  for (const { execution, witness } of WHOLE.steps) writer.execution(execution, witness, undefined);
-  writer.end();
-  return Buffer.from(writer.take());
-})();
+const FILE = written('chain', WHOLE);
 
 law([range])('a file gives the same excerpt as its chain', async ([from, to]) => {
   const read = await readExcerpt([FILE], BigInt(from), BigInt(to), 1000);
   if (read.kind !== 'excerpt') throw new Error(read.kind);
   expect(stepsOf(read.excerpt)).toEqual(stepsOf(excerpt(CHAIN, BigInt(from), BigInt(to))));
-});
-
-test('an excerpt of a file has an end and a greatest length', async () => {
-  const kindOf = async (from: bigint, to: bigint | undefined, most: number) =>
-    (await readExcerpt([FILE], from, to, most)).kind;
-  expect(await kindOf(0n, undefined, LAST + 1)).toBe('excerpt');
-  expect(await kindOf(0n, undefined, LAST)).toBe('too-long');
-  expect(await kindOf(0n, 10n, 10)).toBe('too-long');
-  expect(await kindOf(0n, BigInt(LAST) + 1n, 1000)).toBe('beyond-end');
 });

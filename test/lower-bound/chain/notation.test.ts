@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Execution } from '../../../src/kernel/model/execution.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution, parseExecution } from '../../../src/lower-bound/chain/notation.js';
 import { anExecution, anyModel } from '../../arbitraries.js';
 import { law } from '../../law.js';
 import { x } from '../../notation.js';
+import { inOrder } from './format/reading.js';
 
 const executions = anyModel.chain(anExecution);
 
@@ -218,13 +218,4 @@ function placeOf(text: string, offset: number): { code: string; column: number }
     notation.execution,
   );
   return fault && { code: fault.code, column: notation.columnOf(fault.path) };
-}
-
-/** The crashes by process, and the processes they reach in increasing order. */
-function inOrder({ inputs, crashes }: Execution): Execution {
-  const sorted = crashes.map((crash) => ({
-    ...crash,
-    reaches: crash.reaches.toSorted((a, b) => a - b),
-  }));
-  return { inputs, crashes: sorted.toSorted((a, b) => a.process - b.process) };
 }

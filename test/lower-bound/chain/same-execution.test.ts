@@ -11,6 +11,8 @@ const PATTERNS = everyExecution({ n: 3, f: 2, rounds: ROUNDS }).filter(
   ({ inputs }) => inputs.join('') === '000',
 );
 
+const LOST = PATTERNS.map(lostIn);
+
 /** All messages that the execution loses, also those of processes that crashed before. */
 function lostIn({ crashes }: Execution): string {
   const rounds = Array.from({ length: ROUNDS }, (_, i) => i + 1);
@@ -35,11 +37,12 @@ const faultyIn = ({ crashes }: Execution) =>
 law([fc.constantFrom(...PATTERNS)])(
   'executions are the same if the same processes are faulty and the same messages are lost',
   (one) => {
-    for (const other of PATTERNS) {
-      const isAlike = lostIn(one) === lostIn(other);
-      expect(hasSameMessages(one, other, ROUNDS)).toBe(isAlike);
-      expect(isSame(one, other, ROUNDS)).toBe(isAlike && faultyIn(one) === faultyIn(other));
-    }
+    const [lost, faulty] = [lostIn(one), faultyIn(one)];
+    const alike = PATTERNS.filter((_, i) => LOST[i] === lost);
+    expect(PATTERNS.filter((it) => hasSameMessages(one, it, ROUNDS))).toEqual(alike);
+    expect(PATTERNS.filter((it) => isSame(one, it, ROUNDS))).toEqual(
+      alike.filter((it) => faultyIn(it) === faulty),
+    );
   },
 );
 

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { short } from '../../../src/lower-bound/chain/short/short.js';
 import { bestSplit } from '../../../src/lower-bound/chain/short/split.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { expectLinksFrom } from '../../kernel/chain/judged.js';
 import { law } from '../../law.js';
 import { x } from '../../notation.js';
 import { sizes } from './sizes.js';
@@ -32,35 +32,15 @@ test.each(sizes(9).filter(({ n, f, rounds }) => f < n && rounds > 0))(
 );
 
 /** Found by searching the whole similarity graph, breadth first. */
-const EXACT = [
-  [3, 1, 1, 8n],
-  [4, 1, 1, 9n],
-  [5, 1, 1, 11n],
-  [6, 1, 1, 13n],
-  [7, 1, 1, 15n],
-  [8, 1, 1, 17n],
-  [3, 2, 1, 8n],
-  [4, 2, 1, 6n],
-  [5, 2, 1, 7n],
-  [6, 2, 1, 7n],
-  [7, 2, 1, 9n],
-  [8, 2, 1, 9n],
-  [4, 3, 1, 6n],
-  [5, 3, 1, 6n],
-  [6, 3, 1, 6n],
-  [7, 3, 1, 7n],
-  [5, 4, 1, 6n],
-  [6, 4, 1, 6n],
-  [5, 2, 2, 63n],
-  [6, 2, 2, 99n],
-] as const;
-
-test.each(EXACT)(
-  'no chain of %i processes, %i failures and %i rounds is shorter: %i links',
-  (n, f, rounds, links) => {
-    expect(lengthOf(n, f, rounds)).toBe(links);
-  },
-);
+test.each([
+  [1, 1, 3, [8n, 9n, 11n, 13n, 15n, 17n]],
+  [2, 1, 3, [8n, 6n, 7n, 7n, 9n, 9n]],
+  [3, 1, 4, [6n, 6n, 6n, 7n]],
+  [4, 1, 5, [6n, 6n]],
+  [2, 2, 5, [63n, 99n]],
+])('no chain for f=%i in %i rounds is shorter, from n=%i on', (f, rounds, n, lengths) => {
+  expect(lengths.map((_, i) => lengthOf(n + i, f, rounds))).toEqual(lengths);
+});
 
 test.each([
   [4, 2, 2, 50n],
@@ -120,13 +100,7 @@ describe('for n = 100 and f = 98', () => {
 
   law([fc.bigInt(1n, links)], { numRuns: 2, examples: [[1n], [links]] })(
     'links are true wherever one looks',
-    (i) => {
-      const walk = new Walk(chain, i - 1n);
-      const before = walk.current.execution;
-      const { execution, witness } = walk.next()!;
-      const result = similarity(model, before, execution);
-      expect(result.kind === 'compared' && result.witnesses).toContain(witness);
-    },
+    (i) => expectLinksFrom(chain, i - 1n, 1),
   );
 });
 

@@ -1,17 +1,19 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { type Chain, type Step, Walk } from '../../../src/lower-bound/chain/chain.js';
+import { stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
+import { onePerRound } from '../../../src/lower-bound/chain/crash-chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
+import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
-import { check } from '../../kernel/chain/judged.js';
-import { law } from '../../law.js';
+import { check, expectLinksFrom } from '../../kernel/chain/judged.js';
+import { largest, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { provable } from './sizes.js';
-import { stepsOf } from './steps.js';
 
 test('more failures than rounds make no other chain', () => {
-  const texts = (model: Model) => JSON.stringify([...stepsOf(textbook(model))]);
+  const texts = (model: Model) => JSON.stringify([...stepsFrom(textbook(model))]);
   expect(texts({ n: 4, f: 4, rounds: 2 })).toBe(texts({ n: 4, f: 2, rounds: 2 }));
 });
 
@@ -70,16 +72,61 @@ law([fc.bigInt(0n, wideLength - 4n)], {
   numRuns: 20,
   examples: [[0n], [123456789012345678901234567890n], [wideLength - 4n]],
 })('for n = 100 and f = 98 the links are true wherever one looks', (from) => {
-  expect(check(wide, fewFrom(wideChain, from), 'similar')).toMatchObject({
-    kind: 'accepted',
-    links: 4,
+  expectLinksFrom(wideChain, from, 4);
+});
+
+test.each([
+  ['0000 p0@2 p1@2', '0000 p0@1- p1@2'],
+  ['0000 p0@2 p1@2-p3', '0000 p0@1- p1@2-p3'],
+  ['0000 p0@2-p3 p1@2', '0000 p0@2-p3 p1@1-'],
+  ['00000 p0@3 p1@3 p2@2', '00000 p0@2- p1@3 p2@1-'],
+  ['0000 p0@2-p1 p1@2-p2', '0000 p0@2-p1 p1@2-p2'],
+  ['0000 p0@1 p1@1', '0000 p0@1 p1@1'],
+  ['0000 p0@2', '0000 p0@2'],
+  ['0000 p0@1 p1@2', '0000 p0@1 p1@2'],
+])('%s is written as %s', (written, told) => {
+  expect(formatExecution(onePerRound(x(written)))).toBe(told);
+});
+
+const SIZES = [
+  [3, 1, 1],
+  [4, 2, 2],
+  [5, 2, 1],
+  [5, 3, 3],
+  [6, 3, 2],
+  ...largest([6, 4, 4]),
+] as const;
+
+describe.each(SIZES)('the textbook chain for n=%i, f=%i, %i rounds', (n, f, rounds) => {
+  test('is a chain of the model in which no two processes crash in the same round', () => {
+    const model = { n, f, rounds, failures: 'one-per-round' } as const;
+    const chain = textbook(model);
+    expect(check(model, stepsFrom(chain), 'bound')).toMatchObject({
+      kind: 'accepted',
+      claim: 'bound',
+      links: Number(length(chain.derivation)),
+    });
+  });
+
+  test('looks to every correct process like the one with several crashes a round', () => {
+    const model = { n, f, rounds };
+    const [plain, told] = [
+      new Walk(textbook(model)),
+      new Walk(textbook({ ...model, failures: 'one-per-round' })),
+    ];
+    for (let i = 0; i < 400; i++) {
+      const result = similarity(model, plain.current.execution, told.current.execution);
+      const faulty = plain.current.execution.crashes.length;
+      expect(result.kind === 'compared' && result.witnesses.length).toBe(n - faulty);
+      if (!plain.next() || !told.next()) break;
+    }
   });
 });
 
-/** Five executions from `from` on; the first without the witness of the link that led to it. */
-function fewFrom(chain: Chain, from: bigint): Step[] {
-  const walk = new Walk(chain, from);
-  const steps: Step[] = [{ execution: walk.current.execution, witness: undefined }];
-  while (steps.length < 5) steps.push(walk.next()!);
-  return steps;
-}
+test('far along a chain too long to walk, every execution is one of the model', () => {
+  const model = { n: 30, f: 28, rounds: 28, failures: 'one-per-round' } as const;
+  const chain = textbook(model);
+  for (let part = 1n; part < 40n; part++) {
+    expectLinksFrom(chain, (length(chain.derivation) * part) / 40n, 5);
+  }
+});

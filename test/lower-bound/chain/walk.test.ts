@@ -1,11 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { at, Walk } from '../../../src/lower-bound/chain/chain.js';
+import { at, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
-import { law } from '../../law.js';
+import { law, tried } from '../../law.js';
 import { provable } from './sizes.js';
-import { stepsOf } from './steps.js';
 
 const long = textbook({ n: 7, f: 5, rounds: 5 });
 
@@ -27,9 +26,9 @@ test.each(provable(4))(
   (model) => {
     const chain = textbook(model);
     const names = [...namesFrom(chain, 0n)];
-    const steps = [...stepsOf(chain)];
-    for (const i of steps.keys()) {
-      expect([...stepsOf(chain, BigInt(i))]).toEqual(steps.slice(i));
+    const steps = [...stepsFrom(chain)];
+    for (const i of tried([...steps.keys()])) {
+      expect([...stepsFrom(chain, BigInt(i))]).toEqual(steps.slice(i));
       expect([...namesFrom(chain, BigInt(i))]).toEqual(names.slice(i));
     }
   },

@@ -21,8 +21,8 @@ const SIZES = [
 const PATTERNS = new Map(
   SIZES.map((size) => {
     const [n, , rounds] = size;
-    const all = everyExecution({ n, f: 2, rounds, failures: 'general-omission' });
-    return [size, all.filter(({ inputs }) => !inputs.includes(1))];
+    const all = everyExecution({ n, f: 2, rounds, failures: 'general-omission', values: 1 });
+    return [size, all];
   }),
 );
 
@@ -36,7 +36,8 @@ describe.each(CASES)('the kernel and the table: $failures, (n, f, rounds) = $siz
   const [n, f, rounds] = size;
   const model: Model = { n, f, rounds, failures };
   const kind = failuresOf(model);
-  const isAccepted = (it: Execution) => new PackedExecution(model).load(it) === undefined;
+  const packed = new PackedExecution(model);
+  const isAccepted = (it: Execution) => packed.load(it) === undefined;
   const accepted = PATTERNS.get(size)!.filter(isAccepted);
 
   test('accept the same executions', () => {
@@ -44,7 +45,8 @@ describe.each(CASES)('the kernel and the table: $failures, (n, f, rounds) = $siz
       faultyIn(it).size <= kind.mostFailing(model) &&
       (it.omissions ?? []).every((omission) => kind.omits.includes(omission.kind)) &&
       kind.allowed(it, model).crashes.length === it.crashes.length;
-    expect(PATTERNS.get(size)!.filter(isAllowed)).toEqual(accepted);
+    const byKernel = new Set(accepted);
+    expect(PATTERNS.get(size)!.filter((it) => isAllowed(it) !== byKernel.has(it))).toEqual([]);
   });
 
   test('let correct processes see the same, whichever way the rounds go', () => {
@@ -52,7 +54,7 @@ describe.each(CASES)('the kernel and the table: $failures, (n, f, rounds) = $siz
       kind.execution({ inputs: new Array(n).fill(0), rounds: history }),
     );
     expect(made.filter((it) => !isAccepted(it))).toEqual([]);
-    const seen = (all: readonly Execution[]) => new Set(all.map((it) => correctViews(it, model)));
+    const seen = (all: readonly Execution[]) => new Set(all.map((it) => correctViews(it, packed)));
     expect(seen(made)).toEqual(seen(accepted));
   });
 });
@@ -72,11 +74,10 @@ function histories(model: Model): readonly (readonly Delivery[])[] {
 }
 
 /** What each correct process has heard of, from whom, in the end; all propose the same. */
-function correctViews(execution: Execution, { n, rounds, ...model }: Model): string {
-  const packed = new PackedExecution({ n, rounds, ...model });
+function correctViews(execution: Execution, packed: PackedExecution): string {
   packed.load(execution);
   let views = execution.inputs.map((_, p) => `${p}`);
-  for (let round = 1; round <= rounds; round++)
+  for (let round = 1; round <= packed.model.rounds; round++)
     views = views.map((own, p, before) => {
       const heard = before.filter((_, q) => packed.hears(p, q, round));
       return `(${[own, ...heard].join(' ')})`;

@@ -1,7 +1,5 @@
-import { PassThrough } from 'node:stream';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { serve } from '../../../src/language-server/server.js';
 import { at, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { notProvable } from '../../../src/lower-bound/chain/provable.js';
@@ -157,8 +155,7 @@ test('an execution is named by its turn, and by what its link changes', () => {
 });
 
 test('an editor is told that the sender of a lost message is the witness', async () => {
-  const [input, output] = [new PassThrough(), new PassThrough()];
-  const editor = await Editor.open('a.chain', { input, output, isOver: serve(input, output) });
+  const editor = await Editor.open('a.chain');
   await editor.write('sameview/chain 2\nn=2 f=1 rounds=1 failures=message-loss\n00\n~p1 00 p0/1\n');
   await editor.askAt('hover', 3, 8);
   await editor.askAt('codeAction', 3, 1);

@@ -1,18 +1,17 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import type { Proof } from '../../../src/kernel/proof/proof.js';
-import { at, type Chain, Walk } from '../../../src/lower-bound/chain/chain.js';
+import { at, type Chain, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { expand } from '../../../src/lower-bound/proof/expand.js';
+import { check as checkChain, expectLinksFrom } from '../../kernel/chain/judged.js';
 import { largest } from '../../law.js';
 import { unroll } from '../../oracle/unroll.js';
 import { provable } from '../chain/sizes.js';
-import { stepsOf } from '../chain/steps.js';
 import { mutants } from './mutants.js';
 import { check, proofOf, resolvedOf, shipped } from './read.js';
 import { proofWithLemma } from './with-lemma.js';
@@ -49,13 +48,9 @@ test.each(MODELS)(
       if (resolved === undefined || verdict?.kind !== 'accepted') continue;
       const chain = expand(resolved, verdict);
       expect(length(chain.derivation)).toBe(verdict.links);
-      const checker = new Checker(model);
-      const executions: string[] = [];
-      for (const { execution, witness } of stepsOf(chain)) {
-        expect(checker.push(execution, witness)).toBeUndefined();
-        executions.push(formatExecution(execution));
-      }
-      expect(checker.verdict()).toMatchObject({ kind: 'accepted', claim: verdict.claim });
+      const steps = [...chain];
+      const executions = steps.map(({ execution }) => formatExecution(execution));
+      expect(checkChain(model, steps)).toMatchObject({ kind: 'accepted', claim: verdict.claim });
       expect(formatExecution(verdict.end)).toBe(executions.at(-1));
       const unrolled = unroll(proof, model);
       if (unrolled.kind === 'chain')
@@ -68,7 +63,7 @@ test.each(MODELS)(
 
 test('a lemma for any stretch of a chain leaves the chain as it is', () => {
   const model = { n: 5, f: 3, rounds: 2 };
-  const chain = [...stepsOf(chainOf(silentReceiver.proof, model))];
+  const chain = [...stepsFrom(chainOf(silentReceiver.proof, model))];
   // The second half undoes the first one. It cannot be written message by message.
   const executions = chain.slice(0, 31).map(({ execution }) => execution);
   const place = fc.nat({ max: 30 });
@@ -83,7 +78,7 @@ test('a lemma for any stretch of a chain leaves the chain as it is', () => {
     fc.property(stretch, (stretch) => {
       const proof = proofWithLemma(executions, model, stretch);
       expect(check(proof, model)).toMatchObject({ kind: 'accepted', links: 30n });
-      const expanded = [...stepsOf(chainOf(proof, model))];
+      const expanded = [...stepsFrom(chainOf(proof, model))];
       expect(expanded.map(({ execution }) => formatExecution(execution))).toEqual(
         executions.map(formatExecution),
       );
@@ -95,10 +90,7 @@ describe.each(proofs)('$name', ({ read }) => {
   test('stands for a chain of the bound, as long as the checker says', () => {
     for (const model of provable(5)) {
       const verdict = check(read.proof, model);
-      const checker = new Checker(model, 'bound');
-      for (const { execution, witness } of stepsOf(chainOf(read.proof, model)))
-        checker.push(execution, witness);
-      const walked = checker.verdict();
+      const walked = checkChain(model, stepsFrom(chainOf(read.proof, model)), 'bound');
       if (walked.kind !== 'accepted' || verdict.kind !== 'accepted')
         throw new Error(JSON.stringify(model));
       expect(BigInt(walked.links)).toBe(verdict.links);
@@ -108,19 +100,16 @@ describe.each(proofs)('$name', ({ read }) => {
   test('at any place is what the walk comes to', () => {
     const chain = chainOf(read.proof, { n: 4, f: 2, rounds: 2 });
     let i = 0n;
-    for (const step of stepsOf(chain)) expect(at(chain, i++)).toEqual(step);
+    for (const step of stepsFrom(chain)) expect(at(chain, i++)).toEqual(step);
   });
 
   test('is reached anywhere for n=30, f=28', () => {
     const model = { n: 30, f: 28, rounds: 28 };
     const chain = chainOf(read.proof, model);
     fc.assert(
-      fc.property(fc.bigInt(0n, length(chain.derivation) - 5n), (from) => {
-        const [walk, checker] = [new Walk(chain, from), new Checker(model, 'similar')];
-        checker.push(walk.current.execution);
-        for (let step = walk.next(), i = 0; step && i < 5; step = walk.next(), i++)
-          expect(checker.push(step.execution, step.witness)).toBeUndefined();
-      }),
+      fc.property(fc.bigInt(0n, length(chain.derivation) - 5n), (from) =>
+        expectLinksFrom(chain, from, 5),
+      ),
       { numRuns: 5 },
     );
   });
@@ -133,7 +122,7 @@ test(
     const { read } = proofs.find(({ name }) => name === 'textbook')!;
     for (const model of provable(5)) {
       const [mine, its] = [chainOf(read.proof, model), textbook(model)].map((chain) => [
-        ...stepsOf(chain),
+        ...stepsFrom(chain),
       ]);
       const show = (steps: typeof mine) =>
         steps?.map(({ execution, witness }) => `~${witness} ${formatExecution(execution)}`);

@@ -2,13 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Claim } from '../../../src/kernel/chain/verdict.js';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { ProofChecker } from '../../../src/kernel/proof/checker.js';
 import type { Proof } from '../../../src/kernel/proof/proof.js';
 import type { ProofVerdict } from '../../../src/kernel/proof/verdict.js';
+import { checkingProof } from '../../../src/lower-bound/proof/check.js';
 import { readProof } from '../../../src/lower-bound/proof/format/read.js';
 import type { ReadProof } from '../../../src/lower-bound/proof/format/result.js';
 import { resolve } from '../../../src/lower-bound/proof/resolve.js';
 import { textbookProof } from '../../../src/lower-bound/proof/textbook.js';
+import { runToEnd } from '../../../src/work.js';
 
 const PROOFS = fileURLToPath(new URL('../../../proofs/', import.meta.url));
 
@@ -35,11 +36,7 @@ export async function shipped(): Promise<
 }
 
 export function check(proof: Proof<number>, model: Model, claim?: Claim): ProofVerdict {
-  const checker = new ProofChecker(proof, model, claim);
-  for (;;) {
-    const verdict = checker.advance();
-    if (verdict) return verdict;
-  }
+  return runToEnd(checkingProof(proof, model, claim));
 }
 
 /** With its names resolved, where they can be. */

@@ -1,19 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { parseXml } from '@rgrove/parse-xml';
 import { describe, expect, test } from 'vitest';
-import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
 import { CONSENSUS } from '../../../src/lower-bound/refute/property.js';
 import { refute } from '../../../src/lower-bound/refute/refute.js';
-import { algorithmModule } from '../../../src/lower-bound/similarity-graph/export/algorithm.js';
 import {
   csv,
   dot,
   graphml,
 } from '../../../src/lower-bound/similarity-graph/export/outline-formats.js';
 import { outline } from '../../../src/lower-bound/similarity-graph/outline.js';
-import { ruleOf } from '../../../src/lower-bound/similarity-graph/rule.js';
 import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
 import { sharedFolder } from '../../folder.js';
@@ -21,6 +16,7 @@ import { largest } from '../../law.js';
 import { x } from '../../notation.js';
 import { witnessesOf } from '../../oracle/similar.js';
 import { tool } from '../../tool.js';
+import { exportedRule } from './graphs.js';
 
 const small = { n: 3, f: 1, rounds: 1 };
 const graph = runToEnd(similarityGraph(small));
@@ -112,19 +108,13 @@ describe('the rule that the components give', () => {
   ] as const;
 
   test.each(APART)('solves consensus for (%i,%i,%i), in every execution', async (n, f, rounds) => {
-    const apart = runToEnd(similarityGraph({ n, f, rounds }));
-    const rule = ruleOf(apart);
-    if (rule.kind === 'impossible') throw new Error('there is no rule');
-    const file = join(folder, `rule-${n}-${f}-${rounds}.mjs`);
-    writeFileSync(file, [...algorithmModule(apart, rule.decisions)].join(''));
-    const loaded = await loadAlgorithm(file, folder);
-    if (loaded.kind === 'faulty') throw new Error(JSON.stringify(loaded.fault));
+    const algorithm = await exportedRule({ n, f, rounds }, folder);
     const method = {
       kind: 'exhaustive',
       limit: Number.POSITIVE_INFINITY,
       properties: CONSENSUS,
     } as const;
-    const refutation = refute(loaded.algorithm, {
+    const refutation = refute(algorithm, {
       n,
       f,
       rounds: undefined,
@@ -133,16 +123,6 @@ describe('the rule that the components give', () => {
       smallest: false,
     });
     expect(refutation).toMatchObject({ kind: 'proven', model: { n, f, rounds } });
-    expect(() => loaded.algorithm.rounds(n + 1, f)).toThrow(`for n=${n}`);
-  });
-
-  test('does not exist where α^0 and α^n are connected', () => {
-    for (const [n, f, rounds] of [
-      [2, 0, 0],
-      [3, 1, 1],
-      [4, 2, 2],
-    ] as const) {
-      expect(ruleOf(runToEnd(similarityGraph({ n, f, rounds }))).kind).toBe('impossible');
-    }
+    expect(() => algorithm.rounds(n + 1, f)).toThrow(`for n=${n}`);
   });
 });

@@ -1,5 +1,3 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
@@ -7,21 +5,13 @@ import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { notProvable } from '../../../src/lower-bound/chain/provable.js';
 import { failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
-import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
-import { algorithmModule } from '../../../src/lower-bound/similarity-graph/export/algorithm.js';
 import { facetOf } from '../../../src/lower-bound/similarity-graph/facet-of.js';
 import { executionWith } from '../../../src/lower-bound/similarity-graph/outline.js';
 import { ruleOf } from '../../../src/lower-bound/similarity-graph/rule.js';
-import {
-  componentsOf,
-  distancesFrom,
-  type SimilarityGraph,
-  similarityGraph,
-} from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
-import { type Survey, shortest, survey } from '../../../src/lower-bound/similarity-graph/survey.js';
+import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
+import { shortest, survey } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
 import { sharedFolder } from '../../folder.js';
-import { check } from '../../kernel/chain/judged.js';
 import { tried } from '../../law.js';
 import {
   correctViews,
@@ -35,6 +25,7 @@ import {
 import type { Algorithm as Simulated } from '../../oracle/simulator.js';
 import { Names } from '../../oracle/views.js';
 import { PROCESS_FAILURES } from '../../process-failures.js';
+import { expectShortest, exportedRule, listed, plain } from './graphs.js';
 
 /** (n, f, rounds, values) */
 const SIZES = [
@@ -81,7 +72,7 @@ describe.each(tried(NAMED))('the similarity graph of %s', (_, model) => {
   const figures = failingFigures(model);
 
   test('that lists every facet has the figures that brute force finds', () => {
-    expect(listed(runToEnd(similarityGraph(model)))).toEqual(figures);
+    expect(plain(listed(model))).toEqual(figures);
   });
 
   test('is surveyed with the same figures', () => {
@@ -95,16 +86,10 @@ describe.each(tried(NAMED))('the similarity graph of %s', (_, model) => {
   });
 });
 
-test(
-  'two faulty processes that omit whatever they like, in two rounds, are the same to the ' +
-    'endings as to the list of all facets',
-  () => {
-    const model = { n: 3, f: 2, rounds: 2, failures: 'general-omission' } as const;
-    expect(plain(runToEnd(survey(model, { eccentricity: true })))).toEqual(
-      listed(runToEnd(similarityGraph(model))),
-    );
-  },
-);
+test('pseudospheres and the list of facets agree on two rounds of general omission', () => {
+  const model = { n: 3, f: 2, rounds: 2, failures: 'general-omission' } as const;
+  expect(plain(runToEnd(survey(model, { eccentricity: true })))).toEqual(plain(listed(model)));
+});
 
 test.each(tried(NAMED.filter(([, { n, values }]) => n < 4 && values === 2)))(
   'no chain is shorter where every two executions of %s are compared',
@@ -122,20 +107,16 @@ describe.each(tried(PROCESS_FAILURES))('a shortest chain despite %s', (failures)
     [4, 1, 1, 3, 9],
     [4, 2, 2, 3, LENGTHS_OF_4_2_2[failures]],
   ])(
-    'of (%i,%i,%i) with %i values is accepted, and not once any execution is taken out of it',
+    'of (%i,%i,%i) with %i values is accepted, and has no needless execution or failure',
     (n, f, rounds, values, length) => {
       const model: Model = { n, f, rounds, failures, values };
       const chain = runToEnd(shortest(model))!;
-      expect(check(model, chain, 'bound')).toMatchObject({
-        kind: 'accepted',
-        claim: 'bound',
-        links: length,
-      });
-      for (const i of chain.keys()) {
-        const without = chain
-          .toSpliced(i, 1)
-          .map(({ execution }) => ({ execution, witness: undefined }));
-        expect(check(model, without, 'bound')).toMatchObject({ kind: 'rejected' });
+      expectShortest(model, chain, length);
+      // No failure is without an effect.
+      for (const { crashes, omissions = [] } of chain.map(({ execution }) => execution)) {
+        const last = crashes.filter(({ round }) => round === rounds);
+        expect(omissions.filter(({ peers }) => peers.length === 0)).toEqual([]);
+        expect(last.filter(({ reaches }) => reaches.length === n - crashes.length)).toEqual([]);
       }
     },
   );
@@ -146,12 +127,12 @@ describe.each(
 )('an execution of %s', (_, model) => {
   const graph = runToEnd(similarityGraph(model));
 
-  test('is told so that the kernel takes it, and has the facet that it is told for', () => {
+  test('that stands for a facet is accepted by the kernel, and has that facet', () => {
     const pattern = new PackedExecution(model);
     for (let facet = 0; facet < graph.facetCount; facet++) {
       const execution = executionWith(graph, facet);
-      expect(pattern.load(execution), formatExecution(execution)).toBeUndefined();
-      expect(facetOf(graph, execution), formatExecution(execution)).toBe(facet);
+      if (pattern.load(execution) || facetOf(graph, execution) !== facet)
+        expect.fail(formatExecution(execution));
     }
   });
 
@@ -161,7 +142,7 @@ describe.each(
     for (const failing of everyFailing(model)) {
       const seen = correctViews(failing, model.rounds, names).join();
       const facet = facetOf(graph, toldTo(failing, model));
-      expect(facet).toBe(facets.get(seen) ?? facet);
+      if (facet !== (facets.get(seen) ?? facet)) expect.fail(`two facets have the views ${seen}`);
       facets.set(seen, facet);
     }
     expect(new Set(facets.values()).size).toBe(graph.facetCount);
@@ -171,17 +152,13 @@ describe.each(
 describe('the rule that the components give', () => {
   const folder = sharedFolder();
 
-  test.each(NAMED.filter(([, model]) => model.n > 1 && notProvable(model) !== undefined))(
+  const solvable = NAMED.filter(([, model]) => model.n > 1 && notProvable(model) !== undefined);
+  const isSmall = ([, { n, f }]: (typeof NAMED)[number]) => n * f < 6;
+
+  test.each([...solvable.filter(isSmall), ...tried(solvable.filter((it) => !isSmall(it)))])(
     'for %s solves consensus in every execution',
-    async (name, model) => {
-      const graph = runToEnd(similarityGraph(model));
-      const rule = ruleOf(graph);
-      if (rule.kind === 'impossible') throw new Error('there is no rule');
-      const file = join(folder, `${name.replaceAll(/\W/g, '-')}.mjs`);
-      writeFileSync(file, [...algorithmModule(graph, rule.decisions)].join(''));
-      const loaded = await loadAlgorithm(file, folder);
-      if (loaded.kind === 'faulty') throw new Error(JSON.stringify(loaded.fault));
-      const algorithm = asSimulated(loaded.algorithm, model);
+    async (_, model) => {
+      const algorithm = asSimulated(await exportedRule(model, folder), model);
       const solved = (failing: Failing): boolean =>
         isConsensus(failing, decisionsIn(algorithm, failing, model.rounds));
       expect([...everyFailing(model)].filter((failing) => !solved(failing)).slice(0, 3)).toEqual(
@@ -198,20 +175,6 @@ describe('the rule that the components give', () => {
       expect(rule.kind === 'impossible' && rule.ends.map(({ value }) => value)).toEqual([0, 1]);
     }
   });
-});
-
-test('a shortest chain has no failure without an effect', () => {
-  for (const failures of tried(PROCESS_FAILURES)) {
-    for (const { execution } of runToEnd(shortest({ n: 4, f: 2, rounds: 2, failures }))!) {
-      const { crashes, omissions = [] } = execution;
-      expect(omissions.filter(({ peers }) => peers.length === 0)).toEqual([]);
-      expect(
-        crashes.filter(
-          ({ round, reaches }) => round === 2 && reaches.length === 4 - crashes.length,
-        ),
-      ).toEqual([]);
-    }
-  }
 });
 
 test(
@@ -272,27 +235,4 @@ function isConsensus({ inputs, faulty }: Failing, decisions: readonly unknown[])
     (decision) => decision === undefined || inputs.includes(decision as number),
   );
   return isValid && correct.every((decision) => decision !== undefined && decision === correct[0]);
-}
-
-function listed(graph: SimilarityGraph) {
-  const distances = distancesFrom(graph, graph.zero);
-  return {
-    facets: graph.facetCount,
-    views: graph.viewCount,
-    components: componentsOf(graph).sets,
-    shortest: distances[graph.one]! < 0 ? undefined : distances[graph.one],
-    own: distances.filter((distance) => distance >= 0).length,
-    eccentricity: distances.reduce((most, distance) => Math.max(most, distance)),
-  };
-}
-
-function plain({ facets, views, components, own, shortest, eccentricity }: Omit<Survey, 'kept'>) {
-  return {
-    facets: Number(facets),
-    views: Number(views),
-    components: Number(components),
-    shortest,
-    own: Number(own.facets),
-    eccentricity,
-  };
 }

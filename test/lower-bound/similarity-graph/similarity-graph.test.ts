@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { Checker } from '../../../src/kernel/chain/checker.js';
 import { executionWith } from '../../../src/lower-bound/similarity-graph/outline.js';
 import {
-  componentsOf,
   distancesFrom,
   shortestPath,
   similarityGraph,
 } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { runToEnd } from '../../../src/work.js';
+import { largest } from '../../law.js';
 import { figuresOf } from '../../oracle/graph.js';
+import { expectShortest, listed, plain } from './graphs.js';
 
 const MODELS = [
   [1, 1, 1],
@@ -22,7 +22,7 @@ const MODELS = [
   [4, 1, 1],
   [4, 2, 1],
   [4, 3, 1],
-  [4, 2, 2],
+  ...largest([4, 2, 2]),
 ] as const;
 
 describe.each(MODELS)(
@@ -33,23 +33,14 @@ describe.each(MODELS)(
     const distances = distancesFrom(graph, graph.zero);
 
     test('has the figures that brute force finds', () => {
-      const shortest = distances[graph.one]! < 0 ? undefined : distances[graph.one];
-      const components = componentsOf(graph).sets;
-      expect({ facets: graph.facetCount, views: graph.viewCount, components, shortest }).toEqual(
-        figuresOf(model),
-      );
+      expect(plain(listed(model))).toMatchObject(figuresOf(model));
     });
 
     test('gives a shortest chain that the checker accepts, where there is one', () => {
       const way = shortestPath(graph, distances, graph.one);
       if (way === undefined) return;
-      const checker = new Checker(model, 'bound');
-      for (const { facet, witness } of way) checker.push(executionWith(graph, facet), witness);
-      expect(checker.verdict()).toMatchObject({
-        kind: 'accepted',
-        claim: 'bound',
-        links: distances[graph.one],
-      });
+      const chain = way.map((it) => ({ ...it, execution: executionWith(graph, it.facet) }));
+      expectShortest(model, chain, distances[graph.one]);
     });
   },
 );

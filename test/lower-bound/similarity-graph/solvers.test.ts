@@ -9,6 +9,7 @@ import { similarityGraph } from '../../../src/lower-bound/similarity-graph/simil
 import { survey } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { runToEnd } from '../../../src/work.js';
 import { sharedFolder } from '../../folder.js';
+import { largest, tried } from '../../law.js';
 import { isRefutedBy, parseDimacs } from '../../oracle/propagation.js';
 import { PROCESS_FAILURES } from '../../process-failures.js';
 import { tool } from '../../tool.js';
@@ -16,43 +17,22 @@ import { tool } from '../../tool.js';
 /** What a SAT solver ends with. */
 const [SATISFIABLE, UNSATISFIABLE] = [10, 20];
 
-/** (n, f, rounds), both sides of the bound. */
-const CASES = [
-  [1, 0, 0],
-  [1, 1, 1],
-  [2, 0, 0],
-  [2, 0, 1],
-  [2, 1, 0],
-  [2, 1, 1],
-  [2, 2, 2],
-  [3, 0, 0],
-  [3, 0, 1],
-  [3, 1, 0],
-  [3, 1, 1],
-  [3, 1, 2],
-  [3, 2, 1],
-  [3, 2, 2],
-  [3, 3, 1],
-  [3, 3, 2],
-  [4, 0, 1],
-  [4, 1, 1],
-  [4, 1, 2],
-  [4, 2, 1],
-  [4, 2, 2],
-  [5, 1, 1],
-  [5, 1, 2],
-  [5, 2, 1],
-] as const;
+/** Small models of crashes, on both sides of the bound. */
+const CASES = [1, 2, 3, 4, 5].flatMap((n) =>
+  [0, 1, 2, 3]
+    .flatMap((f) => [0, 1, 2].map((rounds) => ({ n, f, rounds })))
+    .filter(({ f, rounds }) => f <= n && n + f + rounds <= 8),
+);
 
 /** The other failures, and more values, on both sides of the bound. */
 const VARIANTS: readonly Model[] = [
   ...PROCESS_FAILURES.flatMap((failures) =>
-    [
-      [3, 1, 1],
-      [3, 1, 2],
-      [3, 2, 2],
-      [4, 2, 1],
-    ].map(([n, f, rounds]) => ({ n: n!, f: f!, rounds: rounds!, failures })),
+    [[3, 1, 1], [3, 1, 2], ...largest([3, 2, 2], [4, 2, 1])].map(([n, f, rounds]) => ({
+      n: n!,
+      f: f!,
+      rounds: rounds!,
+      failures,
+    })),
   ),
   ...PROCESS_FAILURES.flatMap((failures) => [
     { n: 3, f: 1, rounds: 1, failures, values: 3 },
@@ -61,13 +41,10 @@ const VARIANTS: readonly Model[] = [
   { n: 2, f: 1, rounds: 3, failures: 'message-loss' },
   { n: 3, f: 1, rounds: 2, failures: 'message-loss' },
   { n: 4, f: 2, rounds: 2, failures: 'one-per-round' },
-  { n: 4, f: 2, rounds: 2, failures: 'send-omission' },
+  ...largest({ n: 4, f: 2, rounds: 2, failures: 'send-omission' }),
 ];
 
-const MODELS: readonly Model[] = [
-  ...CASES.map(([n, f, rounds]) => ({ n, f, rounds })),
-  ...VARIANTS,
-];
+const MODELS: readonly Model[] = [...tried(CASES), ...VARIANTS];
 
 const folder = sharedFolder();
 

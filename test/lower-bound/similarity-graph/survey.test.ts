@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
 import {
-  componentsOf,
-  distancesFrom,
-  similarityGraph,
-} from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
-import {
   canBeRenamed,
   estimate,
   type Survey,
@@ -16,24 +11,9 @@ import { LimitReached, runToEnd } from '../../../src/work.js';
 import { check } from '../../kernel/chain/judged.js';
 import { largest } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
-import { figuresOf } from '../../oracle/graph.js';
+import { FIGURES, figuresOf } from '../../oracle/graph.js';
 import { isCanonical, shortestByPairs } from '../../oracle/pairs.js';
-
-/** Theory, section 7 (n, f, rounds). */
-const FIGURES: readonly [n: number, f: number, rounds: number, figures: object][] = [
-  [3, 1, 1, { facets: 92n, views: 48n, components: 1n, shortest: 8 }],
-  [4, 1, 1, { components: 1n, shortest: 9 }],
-  [5, 1, 1, { components: 1n, shortest: 11 }],
-  [6, 1, 1, { components: 1n, shortest: 13 }],
-  [3, 2, 1, { components: 7n, shortest: 8 }],
-  [4, 2, 1, { components: 1n, shortest: 6 }],
-  [5, 2, 1, { facets: 20512n, views: 720n, components: 1n, shortest: 7 }],
-  [4, 2, 2, { facets: 7304n, views: 3856n, components: 601n, shortest: 43 }],
-  [5, 2, 2, { facets: 108032n, views: 64080n, components: 13521n, shortest: 63 }],
-  [3, 1, 2, { components: 68n, shortest: undefined }],
-  [3, 2, 2, { components: 122n, shortest: undefined }],
-  [4, 2, 3, { components: 4872n, shortest: undefined }],
-];
+import { expectShortest, listed, plain } from './graphs.js';
 
 const sizes = (most: number, rounds: number): Model[] =>
   Array.from({ length: most }, (_, i) => i + 1).flatMap((n) =>
@@ -48,16 +28,16 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
   test.each(FIGURES)(
     '(n, f, rounds) = (%i,%i,%i) has the figures of the theory',
     (n, f, rounds, figures) => {
-      expect(runToEnd(survey({ n, f, rounds }, options))).toMatchObject(figures);
+      expect(plain(runToEnd(survey({ n, f, rounds }, options)))).toMatchObject(figures);
     },
   );
 
   test('the figures are those of the graph that lists every facet', () => {
     for (const model of sizes(4, 3))
-      expect({
+      expect(runToEnd(survey(model, { ...options, eccentricity: true }))).toMatchObject({
         model,
-        ...figures(runToEnd(survey(model, { ...options, eccentricity: true }))),
-      }).toEqual({ model, ...listed(model) });
+        ...listed(model),
+      });
   });
 
   const CHAINS = [
@@ -78,17 +58,7 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
     (n, f, rounds) => {
       const model = { n, f, rounds };
       const chain = runToEnd(shortest(model, options))!;
-      expect(check(model, chain, 'bound')).toMatchObject({
-        kind: 'accepted',
-        claim: 'bound',
-        links: runToEnd(survey(model, options)).shortest,
-      });
-      for (const i of chain.keys()) {
-        const without = chain
-          .toSpliced(i, 1)
-          .map(({ execution }) => ({ execution, witness: undefined }));
-        expect(check(model, without, 'bound')).toMatchObject({ kind: 'rejected' });
-      }
+      expectShortest(model, chain, runToEnd(survey(model, options)).shortest);
     },
   );
 
@@ -151,13 +121,7 @@ test('the executions are those that say nothing twice', () => {
 
 test('brute force finds the same figures', () => {
   for (const model of [{ n: 3, f: 3, rounds: 3 }, ...largest({ n: 4, f: 3, rounds: 2 })]) {
-    const { facets, views, components, shortest } = runToEnd(survey(model));
-    expect({
-      facets: Number(facets),
-      views: Number(views),
-      components: Number(components),
-      shortest,
-    }).toEqual(figuresOf(model));
+    expect(plain(runToEnd(survey(model)))).toMatchObject(figuresOf(model));
   }
 });
 
@@ -185,23 +149,4 @@ test('the estimate is about right', () => {
 
 function figures({ facets, views, components, own, shortest, eccentricity }: Survey) {
   return { facets, views, components, own, shortest, eccentricity };
-}
-
-function listed(model: Model) {
-  const graph = runToEnd(similarityGraph(model));
-  const distances = distancesFrom(graph, graph.zero);
-  const own = [...distances.keys()].filter((x) => distances[x]! >= 0);
-  const views = new Set(
-    own.flatMap((x) =>
-      [...graph.views.subarray(x * model.n, (x + 1) * model.n)].filter((view) => view >= 0),
-    ),
-  );
-  return {
-    facets: BigInt(graph.facetCount),
-    views: BigInt(graph.viewCount),
-    components: BigInt(componentsOf(graph).sets),
-    own: { facets: BigInt(own.length), views: BigInt(views.size) },
-    shortest: distances[graph.one]! < 0 ? undefined : distances[graph.one],
-    eccentricity: Math.max(...distances),
-  };
 }

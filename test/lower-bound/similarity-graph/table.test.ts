@@ -15,33 +15,36 @@ const lines = (file: string): readonly string[] =>
     .split('\n')
     .map((line) => line.replace(/ +/g, ' '));
 
-/**
- * n, f, rounds, shortest, facets, views, components, facets connected with α^0, seconds, mebibytes
- */
-const rows = text('tools/data/shortest.csv')
-  .trim()
-  .split('\n')
-  .slice(1)
-  .map((line) => line.split(','));
-const quick = rows.filter(([, , , , , , , , seconds]) => Number(seconds) <= 0.5);
+function rowsIn(file: string): readonly (readonly string[])[] {
+  const [, ...body] = text(`tools/data/${file}`).trim().split('\n');
+  return body.map((line) => line.split(','));
+}
 
-test(
-  'the table of exact lengths has the figures that come out today, as far as they are ' +
-    'found quickly',
-  () => {
-    expect(quick.length).toBeGreaterThan(50);
-    for (const [n, f, rounds, ...figures] of tried(quick)) {
-      const found = runToEnd(survey({ n: Number(n), f: Number(f), rounds: Number(rounds) }));
-      const { shortest, facets, views, components, own } = found;
-      expect([n, f, rounds, shortest, facets, views, components, own.facets].map(String)).toEqual([
-        n,
-        f,
-        rounds,
-        ...figures.slice(0, 5),
-      ]);
-    }
-  },
-);
+/** n, f, rounds, shortest, facets, views, components, facets around α^0, seconds, mebibytes */
+const rows = rowsIn('shortest.csv');
+/** The same, with the failures before them. */
+const others = rowsIn('shortest-failures.csv');
+
+test.each([
+  ['crashes', rows.map((row) => ['crash', ...row]), 0.5, 50],
+  ['other failures', others, 0.7, 40],
+])('the quick rows of the table for %s come out the same today', (_, table, seconds, least) => {
+  const quick = table.filter((row) => Number(row[9]) <= seconds);
+  expect(quick.length).toBeGreaterThan(least);
+  for (const row of tried(quick)) {
+    const [failures, n, f, rounds] = [
+      row[0] as Failures,
+      Number(row[1]),
+      Number(row[2]),
+      Number(row[3]),
+    ] as const;
+    const { shortest, facets, views, components, own } = runToEnd(
+      survey({ n, f, rounds, failures }),
+    );
+    const found = [failures, n, f, rounds, shortest, facets, views, components, own.facets];
+    expect(found.map(String)).toEqual(row.slice(0, 9));
+  }
+});
 
 test('the page shows the table of the data', () => {
   const grouped = (number: string | undefined): string => BigInt(number ?? '').toLocaleString('en');
@@ -65,41 +68,6 @@ test('the page shows the lengths of one round', () => {
     expect(lines('docs/explanation/graph.md')).toContain(line);
   }
 });
-
-/**
- * failures, n, f, rounds, shortest, facets, views, components, facets connected with α^0, seconds,
- * mebibytes
- */
-const others = text('tools/data/shortest-failures.csv')
-  .trim()
-  .split('\n')
-  .slice(1)
-  .map((line) => line.split(','));
-
-test(
-  'the table of the other failures has the figures that come out today, as far as they are ' +
-    'found quickly',
-  () => {
-    const soon = others.filter((row) => Number(row[9]) <= 0.7);
-    expect(soon.length).toBeGreaterThan(40);
-    for (const [failures, n, f, rounds, ...figures] of tried(soon)) {
-      const model = {
-        n: Number(n),
-        f: Number(f),
-        rounds: Number(rounds),
-        failures: failures as Failures,
-      };
-      const { shortest, facets, views, components, own } = runToEnd(survey(model));
-      expect([
-        failures,
-        n,
-        f,
-        rounds,
-        ...[shortest, facets, views, components, own.facets].map(String),
-      ]).toEqual([failures, n, f, rounds, ...figures.slice(0, 5)]);
-    }
-  },
-);
 
 test(
   'the page shows the lengths for all failures side by side; with one crash per round more ' +

@@ -1,17 +1,9 @@
-import { isUtf8 } from 'node:buffer';
-import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import type { Crash } from '../../../../src/kernel/model/execution.js';
-import { executionSchema } from '../../../../src/lower-bound/chain/format/schema.js';
 import { anyModel, randomWalks, smallModel } from '../../../arbitraries.js';
 import { law } from '../../../law.js';
 import type { Step } from '../../../oracle/judge.js';
-import { aName, read, written } from './reading.js';
-
-const DIGITS = '0123456789';
-
-const isExecution = new Ajv2020({ strict: true }).compile(executionSchema);
+import { aName, parsed, read, written } from './reading.js';
 
 /** A byte that is put in the place of another, mostly one that means something there. */
 const substitute = fc.record({
@@ -60,7 +52,7 @@ function understood(bytes: Buffer): { readonly steps: readonly Step[]; readonly 
   const steps: Step[] = [];
   for (const text of linesOf(bytes)) {
     if (/^[ \t]*$/.test(text.toString('latin1'))) continue;
-    const step = stepOf(text);
+    const step = parsed(text);
     if (step === undefined) return { steps, isWhole: false };
     steps.push(step);
   }
@@ -72,27 +64,4 @@ function linesOf(bytes: Buffer): readonly Buffer[] {
     .toString('latin1')
     .split(/\r\n?|\n/)
     .map((text) => Buffer.from(text, 'latin1'));
-}
-
-function stepOf(line: Buffer): Step | undefined {
-  try {
-    const value = JSON.parse(line.toString());
-    if (!isUtf8(line) || !isExecution(value)) return undefined;
-    const {
-      inputs,
-      crashes = [],
-      witness,
-    } = value as { inputs: string; crashes?: Crash[]; witness?: number };
-    return {
-      execution: {
-        inputs: Array.from(inputs, (digit) =>
-          DIGITS.includes(digit) ? Number(digit) : Number.NaN,
-        ),
-        crashes,
-      },
-      witness,
-    };
-  } catch {
-    return undefined;
-  }
 }

@@ -1,9 +1,12 @@
+import { isUtf8 } from 'node:buffer';
+import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { Checker } from '../../../../src/kernel/chain/checker.js';
-import type { Execution, Omission } from '../../../../src/kernel/model/execution.js';
+import type { Crash, Execution, Omission } from '../../../../src/kernel/model/execution.js';
 import type { Model } from '../../../../src/kernel/model/model.js';
 import { readChain } from '../../../../src/lower-bound/chain/format/read.js';
 import type { ReadResult } from '../../../../src/lower-bound/chain/format/result.js';
+import { executionSchema } from '../../../../src/lower-bound/chain/format/schema.js';
 import { type ChainFormat, chainWriter } from '../../../../src/lower-bound/chain/format/write.js';
 import { type Claimed, randomWalks, smallModel } from '../../../arbitraries.js';
 import type { Step } from '../../../oracle/judge.js';
@@ -101,34 +104,7 @@ export const chainBytes: fc.Arbitrary<Buffer> = fc
   .map(([format, chain, names]) => written(format, chain, names));
 
 /** Small pieces that change what a file means. */
-const SPARKS = [
-  '{',
-  '}',
-  '[',
-  ']',
-  ',',
-  ':',
-  '"',
-  '\\',
-  '0',
-  '1',
-  '-',
-  '.',
-  'e',
-  '~',
-  'p',
-  '@',
-  '#',
-  ' ',
-  '\t',
-  '\n',
-  '\r\n',
-  '\0',
-  '\ufeff',
-  'α',
-  '😀',
-  'null',
-];
+const SPARKS = [...'{}[],:"\\01-.e~p@# \t\n', '\r\n', ...'\0\ufeffα😀', 'null'];
 const PHRASES = [
   '"executions":[',
   '],"executions":[',
@@ -176,3 +152,19 @@ export function damaged(files: fc.Arbitrary<Buffer>): fc.Arbitrary<Buffer> {
 
 /** The bytes of a case of the negative suite. */
 export const anyCase: fc.Arbitrary<Buffer> = fc.constantFrom(...CASES.map((it) => it.bytes));
+
+const isExecution = new Ajv2020({ strict: true }).compile(executionSchema);
+
+/** What a parser makes of a line, if it is JSON and what the schema says. */
+export function parsed(bytes: Buffer): Step | undefined {
+  if (!isUtf8(bytes)) return undefined;
+  try {
+    const value = JSON.parse(bytes.toString());
+    if (!isExecution(value)) return undefined;
+    const data = value as { inputs: string; crashes?: Crash[]; witness?: number };
+    const inputs = Array.from(data.inputs, (digit) => Number.parseInt(digit, 10));
+    return { execution: { inputs, crashes: data.crashes ?? [] }, witness: data.witness };
+  } catch {
+    return undefined;
+  }
+}

@@ -1,14 +1,9 @@
-import { isUtf8 } from 'node:buffer';
-import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ExecutionScanner } from '../../../../src/lower-bound/chain/format/scan.js';
-import { executionSchema } from '../../../../src/lower-bound/chain/format/schema.js';
 import { anyModel, randomWalks, smallModel } from '../../../arbitraries.js';
 import { law } from '../../../law.js';
-import { aName, damaged, read, readStrictly, written } from './reading.js';
-
-const isExecution = new Ajv2020({ strict: true }).compile(executionSchema);
+import { aName, damaged, parsed, read, readStrictly, written } from './reading.js';
 
 /** The lines of some executions as they are written. */
 const lines = fc
@@ -18,43 +13,10 @@ const lines = fc
 const line = fc.tuple(lines, fc.nat()).map(([all, i]) => Buffer.from(all[i % all.length]!));
 
 const oddNumber = fc.constantFrom(
-  '0',
-  '1',
-  '2',
-  '12',
-  '999',
-  '9999',
-  '10000',
-  '01',
-  '00',
-  '007',
-  '-1',
-  '-0',
-  '1.0',
-  '1e0',
-  '',
-  ' 1',
-  '"1"',
+  ...'0,1,2,12,999,9999,10000,01,00,007,-1,-0,1.0,1e0,, 1,"1"'.split(','),
 );
-const oddName = fc.array(
-  fc.oneof(
-    fc.constantFrom(
-      'a',
-      'α',
-      '😀',
-      '\\n',
-      '\\"',
-      '\\',
-      '"',
-      '\n',
-      '\0',
-      '\u001f',
-      '\u007f',
-      '\ufeff',
-    ),
-    fc.uint8Array({ maxLength: 2 }),
-  ),
-);
+const oddLetter = fc.constantFrom(...'aα😀\\"\n\0\u001f\u007f\ufeff', '\\n', '\\"');
+const oddName = fc.array(fc.oneof(oddLetter, fc.uint8Array({ maxLength: 2 })));
 
 /**
  * Executions in the writer's spelling, in which a part is odd: near to what the scanner accepts, on
@@ -89,24 +51,7 @@ const odd = fc
 /** What the scanner makes of some bytes; undefined where it leaves them to the parser. */
 function scanned(scanner: ExecutionScanner, bytes: Uint8Array, start = 0, end = bytes.length) {
   if (scanner.scan(bytes, start) !== end) return undefined;
-  return { ...scanner.execution, witness: scanner.witness };
-}
-
-/** What a parser makes of them, if they are JSON and what the schema says. */
-function parsed(bytes: Buffer) {
-  if (!isUtf8(bytes)) return undefined;
-  try {
-    const value = JSON.parse(bytes.toString());
-    if (!isExecution(value)) return undefined;
-    const {
-      inputs,
-      crashes = [],
-      witness,
-    } = value as { inputs: string; crashes?: unknown[]; witness?: number };
-    return { inputs: [...inputs].map(Number), crashes, witness };
-  } catch {
-    return undefined;
-  }
+  return { execution: scanner.execution, witness: scanner.witness };
 }
 
 law([fc.oneof(line, damaged(line), odd)], { numRuns: 10_000 })(
@@ -123,9 +68,7 @@ law([randomWalks(anyModel)], { numRuns: 200 })(
     const scanner = new ExecutionScanner();
     const named = chain.steps.map((_, i) => (i % 2 === 0 ? `α^${i} é` : undefined));
     const texts = written('ndjson', chain, named).toString().split('\n').slice(1, -1);
-    expect(texts.map((text) => scanned(scanner, Buffer.from(text)))).toEqual(
-      chain.steps.map(({ execution, witness }) => ({ ...execution, witness })),
-    );
+    expect(texts.map((text) => scanned(scanner, Buffer.from(text)))).toEqual(chain.steps);
   },
 );
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Model } from '../../../../src/kernel/model/model.js';
+import { stepsFrom } from '../../../../src/lower-bound/chain/chain.js';
 import { formatResult } from '../../../../src/lower-bound/chain/shard/format-result.js';
 import { merge } from '../../../../src/lower-bound/chain/shard/merge.js';
-import { readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
+import { parseShardResult, readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
 import type { ShardResult } from '../../../../src/lower-bound/chain/shard/shard.js';
 import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
 import { normalizeModel } from '../../../../src/lower-bound/chain/variant.js';
@@ -11,7 +11,6 @@ import { check } from '../../../kernel/chain/judged.js';
 import { law } from '../../../law.js';
 import { PROCESS_FAILURES } from '../../../process-failures.js';
 import { provable } from '../sizes.js';
-import { stepsOf } from '../steps.js';
 import { type Fields, fieldsOf, filed, forged, resultsOf, TOOL } from './results.js';
 
 /** With other failures and more values, too: the textbook's chain is one of all these models. */
@@ -42,67 +41,29 @@ law([cuts, fc.infiniteStream(fc.nat())])(
     const merged = merge(await filed(shuffled));
     expect(merged).toMatchObject({ kind: 'accepted', claim: 'bound' });
     expect({ ...merged, links: merged.kind === 'accepted' && Number(merged.links) }).toEqual({
-      ...check(model, stepsOf(textbook(model)), 'bound'),
+      ...check(model, stepsFrom(textbook(model)), 'bound'),
       results: of,
     });
   },
 );
 
-/**
- * One thing in which a set of results is not as it was, though each of them carries its right
- * digest.
- */
-const MUTATIONS: Record<string, (results: readonly ShardResult[], i: number) => readonly string[]> =
-  {
-    dropped: (results, i) => results.filter((_, j) => j !== i).map(formatResult),
-    duplicated: (results, i) => [...results, results[i]!].map(formatResult),
-    'its ends swapped': (results, i) =>
-      changed(results, i, ({ start, end }) => ({ start: end, end: start })),
-    'another start': (results, i) =>
-      changed(results, i, ({ start }) => ({ start: flipped(start) })),
-    'another end': (results, i) => changed(results, i, ({ end }) => ({ end: flipped(end) })),
-    'one link more': (results, i) =>
-      changed(results, i, ({ links }) => ({ links: `${Number(links) + 1}` })),
-    'more crashes allowed': (results, i) =>
-      changed(results, i, ({ model }) => ({
-        model: { ...(model as Model), f: (model as Model).f + 1 },
-      })),
-    'other failures': (results, i) =>
-      changed(results, i, ({ model }) => {
-        const { failures, ...rest } = model as Model;
-        return {
-          model: failures === 'send-omission' ? rest : { ...rest, failures: 'send-omission' },
-        };
-      }),
-    'more values': (results, i) =>
-      changed(results, i, ({ model }) => ({ model: { ...(model as Model), values: 9 } })),
-    'one shard more': (results, i) =>
-      changed(results, i, ({ shard }) => ({
-        shard: `${i + 1}/${Number(`${shard}`.split('/')[1]) + 1}`,
-      })),
-    'the number of a neighbour': (results, i) =>
-      changed(results, i, () => ({ shard: `${i === 0 ? 2 : i}/${results.length}` })),
-    'checked in part': (results, i) => changed(results, i, () => ({ state: 'partial' })),
-    'of another strategy': (results, i) =>
-      changed(results, i, ({ generated }) => ({
-        generated: { ...(generated as object), strategy: 'x' },
-      })),
-    'from elsewhere': (results, i) =>
-      changed(results, i, ({ generated }) => {
-        const { from, to, strategy } = generated as Record<'from' | 'to' | 'strategy', string>;
-        return { generated: { strategy, from: `${Number(from) + 1}`, to: `${Number(to) + 1}` } };
-      }),
-  };
-
-function changed(
-  results: readonly ShardResult[],
-  i: number,
-  change: (fields: Fields) => Fields,
-): readonly string[] {
-  return results.map((result, j) =>
-    j === i ? forged(result, change(fieldsOf(result))) : formatResult(result),
-  );
-}
+/** Changes to one result, which then gets the right digest. */
+const CHANGES: Record<string, (fields: Fields, result: ShardResult) => Fields> = {
+  'its ends swapped': ({ start, end }) => ({ start: end, end: start }),
+  'another start': ({ start }) => ({ start: flipped(start) }),
+  'another end': ({ end }) => ({ end: flipped(end) }),
+  'one link more': ({ links }) => ({ links: `${Number(links) + 1}` }),
+  'more crashes allowed': (_, { model }) => ({ model: { ...model, f: model.f + 1 } }),
+  'other failures': (_, { model }) => ({ model: { ...model, failures: 'send-omission' } }),
+  'more values': (_, { model }) => ({ model: { ...model, values: 9 } }),
+  'one shard more': (_, { shard }) => ({ shard: `${shard.index}/${shard.of + 1n}` }),
+  'another number': (_, { shard }) => ({ shard: `${shard.index - 1n || 2}/${shard.of}` }),
+  'checked in part': () => ({ state: 'partial' }),
+  'another strategy': ({ generated }) => ({ generated: { ...generated!, strategy: 'x' } }),
+  'from elsewhere': (_, { generated: it }) => ({
+    generated: { ...it, from: `${it!.from + 1n}`, to: `${it!.to + 1n}` },
+  }),
+};
 
 /** The execution in which p0 proposes the other value. */
 function flipped(execution: unknown): string {
@@ -110,8 +71,8 @@ function flipped(execution: unknown): string {
 }
 
 /** Is the set accepted as a proof of the bound? Each is read, then all are merged. */
-async function isAccepted(texts: readonly string[]): Promise<boolean> {
-  const reads = await Promise.all(texts.map((text) => readShardResult([Buffer.from(text)], TOOL)));
+function isAccepted(texts: readonly string[]): boolean {
+  const reads = texts.map((text) => parseShardResult(Buffer.from(text)));
   const shards = reads.flatMap((read, i) =>
     read.kind === 'read' ? [{ ...read, file: `${i}.json` }] : [],
   );
@@ -122,15 +83,17 @@ law([
   fc.constantFrom(...provable(5).filter(({ n, f }) => f > 0 && f < n)),
   fc.integer({ min: 2, max: 5 }),
   fc.nat(),
-])(
-  'a complete set is refused after any of these changes to one result',
-  async (model, of, which) => {
-    const results = resultsOf(model, of);
-    expect(await isAccepted(results.map(formatResult))).toBe(true);
-    for (const [name, mutate] of Object.entries(MUTATIONS))
-      expect(await isAccepted(mutate(results, which % of)), name).toBe(false);
-  },
-);
+])('a complete set is refused after any of these changes to one result', (model, of, which) => {
+  const results = resultsOf(model, of);
+  const [texts, i] = [results.map(formatResult), which % of];
+  expect(isAccepted(texts)).toBe(true);
+  expect(isAccepted(texts.toSpliced(i, 1))).toBe(false);
+  expect(isAccepted([...texts, texts[i]!])).toBe(false);
+  for (const [name, change] of Object.entries(CHANGES)) {
+    const text = forged(results[i]!, change(fieldsOf(results[i]!), results[i]!));
+    expect(isAccepted(texts.with(i, text)), name).toBe(false);
+  }
+});
 
 law([fc.constantFrom(...provable(4)), fc.nat(), fc.integer({ min: 32, max: 126 })], {
   numRuns: 300,

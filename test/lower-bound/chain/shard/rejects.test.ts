@@ -1,12 +1,18 @@
-import { describe, expect, test } from 'vitest';
-import type { Code } from '../../../../src/input/codes.js';
-import type { Claim } from '../../../../src/kernel/chain/verdict.js';
+import { expect, test } from 'vitest';
 import { formatResult } from '../../../../src/lower-bound/chain/shard/format-result.js';
 import { merge } from '../../../../src/lower-bound/chain/shard/merge.js';
 import { readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
 import type { ShardResult } from '../../../../src/lower-bound/chain/shard/shard.js';
-import { byCode, codesWithoutRow, found, placeOf, refusals } from '../../../refusals.js';
-import { type Fields, fieldsOf, filed, forged, resultsOf, TOOL } from './results.js';
+import {
+  type ByCode,
+  byCode,
+  codesWithoutRow,
+  found,
+  placeOf,
+  refusals,
+  rowsOf,
+} from '../../../refusals.js';
+import { type Fields, filed, forged, resultsOf, TOOL } from './results.js';
 
 const MODEL = { n: 4, f: 2, rounds: 2 };
 const RESULTS = resultsOf(MODEL, 3);
@@ -96,192 +102,63 @@ test('a result that is far too long is refused before it is parsed', async () =>
   expect(read.kind === 'invalid' && read.diagnostic.code).toBe('format.too-long');
 });
 
-/**
- * Results that are in order by themselves, but not together: what is refused, and in which file.
- */
-interface Together {
-  readonly title: string;
-  readonly texts: readonly string[];
-  readonly kind: 'invalid' | 'rejected' | 'incomplete';
-  readonly code: Code;
-  readonly place: string;
-  readonly words?: string;
-  readonly claim?: Claim;
-}
-
 const fromFiles = (result: ShardResult, changes: Fields = {}): string =>
   forged(result, { generated: undefined, ...changes });
 const [one, two, three] = RESULTS.map(formatResult) as [string, string, string];
 const otherModel = resultsOf({ n: 5, f: 2, rounds: 2 }, 3).map(formatResult);
 const otherCount = resultsOf(MODEL, 4).map(formatResult);
 
-const TOGETHER: readonly Together[] = [
-  { title: 'there is none', texts: [], kind: 'invalid', code: 'merge.empty', place: 'nowhere' },
-  {
-    title: 'one is missing',
-    texts: [one, three],
-    kind: 'incomplete',
-    code: 'merge.missing',
-    place: 'nowhere',
-    words: 'shard 2, out of 3',
-  },
-  {
-    title: 'all but one are missing',
-    texts: [two],
-    kind: 'incomplete',
-    code: 'merge.missing',
-    place: 'nowhere',
-    words: 'shard 1,3, out of 3',
-  },
-  {
-    title: 'one was killed',
-    texts: [one, forged(SECOND, { state: 'partial', links: '7' }), three],
-    kind: 'incomplete',
-    code: 'merge.partial',
-    place: '2.json:16:12 #/state',
-    words: 'shard 2/3 is checked only in part',
-  },
-  {
-    title: 'one was killed and one is missing',
-    texts: [forged(FIRST, { state: 'partial', links: '7' }), three],
-    kind: 'incomplete',
-    code: 'merge.missing',
-    place: 'nowhere',
-    words: 'of 1 more there is only a part',
-  },
-  {
-    title: 'one is of another model',
-    texts: [one, otherModel[1]!, three],
-    kind: 'invalid',
-    code: 'merge.model',
-    place: '2.json:5:12 #/model',
-    words: 'n=5',
-  },
-  {
-    title: 'one is of another cut',
-    texts: [one, two, three, otherCount[3]!],
-    kind: 'invalid',
-    code: 'merge.count',
-    place: '4.json:10:12 #/shard',
-  },
-  {
-    title: 'one is of another chain',
-    texts: [
-      one,
-      forged(SECOND, {
-        generated: { ...(fieldsOf(SECOND)['generated'] as object), strategy: 'short' },
-      }),
-      three,
-    ],
-    kind: 'invalid',
-    code: 'merge.chain',
-    place: '2.json:12:17 #/generated/strategy',
-  },
-  {
-    title: 'one is there twice',
-    texts: [one, two, three, two],
-    kind: 'invalid',
-    code: 'merge.duplicate',
-    place: '4.json:10:12 #/shard',
-    words: '2.json',
-  },
-  {
-    title: 'one is of another place in the chain',
-    texts: [
-      one,
-      forged(SECOND, { generated: { strategy: 'textbook', from: '50', to: '99' } }),
-      three,
-    ],
-    kind: 'invalid',
-    code: 'merge.range',
-    place: '2.json:13:13 #/generated/from',
-  },
-  {
-    title: 'one ends elsewhere than the generated chain does there',
-    texts: [one, two, forged(THIRD, { end: '0111' })],
-    kind: 'invalid',
-    code: 'merge.ends',
-    place: '3.json:18:12 #/start',
-    words: 'to 0111, but from execution 98',
-  },
-  {
-    title: 'they prove a bound that does not hold',
-    texts: resultsOf(MODEL, 2, false).map((it) => forged(it, { model: { ...MODEL, rounds: 3 } })),
-    kind: 'invalid',
-    code: 'bound.not-provable',
-    place: '2.json:14:10 #/end',
-    words: '3 rounds are enough',
-  },
-  {
-    title: 'one begins elsewhere, which only its first execution shows',
-    texts: [one, fromFiles(SECOND, { start: '1111' }), three],
-    kind: 'rejected',
-    code: 'merge.gap',
-    place: '2.json:13:12 #/start',
-    words: '1.json',
-  },
-  {
-    title: 'one that was killed begins elsewhere',
-    texts: [one, fromFiles(SECOND, { start: '1111', state: 'partial' }), three],
-    kind: 'rejected',
-    code: 'merge.gap',
-    place: '2.json:13:12 #/start',
-  },
-  {
-    title: 'one was rejected',
-    texts: [
-      one,
-      fromFiles(SECOND, {
-        state: 'rejected',
-        fault: { code: 'link.view-differs', message: 'link 3: p1' },
-        links: undefined,
-        start: undefined,
-        end: undefined,
-      }),
-      three,
-    ],
-    kind: 'rejected',
-    code: 'merge.rejected',
-    place: '2.json:12:12 #/fault',
-    words: 'link.view-differs: link 3: p1',
-  },
-  {
-    title: 'the first does not begin with α^0, as was claimed',
-    texts: [fromFiles(FIRST, { start: '0000 p0@2' }), two, three],
-    kind: 'rejected',
-    code: 'claim.start',
-    place: '1.json:13:12 #/start',
-    claim: 'bound',
-  },
-  {
-    title: 'the last does not end with α^n, as was claimed',
-    texts: [one, two, fromFiles(THIRD, { end: '0111' })],
-    kind: 'rejected',
-    code: 'claim.end',
-    place: '3.json:14:10 #/end',
-    claim: 'bound',
-  },
-];
+/** The three results, with other fields in the second one. */
+const withSecond = (changes: Fields) => [one, forged(SECOND, changes), three];
+const stretch = (strategy: string, from: number) => ({
+  generated: { strategy, from: `${from}`, to: `${from + 49}` },
+});
+const KILLED = { state: 'partial', links: '7' };
+const ELSEWHERE = { generated: undefined, start: '1111' };
+const REJECTED = { generated: undefined, state: 'rejected', fault: { code: 'x.y', message: 'p1' } };
+const tooManyRounds = resultsOf(MODEL, 2, false).map((it) =>
+  forged(it, { model: { ...MODEL, rounds: 3 } }),
+);
 
-describe('results are not merged because', () => {
-  test.each(TOGETHER)('$title', async ({ texts, kind, code, place, words = '', claim }) => {
-    const merged = merge(await filed(texts), claim);
-    if (merged.kind === 'accepted') throw new Error('merged');
-    const found =
-      merged.diagnostic.at === undefined
-        ? 'nowhere'
-        : `${merged.file}:${placeOf(merged.diagnostic.at)}`;
-    expect({ kind: merged.kind, code: merged.diagnostic.code, place: found }).toEqual({
-      kind,
-      code,
-      place,
-    });
-    expect(merged.diagnostic.message).toContain(words);
-  });
+/** Results that are in order by themselves, but not together: the verdict, its place and words. */
+const TOGETHER: ByCode<readonly [texts: readonly string[], said: RegExp]> = {
+  'merge.empty': [[[], /^invalid nowhere/]],
+  'merge.missing': [
+    [[one, three], /^incomplete nowhere .*shard 2, out of 3/],
+    [[two], /^incomplete nowhere .*shard 1,3, out of 3/],
+    [[forged(FIRST, KILLED), three], /^incomplete nowhere .*of 1 more there is only a part/],
+  ],
+  'merge.partial': [[withSecond(KILLED), /^incomplete 2.json:16:12 #.state shard 2.3 .* in part/]],
+  'merge.model': [[[one, otherModel[1]!, three], /^invalid 2.json:5:12 #.model .*n=5/]],
+  'merge.count': [[[one, two, three, otherCount[3]!], /^invalid 4.json:10:12 #.shard /]],
+  'merge.chain': [[withSecond(stretch('short', 49)), /^invalid 2.json:12:17 #.generated.strategy/]],
+  'merge.duplicate': [[[one, two, three, two], /^invalid 4.json:10:12 #.shard .*2.json/]],
+  'merge.range': [[withSecond(stretch('textbook', 50)), /^invalid 2.json:13:13 #.generated.from/]],
+  'merge.ends': [
+    [[one, two, forged(THIRD, { end: '0111' })], /^invalid 3.json:18:12 #.start .*to 0111, .* 98/],
+  ],
+  'bound.not-provable': [[tooManyRounds, /^invalid 2.json:14:10 #.end .*3 rounds are enough/]],
+  'merge.gap': [
+    [withSecond(ELSEWHERE), /^rejected 2.json:13:12 #.start .*1.json/],
+    [withSecond({ ...ELSEWHERE, ...KILLED }), /^rejected 2.json:13:12 #.start /],
+  ],
+  'merge.rejected': [[withSecond(REJECTED), /^rejected 2.json:15:12 #.fault .*x.y: p1/]],
+  'claim.start': [
+    [[fromFiles(FIRST, { start: '0000 p0@2' }), two, three], /^rejected 1.json:13:12 #.start /],
+  ],
+  'claim.end': [[[one, two, fromFiles(THIRD, { end: '0111' })], /^rejected 3.json:14:10 #.end /]],
+};
+
+test.each(rowsOf(TOGETHER))('results are not merged: %s (%#)', async (code, [texts, said]) => {
+  const merged = merge(await filed(texts), code.startsWith('claim.') ? 'bound' : undefined);
+  if (merged.kind === 'accepted') throw new Error('merged');
+  const { at, message } = merged.diagnostic;
+  expect(merged.diagnostic.code).toBe(code);
+  expect(`${merged.kind} ${at ? `${merged.file}:` : ''}${placeOf(at)} ${message}`).toMatch(said);
 });
 
 test('every code of results and of merging is refused here, or with the command line', () => {
-  const codes = [...ALONE.map(([, , code]) => code), ...TOGETHER.map(({ code }) => code)];
+  const codes = [...ALONE.map(([, , code]) => code), ...Object.keys(TOGETHER)];
   expect(codesWithoutRow(/^(shard|merge)\./, codes)).toEqual(['shard.other']);
 });
 

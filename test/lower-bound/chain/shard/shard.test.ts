@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Walk } from '../../../../src/lower-bound/chain/chain.js';
-import { length } from '../../../../src/lower-bound/chain/derivation.js';
-import { formatExecution } from '../../../../src/lower-bound/chain/notation.js';
+import type { Chain } from '../../../../src/lower-bound/chain/chain.js';
+import { children, length } from '../../../../src/lower-bound/chain/derivation.js';
 import {
   formatShard,
   parseShard,
   stretchOf,
 } from '../../../../src/lower-bound/chain/shard/shard.js';
+import { StretchCheck } from '../../../../src/lower-bound/chain/shard/stretch-check.js';
 import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
 import { law } from '../../../law.js';
 import { provable } from '../sizes.js';
@@ -53,25 +53,64 @@ law([fc.bigInt({ min: 0n, max: 10n ** 30n }), fc.bigInt({ min: 1n, max: 50n })])
   },
 );
 
-law([fc.constantFrom(...provable(4)), fc.bigInt({ min: 1n, max: 200n })])(
-  'all shards one after the other, without the execution that two neighbours share, are ' +
-    'the whole chain',
-  (model, of) => {
-    const chain = textbook(model);
-    const whole = listed(new Walk(chain), length(chain.derivation));
-    const parts = shards(of).map((shard) => {
-      const { from, to } = stretchOf(shard, length(chain.derivation));
-      return listed(new Walk(chain, from), to - from);
-    });
-    expect(parts.flatMap((part, i) => (i === 0 ? part : part.slice(1)))).toEqual(whole);
-    expect(parts.slice(1).map((part) => part[0])).toEqual(
-      parts.slice(0, -1).map((part) => part.at(-1)),
-    );
+const aStretch = fc.constantFrom(...provable(4)).chain((model) => {
+  const chain = textbook(model);
+  const to = fc.bigInt({ min: 0n, max: length(chain.derivation) });
+  return to.chain((to) => fc.bigInt({ min: 0n, max: to }).map((from) => ({ chain, from, to })));
+});
+
+law([aStretch, fc.array(fc.integer({ min: 0, max: 60 }), { maxLength: 6 })])(
+  'a check that stops and is gone on with by another, any number of times, knows in the ' +
+    'end what one does that never stopped',
+  ({ chain, from, to }, pauses) => {
+    const once = new StretchCheck(chain, { from, to });
+    once.advance(Number(to - from));
+    let known = new StretchCheck(chain, { from, to }).known;
+    for (const links of [...pauses, Number(to - from)]) {
+      const check = new StretchCheck(chain, { from, to }, known);
+      expect(check.advance(links)).toBeUndefined();
+      known = check.known;
+    }
+    expect(known).toEqual(once.known);
+    expect(known).toMatchObject({ kind: 'complete', links: to - from });
   },
 );
 
-function listed(walk: Walk, links: bigint): string[] {
-  const list = [formatExecution(walk.current.execution)];
-  while (BigInt(list.length) <= links) list.push(formatExecution(walk.next()!.execution));
-  return list;
+test('it says how far it has come, and is partial until its last link', () => {
+  const check = new StretchCheck(textbook({ n: 4, f: 2, rounds: 2 }), { from: 10n, to: 30n });
+  check.advance(7);
+  expect([check.checked, check.left, check.known.kind]).toEqual([7, 13n, 'partial']);
+  check.advance(100);
+  expect([check.checked, check.left, check.known.kind]).toEqual([20, 0n, 'complete']);
+});
+
+test('a link that does not hold ends it, wherever it stands', () => {
+  const chain = withoutWitness(textbook({ n: 3, f: 1, rounds: 1 }));
+  const check = new StretchCheck(chain, { from: 0n, to: 3n });
+  expect(check.advance(3)).toMatchObject({
+    kind: 'rejected',
+    index: 3,
+    fault: { code: 'link.witness-faulty', witness: 0 },
+  });
+  expect(() => check.known).toThrow('rejected');
+});
+
+test('more than there is cannot be known', () => {
+  const chain = textbook({ n: 3, f: 1, rounds: 1 });
+  const known = new StretchCheck(chain, { from: 0n, to: 2n }).known;
+  expect(() => new StretchCheck(chain, { from: 0n, to: 2n }, { ...known, links: 3n })).toThrow(
+    RangeError,
+  );
+});
+
+/** The chain in which every flip of an input is witnessed by p0, which is faulty in the first. */
+function withoutWitness(chain: Chain): Chain {
+  const { derivation } = chain;
+  if (derivation.kind !== 'lemma') throw new Error('a chain is a lemma');
+  const [turn] = children(derivation);
+  if (turn?.kind !== 'lemma') throw new Error('its turns are lemmas');
+  const parts = children(turn).map((part) =>
+    part.kind === 'link' ? { ...part, witness: 0 } : part,
+  );
+  return { ...chain, derivation: { ...turn, parts: () => parts } };
 }

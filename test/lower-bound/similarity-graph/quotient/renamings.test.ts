@@ -1,5 +1,10 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Renamings } from '../../../../src/lower-bound/similarity-graph/quotient/renamings.js';
+import {
+  Renamings,
+  Subgroup,
+} from '../../../../src/lower-bound/similarity-graph/quotient/renamings.js';
+import { law } from '../../../law.js';
 
 test('renamings are all permutations in lexicographic order, each known by its place', () => {
   for (const size of [0, 1, 2, 3, 4, 5]) {
@@ -18,3 +23,25 @@ function permutations(items: readonly number[]): number[][] {
     permutations(items.filter((it) => it !== item)).map((rest) => [item, ...rest]),
   );
 }
+
+const someRenamings = fc
+  .integer({ min: 1, max: 5 })
+  .map((n) => Array.from({ length: n }, (_, p) => p))
+  .chain((all) =>
+    fc.array(fc.shuffledSubarray(all, { minLength: all.length }), { minLength: 1, maxLength: 3 }),
+  );
+
+law([someRenamings], { numRuns: 300 })(
+  'renamings generate as many as come up when they follow each other again and again',
+  (generators) => {
+    const subgroup = new Subgroup(generators[0]!.length);
+    for (const renaming of generators) subgroup.add(renaming);
+    const found = new Map([[`${[...generators[0]!.keys()]}`, [...generators[0]!.keys()]]]);
+    for (const one of found.values())
+      for (const renaming of generators) {
+        const next = one.map((p) => renaming[p]!);
+        found.set(`${next}`, next);
+      }
+    expect(subgroup.order).toBe(found.size);
+  },
+);

@@ -1,21 +1,20 @@
 import { expect, test } from 'vitest';
-import { at } from '../../../src/lower-bound/chain/chain.js';
+import { at, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { chainFromSteps } from '../../../src/lower-bound/chain/changes-between.js';
 import { length, type Reversal, reverse } from '../../../src/lower-bound/chain/derivation.js';
 import { STRATEGIES } from '../../../src/lower-bound/chain/strategy.js';
 import { x } from '../../notation.js';
 import { provable } from './sizes.js';
-import { stepsOf } from './steps.js';
 
 test.each(provable(4).filter(({ rounds }) => rounds > 0))(
   'with $n processes and $rounds rounds, a chain that is spelled out is the same chain, ' +
     'from wherever it is read',
   (model) => {
     for (const strategy of Object.values(STRATEGIES)) {
-      const steps = [...stepsOf(strategy(model))];
+      const steps = [...stepsFrom(strategy(model))];
       const spelled = chainFromSteps(model, steps);
       expect(length(spelled.derivation)).toBe(BigInt(steps.length - 1));
-      expect([...stepsOf(spelled)]).toEqual(steps);
+      expect([...stepsFrom(spelled)]).toEqual(steps);
       for (const [i, step] of steps.entries()) expect(at(spelled, BigInt(i))).toEqual(step);
     }
   },
@@ -29,12 +28,12 @@ test('omissions and values are spelled out, forwards and backwards', () => {
     witness: i === 0 ? undefined : 2,
   }));
   const { derivation, ...chain } = chainFromSteps(model, steps);
-  expect([...stepsOf({ ...chain, derivation })]).toEqual(steps);
+  expect([...stepsFrom({ ...chain, derivation })]).toEqual(steps);
   for (const [i, step] of steps.entries())
     expect(at({ ...chain, derivation }, BigInt(i))).toEqual(step);
   const back = reverse(derivation) as Reversal;
   const executions = [
-    ...stepsOf({ ...chain, start: steps.at(-1)!.execution, derivation: back }),
+    ...stepsFrom({ ...chain, start: steps.at(-1)!.execution, derivation: back }),
   ].map(({ execution }) => execution);
   expect(executions).toEqual(steps.map(({ execution }) => execution).reverse());
 });
