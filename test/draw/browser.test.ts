@@ -8,7 +8,8 @@ import { svg } from '../../src/draw/svg.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { launchBrowser } from '../browser.js';
-import { OUTLINES, PICTURES, run } from './examples.js';
+import { tried } from '../law.js';
+import { OUTLINES, PICTURES, run, SIZES } from './examples.js';
 
 let browser: Browser | undefined;
 
@@ -80,37 +81,21 @@ async function measured(page: Page, figure: Figure): Promise<readonly string[]> 
   return page.evaluate(faults, svg(figure));
 }
 
-test('no text overlaps another or leaves the frame, for 3 to 12 processes and 1 to 6 rounds', {
-  timeout: 120_000,
-}, async (context) => {
+test('no text overlaps another or leaves the frame, in any size', async (context) => {
   const page = await open(context);
-  for (let n = 3; n <= 12; n++) {
-    for (let rounds = 1; rounds <= 6; rounds++) {
-      const inputs = '01'.repeat(n).slice(0, n);
-      const [first, second] = [
-        run(`${inputs} p0@1-p${n - 1}`, rounds),
-        run(`${inputs} p0@1-p${n - 1} p1@${rounds}`, rounds),
-      ];
-      const figures = [
-        layOutPicture(single({ run: second, name: 'α_1^0' })),
-        layOutPicture(single({ run: second, name: 'α_1^0' }), { width: 300, size: 'compact' }),
-        layOutPicture(
-          link({
-            first: { run: first, name: 'α_1^0' },
-            second: { run: second, name: 'β_2^0' },
-            relation: { kind: 'similar', witness: 2 },
-            differ: [n - 1],
-          }),
-          {
-            width: 700,
-          },
-        ),
-      ];
-      for (const figure of figures)
-        expect(await measured(page, figure), `n=${n}, rounds=${rounds}`).toEqual([]);
-    }
+  for (const [n, rounds] of tried(SIZES)) {
+    const execution = `${'01'.repeat(n).slice(0, n)} p0@1-p${n - 1}`;
+    const first = { run: run(execution, rounds), name: 'β_2^0' };
+    const second = { run: run(`${execution} p1@${rounds}`, rounds), name: 'α_1^0' };
+    const relation = { kind: 'similar', witness: 2 } as const;
+    for (const figure of [
+      layOutPicture(single(second)),
+      layOutPicture(single(second), { width: 300, size: 'compact' }),
+      layOutPicture(link({ first, second, relation, differ: [n - 1] }), { width: 700 }),
+    ])
+      expect(await measured(page, figure), `n=${n}, rounds=${rounds}`).toEqual([]);
   }
-});
+}, 120_000);
 
 test('no text overlaps another or leaves the frame in any of the pictures', async (context) => {
   const page = await open(context);
@@ -129,7 +114,7 @@ test('no text leaves the frame in the pictures of worksheets, for 3 to 8 process
 }, async (context) => {
   const page = await open(context);
   const names = Object.keys(EXERCISES) as readonly ExerciseName[];
-  for (let n = 3; n <= 8; n++) {
+  for (const n of tried([3, 4, 5, 6, 7, 8])) {
     const { exercises } = worksheet(textbook({ n, f: 1, rounds: 1 }), n, { names });
     for (const { title, picture: draw } of exercises)
       for (const picture of draw ? [draw(false), draw(true)] : []) {

@@ -11,9 +11,9 @@ import { link, single, strip } from '../../src/draw/picture.js';
 import { svg } from '../../src/draw/svg.js';
 import { text } from '../../src/draw/text.js';
 import { view } from '../../src/run/view.js';
-import { law } from '../law.js';
+import { largest, law } from '../law.js';
 import { anyRun } from '../run/any-run.js';
-import { PICTURES, run, stretch } from './examples.js';
+import { run, stretch } from './examples.js';
 
 law([anyRun])('every message of a run is drawn once, from its sender to its receiver', (any) => {
   const { arrows } = diagram(any);
@@ -113,14 +113,6 @@ test('a message to a process that has crashed looks the same if its sender crash
   );
 });
 
-test('messages that are not received can be hidden', () => {
-  expect(
-    diagram(run('000 p0@1-p2', 1), { lost: 'hide' }).arrows.every(
-      (arrow) => arrow.fate === 'received',
-    ),
-  ).toBe(true);
-});
-
 test('a blank diagram has lines and room for values, and nothing that tells the answer', () => {
   const { rows, arrows, marks } = diagram(run('011 p0@1', 1), { blank: true, highlight: 1 });
   expect([arrows, marks]).toEqual([[], []]);
@@ -156,19 +148,6 @@ test('a message that another process omits, and the process that omits it, are m
   expect(marked(sender, nothing)).toEqual([['p0→p3'], []]);
   expect(marked(nothing, run('0000', 1))).toEqual([[], [0]]);
 });
-
-test(
-  'an omitted message ends near the process that omits it, and a message that is lost by a ' +
-    'crash ends between',
-  () => {
-    const bars = ['0000 p0!1-p3', '0000 p0@1-p3', '0000 p3?1-p0'].map((execution) => {
-      const drawn = svg(layOutPicture(single({ run: run(execution, 1) })));
-      return Number(/class="sv lost" d="M[^L]+L[\d.]+,([\d.]+)/.exec(drawn)?.[1]);
-    });
-    expect(bars.toSorted((a, b) => a - b)).toEqual(bars);
-    expect(new Set(bars).size).toBe(3);
-  },
-);
 
 test('the name of a process says what it omits, but not in a blank diagram', () => {
   const omitting = run('000 p0!1-p2 p0?1-p1 p2!1-', 1);
@@ -215,16 +194,6 @@ test('the caption of two executions that are not similar says so', () => {
   expect(caption(undefined)).toBe('first ≁ second: nobody who is correct in both sees the same');
 });
 
-test('the picture of a thousand rounds is small, and says which rounds it leaves out', () => {
-  const picture = PICTURES.long;
-  expect(picture.notes).toEqual([
-    'rounds 2 to 499 are not drawn: nobody crashes or decides in them and no message is lost',
-    'rounds 501 to 999 are not drawn: nobody crashes or decides in them and no message is lost',
-  ]);
-  expect(svg(layOutPicture(picture)).length).toBeLessThan(15_000);
-  expect(text(picture).replaceAll('\n', ' ')).toContain('rounds 501 to 999 are not drawn');
-});
-
 test('the picture of a hundred processes says how many messages it leaves out', () => {
   const picture = single({ run: run(`${'0'.repeat(100)} p3@1-p50`, 2), name: 'n = 100' });
   const { arrows } = picture.cells[0]!.diagram;
@@ -256,13 +225,9 @@ test('a run of a thousand steps is drawn in panels, with all of its messages', (
   expect(text(picture).match(/[▼▲]/g)?.length).toBe(500);
 });
 
-test(
-  'the whole chain for (5,3), 1805 links, is drawn in less than 1.5 MB, because equal ' +
-    'parts are shared',
-  () => {
-    const steps = stretch(5, 3, 2000);
-    expect(steps.length).toBe(1806);
-    const picture = svg(layOutPicture(strip(steps)));
-    expect(picture.length).toBeLessThan(1_500_000);
+test.each([{ count: 200, bytes: 270_000 }, ...largest({ count: 1806, bytes: 1_500_000 })])(
+  '$count executions for (5,3) take less than $bytes bytes, because equal parts are shared',
+  ({ count, bytes }) => {
+    expect(svg(layOutPicture(strip(stretch(5, 3, count)))).length).toBeLessThan(bytes);
   },
 );

@@ -47,8 +47,6 @@ const HARMLESS = new Set(
   ).split(' '),
 );
 
-const CLASS = 'class';
-
 const named = (name: string) => single({ run: run('000', 1), name });
 
 function elements(element: XmlElement): readonly XmlElement[] {
@@ -66,23 +64,10 @@ law([anyName])(
     const title = all.find((element) => element.name === 'title')!;
     expect(title.text).toBe(visible(name));
     expect(title.children.every((child) => child instanceof XmlText)).toBe(true);
-    const known = new Set([
-      'svg',
-      'title',
-      'desc',
-      'style',
-      'defs',
-      'g',
-      'use',
-      'rect',
-      'path',
-      'circle',
-      'text',
-      'tspan',
-    ]);
-    expect(all.filter((element) => !known.has(element.name))).toEqual([]);
+    const known = /^(svg|title|desc|style|defs|g|use|rect|path|circle|text|tspan)$/;
+    expect(all.filter((element) => !known.test(element.name))).toEqual([]);
     const drawn = all
-      .filter((element) => element.attributes[CLASS] === 'sv name')
+      .filter((element) => element.attributes['class'] === 'sv name')
       .map((element) => element.text);
     const parts = labelParts(name).map((piece) =>
       piece.kind === 'plain' ? piece.text : piece.base + piece.below + piece.above,

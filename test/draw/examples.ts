@@ -1,9 +1,9 @@
 import type { ChainOutline } from '../../src/draw/outline.js';
 import { type DrawnStep, link, type Picture, single, strip } from '../../src/draw/picture.js';
 import { rollback } from '../../src/draw/rollback.js';
-import { Walk } from '../../src/lower-bound/chain/chain.js';
+import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
-import { lemmasOf } from '../../src/present/pictures/chain-picture.js';
+import { lemmasOf, shownSteps } from '../../src/present/pictures/chain-picture.js';
 import type { Event, Run } from '../../src/run/run.js';
 import { unfold } from '../../src/run/unfold.js';
 import { x } from '../notation.js';
@@ -15,24 +15,7 @@ export const run = (execution: string, rounds: number): Run => unfold(x(executio
  * a path, by their number.
  */
 export function stretch(n: number, rounds: number, count: number): readonly DrawnStep[] {
-  const walk = new Walk(textbook({ n, f: rounds, rounds }));
-  const steps: DrawnStep[] = [];
-  for (
-    let step: typeof walk.current | undefined = walk.current;
-    step && steps.length < count;
-    step = walk.next()
-  ) {
-    const relation =
-      step.witness === undefined
-        ? undefined
-        : ({ kind: 'similar', witness: step.witness } as const);
-    steps.push({
-      run: unfold(step.execution, rounds),
-      name: rounds === 1 ? walk.name : String(steps.length),
-      relation,
-    });
-  }
-  return steps;
+  return shownSteps(excerpt(textbook({ n, f: rounds, rounds }), 0n, BigInt(count - 1)), 'strip');
 }
 
 /** The domino effect, with a message under way and one that is lost. */
@@ -108,7 +91,7 @@ export const HOSTILE =
   '\\input{x} </svg> "q" \'s\' `b` <b>&amp; % # $ ~ ^ _ { } ; -- ]]> α_1^0 漢字 é \u202E ' +
   '\u0000\n\\end{document}';
 
-/** Every picture is kept in each format, and looked at. */
+/** `golden/` keeps a picture in each format in which it shows something that no other one does. */
 export const PICTURES = {
   execution: single({ run: run('0110 p0@1-p3', 2), name: 'α_1^0' }),
   link: link({
@@ -173,3 +156,8 @@ export const OUTLINES: Readonly<Record<string, ChainOutline>> = {
   outline: lemmasOf(textbook({ n: 6, f: 4, rounds: 4 }).derivation),
   'outline-of-hundreds': lemmasOf(textbook({ n: 100, f: 98, rounds: 98 }).derivation),
 };
+
+/** Processes and rounds for which every picture must be readable. */
+export const SIZES = [3, 4, 5, 6, 7, 8, 9, 10, 11, 12].flatMap((n) =>
+  [1, 2, 3, 4, 5, 6].map((rounds) => [n, rounds] as const),
+);

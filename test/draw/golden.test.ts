@@ -1,35 +1,28 @@
+import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { layOutPicture } from '../../src/draw/lay-out-picture.js';
-import { mermaid, mermaidOutline } from '../../src/draw/mermaid.js';
+import type { ChainOutline } from '../../src/draw/outline.js';
 import { overview } from '../../src/draw/overview.js';
-import { svg } from '../../src/draw/svg.js';
-import { text, textOutline } from '../../src/draw/text.js';
+import type { Picture } from '../../src/draw/picture.js';
 import { tikz } from '../../src/draw/tikz.js';
+import { render } from '../../src/present/pictures/render.js';
 import { OUTLINES, PICTURES } from './examples.js';
 
 // `npx vitest run test/draw/golden.test.ts -u` writes the files again. Then open those that have
-// changed and look at them.
+// changed and look at them. To keep a picture in another format, first add an empty file.
 
-test.each(Object.entries(PICTURES))(
-  'the picture "%s" has not changed in any format',
-  async (name, picture) => {
-    await expect(text(picture)).toMatchFileSnapshot(`golden/${name}.txt`);
-    await expect(text(picture, { ascii: true })).toMatchFileSnapshot(`golden/${name}.ascii.txt`);
-    await expect(svg(layOutPicture(picture))).toMatchFileSnapshot(`golden/${name}.svg`);
-    await expect(tikz(layOutPicture(picture))).toMatchFileSnapshot(`golden/${name}.tex`);
-    await expect(mermaid(picture)).toMatchFileSnapshot(`golden/${name}.mmd`);
-  },
-);
+const SUBJECTS: Readonly<Record<string, Picture | ChainOutline>> = { ...PICTURES, ...OUTLINES };
 
-test.each(Object.entries(OUTLINES))(
-  'the outline "%s" has not changed in any format',
-  async (name, outline) => {
-    await expect(textOutline(outline)).toMatchFileSnapshot(`golden/${name}.txt`);
-    await expect(textOutline(outline, { ascii: true })).toMatchFileSnapshot(
-      `golden/${name}.ascii.txt`,
-    );
-    await expect(svg(overview(outline))).toMatchFileSnapshot(`golden/${name}.svg`);
-    await expect(tikz(overview(outline))).toMatchFileSnapshot(`golden/${name}.tex`);
-    await expect(mermaidOutline(outline)).toMatchFileSnapshot(`golden/${name}.mmd`);
-  },
-);
+const BY_ENDING: Readonly<Record<string, (it: Picture | ChainOutline) => string>> = {
+  txt: (it) => render(it, { format: 'text' }),
+  'ascii.txt': (it) => render(it, { format: 'ascii' }),
+  svg: (it) => render(it, { format: 'svg' }),
+  mmd: (it) => render(it, { format: 'mermaid' }),
+  tex: (it) => tikz('parts' in it ? overview(it) : layOutPicture(it)),
+};
+
+test.each(readdirSync('test/draw/golden'))('the picture %s has not changed', async (file) => {
+  const [name, ...ending] = file.split('.');
+  const drawn = BY_ENDING[ending.join('.')]!(SUBJECTS[name!]!);
+  await expect(drawn).toMatchFileSnapshot(`golden/${file}`);
+});

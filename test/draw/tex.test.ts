@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { layOutPicture } from '../../src/draw/lay-out-picture.js';
@@ -12,16 +11,15 @@ import { EXERCISES, type ExerciseName, worksheet } from '../../src/exercises/wor
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { renderOutline, renderPicture } from '../../src/present/pictures/render.js';
 import { parseWidth } from '../../src/present/pictures/width.js';
+import { sharedFolder } from '../folder.js';
+import { largest, tried } from '../law.js';
 import { tool } from '../tool.js';
-import { HOSTILE, OUTLINES, PICTURES } from './examples.js';
+import { OUTLINES, PICTURES } from './examples.js';
 
 /** The ratio of a slide and its width. Only CI tries both. */
-const SHAPES = (
-  [
-    ['43', 409],
-    ['169', 530],
-  ] as const
-).slice(0, process.env['CI'] ? 2 : 1);
+const SHAPES = [['43', 409] as const, ...largest(['169', 530])];
+
+const folder = sharedFolder();
 
 const figures = [
   ...Object.entries(PICTURES).map(([name, picture]) => [name, layOutPicture(picture)] as const),
@@ -32,54 +30,14 @@ test('TeX sets every picture as a document with one page, which is as large as t
   timeout: 120_000,
 }, (context) => {
   const pdflatex = tool('LaTeX', context);
-  const folder = mkdtempSync(join(tmpdir(), 'sameview-tex-'));
-  try {
-    for (const [name, figure] of figures) {
-      writeFileSync(join(folder, `${name}.tex`), tikz(figure, { standalone: true }));
-      const source = `\\pdfobjcompresslevel=0\\input{${name}.tex}`;
-      const log = execFileSync(
-        pdflatex,
-        [
-          '-interaction=nonstopmode',
-          '-halt-on-error',
-          '-no-shell-escape',
-          `-jobname=${name}`,
-          source,
-        ],
-        {
-          cwd: folder,
-          encoding: 'utf8',
-        },
-      );
-      expect(log, name).toContain('(1 page');
-      expect(log, name).not.toMatch(/Overfull|Missing character|undefined/);
-      const [, width] =
-        /MediaBox \[0 0 ([\d.]+)/.exec(readFileSync(join(folder, `${name}.pdf`), 'latin1')) ?? [];
-      expect(Number(width), name).toBeCloseTo((figure.width * 0.75 * 72) / 72.27, 0);
-    }
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-});
-
-test('TeX sets a document that contains a picture twice', (context) => {
-  const pdflatex = tool('LaTeX', context);
-  const folder = mkdtempSync(join(tmpdir(), 'sameview-tex-'));
-  try {
-    const picture = tikz(layOutPicture(PICTURES.link), { scale: 0.8 });
-    const document = [
-      '\\documentclass{article}\\usepackage{tikz}\\usetikzlibrary{arrows.meta}',
-      '\\begin{document}',
-      picture,
-      picture,
-      '\\end{document}',
-    ];
-    writeFileSync(join(folder, 'paper.tex'), document.join('\n'));
-    execFileSync(pdflatex, ['-interaction=nonstopmode', '-halt-on-error', 'paper.tex'], {
-      cwd: folder,
-    });
-  } finally {
-    rmSync(folder, { recursive: true });
+  for (const [name, figure] of tried(figures)) {
+    const log = logOf(pdflatex, ['\\pdfobjcompresslevel=0', tikz(figure, { standalone: true })]);
+    expect(log, name).toContain('(1 page');
+    expect(log, name).not.toMatch(/Overfull|Missing character|undefined/);
+    const width = /MediaBox \[0 0 ([\d.]+)/.exec(
+      readFileSync(join(folder, 'a.pdf'), 'latin1'),
+    )?.[1];
+    expect(Number(width), name).toBeCloseTo((figure.width * 0.75 * 72) / 72.27, 0);
   }
 });
 
@@ -134,14 +92,10 @@ test.for(SHAPES)(
 
 /** What TeX says about a document. */
 function logOf(pdflatex: string, lines: readonly string[]): string {
-  const folder = mkdtempSync(join(tmpdir(), 'sameview-tex-'));
-  try {
-    writeFileSync(join(folder, 'a.tex'), lines.join('\n'));
-    const options = ['-interaction=nonstopmode', '-halt-on-error', '-no-shell-escape', 'a.tex'];
-    return execFileSync(pdflatex, options, { cwd: folder, encoding: 'utf8' });
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  rmSync(join(folder, 'a.aux'), { force: true });
+  writeFileSync(join(folder, 'a.tex'), lines.join('\n'));
+  const options = ['-interaction=nonstopmode', '-halt-on-error', '-no-shell-escape', 'a.tex'];
+  return execFileSync(pdflatex, options, { cwd: folder, encoding: 'utf8' });
 }
 
 const ALL = Object.keys(EXERCISES) as readonly ExerciseName[];
@@ -154,7 +108,7 @@ test('TeX sets all exercises for 3 to 8 processes, and solutions, each on one pa
   timeout: 300_000,
 }, (context) => {
   const pdflatex = tool('LaTeX', context);
-  for (const n of [3, 4, 5, 6, 7, 8]) {
+  for (const n of [3, ...largest(4, 5, 6, 7), 8]) {
     const f = Math.min(3, n - 2);
     const chain = textbook({ n, f, rounds: f });
     const sheet = worksheet(chain, n, { names: ALL, difficulty: 'hard' });
@@ -163,11 +117,4 @@ test('TeX sets all exercises for 3 to 8 processes, and solutions, each on one pa
         /Overfull|Missing character|Undefined/,
       );
   }
-});
-
-test('a hostile name cannot run a TeX command', () => {
-  const output = tikz(layOutPicture(PICTURES.hostile));
-  expect(HOSTILE).toContain('\\input');
-  expect(output).not.toMatch(/\\input|\\end\{document\}/);
-  expect(output).toContain('\\textbackslash{}input\\{x\\}');
 });

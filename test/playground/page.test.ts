@@ -1,15 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { formatSession, type Session } from '../../src/playground/session.js';
-import { Chromium, type Visit } from '../explorer/browser/chromium.js';
+import { sharedChromium, type Visit } from '../explorer/browser/chromium.js';
+import { largest } from '../law.js';
 
 const PAGE = fileURLToPath(new URL('../../dist/playground.html', import.meta.url));
 
-const chromium = new Chromium();
-beforeEach((context) => chromium.start(context));
-afterAll(() => chromium.close());
+const chromium = sharedChromium();
 
 /** Opens the playground, and waits for its first answer. */
 async function open(session?: Session, options = {}): Promise<Visit> {
@@ -32,7 +31,6 @@ test('begins with a chain that is accepted and drawn, and sends no requests', as
   const visit = await open();
   expect(await verdict(visit)).toBe('Accepted');
   await visit.page.locator('.picture svg').waitFor();
-  await visit.expectQuiet();
 });
 
 test('marks a mistake as the user types, and removes the mark when it is corrected', async () => {
@@ -46,7 +44,6 @@ test('marks a mistake as the user types, and removes the mark when it is correct
   await visit.press('Backspace', 'Backspace', 'Backspace');
   await page.locator('.verdict', { hasText: 'Accepted' }).waitFor();
   expect(await remarks(visit)).toEqual([]);
-  await visit.expectQuiet();
 });
 
 test('shows no old verdict beside a new text', async () => {
@@ -86,23 +83,20 @@ test('stops an algorithm that loops, and says in which call', async () => {
   const visit = await open({ line, files: { 'mine.js': LOOPS } });
   expect(await visit.text('.result pre')).toContain('algorithm.time');
   expect(await visit.text('.result pre')).toContain('receive');
-  await visit.expectQuiet();
 });
 
 test('refutes an algorithm that is too fast, and draws the counterexample', async () => {
   const visit = await open();
-  await visit.page.getByRole('button', { name: 'Algorithm' }).click();
+  await visit.click('Algorithm');
   await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
   await visit.page.locator('.picture svg').waitFor();
   expect(await visit.text('.picture svg title')).toContain('two rounds of voting');
-  await visit.expectQuiet();
 });
 
 test('an address holds all that the user wrote', async () => {
   const files = { 'mine.chain': 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p0 000 p0@1\n' };
   const visit = await open({ line: 'check mine.chain', files });
   expect(await remarks(visit)).toEqual([expect.stringContaining('link.witness-faulty')]);
-  await visit.expectQuiet();
 });
 
 test('on a phone the verdict stands below a long text, still in sight', async () => {
@@ -113,15 +107,14 @@ test('on a phone the verdict stands below a long text, still in sight', async ()
   expect(box?.y).toBeLessThan(800);
 });
 
-test.each([
-  [320, 'light'],
-  [1280, 'dark'],
-  [1920, 'light'],
-] as const)('breaks no rule of axe-core at %i pixels, %s', async (width, colorScheme) => {
-  const visit = await open(undefined, { viewport: { width, height: 800 }, colorScheme });
-  expect(await visit.violations()).toEqual([]);
-  expect(await visit.overflow()).toBeLessThanOrEqual(0);
-});
+test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const)(
+  'breaks no rule of axe-core at %i pixels, %s',
+  async (width, colorScheme) => {
+    const visit = await open(undefined, { viewport: { width, height: 800 }, colorScheme });
+    expect(await visit.violations()).toEqual([]);
+    expect(await visit.overflow()).toBeLessThanOrEqual(0);
+  },
+);
 
 test('is smaller than a mebibyte where it is compressed', () => {
   expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(2 ** 20);

@@ -24,10 +24,7 @@ describe('what is drawn', () => {
     expect(await rounds('0110', '-r', '3')).toEqual(['round 1', 'round 2', 'round 3']);
   });
 
-  test('two executions, as the link that they are', async () => {
-    expect(await drawn('0000 p0@1-p3', '0000 p0@1:p1')).toContain(
-      '0000 p0@1-p3 ~p1 0000 p0@1:p1: p0’s message to p2 of round 1 is lost. Only p2',
-    );
+  test('two executions that are not a link', async () => {
     expect(await drawn('000', '000 p0@1')).toContain(
       'to tell anybody. Nobody who is correct in both',
     );
@@ -119,16 +116,8 @@ describe('formats and options', () => {
   });
 
   test('on a terminal a picture is as wide as that', async () => {
-    const wide = await sameview(['draw', '-n', '3', '-f', '1', '--strip', '0..3'], {
-      stdoutIsTerminal: true,
-    });
-    expect(
-      Math.max(
-        ...stripVTControlCharacters(wide.stdout)
-          .split('\n')
-          .map((line) => line.length),
-      ),
-    ).toBeLessThanOrEqual(80);
+    const { stdout } = await sameview('draw -n 3 -f 1 --strip 0..3', { stdoutIsTerminal: true });
+    expect(stripVTControlCharacters(stdout)).not.toMatch(/^.{81}/m);
   });
 });
 

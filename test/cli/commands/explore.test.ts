@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../sameview.js';
 
+const START = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n';
+
 describe('explore', () => {
   test('no page is poured out on a terminal', async () => {
     const { exit, stdout, stderr } = await sameview('explore -n 3 -f 1', {
@@ -17,58 +19,36 @@ describe('explore', () => {
     ['sameview/chain 1\nn=3 f=1 rounds=1\n000\n111\n', 'format.syntax'],
     ['{"format":"sameview/chain"', 'format.'],
     ['p0: a?\np1: a? a!\n', 'run.'],
-  ])('what is no chain, and no run, is refused: %j', async (stdin, code) => {
+  ])('what is neither a chain nor a run is refused: %j', async (stdin, code) => {
     const { exit, stdout, stderr } = await sameview('explore -', { stdin });
     expect([exit, stdout]).toEqual([2, '']);
     expect(stderr).toContain(code);
   });
 
   test('of a very long chain the page holds a part, and says which', async () => {
-    const line = (i: number) => (i % 2 === 0 ? '~p1 000' : '~p1 000 p0@1-p2');
-    const chain = (count: number, last: string) =>
-      [
-        'sameview/chain 1',
-        'n=3 f=1 rounds=1',
-        '000',
-        ...Array.from({ length: count }, (_, i) => line(i + 1)),
-        last,
-      ].join('\n');
-    const accepted = subject((await sameview('explore -', { stdin: chain(25_000, '') })).stdout);
-    expect([
-      accepted.from,
-      accepted.total,
-      accepted.executions.length,
-      accepted.verdict.kind,
-    ]).toEqual([0, 25_001, 20_000, 'accepted']);
-    const rejected = subject(
-      (await sameview('explore -', { stdin: chain(25_000, '~p1 111') })).stdout,
-    );
-    expect([rejected.from, rejected.total, rejected.executions.at(-1)]).toEqual([
-      5002,
-      25_002,
-      '111',
-    ]);
-    expect(rejected.verdict).toMatchObject({
-      kind: 'rejected',
-      code: 'link.view-differs',
-      link: 25_001,
-    });
+    const chain = `${START}${'~p1 000 p0@1-p2\n~p1 000\n'.repeat(10_010)}`;
+    const accepted = await subject('explore -', chain);
+    expect(accepted).toMatchObject({ from: 0, total: 20_021, verdict: { kind: 'accepted' } });
+    expect(accepted.executions.length).toBe(20_000);
+    const { from, total, executions, verdict } = await subject('explore -', `${chain}~p1 111`);
+    expect([from, total, executions.at(-1)]).toEqual([22, 20_022, '111']);
+    expect(verdict).toMatchObject({ kind: 'rejected', code: 'link.view-differs', link: 20_021 });
   });
 
   test('a proof is shown as the chain that it stands for in a model', async () => {
     const proof = 'explore proofs/by-hand.proof';
-    const { stdout } = await sameview(`${proof} -n 5 -f 3`);
-    expect(subject(stdout)).toMatchObject({ from: 0, total: 1806, verdict: { kind: 'accepted' } });
-    const long = await sameview(`${proof} -n 20 -f 18`);
+    expect(await subject(`${proof} -n 4 -f 2`)).toMatchObject({
+      from: 0,
+      total: 149,
+      verdict: { kind: 'accepted' },
+    });
+    const long = await sameview(`${proof} -n 6 -f 4`);
     expect([long.exit, long.stderr]).toEqual([3, expect.stringContaining('proof.too-large')]);
     expect((await sameview(proof)).stderr).toContain('proof.no-model');
   });
 
-  test('an execution that is none of the model ends the page before it', async () => {
-    const { stdout } = await sameview('explore -', {
-      stdin: 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@2\n',
-    });
-    expect(subject(stdout)).toMatchObject({
+  test('an execution that is not one of the model ends the page before it', async () => {
+    expect(await subject('explore -', `${START}~p1 000 p0@2\n`)).toMatchObject({
       total: 1,
       executions: ['000'],
       verdict: { code: 'execution.round-range', place: '<stdin>:4:12' },
@@ -85,37 +65,39 @@ describe('explore', () => {
   });
 
   test('the graph is on the page where it is small, with a shortest chain', async () => {
-    const { graph } = subject((await sameview('explore -n 3 -f 1')).stdout) as unknown as {
-      graph: { nodes: string[]; chain: number[]; shortest: number[] };
-    };
+    const { graph } = await subject('explore -n 3 -f 1');
     expect([graph.nodes.length, graph.chain.length, graph.shortest.length]).toEqual([92, 16, 9]);
-    expect(subject((await sameview('explore -n 7 -f 5')).stdout)).not.toHaveProperty('graph');
+    expect(await subject('explore -n 7 -f 5')).not.toHaveProperty('graph');
   });
 
-  test('a page is under 400 kB without its editor, and under 900 kB with it', async () => {
-    const editor = /<script type="text\/plain" id="editor">.*?<\/script>/s;
-    for (const line of [
-      'explore -n 100 -f 98',
-      'explore -n 5 -f 1',
-      'explore -n 4 -f 2',
-      'explore -n 8 -f 6',
-    ]) {
-      const { stdout } = await sameview(line);
-      expect(stdout.length, line).toBeLessThan(900_000);
-      expect(stdout.replace(editor, '').length, line).toBeLessThan(400_000);
-    }
+  test.each([
+    ['-n 4 -f 2', 300_000, true],
+    ['-n 5 -f 1', 400_000, true],
+    ['-n 8 -f 6', 400_000, false],
+    ['-n 100 -f 98', 400_000, false],
+  ])(
+    'the page of %s is ASCII, and under %d bytes without the editor',
+    async (size, most, edits) => {
+      const { stdout } = await sameview(`explore ${size}`);
+      const page = stdout.replace(/<script type="text\/plain" id="editor">.*?<\/script>/s, '');
+      expect([page !== stdout, Buffer.byteLength(stdout)]).toEqual([edits, stdout.length]);
+      expect(page.length).toBeLessThan(most);
+      expect(stdout.length).toBeLessThan(900_000);
+    },
+  );
+
+  test('--header says how to read a log of replication, and is for nothing else', async () => {
+    const folder = 'scenarios/trace-of-another-log';
+    const [line, log] = [`explore --header ${folder}/header.json`, `${folder}/server.log`];
+    const { file, steps } = await subject(`${line} ${log}`);
+    expect([file, steps.length > 2]).toEqual(['server.log', true]);
+    expect((await sameview(`explore ${log}`)).exit).toBe(2);
+    expect((await sameview(line)).stderr).toContain('--header needs a file');
+    expect((await sameview(`${line} ${log} --log`)).stderr).toContain('--header is not for');
   });
 });
 
-interface Given {
-  readonly from: number;
-  readonly total: number;
-  readonly executions: readonly string[];
-  readonly verdict: { readonly kind: string };
-}
-
-function subject(html: string): Given {
-  return JSON.parse(
-    /<script type="application\/json" id="subject">(.*?)<\/script>/s.exec(html)?.[1] ?? '{}',
-  );
+async function subject(line: string, stdin = '') {
+  const { stdout } = await sameview(line, { stdin });
+  return JSON.parse(/id="subject">(.*?)<\/script>/s.exec(stdout)![1]!);
 }

@@ -1,110 +1,82 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeEach, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { at } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { short } from '../../../src/lower-bound/chain/short/short.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
-import { Chromium } from './chromium.js';
+import { sharedChromium } from './chromium.js';
 
-const chromium = new Chromium();
-beforeEach((context) => chromium.start(context));
-afterAll(() => chromium.close());
+const chromium = sharedChromium();
 
 const CHAIN = textbook({ n: 4, f: 2, rounds: 2 });
 const nth = (index: bigint) => formatExecution(at(CHAIN, index).execution);
 
 describe('the page of a generated chain', () => {
   test('needs no other file, and checks the whole chain in a worker', async () => {
-    const visit = await chromium.open(await chromium.write('explore -n 4 -f 2'));
-    const { page } = visit;
+    const visit = await chromium.explore('-n 4 -f 2');
     expect(await visit.text('h1')).toBe(
       'No algorithm solves consensus among n=4 processes in 2 rounds if up to f=2 of ' +
         'them may crash.',
     );
     expect(await visit.executions()).toEqual([nth(0n), nth(1n)]);
-    await page
-      .getByText('All 148 links were checked just now, on this page, by the kernel.')
-      .waitFor();
+    await visit.sees('All 148 links were checked just now, on this page, by the kernel.');
     expect(visit.requests.filter((url) => url.startsWith('blob:'))).toHaveLength(1);
-    await visit.expectQuiet();
   });
 
   test('shows the short chain if it was generated', async () => {
     const model = { n: 4, f: 2, rounds: 2 };
     const { derivation } = short(model);
-    const visit = await chromium.open(
-      `${await chromium.write('explore -n 4 -f 2 --strategy short')}#link=20`,
-    );
+    const visit = await chromium.explore('-n 4 -f 2 --strategy short #link=20');
     expect(await visit.executions()).toEqual(
       [19n, 20n].map((index) => formatExecution(at(short(model), index).execution)),
     );
-    await visit.page
-      .getByText(
-        `All ${length(derivation)} links were checked just now, on this page, by the kernel.`,
-      )
-      .waitFor();
+    await visit.sees(
+      `All ${length(derivation)} links were checked just now, on this page, by the kernel.`,
+    );
     expect(await visit.text('.top')).toContain('short chain');
-    await visit.expectQuiet();
   });
 
   test('says what can fail, and checks the chain in this model', async () => {
-    const visit = await chromium.open(
-      await chromium.write('explore -n 4 -f 2 --failures one-per-round'),
-    );
+    const visit = await chromium.explore('-n 4 -f 2 --failures one-per-round');
     expect(await visit.text('h1')).toBe(
       'No algorithm solves consensus among n=4 processes in 2 rounds if up to f=2 of ' +
         'them may crash (no two in the same round).',
     );
-    await visit.page
-      .getByText('All 148 links were checked just now, on this page, by the kernel.')
-      .waitFor();
-    await visit.expectQuiet();
+    await visit.sees('All 148 links were checked just now, on this page, by the kernel.');
   });
 
-  test(
-    'can be used with the keys alone: on, back, to the end, to α^2, to a number, in the ' +
-      'outline, to a process',
-    async () => {
-      const visit = await chromium.open(await chromium.write('explore -n 4 -f 2'));
-      const { page } = visit;
-      await visit.press('ArrowRight', 'ArrowRight', 'ArrowLeft');
-      expect(await visit.executions()).toEqual([nth(1n), nth(2n)]);
-      await visit.press('End');
-      expect(await visit.executions()).toEqual([nth(147n), nth(148n)]);
-      await visit.press('Home', 'Shift+ArrowRight', 'Shift+ArrowRight');
-      expect(await visit.executions()).toEqual([nth(73n), nth(74n)]);
-      await visit.press('/');
-      await page.keyboard.type('α^3');
-      await visit.press('Enter');
-      expect(await visit.title()).toBe('Link 111');
-      await visit.press('/');
-      await page.keyboard.type('149');
-      await visit.press('Enter');
-      expect(await page.getByText('There is no such link').count()).toBe(1);
-      await page.keyboard.press('Control+A');
-      await page.keyboard.type('42');
-      await visit.press('Enter');
-      expect(await visit.executions()).toEqual([nth(41n), nth(42n)]);
-      await page.locator('[role=treeitem][tabindex="0"]').focus();
-      await visit.press('ArrowUp', 'Home', 'ArrowDown', 'Enter');
-      expect(await visit.title()).toBe('Link 1');
-      await visit.press('?');
-      expect(await page.locator('dialog').isVisible()).toBe(true);
-      await visit.press('Escape', 'v');
-      expect(await visit.text('.process-view h3')).toMatch(/^What p\d sees/);
-      await visit.expectQuiet();
-    },
-  );
+  test('can be used with the keys alone', async () => {
+    const visit = await chromium.explore('-n 4 -f 2');
+    const { page } = visit;
+    await visit.press('ArrowRight', 'ArrowRight', 'ArrowLeft');
+    expect(await visit.executions()).toEqual([nth(1n), nth(2n)]);
+    await visit.press('End');
+    expect(await visit.executions()).toEqual([nth(147n), nth(148n)]);
+    await visit.press('Home', 'Shift+ArrowRight', 'Shift+ArrowRight');
+    expect(await visit.executions()).toEqual([nth(73n), nth(74n)]);
+    await visit.jumpTo('α^3');
+    expect(await visit.title()).toBe('Link 111');
+    await visit.jumpTo('149');
+    expect(await page.getByText('There is no such link').count()).toBe(1);
+    await visit.jumpTo('42');
+    expect(await visit.executions()).toEqual([nth(41n), nth(42n)]);
+    await page.locator('[role=treeitem][tabindex="0"]').focus();
+    await visit.press('ArrowUp', 'Home', 'ArrowDown', 'Enter');
+    expect(await visit.title()).toBe('Link 1');
+    await visit.press('?');
+    expect(await page.locator('dialog').isVisible()).toBe(true);
+    await visit.press('Escape', 'v');
+    expect(await visit.text('.process-view h3')).toMatch(/^What p\d sees/);
+  });
 
   test('goes back to the place before a jump, but not through every step', async () => {
-    const visit = await chromium.open(await chromium.write('explore -n 3 -f 1'));
+    const visit = await chromium.explore('-n 3 -f 1');
     await visit.press('ArrowRight', 'ArrowRight', 'End', 'ArrowLeft');
     expect(await visit.title()).toBe('Link 14');
     await visit.page.goBack();
     expect(await visit.title()).toBe('Link 3');
-    await visit.expectQuiet();
   });
 
   test.each([
@@ -129,11 +101,10 @@ describe('the page of a generated chain', () => {
     });
     expect(boxes).toMatchObject({ isWhole: true, pictures: 2 });
     expect(boxes.smallest).toBeGreaterThanOrEqual(11);
-    await visit.expectQuiet();
   });
 
   test('keeps the lines of the outline that a step does not change', async () => {
-    const visit = await chromium.open(`${await chromium.write('explore -n 4 -f 2')}#link=40`);
+    const visit = await chromium.explore('-n 4 -f 2 #link=40');
     const { page } = visit;
     const current = page.locator('.line[aria-current]');
     const line = await page.locator('.line.within').last().elementHandle();
@@ -142,17 +113,15 @@ describe('the page of a generated chain', () => {
     await page.waitForFunction((it) => !it?.isConnected, before);
     expect(await line?.evaluate((it) => it.isConnected)).toBe(true);
     expect(await current.count()).toBe(1);
-    await visit.expectQuiet();
   });
 
   test('plays, and stops at the end', async () => {
-    const visit = await chromium.open(await chromium.write('explore -n 3 -f 1'));
+    const visit = await chromium.explore('-n 3 -f 1');
     await visit.page.getByLabel('Speed').selectOption('25/s');
     await visit.page.locator('body').focus();
     await visit.page.locator('button.play').click();
     await visit.page.getByRole('heading', { name: 'Link 15', exact: true }).waitFor();
     await visit.page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-    await visit.expectQuiet();
   });
 
   test('opens at the place that its address names', async () => {
@@ -167,14 +136,12 @@ describe('the page of a generated chain', () => {
       location.hash = '#link=5';
     });
     await visit.page.getByRole('heading', { name: 'Link 5', exact: true }).waitFor();
-    await visit.expectQuiet();
     const nonsense = await chromium.open(`${address}#link=99999999&process=p99&tab=%3Cimg%3E`);
     expect(await nonsense.title()).toBe('Link 148');
-    await nonsense.expectQuiet();
   });
 
   test('opens and closes the lemmas', async () => {
-    const visit = await chromium.open(await chromium.write('explore -n 4 -f 2'));
+    const visit = await chromium.explore('-n 4 -f 2');
     const items = visit.page.getByRole('treeitem');
     const before = await items.count();
     const third = visit.page.locator('[role=treeitem][data-id="2"]');
@@ -184,7 +151,6 @@ describe('the page of a generated chain', () => {
     expect(await visit.title()).toBe('Link 1');
     await visit.page.locator('[role=treeitem][data-id="2.1"]').click();
     expect(await visit.title()).toBe('Link 93');
-    await visit.expectQuiet();
   });
 
   test('is light or dark like the system, or as its reader chooses', async () => {
@@ -199,24 +165,28 @@ describe('the page of a generated chain', () => {
     expect(await visit.page.evaluate(paper)).toBe('rgb(21, 24, 28)');
     await visit.page.emulateMedia({ media: 'print' });
     expect(await visit.page.evaluate(paper)).toBe('rgb(255, 255, 255)');
-    await visit.expectQuiet();
   });
 
-  test.each([
-    ['SVG', 'link-1.svg', '<svg xmlns='],
-    ['TikZ', 'link-1.tex', '\\documentclass'],
-    ['PNG', 'link-1.png', '\u0089PNG'],
-  ])('saves its picture as %s', async (format, name, start) => {
-    const visit = await chromium.open(await chromium.write('explore -n 4 -f 1'));
-    await visit.page.getByText('Picture', { exact: true }).click();
-    const [download] = await Promise.all([
-      visit.page.waitForEvent('download'),
-      visit.page.getByRole('button', { name: format }).click(),
-    ]);
-    const content = readFileSync((await download.path()) ?? '');
-    expect(content.toString('latin1').startsWith(start)).toBe(true);
-    expect(download.suggestedFilename()).toBe(name);
-    await visit.expectQuiet();
+  test('saves its picture in each format', async () => {
+    const visit = await chromium.explore('-n 4 -f 1');
+    for (const [format, name, start] of [
+      ['SVG', 'link-1.svg', /^<svg xmlns=/],
+      ['TikZ', 'link-1.tex', /^\\documentclass/],
+      ['PNG', 'link-1.png', /^.PNG/],
+    ] as const)
+      expect(await visit.savedPicture(format)).toEqual({
+        name,
+        text: expect.stringMatching(start),
+      });
+  });
+
+  test('folds a pane away, and jumps by its menu', async () => {
+    const visit = await chromium.explore('-n 3 -f 1');
+    await visit.click('Outline');
+    expect(await visit.page.getByRole('tree').count()).toBe(0);
+    await visit.page.getByLabel('Jump to').selectOption('α^2');
+    await visit.page.getByRole('tab', { selected: true }).press('ArrowLeft');
+    await visit.page.waitForURL(/#link=10&tab=graph$/);
   });
 
   test.each([360, 1280])(
@@ -233,7 +203,6 @@ describe('the page of a generated chain', () => {
         });
         expect(await visit.overflow()).toBeLessThanOrEqual(0);
         expect(await visit.violations()).toEqual([]);
-        await visit.page.close();
       }
     },
   );
@@ -241,9 +210,7 @@ describe('the page of a generated chain', () => {
 
 describe('the graph of all executions', () => {
   test('shows the current link, and a click leads to another one', async () => {
-    const visit = await chromium.open(
-      `${await chromium.write('explore -n 3 -f 1')}#tab=graph&link=7`,
-    );
+    const visit = await chromium.explore('-n 3 -f 1 #tab=graph&link=7');
     const { page } = visit;
     const here = page.locator('.graph > svg .here');
     await here.waitFor({ state: 'attached' });
@@ -253,7 +220,6 @@ describe('the graph of all executions', () => {
     await page.locator('.graph > svg').click({ position: { x: 5, y: 200 } });
     expect(await visit.title()).not.toBe('Link 8');
     expect(await visit.violations()).toEqual([]);
-    await visit.expectQuiet();
   });
 });
 
@@ -262,21 +228,14 @@ describe('the page of a hundred processes', () => {
   const middle = length(chain.derivation) / 2n + 12345n;
 
   test('goes to the middle at once, and says what it does not draw', async () => {
-    const visit = await chromium.open(await chromium.write('explore -n 100 -f 98'));
+    const visit = await chromium.explore('-n 100 -f 98');
     const { page } = visit;
-    await visit.press('/');
-    await page.keyboard.type(String(middle));
-    await visit.press('Enter');
+    await visit.jumpTo(String(middle));
     expect(await visit.title()).toBe(
       `Link ${String(middle).slice(0, 6)}…${String(middle).slice(-6)}`,
     );
     const names = await page.locator('.execution .name').allTextContents();
-    await page.getByText('Picture', { exact: true }).click();
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'SVG' }).click(),
-    ]);
-    expect(download.suggestedFilename()).toBe(
+    expect((await visit.savedPicture('SVG')).name).toBe(
       `link-${String(middle).slice(0, 6)}--${String(middle).slice(-6)}.svg`,
     );
     expect(names.map((name) => name.trim().slice(-6))).toEqual([
@@ -286,109 +245,80 @@ describe('the page of a hundred processes', () => {
     const { crashes } = at(chain, middle).execution;
     expect((await visit.executions())[1]).toContain(`${crashes.length} of 100`);
     expect(await visit.text('.notes')).toMatch(/95 of 100 processes are not drawn/);
-    await page.getByRole('button', { name: 'More processes' }).click();
+    await visit.click('More processes');
     expect(await visit.text('.notes')).toMatch(/93 of 100 processes are not drawn/);
+    await page.locator('.minimap > svg').click({ position: { x: 2, y: 2 } });
+    await visit.sees('Rounds 1 to 3 of 98');
     await page.getByRole('treeitem', { name: 'levels between' }).waitFor();
     expect(await visit.violations()).toEqual([]);
     expect(await visit.overflow()).toBeLessThanOrEqual(0);
-    await visit.expectQuiet();
   });
 });
 
 describe('the page of a chain that the user wrote', () => {
-  const bad = [
-    'sameview/chain 1',
-    'n=4 f=2 rounds=2',
-    '',
-    '0000',
-    '~p0 0000 p1@2-p3',
-    '~p0 0000 p1@2:p0',
-    '~p3 0000 p1@2',
-    '~p3 0000 p1@1-p2',
-    '',
-  ].join('\n');
+  const links = '~p0 0000 p1@2-p3\n~p0 0000 p1@2:p0\n~p3 0000 p1@2\n~p3 0000 p1@1-p2\n';
+  const bad = `sameview/chain 1\nn=4 f=2 rounds=2\n\n0000\n${links}`;
 
   test('opens at the link that does not hold, with the diagnostic', async () => {
-    const visit = await chromium.open(await chromium.write('explore -', { stdin: bad }));
+    const visit = await chromium.explore('-', { stdin: bad });
     expect(await visit.title()).toBe('Link 4');
     expect(await visit.text('.verdict')).toMatch(/^rejected: <stdin>:8:2: link\.view-differs/);
     expect(await visit.text('.relation')).toContain('≁');
     expect(await visit.violations()).toEqual([]);
     await visit.press('v');
     const told = visit.page.getByRole('button', { name: 'p1 only here: unfold what it tells' });
-    const nested = await visit.page.locator('.nested').count();
+    const nested = await visit.count('.nested');
     await told.focus();
     await visit.press('Enter');
     expect(
       await visit.page.evaluate(() => document.activeElement?.getAttribute('aria-label')),
     ).toMatch(/^p1 only here: fold/);
-    expect(await visit.page.locator('.nested').count()).toBe(nested + 1);
+    expect(await visit.count('.nested')).toBe(nested + 1);
     expect(await visit.violations()).toEqual([]);
     await visit.press('v');
     await visit.press('ArrowLeft');
     expect(await visit.text('.relation')).toContain('~');
     await visit.press('ArrowRight', 'ArrowRight');
     expect(await visit.title()).toBe('Link 4');
-    await visit.expectQuiet();
   });
 
-  test(
-    'shows omissions and other values: which process omits a message, in both executions ' +
-      'and in the view of one process',
-    async () => {
-      const model = 'n=4 f=2 rounds=2 failures=general-omission values=3';
-      const stdin =
-        `sameview/chain 2\n${model}\n\n0120\n~p1 0120 p0!2-p3\n~p1 0120 p3?2-p0\n~p2 0120 ` +
-        'p3?2-p0 p1!2-p0\n';
-      const visit = await chromium.open(`${await chromium.write('explore -', { stdin })}#link=2`);
-      expect(await visit.executions()).toEqual(['0120 p0!2-p3', '0120 p3?2-p0']);
-      expect(await visit.text('.top')).toContain('failures: general-omission3 values');
-      const names = await visit.page.locator('.execution svg text.process').allTextContents();
-      expect(names).toEqual(['p0!', 'p1', 'p2', 'p3', 'p0', 'p1', 'p2', 'p3?']);
-      expect(await visit.text('.board-legend')).toContain('! omits to send? omits to receive');
-      const why = await visit.text('.reason');
-      expect(why).toContain(
-        'p0 does not fail any more, but this changes no message. p3 fails, but this changes no',
-      );
-      expect(why).toContain('omits to send in the first execution');
-      await visit.page
-        .getByText('All 3 links were checked just now, on this page, by the kernel.')
-        .waitFor();
-      await visit.page.getByLabel('as seen by').selectOption('p3');
-      await visit.press('v');
-      expect(await visit.text('.process-view h3')).toBe('What p3 seessees the same in both');
-      expect(await visit.violations()).toEqual([]);
-      await visit.expectQuiet();
-    },
-  );
+  test('shows which process omits a message, and other values', async () => {
+    const model = 'n=4 f=2 rounds=2 failures=general-omission values=3';
+    const stdin =
+      `sameview/chain 2\n${model}\n\n0120\n~p1 0120 p0!2-p3\n~p1 0120 p3?2-p0\n~p2 0120 ` +
+      'p3?2-p0 p1!2-p0\n';
+    const visit = await chromium.explore('- #link=2', { stdin });
+    expect(await visit.executions()).toEqual(['0120 p0!2-p3', '0120 p3?2-p0']);
+    expect(await visit.text('.top')).toContain('failures: general-omission3 values');
+    const names = await visit.page.locator('.execution svg text.process').allTextContents();
+    expect(names).toEqual(['p0!', 'p1', 'p2', 'p3', 'p0', 'p1', 'p2', 'p3?']);
+    expect(await visit.text('.board-legend')).toContain('! omits to send? omits to receive');
+    const why = await visit.text('.reason');
+    expect(why).toContain(
+      'p0 does not fail any more, but this changes no message. p3 fails, but this changes no',
+    );
+    expect(why).toContain('omits to send in the first execution');
+    await visit.sees('All 3 links were checked just now, on this page, by the kernel.');
+    await visit.page.getByLabel('as seen by').selectOption('p3');
+    await visit.press('v');
+    expect(await visit.text('.process-view h3')).toBe('What p3 seessees the same in both');
+    expect(await visit.violations()).toEqual([]);
+  });
 
   test('says what an accepted chain proves', async () => {
     const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p1 000 p0@1-p2\n';
-    const visit = await chromium.open(await chromium.write('explore -', { stdin }));
+    const visit = await chromium.explore('-', { stdin });
     expect(await visit.text('.verdict')).toMatch(/^accepted: 1 link from 000 to 000 p0@1-p2/);
-    await visit.page.getByText('The only link was checked just now').waitFor();
-    await visit.expectQuiet();
+    await visit.sees('The only link was checked just now');
   });
 
-  test('runs and shows nothing that is hidden in the file', async () => {
+  test('shows markup in a file as text', async () => {
     const evil = '</script><img src=x onerror=alert(1)><script>alert(2)</script>';
-    const header = { format: 'sameview/chain', version: 1, model: { n: 3, f: 1, rounds: 1 } };
-    const lines = [
-      header,
-      { inputs: '000', name: evil },
-      { inputs: '000', crashes: [{ process: 0, round: 1, reaches: [1] }], witness: 2, name: evil },
-    ];
-    const page = await chromium.write('explore -', {
-      stdin: lines.map((line) => JSON.stringify(line)).join('\n'),
-    });
-    const html = readFileSync(fileURLToPath(page), 'utf8').replaceAll('<stdin>', evil);
-    const escaped = html.replace(evil, () =>
-      JSON.stringify(evil).slice(1, -1).replaceAll('<', '\\u003c'),
-    );
-    const visit = await chromium.open(chromium.save(escaped));
-    expect(await visit.page.locator('img').count()).toBe(0);
-    expect(await visit.page.evaluate(() => document.scripts.length)).toBe(3);
-    await visit.expectQuiet();
+    const story = { format: 'sameview/replication', version: 1, servers: 3, steps: [] };
+    const visit = await chromium.explore('-', { stdin: JSON.stringify({ ...story, title: evil }) });
+    expect(await visit.text('h1')).toBe(evil);
+    expect(await visit.count('img')).toBe(0);
+    expect(await visit.page.evaluate(() => document.scripts.length)).toBe(2);
   });
 
   test('runs no script but its own, even if another one gets into the page', async () => {
@@ -400,27 +330,25 @@ describe('the page of a chain that the user wrote', () => {
     );
     const visit = await chromium.open(chromium.save(smuggled));
     expect(await visit.page.title()).not.toBe('caught');
-    expect(visit.complaints.filter((it) => /Content Security Policy/.test(it))).toHaveLength(2);
-    await visit.page.close();
+    expect(visit.requests.splice(1, 1)).toEqual([expect.stringContaining('x.png')]);
+    expect(
+      visit.complaints.splice(0).filter((it) => /Content Security Policy/.test(it)),
+    ).toHaveLength(2);
   });
 });
 
 describe('the page of an algorithm', () => {
   test('leads to the tipping point, with the decisions, and to the counterexample', async () => {
-    const visit = await chromium.open(
-      await chromium.write('explore --algorithm floodset -n 4 -f 2 -r 2'),
-    );
-    const { page } = visit;
-    await page.getByRole('button', { name: 'Tipping point' }).click();
+    const visit = await chromium.explore('--algorithm floodset -n 4 -f 2 -r 2');
+    await visit.click('Tipping point');
     expect(await visit.title()).toBe('Link 126');
     // Four inputs and two decisions in each execution.
-    expect(await page.locator('.pair rect:is(.value, .one)').count()).toBe(12);
-    await page.getByRole('tab', { name: 'Counterexample' }).click();
+    expect(await visit.count('.pair rect:is(.value, .one)')).toBe(12);
+    await visit.click('Counterexample', 'tab');
     expect(await visit.text('.counterexample .fault')).toMatch(
       /decides 0 and .* decides 1, and both are correct/,
     );
-    expect(await page.locator('.samples span').count()).toBeGreaterThan(100);
+    expect(await visit.count('.samples span')).toBeGreaterThan(100);
     expect(await visit.violations()).toEqual([]);
-    await visit.expectQuiet();
   });
 });

@@ -1,19 +1,29 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { expect, type TestContext } from 'vitest';
+import { afterAll, afterEach, beforeEach, expect, type TestContext } from 'vitest';
 import { launchBrowser } from '../../browser.js';
 import { sameview } from '../../cli/sameview.js';
 import type { World } from '../../io.js';
+
+/** Chromium for the tests of a file. Each test fails if one of its pages was not quiet. */
+export function sharedChromium(): Chromium {
+  const chromium = new Chromium();
+  beforeEach((context) => chromium.start(context));
+  afterEach(() => Promise.all(chromium.visits.splice(0).map((it) => it.expectQuiet())));
+  afterAll(() => chromium.close());
+  return chromium;
+}
 
 /** Chromium, and pages that were written by `sameview explore`, opened as files. */
 export class Chromium {
   readonly #folder = mkdtempSync(join(tmpdir(), 'sameview-explore-'));
   #browser: Browser | undefined;
   #files = 0;
+  readonly visits: Visit[] = [];
 
   /** The address of the page that a command line writes. */
   async write(line: string | readonly string[], world: World = {}): Promise<string> {
@@ -33,6 +43,15 @@ export class Chromium {
     this.#browser ??= await launchBrowser(context);
   }
 
+  /** Opens the page of `sameview explore`, as in `-n 4 -f 2 #link=7`. */
+  async explore(
+    place: string,
+    { stdin = '', ...options }: BrowserContextOptions & { stdin?: string } = {},
+  ): Promise<Visit> {
+    const [line, hash = 'proof'] = place.split(' #');
+    return this.open(`${await this.write(`explore ${line}`, { stdin })}#${hash}`, options);
+  }
+
   /** Opens a page, in the proof if the address names no other place. */
   async open(address: string, options: BrowserContextOptions = {}): Promise<Visit> {
     const visit = await this.visit(address.includes('#') ? address : `${address}#proof`, options);
@@ -48,6 +67,7 @@ export class Chromium {
       ...options,
     });
     const visit = new Visit(page);
+    this.visits.push(visit);
     await page.goto(address);
     page.setDefaultTimeout(10_000);
     return visit;
@@ -74,6 +94,35 @@ export class Visit {
     for (const key of keys) await this.page.keyboard.press(key);
   }
 
+  click(name: string | RegExp, role: 'button' | 'link' | 'tab' = 'button'): Promise<void> {
+    return this.page.getByRole(role, { name }).click();
+  }
+
+  sees(words: string): Promise<void> {
+    return this.page.getByText(words).waitFor();
+  }
+
+  count(selector: string): Promise<number> {
+    return this.page.locator(selector).count();
+  }
+
+  async jumpTo(position: string): Promise<void> {
+    await this.press('/', 'Control+A');
+    await this.page.keyboard.insertText(position);
+    await this.press('Enter');
+  }
+
+  /** The file that a button saves. */
+  async saved(button: string) {
+    const [file] = await Promise.all([this.page.waitForEvent('download'), this.click(button)]);
+    return { name: file.suggestedFilename(), text: readFileSync(await file.path(), 'utf8') };
+  }
+
+  async savedPicture(format: string) {
+    await this.page.getByText('Picture', { exact: true }).click();
+    return this.saved(format);
+  }
+
   title(): Promise<string> {
     return this.text('h2.link-title');
   }
@@ -93,13 +142,7 @@ export class Visit {
     if (!(await this.page.evaluate(() => 'axe' in globalThis)))
       await this.page.evaluate(axe.source);
     return this.page.evaluate(async () => {
-      const { axe: injected } = globalThis as unknown as {
-        axe: {
-          run: (
-            options: object,
-          ) => Promise<{ violations: { id: string; nodes: { html: string }[] }[] }>;
-        };
-      };
+      const { axe: injected } = globalThis as unknown as { axe: typeof axe };
       const { violations } = await injected.run({ resultTypes: ['violations'] });
       return violations.flatMap(({ id, nodes }) =>
         nodes.map(({ html }) => `${id}: ${html.slice(0, 160)}`),
@@ -112,14 +155,10 @@ export class Visit {
     return this.page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
   }
 
-  /**
-   * That nothing was complained about, and nothing asked for but the page itself and its own
-   * worker.
-   */
+  /** Closes the page. It must have logged nothing, and asked only for itself and its workers. */
   async expectQuiet(): Promise<void> {
-    expect(this.complaints).toEqual([]);
-    expect(this.requests.filter((url) => !/^(file|blob|data):/.test(url))).toEqual([]);
-    expect(this.requests.filter((url) => url.startsWith('file:'))).toHaveLength(1);
     await this.page.close();
+    expect(this.complaints).toEqual([]);
+    expect(this.requests.filter((url) => !/^(blob|data):/.test(url))).toHaveLength(1);
   }
 }

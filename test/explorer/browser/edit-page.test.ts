@@ -1,11 +1,8 @@
 import type { BrowserContextOptions } from 'playwright-core';
-import { afterAll, beforeEach, expect, test } from 'vitest';
-import { sameview } from '../../cli/sameview.js';
-import { Chromium, type Visit } from './chromium.js';
+import { expect, test } from 'vitest';
+import { sharedChromium, type Visit } from './chromium.js';
 
-const chromium = new Chromium();
-beforeEach((context) => chromium.start(context));
-afterAll(() => chromium.close());
+const chromium = sharedChromium();
 
 /** Opens the editor of a page, with the address that leads to it. */
 async function edit(address: string, options: BrowserContextOptions = {}): Promise<Visit> {
@@ -31,15 +28,13 @@ test('a chain is edited into a rejection and back', async () => {
   await verdict(visit, 'accepted');
   expect(await visit.text('.remark')).toBe('');
   expect(await visit.violations()).toEqual([]);
-  await visit.expectQuiet();
 });
 
 test('the editor opens at the link where the reader was', async () => {
-  const visit = await chromium.open(`${await chromium.write('explore -n 4 -f 2')}#link=19`);
-  await visit.page.getByRole('link', { name: 'Edit' }).click();
+  const visit = await chromium.explore('-n 4 -f 2 #link=19');
+  await visit.click('Edit', 'link');
   expect(await visit.text('.edited .link-title')).toBe('Link 19');
   expect(await visit.text('.cm-activeLine')).toMatch(/^~p1 1000 p0@1 /);
-  await visit.expectQuiet();
 });
 
 test('the address holds the text, also one that is not a chain', async () => {
@@ -51,7 +46,6 @@ test('the address holds the text, also one that is not a chain', async () => {
   const copy = await chromium.visit(page.url());
   await copy.page.locator('.remark', { hasText: 'Line 1: ' }).waitFor();
   expect(await copy.text('.cm-line')).toBe('sameview/chain 1x');
-  await copy.expectQuiet();
 });
 
 test('on a phone the text leaves room for the verdict and the picture', async () => {
@@ -65,15 +59,4 @@ test('on a phone the text leaves room for the verdict and the picture', async ()
   expect(await top('.edited .verdict')).toBeLessThan(500);
   expect(await top('.edited .drawing')).toBeLessThan(844);
   expect(await visit.overflow()).toBe(0);
-  await visit.expectQuiet();
-});
-
-test('a page with an editor has less than 900 KB, and one without less than 400 KB', async () => {
-  const [short, long] = await Promise.all(
-    ['explore -n 4 -f 1', 'explore -n 100 -f 98'].map((line) => sameview(line)),
-  );
-  expect(short?.stdout.includes('id="editor"')).toBe(true);
-  expect(Buffer.byteLength(short?.stdout ?? '')).toBeLessThan(900_000);
-  expect(long?.stdout.includes('id="editor"')).toBe(false);
-  expect(Buffer.byteLength(long?.stdout ?? '')).toBeLessThan(400_000);
 });

@@ -1,33 +1,13 @@
-import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { parseXml } from '@rgrove/parse-xml';
-import { afterAll, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { SCENES } from '../../../src/explorer/lesson/scenes.js';
 import { sameview } from '../../cli/sameview.js';
-import { Chromium, type Visit } from './chromium.js';
+import { sharedChromium } from './chromium.js';
 
-const chromium = new Chromium();
-beforeEach((context) => chromium.start(context));
-afterAll(() => chromium.close());
+const chromium = sharedChromium();
 
 const lesson = async (hash = ''): Promise<string> =>
   (await chromium.write('explore -n 4 -f 2')) + hash;
-
-async function saved({ page }: Visit, name: string): Promise<string> {
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name }).click(),
-  ]);
-  return readFileSync(await download.path(), 'utf8');
-}
-
-test('the page is small, also with the editor in it, and ASCII alone', async () => {
-  const html = readFileSync(fileURLToPath(await lesson()), 'utf8');
-  const page = html.replace(/<script type="text\/plain" id="editor">.*?<\/script>/s, '');
-  expect(Buffer.byteLength(html)).toBeLessThan(900_000);
-  expect(Buffer.byteLength(page)).toBeLessThan(300_000);
-  expect(Buffer.byteLength(html)).toBe(html.length);
-});
 
 test('a trick that is tapped on a phone survives a reload, and is saved and shared', async () => {
   const phone = { viewport: { width: 390, height: 780 }, hasTouch: true };
@@ -37,19 +17,20 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   await tap('Take away the message from p0 to p3');
   await tap('Undo');
   await tap('Take away the message from p3 to p1');
+  visit.requests.length = 0;
   await page.reload();
   await tap('Take away the message from p0 to p3');
   await tap('Give back the message from p3 to p1');
   await visit.press('End');
-  const { stdout } = await sameview('check -', { stdin: await saved(visit, 'Save as .chain') });
+  const { stdout } = await sameview('check -', {
+    stdin: (await visit.saved('Save as .chain')).text,
+  });
   expect(stdout).toContain('accepted: 100 links');
-  expect(parseXml(await saved(visit, 'Save picture')).root!.text).toContain('100 steps');
+  expect(parseXml((await visit.saved('Save picture')).text).root!.text).toContain('100 steps');
   await tap('Copy link');
   const note = await visit.text('.ending [role=status]:not(:empty)');
   const friend = await chromium.visit(/file:\S+/.exec(note)![0]);
   expect(await friend.text('.ending')).toContain('in this link, checked again: 100 steps');
-  await friend.expectQuiet();
-  expect(visit.complaints).toEqual([]);
 });
 
 test('the keyboard alone plays a scene, and the focus is never lost', async () => {
@@ -62,7 +43,6 @@ test('the keyboard alone plays a scene, and the focus is never lost', async () =
   ).toBe(1);
   await visit.press('Enter');
   expect(await visit.text('h1:focus')).toMatch(/^4\. /);
-  await visit.expectQuiet();
 });
 
 test('a remote control plays the lesson while it is presented', async () => {
@@ -71,9 +51,8 @@ test('a remote control plays the lesson while it is presented', async () => {
   await visit.press('PageDown', 'PageDown');
   expect(new URL(visit.page.url()).hash).toBe('#lesson=witness&present');
   await visit.press('Escape');
-  await visit.page.getByRole('link', { name: 'Full proof' }).click();
+  await visit.click('Full proof', 'link');
   expect(await visit.title()).toBe('Link 1');
-  await visit.expectQuiet();
 });
 
 test('the addresses of the tour and the exercises lead to their successors', async () => {
@@ -88,7 +67,6 @@ test('the addresses of the tour and the exercises lead to their successors', asy
     await visit.page.goto(address + hash);
     await visit.page.getByText(words).waitFor();
   }
-  await visit.expectQuiet();
 });
 
 test.each([
@@ -105,13 +83,8 @@ test.each([
     });
     for (const scene of SCENES) {
       if ('model' in scene) await visit.press('s');
-      expect([scene.name, await visit.violations(), await visit.overflow()]).toEqual([
-        scene.name,
-        [],
-        0,
-      ]);
+      expect([await visit.violations(), await visit.overflow()], scene.name).toEqual([[], 0]);
       await visit.press('ArrowRight');
     }
-    await visit.expectQuiet();
   },
 );

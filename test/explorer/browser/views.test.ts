@@ -1,10 +1,7 @@
-import { readFileSync } from 'node:fs';
-import { afterAll, beforeEach, describe, expect, test } from 'vitest';
-import { Chromium } from './chromium.js';
+import { describe, expect, test } from 'vitest';
+import { sharedChromium } from './chromium.js';
 
-const chromium = new Chromium();
-beforeEach((context) => chromium.start(context));
-afterAll(() => chromium.close());
+const chromium = sharedChromium();
 
 describe('the tabs about a link', () => {
   test('show who knows of a difference, the views as trees, and the length in parts', async () => {
@@ -19,14 +16,13 @@ describe('the tabs about a link', () => {
     await page.getByRole('slider', { name: 'Rounds' }).press('Home');
     expect(await visit.text('.spread p')).toMatch(/^At the start nobody can tell/);
     expect(await visit.violations()).toEqual([]);
-    await page.getByRole('tab', { name: 'One process' }).click();
-    expect(await page.locator('.view-trees li.same').count()).toBeGreaterThan(20);
+    await visit.click('One process', 'tab');
+    expect(await visit.count('.view-trees li.same')).toBeGreaterThan(20);
     expect(await visit.violations()).toEqual([]);
-    await page.getByRole('tab', { name: 'Length' }).click();
+    await visit.click('Length', 'tab');
     await page.getByTitle('α^2: 37 links').click();
     expect(await visit.title()).toBe('Link 75');
     expect(await visit.violations()).toEqual([]);
-    await visit.expectQuiet();
   });
 });
 
@@ -50,24 +46,18 @@ describe('the proof in motion', () => {
     expect(await page.getByRole('button').count()).toBe(0);
     await visit.press('Escape');
     expect(await page.getByRole('button').count()).toBeGreaterThan(5);
-    await visit.expectQuiet();
   });
 });
 
 test('the saved picture is that of the open tab', async () => {
-  const visit = await chromium.open(`${await chromium.write('explore -n 4 -f 2')}#link=6`);
-  const { page } = visit;
+  const visit = await chromium.explore('-n 4 -f 2 #link=6');
   for (const [name, words] of [
     ['In motion', '2 of 2 crashes'],
     ['Who knows', 'It leaks'],
   ] as const) {
-    await page.getByRole('tab', { name }).click();
-    await page.getByText('Picture', { exact: true }).click();
-    const saved = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'SVG' }).click();
-    expect(readFileSync(await (await saved).path(), 'utf8')).toContain(words);
+    await visit.click(name, 'tab');
+    expect((await visit.savedPicture('SVG')).text).toContain(words);
   }
-  await visit.expectQuiet();
 });
 
 describe('the glossary', () => {
@@ -84,6 +74,5 @@ describe('the glossary', () => {
     expect(await page.evaluate(() => document.activeElement?.textContent)).toBe('correct');
     await visit.press('Escape');
     expect(await page.evaluate(() => document.activeElement?.className)).toBe('term');
-    await visit.expectQuiet();
   });
 });

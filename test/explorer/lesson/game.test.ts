@@ -38,8 +38,22 @@ function stumble(progress: LessonProgress, puzzle: Puzzle, picks: readonly numbe
   return plays;
 }
 
+/** Readers come to the same boards again and again. */
+const compared = new Set<string>();
+
 /** Compares what a sentence says with the arrows and signs that are drawn. */
 function expectTrueOf(board: Board, words: string): void {
+  const { model, first, second } = board.comparison;
+  const key = JSON.stringify([
+    words,
+    board.marks,
+    board.wrong,
+    model,
+    first.execution,
+    second.execution,
+  ]);
+  if (compared.has(key)) return;
+  compared.add(key);
   const named = (text = ''): number[] => Array.from(text.match(/\d/g) ?? [], Number);
   const messages = boardMessages(board);
   expect([words, words.split(' ').length <= 27, disagreements(words)]).toEqual([words, true, []]);

@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { Explainer, parseGlossary } from '../../../src/explorer/views/glossary.js';
 
-const SOURCE = fileURLToPath(new URL('../../../docs/explanation/glossary.md', import.meta.url));
+const SOURCE = 'docs/explanation/glossary.md';
 const groups = parseGlossary(readFileSync(SOURCE, 'utf8'));
 const terms = groups.flatMap((group) => group.terms);
 

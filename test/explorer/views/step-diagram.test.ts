@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { recoverySubject } from '../../../src/explorer/subject/recovery.js';
@@ -16,9 +15,7 @@ import { readRun } from '../../../src/run/format/read.js';
 import type { Event } from '../../../src/run/run.js';
 import { law } from '../../law.js';
 
-const DOMINO = fileURLToPath(
-  new URL('../../../scenarios/recover-domino/domino.run', import.meta.url),
-);
+const DOMINO = 'scenarios/recover-domino/domino.run';
 
 describe('the domino effect step by step', async () => {
   const result = await readRun([readFileSync(DOMINO)]);

@@ -8,7 +8,7 @@ import { at, type Chain, stepsFrom } from '../../../src/lower-bound/chain/chain.
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { STRATEGIES } from '../../../src/lower-bound/chain/strategy.js';
 import { linkPicture } from '../../../src/present/pictures/chain-picture.js';
-import { law } from '../../law.js';
+import { IN_CI, law, tried } from '../../law.js';
 
 /** What a picture marks, such as `input p0`, `message p0→p3@2`, `fault p1`. */
 function marked(diagram: Diagram): readonly string[] {
@@ -141,7 +141,7 @@ describe('in the picture of a link, what the sentences name is marked, and nothi
     ),
   )('n=$n f=$f rounds=$rounds $failures, $strategy', ({ strategy, ...model }) => {
     const executions = [...stepsFrom(STRATEGIES[strategy](model))].map((it) => it.execution);
-    for (const [i, execution] of executions.slice(1).entries())
+    for (const [i, execution] of tried([...executions.slice(1).entries()]))
       expectNamedIsMarked(model, executions[i]!, execution);
   });
 
@@ -151,10 +151,13 @@ describe('in the picture of a link, what the sentences name is marked, and nothi
     strategy: fc.constantFrom('textbook', 'short'),
     place: fc.maxSafeNat(),
   });
-  law([larger], { numRuns: 1000 })('and anywhere in longer chains', ({ n, f, strategy, place }) => {
-    const model = { n, f: Math.min(f, n - 2), rounds: Math.min(f, n - 2) };
-    const chain: Chain = STRATEGIES[strategy as 'textbook'](model);
-    const link = (BigInt(place) % length(chain.derivation)) + 1n;
-    expectNamedIsMarked(model, at(chain, link - 1n).execution, at(chain, link).execution);
-  });
+  law([larger], { numRuns: IN_CI ? 1000 : 200 })(
+    'and anywhere in longer chains',
+    ({ n, f, strategy, place }) => {
+      const model = { n, f: Math.min(f, n - 2), rounds: Math.min(f, n - 2) };
+      const chain: Chain = STRATEGIES[strategy as 'textbook'](model);
+      const link = (BigInt(place) % length(chain.derivation)) + 1n;
+      expectNamedIsMarked(model, at(chain, link - 1n).execution, at(chain, link).execution);
+    },
+  );
 });

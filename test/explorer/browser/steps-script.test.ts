@@ -1,37 +1,28 @@
-import { fileURLToPath } from 'node:url';
-import { afterAll, beforeEach, describe, expect, test } from 'vitest';
-import { Chromium } from './chromium.js';
+import { describe, expect, test } from 'vitest';
+import { sharedChromium } from './chromium.js';
 
-const chromium = new Chromium();
-beforeEach((context) => chromium.start(context));
-afterAll(() => chromium.close());
+const chromium = sharedChromium();
 
 describe('the page of a run', () => {
   test('shows a recovery domino by domino', async () => {
-    const run = fileURLToPath(
-      new URL('../../../scenarios/recover-domino/domino.run', import.meta.url),
-    );
-    const visit = await chromium.open(await chromium.write(['explore', run]));
+    const visit = await chromium.explore('scenarios/recover-domino/domino.run');
     expect(await visit.title()).toBe('What happened');
     await visit.press('End');
     expect(await visit.title()).toMatch(/goes back to its initial state/);
-    expect(await visit.page.locator('.dominoes [data-fallen]').count()).toBe(10);
+    expect(await visit.count('.dominoes [data-fallen]')).toBe(10);
     await visit.press('ArrowLeft');
     expect(await visit.title()).toMatch(/^a is an orphan/);
-    expect(await visit.page.locator('.dominoes [data-fallen]').count()).toBe(9);
+    expect(await visit.count('.dominoes [data-fallen]')).toBe(9);
     await visit.press('?');
     expect(await visit.text('dialog')).not.toContain('witness');
     await visit.press('Escape');
     expect(await visit.violations()).toEqual([]);
     await visit.press('Home', 'ArrowRight');
     expect(await visit.title()).toMatch(/it has crashed$/);
-    await visit.expectQuiet();
   });
 
   test('moves the recovery line, but not for a reader who wants no motion', async () => {
-    const run = fileURLToPath(
-      new URL('../../../scenarios/recover-domino/domino.run', import.meta.url),
-    );
+    const run = 'scenarios/recover-domino/domino.run';
     const address = `${await chromium.write(['explore', run])}#link=4`;
     const lines = async (reducedMotion: 'reduce' | 'no-preference'): Promise<readonly string[]> => {
       const { page } = await chromium.open(address, { reducedMotion });
@@ -59,17 +50,26 @@ describe('the page of a run', () => {
   });
 
   test('shows a story of replication step by step, while a grid of slots fills', async () => {
-    const story = fileURLToPath(
-      new URL('../../../scenarios/replicate-slides/slides.json', import.meta.url),
-    );
-    const visit = await chromium.open(await chromium.write(['explore', story]));
+    const visit = await chromium.explore('scenarios/replicate-slides/slides.json');
     expect(await visit.title()).toBe('Before');
     await visit.press('ArrowRight');
     expect(await visit.title()).toMatch(/^p0 wants to lead/);
     await visit.press('End');
-    expect(await visit.page.locator('.slots td.executed').count()).toBe(3 * 7);
-    expect(await visit.page.locator('.slots td.new').count()).toBe(5);
+    expect(await visit.count('.slots td.executed')).toBe(3 * 7);
+    expect(await visit.count('.slots td.new')).toBe(5);
     expect(await visit.violations()).toEqual([]);
-    await visit.expectQuiet();
   });
+});
+
+test('the reader walks from window to window, also on a phone', async () => {
+  const address = await chromium.write('explore -n 3 -f 1 --failures lying');
+  const visit = await chromium.open(address, { viewport: { width: 360, height: 740 } });
+  const lit = async () => (await visit.page.locator('text.process.lit').allTextContents()).join();
+  for (const correct of ['', 'p1,p2', 'p2,p0', 'p0,p1']) {
+    await expect.poll(lit).toBe(correct);
+    await visit.press('ArrowRight');
+  }
+  expect(await visit.text('main')).toContain('But they all propose 1.');
+  expect(await visit.violations()).toEqual([]);
+  expect(await visit.overflow()).toBeLessThanOrEqual(0);
 });
