@@ -62,17 +62,17 @@ const NAMES: Readonly<Record<Theme, string>> = {
   dark: 'Dark',
 };
 
-/** The button that goes from the system's colours to light to dark. */
+/** The button that goes from the system's colours to light to dark. Each mode has one. */
 export function themeButton(): HTMLElement {
-  let theme: Theme = 'auto';
-  const it = textButton('', () => choose(THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length]!));
-  const choose = (next: Theme): void => {
-    theme = next;
-    set(document.documentElement, 'data-theme', theme === 'auto' ? undefined : theme);
-    relabel(it, icon(theme), `Colours: ${NAMES[theme]}`);
+  const root = document.documentElement;
+  const current = () => (root.dataset['theme'] ?? 'auto') as Theme;
+  const show = (it: HTMLButtonElement) =>
+    relabel(it, icon(current()), `Colours: ${NAMES[current()]}`);
+  const turn = (): void => {
+    set(root, 'data-theme', THEMES[THEMES.indexOf(current()) + 1]);
+    for (const it of document.querySelectorAll<HTMLButtonElement>('.theme')) show(it);
   };
-  choose('auto');
-  return it;
+  return show(textButton('', turn, { class: 'theme' }));
 }
 
 /** The icons are drawn, because not every font has these characters. All are 16 by 16. */

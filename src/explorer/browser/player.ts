@@ -1,4 +1,5 @@
 import { button, icon, relabel } from './controls.js';
+import { isShown } from './dom.js';
 
 /** What a player plays. */
 interface Playable {
@@ -9,7 +10,7 @@ interface Playable {
   pause(): number;
 }
 
-/** A button that goes on by itself, step by step, until it is stopped. */
+/** A button that goes on by itself, step by step, until it is stopped or hidden. */
 export class Player {
   readonly button = button('', '', () => this.toggle());
   #timer: number | undefined;
@@ -39,6 +40,7 @@ export class Player {
 
   #wait(): void {
     this.#timer = window.setTimeout(() => {
+      if (!isShown(this.button)) return this.stop();
       this.#wait();
       this.played.step();
     }, this.played.pause());

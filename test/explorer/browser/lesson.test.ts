@@ -88,3 +88,23 @@ test.each([
     }
   },
 );
+
+test('the chosen colours stay on the way to the proof', async () => {
+  const visit = await chromium.visit(await lesson());
+  await visit.click('Colours');
+  await visit.click('Full proof', 'link');
+  await visit.title();
+  expect(await visit.count('html[data-theme=light]')).toBe(1);
+  await visit.click('Colours: Light');
+  expect(await visit.count('[title="Colours: Dark"]')).toBe(2);
+});
+
+test('a proof that is playing does not change the address of the lesson', async () => {
+  const visit = await chromium.explore('-n 4 -f 2');
+  await visit.page.clock.install();
+  await visit.press('Space');
+  await visit.click('Lesson', 'link');
+  await visit.sees('1. How many rounds');
+  await visit.page.clock.runFor(2000);
+  expect(await visit.page.evaluate(() => location.hash)).toBe('#lesson');
+});
