@@ -54,8 +54,8 @@ export function countClasses(small: Small): number {
   const others = Array.from({ length: small.servers - small.leaders }, (_, i) => small.leaders + i);
   const renamings = orders(others).map((order) => [...leaders, ...order]);
   return new Set(
-    [...visitAll(small).seen].map(
-      (key) => renamings.map((names) => renamed(JSON.parse(key) as World, names)).sort()[0],
+    [...visitAll(small).seen.values()].map(
+      (world) => renamings.map((names) => renamed(world, names)).sort()[0],
     ),
   ).size;
 }
@@ -88,13 +88,13 @@ function renamed({ nodes, mail, crashes }: World, names: number[]): string {
   return keyOf({ nodes: after, mail: sent, crashes });
 }
 
-function visitAll(small: Small): { seen: Set<string>; depth: number; agree: boolean } {
+function visitAll(small: Small): { seen: Map<string, World>; depth: number; agree: boolean } {
   const start: World = {
     nodes: Array.from({ length: small.servers }, fresh),
     mail: [],
     crashes: 0,
   };
-  const seen = new Set([keyOf(start)]);
+  const seen = new Map([[keyOf(start), start]]);
   let level = [start];
   let depth = 0;
   let agree = true;
@@ -105,7 +105,7 @@ function visitAll(small: Small): { seen: Set<string>; depth: number; agree: bool
       for (const after of successors(world, small)) {
         const key = keyOf(after);
         if (seen.has(key)) continue;
-        seen.add(key);
+        seen.set(key, after);
         next.push(after);
       }
     }
@@ -123,7 +123,7 @@ function idle() {
 }
 
 function keyOf(world: World): string {
-  return JSON.stringify({ ...world, mail: [...world.mail].sort() });
+  return JSON.stringify([world.nodes, world.crashes]) + world.mail.toSorted().join();
 }
 
 function agrees({ nodes }: World): boolean {
@@ -138,18 +138,23 @@ function agrees({ nodes }: World): boolean {
 
 function successors(world: World, small: Small): World[] {
   const found: World[] = [];
-  const after = (change: (act: Acting) => void): void => {
-    const copy: World = JSON.parse(JSON.stringify(world));
+  const before = world.nodes.map((node) => JSON.stringify(node));
+  // Only the server that acts is copied. Most actions change nothing.
+  const after = (p: number, change: (act: Acting) => void): void => {
+    const nodes = world.nodes.with(p, JSON.parse(before[p]!));
+    const copy = { ...world, nodes, mail: [...world.mail] };
     change(new Acting(copy, small));
-    found.push(copy);
+    if (copy.mail.length > world.mail.length || JSON.stringify(nodes[p]) !== before[p])
+      found.push(copy);
   };
-  for (const text of world.mail) after((act) => act.receive(JSON.parse(text)));
+  for (const mail of world.mail.map((text): Mail => JSON.parse(text)))
+    after(mail.to, (act) => act.receive(mail));
   for (let p = 0; p < small.servers; p++) {
     if (p < small.leaders && nextBallot(world.nodes[p]!, p, small) <= small.ballots)
-      after((act) => act.campaign(p));
+      after(p, (act) => act.campaign(p));
     // A server that only waits loses nothing when it crashes.
     if (world.crashes < small.crashes && world.nodes[p]!.role !== 'none')
-      after((act) => act.crash(p));
+      after(p, (act) => act.crash(p));
   }
   return found;
 }

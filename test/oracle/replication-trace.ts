@@ -151,7 +151,7 @@ class Judge {
     this.againstHeader(it, ballots);
     this.break(
       'unknown-server',
-      ballots.some((ballot) => this.ownerOf(ballot) === 'nobody'),
+      ballots.some((ballot) => this.ownerOf(ballot) === 'unknown'),
     );
     this.break(
       'ballot-kind',
@@ -206,7 +206,7 @@ class Judge {
   ownerOf(ballot: string | number): string | undefined {
     if (typeof ballot === 'number') return undefined;
     const name = ballot.slice(ballot.indexOf('.') + 1);
-    return this.servers.includes(name) ? name : 'nobody';
+    return this.servers.includes(name) ? name : 'unknown';
   }
 
   isOddAmong(ballot: string | number, now: Event): boolean {

@@ -19,7 +19,7 @@ export function traceSlots(trace: RecordedTrace): SlotHistory {
 }
 
 /** The slots after each event of a log of Multi-Paxos, and after the one that breaks a rule. */
-export function loggedSlots({ run, steps, wrong }: RecordedTrace, title: string): SlotHistory {
+function loggedSlots({ run, steps, wrong }: RecordedTrace, title: string): SlotHistory {
   const { names } = run;
   const logs = new LoggedServers(names.length);
   const events = [...steps.map(({ event }) => event), ...(wrong ? [wrong] : [])];

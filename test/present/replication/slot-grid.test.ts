@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { slotFrames } from '../../../src/draw/slots/slot-figure.js';
@@ -10,23 +9,24 @@ import {
   type SlotStep,
   slotTables,
 } from '../../../src/present/replication/slot-grid.js';
+import { slotTable } from '../../../src/present/replication/story.js';
 import {
   slotState,
   slotsByEvent,
   slotsByStage,
   standingWords,
 } from '../../../src/present/replication/story-slots.js';
-import { loggedSlots } from '../../../src/present/replication/trace-slots.js';
+import { traceSlots } from '../../../src/present/replication/trace-slots.js';
 import { Random } from '../../../src/random.js';
 import { commandsOf } from '../../../src/replication/protocol/command.js';
 import { newServer, type Server } from '../../../src/replication/protocol/server.js';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
 import { playStory } from '../../../src/replication/story/play-story.js';
-import { readStory } from '../../../src/replication/story/read-story.js';
 import type { Story, StoryStep } from '../../../src/replication/story/story.js';
-import { recordTrace } from '../../../src/replication/trace/recorded-trace.js';
-import { formatTrace, traceOf } from '../../../src/replication/trace/trace-of.js';
+import { traceOf } from '../../../src/replication/trace/trace-of.js';
 import { law } from '../../law.js';
+import { played, SLIDES } from '../../replication/setup.js';
+import { recording } from '../../replication/trace/log.js';
 
 const cluster = { servers: 3, leaders: 2, slots: 4, fill: 'no-op', broken: undefined } as const;
 
@@ -43,14 +43,12 @@ describe('the slots by servers', () => {
 
   law([fc.nat()], { numRuns: 60 })('can be read off the trace of a system, too', async (seed) => {
     const { events, servers } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
-    expectSlots(await logged(formatTrace(traceOf(cluster, events))), events.length, servers);
+    expectSlots(await logged(traceOf(cluster, events)), events.length, servers);
   });
 
   test('go through the stages of the slides', async () => {
-    const file = new URL('../../../scenarios/replicate-slides/slides.json', import.meta.url);
-    const result = await readStory([readFileSync(file)]);
-    if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
-    const history = slotsByStage(result.story, playStory(result.story));
+    const found = await played(SLIDES);
+    const history = slotsByStage(found.story, found);
     const { tables, columns } = slotTables(history, changingSteps(history));
     const changed = tables.map(({ rows }) => columns.filter((_, i) => rows[2]!.cells[i]!.mark));
     expect(changed.map(String)).toEqual(['', '', '14,16', '11,12', '11,12,13,14,15,16']);
@@ -59,7 +57,7 @@ describe('the slots by servers', () => {
 
   test('mark the cell at which a trace is rejected', async () => {
     const events = [{ event: 'execute', server: 'b', slot: 1, value: 'x' }] as const;
-    const history = await logged(formatTrace({ header: { servers: ['a', 'b'] }, events }));
+    const history = await logged({ header: { servers: ['a', 'b'] }, events });
     expect(textOf(history, 1)).toContain('  a     -\n  b     [x]✓×\n');
   });
 
@@ -99,10 +97,8 @@ function textOf(history: SlotHistory, step: number): string {
   return render(slotTables(history, [step]), { format: 'text' });
 }
 
-async function logged(text: string): Promise<SlotHistory> {
-  const trace = await recordTrace([Buffer.from(text)]);
-  if (trace.kind === 'invalid') throw new Error(trace.diagnostic.message);
-  return loggedSlots(trace, 'log');
+async function logged({ header, events }: ReturnType<typeof traceOf>): Promise<SlotHistory> {
+  return traceSlots(await recording(events, header));
 }
 
 /** Two leaders compete, messages overtake each other, and p2 crashes now and then. */
@@ -134,3 +130,28 @@ function expectSlots(history: SlotHistory, step: number, servers: readonly Serve
     servers.map((it) => [1, 2, 3, 4].map((slot) => slotState(it, slot))),
   );
 }
+
+const command = (request: number) => commandsOf(0, request).at(-1)!;
+
+test('what is chosen, accepted and unknown looks different', () => {
+  const server = {
+    ...newServer(0),
+    chosen: [{ slot: 2, value: command(2) }],
+    votes: [{ slot: 3, ballot: 2, value: command(3) }],
+  };
+  expect(slotTable([server])).toBe(
+    '  slot  1  2     3\n  p0    -  [a2]  a3 @2  promised nothing\n',
+  );
+});
+
+test('a table that is wider than a terminal is cut into panels', () => {
+  const votes = Array.from({ length: 30 }, (_, i) => ({
+    slot: i + 1,
+    ballot: 1,
+    value: command(i + 1),
+  }));
+  const lines = slotTable([{ ...newServer(0), votes }]).split('\n');
+  expect(lines.every((line) => line.length <= 80)).toBe(true);
+  expect(lines.filter((line) => line.startsWith('  slot'))).toHaveLength(4);
+  expect(lines.join(' ').match(/@1/g)).toHaveLength(30);
+});

@@ -1,12 +1,9 @@
 import { expect, test } from 'vitest';
-import { commandsOf } from '../../../src/replication/protocol/command.js';
+import { type Command, commandsOf } from '../../../src/replication/protocol/command.js';
 import { newServer, type Server } from '../../../src/replication/protocol/server.js';
 import { violationIn } from '../../../src/replication/protocol/violation.js';
 
-const [A1, A2] = commandsOf(0, 2) as [
-  ReturnType<typeof commandsOf>[number],
-  ReturnType<typeof commandsOf>[number],
-];
+const [A1, A2] = commandsOf(0, 2) as [Command, Command];
 
 /**
  * A server that knows these values, slot by slot from 1, and has executed as many as are said;

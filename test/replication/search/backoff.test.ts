@@ -1,16 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Cluster } from '../../../src/replication/protocol/cluster.js';
 import { BACK_OFFS, contest } from '../../../src/replication/search/backoff.js';
 import { law } from '../../law.js';
+import { CLUSTER } from '../setup.js';
 
-const CLUSTER: Cluster = {
-  servers: 3,
-  leaders: 2,
-  slots: undefined,
-  fill: 'no-op',
-  broken: undefined,
-};
 const HORIZON = 50;
 
 const contests = (backOff: (typeof BACK_OFFS)[number]) =>
@@ -19,10 +12,6 @@ const contests = (backOff: (typeof BACK_OFFS)[number]) =>
   );
 
 describe('leaders that pre-empt each other', () => {
-  test('go on and on if they are impatient', () => {
-    expect(contests('impatient').filter(({ decided }) => decided !== undefined)).toEqual([]);
-  });
-
   test.each(['random back-off', 'leader lease'] as const)(
     'come to a decision with %s',
     (backOff) => {

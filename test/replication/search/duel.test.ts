@@ -2,8 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Cluster } from '../../../src/replication/protocol/cluster.js';
 import { duel, follow, type Lasso, shifted } from '../../../src/replication/search/duel.js';
 import { runToEnd } from '../../../src/work.js';
-
-const CLUSTER = { servers: 3, leaders: 2, slots: 1, fill: 'no-op', broken: undefined } as const;
+import { CLUSTER } from '../setup.js';
 
 describe.each<Partial<Cluster>>([
   {},
@@ -11,7 +10,7 @@ describe.each<Partial<Cluster>>([
   { servers: 4, leaders: 3 },
   { servers: 5, leaders: 4, fill: 'commands' },
 ])('leaders that pre-empt each other: %j', (change) => {
-  const cluster: Cluster = { ...CLUSTER, slots: undefined, ...change };
+  const cluster: Cluster = { ...CLUSTER, ...change };
   const { start, prefix, loop, shift } = runToEnd(duel(cluster)) as Lasso;
   const began = prefix.reduce((now, action) => follow(now, action, cluster), start);
 

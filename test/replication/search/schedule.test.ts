@@ -1,49 +1,31 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Cluster } from '../../../src/replication/protocol/cluster.js';
 import type { BreakableRule } from '../../../src/replication/protocol/rule.js';
-import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
+import {
+  EVERY_FAULT,
+  randomSchedule,
+  runSchedules,
+} from '../../../src/replication/search/schedule.js';
+import { formatTrace, traceOf } from '../../../src/replication/trace/trace-of.js';
 import { runFault } from '../../../src/run/fault.js';
+import { runToEnd } from '../../../src/work.js';
 import { law } from '../../law.js';
-
-const anyCluster: fc.Arbitrary<Cluster> = fc
-  .record({
-    servers: fc.integer({ min: 1, max: 6 }),
-    leaders: fc.integer({ min: 1, max: 3 }),
-    fill: fc.constantFrom('no-op', 'commands'),
-  })
-  .map(({ servers, leaders, fill }) => ({
-    servers,
-    leaders: Math.min(servers, leaders),
-    slots: undefined,
-    fill,
-    broken: undefined,
-  }));
+import { anyCluster, CLUSTER } from '../setup.js';
+import { outcome } from '../trace/log.js';
 
 describe('a random schedule', () => {
-  law([anyCluster, fc.integer()])(
-    'breaks nothing, however messages and servers fail',
-    (cluster, seed) => {
-      expect(randomSchedule({ ...EVERY_FAULT, cluster, seed }).violation).toBeUndefined();
+  law([anyCluster, fc.integer()], { numRuns: 200 })(
+    'is safe under all faults, is recorded as a run, and is accepted as a trace',
+    async (cluster, seed) => {
+      const { violation, run, events } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
+      expect([violation, runFault(run)]).toEqual([undefined, undefined]);
+      expect(await outcome(formatTrace(traceOf(cluster, events)))).toBe('accepted');
     },
   );
 
-  law([anyCluster, fc.integer()])('is recorded as a run', (cluster, seed) => {
-    expect(runFault(randomSchedule({ ...EVERY_FAULT, cluster, seed }).run)).toBeUndefined();
-  });
-
-  test('is the same again for the same seed', () => {
-    const cluster: Cluster = {
-      servers: 3,
-      leaders: 2,
-      slots: undefined,
-      fill: 'no-op',
-      broken: undefined,
-    };
-    const [first, second] = [1, 1].map((seed) =>
-      JSON.stringify(randomSchedule({ ...EVERY_FAULT, cluster, seed })),
-    );
-    expect(first).toBe(second);
+  test('is the same for the same seed, whether or not it is recorded', () => {
+    const { events } = randomSchedule({ ...EVERY_FAULT, cluster: CLUSTER, seed: 1 });
+    expect(runToEnd(runSchedules(CLUSTER, { count: 1, seed: 1 })).last).toEqual(events);
   });
 
   test.each<BreakableRule>([
@@ -53,13 +35,8 @@ describe('a random schedule', () => {
     'gap-without-phase-1',
     'execute-past-gap',
     'reuse-ballot',
-  ])('shows what the rule is for where it is broken often enough to stumble upon: %s', (broken) => {
-    const cluster: Cluster = { servers: 3, leaders: 2, slots: undefined, fill: 'no-op', broken };
-    const seeds = Array.from({ length: 1000 }, (_, seed) => seed);
-    expect(
-      seeds.some(
-        (seed) => randomSchedule({ ...EVERY_FAULT, cluster, seed }).violation !== undefined,
-      ),
-    ).toBe(true);
+  ])('finds a violation if the mistake is a frequent one: %s', (broken) => {
+    const { totals } = runToEnd(runSchedules({ ...CLUSTER, broken }, { count: 1000, seed: 0 }));
+    expect(totals.found).toBeDefined();
   });
 });

@@ -1,7 +1,9 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Instance } from '../../../src/replication/protocol/instance.js';
-import { stableLeader } from '../../../src/replication/search/stable-leader.js';
+import { onCycle, stableLeader } from '../../../src/replication/search/stable-leader.js';
 import { runToEnd } from '../../../src/work.js';
+import { largest, law } from '../../law.js';
 
 const CLUSTER = { servers: 3, leaders: 2, slots: 1, fill: 'no-op', broken: undefined } as const;
 const INSTANCE: Instance = { cluster: CLUSTER, ballots: 2, crashes: 0, commands: 1 };
@@ -12,7 +14,8 @@ const judge = (instance: Instance) =>
 describe('with a stable leader', () => {
   test.each<Partial<Instance>>([
     {},
-    { ballots: 3 },
+    { cluster: { ...CLUSTER, servers: 2 }, ballots: 3 },
+    ...largest({ ballots: 3 }),
     { crashes: 1 },
     { cluster: { ...CLUSTER, leaders: 1, slots: 3 }, commands: 2, ballots: 1 },
   ])('every fair schedule decides: %j', (change) => {
@@ -27,13 +30,54 @@ describe('with a stable leader', () => {
     const { outcome } = judge({ ...INSTANCE, commands: 0 });
     expect(outcome.kind).toBe('stuck');
   });
-
-  test('the outcome says that the limit was reached, or that safety is violated', () => {
-    expect(runToEnd(stableLeader(INSTANCE, { limit: 50, symmetry: true })).outcome).toEqual({
-      kind: 'limit',
-    });
-    expect(judge({ ...INSTANCE, cluster: { ...CLUSTER, broken: 'own-value' } }).outcome).toEqual({
-      kind: 'violated',
-    });
-  });
 });
+
+const anyGraph = fc.integer({ min: 1, max: 7 }).chain((size) =>
+  fc.record({
+    arrows: fc.array(fc.array(fc.nat(size - 1), { maxLength: 2 }), {
+      minLength: size,
+      maxLength: size,
+    }),
+    inside: fc.array(fc.boolean(), { minLength: size, maxLength: size }),
+  }),
+);
+
+type Graph = typeof anyGraph extends fc.Arbitrary<infer T> ? T : never;
+
+describe('a cycle', () => {
+  law([anyGraph])(
+    'is found where, and only where, some node is reached from itself',
+    ({ arrows, inside }) => {
+      const graph = {
+        size: arrows.length,
+        inside: (node: number) => inside[node]!,
+        after: (node: number) => arrows[node]!,
+      };
+      const found = runToEnd(onCycle(graph));
+      const cyclic = arrows.flatMap((_, node) =>
+        reached({ arrows, inside }, node).has(node) ? [node] : [],
+      );
+      expect(found !== undefined).toBe(cyclic.length > 0);
+      if (found === undefined) return;
+      const isBehind = cyclic.some(
+        (node) => node === found || reached({ arrows, inside }, node).has(found),
+      );
+      expect(isBehind).toBe(true);
+    },
+  );
+});
+
+/** What one or more arrows lead to. */
+function reached({ arrows, inside }: Graph, from: number): ReadonlySet<number> {
+  const found = new Set<number>();
+  const visit = (node: number): void => {
+    if (!inside[node]) return;
+    for (const next of arrows[node]!) {
+      if (!inside[next] || found.has(next)) continue;
+      found.add(next);
+      visit(next);
+    }
+  };
+  visit(from);
+  return found;
+}

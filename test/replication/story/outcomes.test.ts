@@ -6,6 +6,7 @@ import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/sch
 import { outcomesOf } from '../../../src/replication/story/outcomes.js';
 import { playStory } from '../../../src/replication/story/play-story.js';
 import { law } from '../../law.js';
+import { CLUSTER } from '../setup.js';
 
 const OWN: Command = { client: 'z', request: 1, operation: { kind: 'get', key: 'z' } };
 
@@ -22,13 +23,8 @@ function chosenBy(servers: readonly Server[], leader: number, quorum: readonly n
       waiting: it.id === leader ? [OWN] : [],
     }),
   );
-  const cluster = {
-    servers: servers.length,
-    leaders: servers.length,
-    slots: undefined,
-    fill: 'commands',
-    broken: undefined,
-  } as const;
+  const size = servers.length;
+  const cluster = { ...CLUSTER, servers: size, leaders: size, fill: 'commands' } as const;
   const steps = [
     { kind: 'campaign', server: leader } as const,
     { kind: 'deliver', which: 'all' } as const,
@@ -40,13 +36,7 @@ function chosenBy(servers: readonly Server[], leader: number, quorum: readonly n
 law([fc.nat(1e6), fc.integer({ min: 1, max: 5 }), fc.integer({ min: 5, max: 60 })], {
   numRuns: 150,
 })('what can still be chosen is what some next leader has chosen', (seed, count, steps) => {
-  const cluster = {
-    servers: count,
-    leaders: count,
-    slots: 2,
-    fill: 'no-op',
-    broken: undefined,
-  } as const;
+  const cluster = { ...CLUSTER, servers: count, leaders: count, slots: 2 };
   const { servers } = randomSchedule({ ...EVERY_FAULT, campaigns: 0.2, cluster, seed, steps });
   for (const { slot, values } of outcomesOf(servers)) {
     const found = new Set<string>();

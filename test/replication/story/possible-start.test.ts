@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { formatValue } from '../../../src/replication/protocol/command.js';
 import type { Server } from '../../../src/replication/protocol/server.js';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
-import { readStory } from '../../../src/replication/story/read-story.js';
 import { largest, law, tried } from '../../law.js';
 import { type AcceptorState, type Corner, keyOf, reachable } from '../../oracle/paxos-votes.js';
+import { readFields } from '../setup.js';
 
 /** The story that begins in a state: all that is in stable storage is stated. */
 function storyFrom(servers: readonly Server[], leaders: number): object {
@@ -18,20 +18,11 @@ function storyFrom(servers: readonly Server[], leaders: number): object {
     knows: it.chosen.map(({ slot }) => `${slot}`),
     accepted: it.votes.map((vote) => ({ ...vote, value: formatValue(vote.value) })),
   }));
-  const steps: readonly object[] = [];
-  return {
-    format: 'sameview/replication',
-    version: 1,
-    servers: servers.length,
-    leaders,
-    chosen: Object.fromEntries(chosen),
-    state,
-    steps,
-  };
+  return { servers: servers.length, leaders, chosen: Object.fromEntries(chosen), state };
 }
 
 async function codeOf(story: object): Promise<string> {
-  const result = await readStory([Buffer.from(JSON.stringify(story))]);
+  const result = await readFields(story);
   return result.kind === 'invalid' ? result.diagnostic.code : 'taken';
 }
 
@@ -41,9 +32,7 @@ law(
     fc.integer({ min: 1, max: 5 }),
     fc.integer({ min: 1, max: 90 }),
   ],
-  {
-    numRuns: 150,
-  },
+  { numRuns: 150 },
 )('a story can begin in every state of a simulated run', async (seed, servers, steps) => {
   const leaders = 1 + (seed % servers);
   const cluster = { servers, leaders, slots: undefined, fill: 'no-op', broken: undefined } as const;
@@ -76,8 +65,6 @@ describe('a story begins in exactly those states that some run of Paxos leads to
 
 function slotOne(state: readonly AcceptorState[], { servers, leaders }: Corner): object {
   return {
-    format: 'sameview/replication',
-    version: 1,
     servers,
     leaders,
     state: state.map(([promised, ballot, value], server) => ({
@@ -85,7 +72,6 @@ function slotOne(state: readonly AcceptorState[], { servers, leaders }: Corner):
       promised,
       accepted: ballot === 0 ? [] : [{ slot: 1, ballot, value }],
     })),
-    steps: [],
   };
 }
 
@@ -111,15 +97,15 @@ async function promisesOf(
   corner: Pick<Corner, 'servers' | 'leaders'>,
   state: readonly object[],
 ): Promise<readonly number[] | string> {
-  const story = { ...storyFrom([], corner.leaders), servers: corner.servers, state };
-  const result = await readStory([Buffer.from(JSON.stringify(story))]);
+  const story = { servers: corner.servers, leaders: corner.leaders, state };
+  const result = await readFields(story);
   if (result.kind === 'invalid') return result.diagnostic.code;
   return result.story.start.map(({ promised }) => promised);
 }
 
 describe('a promise that is not stated', () => {
-  test('is the lowest with which some run of Paxos leads to the votes', async () => {
-    const corner = { servers: 4, leaders: 1, ballots: 2, values: ['a1 x=1'] };
+  test.each([3, ...largest(4)])('is the lowest that Paxos allows: %i servers', async (servers) => {
+    const corner = { servers, leaders: 1, ballots: 2, values: ['a1 x=1'] };
     const wrong: object[] = [];
     for (const [key, possible] of tried([...completionsOf(corner)])) {
       const state: readonly object[] = JSON.parse(key);

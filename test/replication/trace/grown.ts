@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { Random } from '../../../src/random.js';
 import type {
   BallotName,
   ReportedProposal,
@@ -6,22 +7,6 @@ import type {
   TraceHeader,
   TraceValue,
 } from '../../../src/replication/trace/event.js';
-
-/** An event that may happen next, and how much of it is to fit what happened before. */
-interface Candidate {
-  readonly kind: TraceEvent['event'];
-  readonly server: number;
-  readonly round: number | undefined;
-  readonly owner: number | undefined;
-  readonly slot: number | undefined;
-  readonly value: number | undefined;
-  readonly slots: readonly number[] | undefined;
-  readonly from: number | undefined;
-  readonly reports: 'highest' | 'all' | 'none' | 'lowest';
-  readonly promises: readonly number[] | undefined;
-  readonly skipped: boolean;
-  readonly executed: number | undefined;
-}
 
 /** How often each kind is tried. */
 const KINDS = {
@@ -48,14 +33,34 @@ const VALUES: readonly TraceValue[] = [
   { client: 'c', sequence: 1, command: 'y' },
 ];
 
-const place = fc.nat(2);
-const slot = fc.integer({ min: 0, max: 4 });
-const sometimes = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
-  fc.option(arbitrary, { nil: undefined, freq: 2 });
-const seldom = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
-  sometimes(arbitrary).chain((it) =>
-    it === undefined ? fc.constant(it) : sometimes(fc.constant(it)),
-  );
+const WEIGHTED = Object.entries(KINDS).flatMap(([kind, weight]) =>
+  Array.from({ length: weight }, () => kind as keyof typeof KINDS),
+);
+
+/** An event that may happen next. What is undefined will be made to fit what happened before. */
+function candidateOf(seed: number) {
+  const random = new Random(seed);
+  const sometimes = <T>(it: T) => (random.below(2) === 0 ? it : undefined);
+  const seldom = <T>(it: T) => sometimes(sometimes(it));
+  return {
+    kind: random.pick(WEIGHTED)!,
+    server: random.below(3),
+    round: seldom(1 + random.below(3)),
+    owner: seldom(random.below(3)),
+    slot: sometimes(random.below(5)),
+    value: seldom(random.below(VALUES.length)),
+    slots: seldom([1, 2, 3, 4].filter(sometimes)),
+    from: seldom(random.below(5)),
+    reports: sometimes('highest' as const) ?? random.pick(['all', 'none', 'lowest'] as const)!,
+    promises: seldom(Array.from({ length: 1 + random.below(3) }, () => random.below(3))),
+    skipped: seldom(true),
+    executed: sometimes(random.below(4)),
+  };
+}
+
+type Candidate = ReturnType<typeof candidateOf>;
+
+const candidate = fc.noShrink(fc.noBias(fc.nat())).map(candidateOf);
 
 /** What the header of a trace of three servers can say, for ballots that are numbers and others. */
 const HEADERS: readonly ((numbered: boolean) => Omit<TraceHeader, 'servers'>)[] = [
@@ -73,35 +78,10 @@ const HEADERS: readonly ((numbered: boolean) => Omit<TraceHeader, 'servers'>)[] 
  * What to try, one after another, as the next event of a trace of three servers whose ballots are
  * numbers, or not.
  */
-export const growth: fc.Arbitrary<{
-  readonly header: (typeof HEADERS)[number];
-  readonly numbered: boolean;
-  readonly candidates: readonly Candidate[];
-}> = fc.record({
+export const growth = fc.record({
   header: fc.constantFrom(...HEADERS),
   numbered: fc.boolean(),
-  candidates: fc.array(
-    fc.record<Candidate>({
-      kind: fc.oneof(
-        ...Object.entries(KINDS).map(([kind, weight]) => ({
-          weight,
-          arbitrary: fc.constant(kind as keyof typeof KINDS),
-        })),
-      ),
-      server: place,
-      round: seldom(fc.integer({ min: 1, max: 3 })),
-      owner: seldom(place),
-      slot: sometimes(slot),
-      value: seldom(fc.nat(VALUES.length - 1)),
-      slots: seldom(fc.subarray([1, 2, 3, 4])),
-      from: seldom(slot),
-      reports: fc.constantFrom('highest', 'highest', 'highest', 'all', 'none', 'lowest'),
-      promises: seldom(fc.array(place, { minLength: 1, maxLength: 3 })),
-      skipped: seldom(fc.constant(true)).map((it) => it === true),
-      executed: sometimes(fc.nat(3)),
-    }),
-    { minLength: 60, maxLength: 200, size: 'max' },
-  ),
+  candidates: fc.array(candidate, { minLength: 60, maxLength: 200, size: 'max' }),
 });
 
 export const SERVERS = ['p0', 'p1', 'p2'];

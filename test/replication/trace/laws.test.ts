@@ -5,23 +5,16 @@ import { TraceChecker } from '../../../src/replication/trace/paxos/checker.js';
 import { law } from '../../law.js';
 import { brokenBy, chosenValues, firstBroken } from '../../oracle/replication-trace.js';
 import { eventOf, growth, SERVERS } from './grown.js';
+import { firstFault } from './log.js';
 import { mutated } from './mutated.js';
 import { type Recorded, recorded } from './recorded.js';
 
-/** The first event that the checker faults, and how. */
-function firstFault({ header, events }: Recorded): { index: number; code: string } | undefined {
-  const checker = new TraceChecker(header);
-  for (const [index, event] of events.entries()) {
-    const fault = checker.push(event, index + 2);
-    if (fault) return { index, code: fault.code };
-  }
-  return undefined;
-}
+const faultIn = ({ header, events }: Recorded) => firstFault(new TraceChecker(header), events);
 
 law([recorded], { numRuns: 1000 })(
   'what a correct system does under faults keeps every rule',
   (trace) => {
-    expect(firstFault(trace)).toBeUndefined();
+    expect(faultIn(trace)).toBeUndefined();
   },
 );
 
@@ -29,7 +22,7 @@ law([mutated], { numRuns: 2000 })(
   'the checker faults the first event that breaks a definition, and for what it breaks',
   (trace) => {
     const expected = firstBroken(trace);
-    const found = firstFault(trace);
+    const found = faultIn(trace);
     expect(found?.index).toBe(expected?.index);
     if (found !== undefined) expect([...(expected?.codes ?? [])]).toContain(found.code);
   },
@@ -43,7 +36,7 @@ law([growth], { numRuns: 300 })(
     for (const candidate of candidates) {
       const events = [...kept, eventOf(candidate, numbered, kept)];
       const codes = brokenBy({ header, events }, kept.length);
-      const found = firstFault({ header, events });
+      const found = faultIn({ header, events });
       const isRight =
         found === undefined
           ? codes.size === 0
@@ -58,7 +51,7 @@ law([growth], { numRuns: 300 })(
 law([mutated], { numRuns: 1000 })(
   'while no rule is broken, at most one value is chosen in a slot',
   (trace) => {
-    const kept = { ...trace, events: trace.events.slice(0, firstFault(trace)?.index) };
+    const kept = { ...trace, events: trace.events.slice(0, faultIn(trace)?.index) };
     for (const slot of slotsOf(kept.events))
       expect(chosenValues(kept, slot).length).toBeLessThan(2);
   },
@@ -73,7 +66,7 @@ law([recorded, fc.array(fc.noBias(fc.nat(0xffff)), { maxLength: 300, size: 'max'
     const [a, b] = [order[at], order[at + 1]];
     if (a !== undefined && b !== undefined && !mayCause(a, b)) order.splice(at, 2, b, a);
   }
-  expect(firstFault({ header, events: order })).toBeUndefined();
+  expect(faultIn({ header, events: order })).toBeUndefined();
 });
 
 /** The events that an event can cause on any server. */
@@ -100,3 +93,40 @@ function mayCause(a: TraceEvent, b: TraceEvent): boolean {
 function slotsOf(events: readonly TraceEvent[]): readonly number[] {
   return [...new Set(events.flatMap((event) => (event.event === 'accept' ? [event.slot] : [])))];
 }
+
+const FIVE = ['a', 'b', 'c', 'd', 'e'];
+
+/** Who votes in a slot. Of these, the first ones, a majority, accept the value. */
+const voters = fc
+  .subarray(FIVE, { minLength: 1 })
+  .chain((some) => fc.shuffledSubarray(some, { minLength: some.length }));
+
+/** The leader has a command chosen in each slot that says who votes in the next one. */
+function eventsOf(configurations: readonly (readonly string[])[]): readonly TraceEvent[] {
+  const promised = new Set<string>();
+  return configurations.flatMap((acceptors, i): readonly TraceEvent[] => {
+    const slot = i + 1;
+    const joined = acceptors.filter((server) => !promised.has(server));
+    for (const server of joined) promised.add(server);
+    const majority = acceptors.slice(0, Math.floor(acceptors.length / 2) + 1);
+    const value = `who votes in slot ${slot + 1}`;
+    return [
+      ...(i === 0 ? [] : [{ event: 'reconfigure' as const, slot, command: i, acceptors }]),
+      ...joined.map((server) => ({ event: 'promise' as const, server, ballot: 1 })),
+      ...majority.map((server) => ({ event: 'accept' as const, server, ballot: 1, slot, value })),
+      { event: 'chosen', server: acceptors[0]!, slot, value },
+    ];
+  });
+}
+
+law([fc.array(voters, { minLength: 1, maxLength: 8 })], { numRuns: 300 })(
+  'the votes of a server that joins by a chosen command count from its slot on',
+  (configurations) => {
+    const header = { servers: FIVE, roles: { acceptors: configurations[0]! } };
+    const events = eventsOf(configurations);
+    const checker = new TraceChecker(header);
+    expect(firstFault(checker, events)).toBeUndefined();
+    expect(checker.summary.chosen).toBe(configurations.length);
+    expect(firstBroken({ header, events })).toBeUndefined();
+  },
+);

@@ -8,7 +8,8 @@ import { checkTrace, readTraceHeader } from '../../../src/replication/trace/chec
 import type { TraceEvent, TraceHeader } from '../../../src/replication/trace/event.js';
 import { EVENT_FIELDS } from '../../../src/replication/trace/paxos/shapes.js';
 import { law } from '../../law.js';
-import { type Recorded, recorded, traceText } from './recorded.js';
+import { ndjson, paxos } from './log.js';
+import { type Recorded, recorded } from './recorded.js';
 
 const EXAMPLE = fileURLToPath(new URL('../../../examples/paxos/', import.meta.url));
 
@@ -17,7 +18,7 @@ if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
 const { header } = result;
 
 const check = (header: TraceHeader, ...lines: readonly object[]) =>
-  checkTrace([Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join(''))], header);
+  checkTrace(ndjson(lines), header);
 
 test('the example logs what a correct system does, in its own words', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [`${EXAMPLE}paxos.mjs`]);
@@ -29,14 +30,6 @@ test('the example logs what a correct system does, in its own words', async () =
 });
 
 const round = { n: 1, by: 'n1' };
-
-test('lines with other names are passed over, and counted', async () => {
-  const lines = [
-    { msg: 'connected', node: 'n1' },
-    { msg: 'promised', node: 'n1', round },
-  ];
-  expect(await check(header, ...lines)).toMatchObject({ passedOver: 1, summary: { events: 1 } });
-});
 
 test('a fault stands where the log has the field', async () => {
   const accepted = { node: 'n1', msg: 'accepted', round, index: 1, command: 'x' };
@@ -103,10 +96,7 @@ function retold({ header, events }: Recorded, words: readonly string[]) {
     event: 'msg',
     events: Object.fromEntries([...names].map(([kind, word]) => [word, kind])),
   };
-  return {
-    header: { ...header, mapping },
-    log: lines.map((line) => `${JSON.stringify(line)}\n`).join(''),
-  };
+  return { header: { ...header, mapping }, log: ndjson(lines as object[]) };
 }
 
 function withData<T extends { readonly value: unknown }>(it: T): object {
@@ -126,9 +116,7 @@ law([recorded, fc.shuffledSubarray(WORDS, { minLength: WORDS.length })], {
     const events = trace.events.filter(({ event }) => TOLD.includes(event));
     fc.pre(events.length > 0);
     const { header, log } = retold({ ...trace, events }, words);
-    const { summary } = (await checkTrace([Buffer.from(traceText({ ...trace, events }))])) as {
-      summary?: object;
-    };
+    const { summary } = (await check(trace.header, ...events)) as { summary?: object };
     expect(await checkTrace([Buffer.from(log)], header)).toMatchObject({
       kind: 'accepted',
       passedOver: events.length,
@@ -188,13 +176,7 @@ test('an event that the mapping does not name may have our name', async () => {
 
 test('servers may have the names of what every object inherits', async () => {
   const servers = ['constructor', '__proto__', 'toString'];
-  const votes = servers.map((server) => ({
-    event: 'accept',
-    server,
-    ballot: 0,
-    slot: 1,
-    value: 'x',
-  }));
+  const votes = servers.flatMap((server) => paxos(`${server} accept 0 1 x`));
   expect(await check({ servers }, ...votes.slice(2))).toMatchObject({ summary: { chosen: 0 } });
   expect(await check({ servers }, ...votes.slice(1))).toMatchObject({ summary: { chosen: 1 } });
 });

@@ -12,27 +12,14 @@ interface Change {
   readonly event: TraceEvent;
 }
 
-const FIELDS = [
-  'server',
-  'ballot',
-  'slot',
-  'value',
-  'accepted',
-  'promises',
-  'skipped',
-  'executed',
-  'slots',
-  'from',
-];
+export const FIELDS =
+  'server ballot slot value accepted promises skipped executed slots from'.split(' ');
 
 const server = fc.constantFrom('p0', 'p1', 'p2');
 const slot = fc.integer({ min: 1, max: 4 });
 const inserted: fc.Arbitrary<TraceEvent> = fc.oneof(
   fc.record({ event: fc.constant('crash' as const), server }),
-  fc.record(
-    { event: fc.constant('recover' as const), server },
-    { requiredKeys: ['event', 'server'] },
-  ),
+  fc.record({ event: fc.constant('recover' as const), server }),
   fc.record({ event: fc.constant('recover' as const), server, executed: fc.nat(4) }),
   fc.record({ event: fc.constant('truncate' as const), slot }),
   fc.record({ event: fc.constant('install' as const), server, slot }),

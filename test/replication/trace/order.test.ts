@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../../src/replication/trace/event.js';
 import { Backlog } from '../../../src/replication/trace/order.js';
 import { law } from '../../law.js';
 import { chosenValues } from '../../oracle/replication-trace.js';
-import { merged, ndjson, outcome } from './log.js';
+import { merged, ndjson, outcome, paxos } from './log.js';
 import { mutated } from './mutated.js';
 import { recorded } from './recorded.js';
 
@@ -51,23 +51,9 @@ law([mutated, fc.constantFrom('servers', 'received')], { numRuns: 200 })(
 );
 
 const RECEIVED = { servers: ['a'], order: 'received' } as const;
-const promise = (ballot: number, ...accepted: object[]) => ({
-  event: 'promise',
-  server: 'a',
-  ballot,
-  accepted,
-});
-const accept = (ballot: number, value: string) => ({
-  event: 'accept',
-  server: 'a',
-  ballot,
-  slot: 1,
-  value,
-});
-const X = { slot: 1, ballot: 1, value: 'x' };
 
 test('an overtaken promise needs the field, and the verdict says what is not checked', async () => {
-  const log = ndjson([promise(2), promise(1)]);
+  const log = ndjson(paxos('a promise 2; a promise 1'));
   expect(await checkTrace(log, { servers: ['a'] })).toMatchObject({
     diagnostic: { hint: expect.stringContaining('"order":"received"') },
   });
@@ -77,17 +63,19 @@ test('an overtaken promise needs the field, and the verdict says what is not che
   });
 });
 
+const REPORTED = 'a promise 1; a promise 2 accepted=[1:1:x]';
+
 test.each([
-  ['a broken promise', [promise(1), promise(2), accept(1, 'x')], '2 trace.promise-hides-accepted'],
-  ['a lost acceptance', [promise(1), promise(2, X), accept(2, 'x')], 'accepted'],
   [
-    'a report that is ignored',
-    [promise(1), promise(2, X), accept(2, 'y')],
-    '3 trace.propose-not-highest',
+    'a broken promise',
+    'a promise 1; a promise 2; a accept 1 1 x',
+    '2 trace.promise-hides-accepted',
   ],
-  ['a promise that is repeated', [promise(1, X), accept(1, 'x'), promise(1)], 'accepted'],
+  ['a lost acceptance', `${REPORTED}; a accept 2 1 x`, 'accepted'],
+  ['a report that is ignored', `${REPORTED}; a accept 2 1 y`, '3 trace.propose-not-highest'],
+  ['a repeated promise', 'a promise 1 accepted=[1:1:x]; a accept 1 1 x; a promise 1', 'accepted'],
 ])('%s shows in a log of messages', async (_, log, expected) => {
-  expect(await outcome(log, RECEIVED)).toBe(expected);
+  expect(await outcome(paxos(log), RECEIVED)).toBe(expected);
 });
 
 test('at most 200 MB of a log wait', () => {

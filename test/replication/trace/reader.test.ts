@@ -5,9 +5,10 @@ import { checkTrace, type TraceVerdict } from '../../../src/replication/trace/ch
 import { isEventOf } from '../../../src/replication/trace/fields.js';
 import { EVENT_FIELDS } from '../../../src/replication/trace/paxos/shapes.js';
 import { eventSchema, replicationTraceSchema } from '../../../src/replication/trace/schema.js';
+import { formatTrace } from '../../../src/replication/trace/trace-of.js';
 import { law } from '../../law.js';
-import { mutated } from './mutated.js';
-import { recorded, traceText } from './recorded.js';
+import { FIELDS, mutated } from './mutated.js';
+import { recorded } from './recorded.js';
 
 const verdictOf = (text: string | Uint8Array): Promise<TraceVerdict> =>
   checkTrace([Buffer.from(text)]);
@@ -23,7 +24,7 @@ function cut(bytes: Buffer, lengths: readonly number[]): readonly Buffer[] {
 law([mutated, fc.array(fc.integer({ min: 1, max: 300 }))], { numRuns: 200 })(
   'the verdict does not depend on how the bytes arrive',
   async (trace, lengths) => {
-    const text = traceText(trace);
+    const text = formatTrace(trace);
     expect(await checkTrace(cut(Buffer.from(text), lengths))).toEqual(await verdictOf(text));
   },
 );
@@ -37,7 +38,7 @@ law([mutated], { numRuns: 200 })(
         undefined,
         ' ',
       );
-    const [header = '', ...lines] = traceText(trace).trimEnd().split('\n');
+    const [header = '', ...lines] = formatTrace(trace).trimEnd().split('\n');
     const respelled = [
       header,
       ...lines.map((line) =>
@@ -45,7 +46,7 @@ law([mutated], { numRuns: 200 })(
       ),
     ];
     const [one, other] = [
-      await verdictOf(traceText(trace)),
+      await verdictOf(formatTrace(trace)),
       await verdictOf(`\n \r\n${respelled.join('\r\n\r\n')}`),
     ];
     expect(withoutLines(other)).toEqual(withoutLines(one));
@@ -66,15 +67,7 @@ const junk = fc.oneof(
   fc.uint8Array({ maxLength: 8 }),
   fc
     .constantFrom(
-      '{',
-      '}',
-      '"',
-      ':',
-      ',',
-      '\\',
-      '\n',
-      '\0',
-      '[',
+      ...'{}":,\\\n\0[',
       'null',
       '1e999',
       '"__proto__":1',
@@ -95,7 +88,7 @@ law([recorded, fc.array(fc.tuple(junk, fc.nat(), fc.nat(4)), { minLength: 1, max
         const place = at % (all.length + 1);
         return Buffer.concat([all.subarray(0, place), what, all.subarray(place + over)]);
       },
-      Buffer.from(traceText(trace)),
+      Buffer.from(formatTrace(trace)),
     );
     const verdict = await verdictOf(bytes);
     if (verdict.kind === 'accepted') return;
@@ -112,20 +105,7 @@ const anything = fc.oneof(
   fc.constantFrom('a', '1.p0', '01.p0', 'p0', 1, 0, -1, 1.5, 2 ** 60, null, true, [], {}),
 );
 const someFields = fc.dictionary(
-  fc.constantFrom(
-    'server',
-    'ballot',
-    'slot',
-    'value',
-    'slots',
-    'from',
-    'accepted',
-    'promises',
-    'skipped',
-    'executed',
-    'note',
-    'toString',
-  ),
+  fc.constantFrom(...FIELDS, 'note', 'toString'),
   fc.oneof(
     anything,
     fc.array(anything),
@@ -160,8 +140,8 @@ const takes = new Ajv2020({ strict: true }).compile(replicationTraceSchema);
 law([recorded], { numRuns: 100 })(
   'the schema that is printed takes every line of a trace',
   (trace) => {
-    for (const line of traceText(trace).trimEnd().split('\n'))
-      expect({ line, takes: takes(JSON.parse(line)) }).toEqual({ line, takes: true });
+    const lines = formatTrace(trace).trimEnd().split('\n');
+    expect(lines.filter((line) => !takes(JSON.parse(line)))).toEqual([]);
   },
 );
 

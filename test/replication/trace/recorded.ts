@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { Random } from '../../../src/random.js';
 import type {
   BallotName,
   ReportedProposal,
@@ -13,16 +14,14 @@ export interface Recorded {
   readonly events: readonly TraceEvent[];
 }
 
-/**
- * How a simulated system is set up, and all that happens by chance in it: each number decides one
- * thing.
- */
+/** How a simulated system is set up, and how many random choices it makes. */
 interface Setup {
   readonly servers: number;
   readonly flexible: boolean;
   readonly numbered: boolean;
   readonly silent: boolean;
-  readonly choices: readonly number[];
+  readonly choices: number;
+  readonly seed: number;
 }
 
 /**
@@ -35,14 +34,10 @@ export const recorded: fc.Arbitrary<Recorded> = fc
     flexible: fc.boolean(),
     numbered: fc.boolean(),
     silent: fc.boolean(),
-    choices: fc.array(fc.noBias(fc.nat(0xffff)), { minLength: 100, maxLength: 900, size: 'max' }),
+    choices: fc.noBias(fc.integer({ min: 100, max: 900 })),
+    seed: fc.noBias(fc.nat()),
   })
   .map((setup) => new System(setup).run());
-
-export const traceText = ({ header, events }: Recorded): string =>
-  [{ format: 'sameview/replication-trace', version: 1, ...header }, ...events]
-    .map((line) => `${JSON.stringify(line)}\n`)
-    .join('');
 
 interface Ballot {
   readonly round: number;
@@ -57,18 +52,8 @@ type Message = { readonly from: number; readonly to: number } & (
       readonly from1: number;
     }
   | { readonly kind: 'promise'; readonly ballot: Ballot; readonly reports: readonly Accepted[] }
-  | {
-      readonly kind: 'propose';
-      readonly ballot: Ballot;
-      readonly slot: number;
-      readonly value: TraceValue;
-    }
-  | {
-      readonly kind: 'accepted';
-      readonly ballot: Ballot;
-      readonly slot: number;
-      readonly value: TraceValue;
-    }
+  | ({ readonly kind: 'propose' } & Accepted)
+  | ({ readonly kind: 'accepted' } & Accepted)
   | { readonly kind: 'learn'; readonly slot: number; readonly value: TraceValue }
 );
 
@@ -100,7 +85,6 @@ interface Server {
 /** How far a message can be overtaken. */
 const RECENT = 12;
 
-const NONE: Ballot = { round: -1, owner: 0 };
 const LAST = 5;
 const SLOTS = [1, 2, 3, 4, LAST];
 const VALUES: readonly TraceValue[] = [
@@ -115,15 +99,20 @@ const VALUES: readonly TraceValue[] = [
 const below = (a: Ballot, b: Ballot): boolean =>
   a.round < b.round || (a.round === b.round && a.owner < b.owner);
 
+const isOutdated = ({ promised, accepted }: Server, slot: number, ballot: Ballot): boolean =>
+  [promised.get(slot), accepted.get(slot)?.ballot].some((it) => it && below(ballot, it));
+
 class System {
   readonly #events: TraceEvent[] = [];
   readonly #servers: Server[];
   readonly #promises: number;
   readonly #accepts: number;
   #messages: Message[] = [];
+  readonly #random: Random;
   #next = 0;
 
   constructor(readonly setup: Setup) {
+    this.#random = new Random(setup.seed);
     this.#servers = Array.from({ length: setup.servers }, () => ({
       round: 0,
       promised: new Map(),
@@ -140,7 +129,7 @@ class System {
   }
 
   run(): Recorded {
-    while (this.#next < this.setup.choices.length) this.#act();
+    while (this.#next < this.setup.choices) this.#act();
     const servers = this.#servers.map((_, i) => this.#name(i));
     const quorum = this.setup.flexible
       ? { quorum: { promises: this.#promises, accepts: this.#accepts } }
@@ -151,7 +140,8 @@ class System {
   }
 
   #choose(count: number): number {
-    return (this.setup.choices[this.#next++] ?? 0) % Math.max(1, count);
+    this.#next++;
+    return this.#random.below(count);
   }
 
   #act(): void {
@@ -177,8 +167,9 @@ class System {
     return this.setup.numbered ? round * this.#servers.length + owner : `${round}.p${owner}`;
   }
 
-  #log(event: TraceEvent): void {
-    this.#events.push(event);
+  #log(server: number, event: TraceEvent['event'], fields: object, ballot?: Ballot): void {
+    const named = ballot && { ballot: this.#ballotName(ballot) };
+    this.#events.push({ event, server: this.#name(server), ...named, ...fields } as TraceEvent);
   }
 
   #sendAll(message: (to: number) => Message): void {
@@ -190,7 +181,7 @@ class System {
     server.isDown = true;
     server.leading = undefined;
     server.votes = new Map();
-    this.#log({ event: 'crash', server: this.#name(i) });
+    this.#log(i, 'crash', {});
   }
 
   #recover(i: number): void {
@@ -198,11 +189,7 @@ class System {
     server.isDown = false;
     const isKept = this.#choose(2) === 0;
     if (!isKept) server.executed = this.#choose(server.executed + 1);
-    this.#log({
-      event: 'recover',
-      server: this.#name(i),
-      ...(isKept ? {} : { executed: server.executed }),
-    });
+    this.#log(i, 'recover', isKept ? {} : { executed: server.executed });
   }
 
   #begin(i: number): void {
@@ -212,12 +199,7 @@ class System {
     const from = this.#choose(2) === 0 ? 1 : 1 + this.#choose(LAST);
     const slots = SLOTS.filter((slot) => slot < from && this.#choose(2) === 0);
     server.leading = { ballot, slots, from, promises: new Map(), proposed: new Set() };
-    this.#log({
-      event: 'prepare',
-      server: this.#name(i),
-      ballot: this.#ballotName(ballot),
-      ...written(slots, from),
-    });
+    this.#log(i, 'prepare', written(slots, from), ballot);
     this.#sendAll((to) => ({ kind: 'prepare', from: i, to, ballot, slots, from1: from }));
   }
 
@@ -243,15 +225,7 @@ class System {
   ): void {
     server.round = Math.max(server.round, ballot.round);
     const asked = SLOTS.filter((slot) => slot >= from1 || slots.includes(slot));
-    const isHigher = (other: Ballot | undefined): boolean =>
-      other !== undefined && below(ballot, other);
-    if (
-      asked.some(
-        (slot) =>
-          isHigher(server.promised.get(slot)) || isHigher(server.accepted.get(slot)?.ballot),
-      )
-    )
-      return;
+    if (asked.some((slot) => isOutdated(server, slot, ballot))) return;
     for (const slot of asked) server.promised.set(slot, ballot);
     const reports = asked.flatMap((slot) => server.accepted.get(slot) ?? []);
     const accepted: ReportedProposal[] = reports.map((it) => ({
@@ -259,13 +233,7 @@ class System {
       ballot: this.#ballotName(it.ballot),
     }));
     const list = accepted.length === 0 && this.#choose(2) === 0 ? {} : { accepted };
-    this.#log({
-      event: 'promise',
-      server: this.#name(to),
-      ballot: this.#ballotName(ballot),
-      ...written(slots, from1),
-      ...list,
-    });
+    this.#log(to, 'promise', { ...written(slots, from1), ...list }, ballot);
     this.#messages.push({ kind: 'promise', from: to, to: from, ballot, reports });
   }
 
@@ -283,42 +251,21 @@ class System {
     leading.proposed.add(slot);
     const { ballot } = leading;
     const reports = [...leading.promises.values()].flat().filter((it) => it.slot === slot);
-    const highest = reports.reduce<Accepted>((a, b) => (below(a.ballot, b.ballot) ? b : a), {
-      slot,
-      ballot: NONE,
-      value: null,
-    });
-    const value = reports.length > 0 ? highest.value : VALUES[this.#choose(VALUES.length)]!;
+    const highest = reports.find((a) => !reports.some((b) => below(a.ballot, b.ballot)));
+    const value = highest ? highest.value : VALUES[this.#choose(VALUES.length)]!;
     const names =
       this.#choose(2) === 0
         ? {}
         : { promises: [...leading.promises.keys()].map((p) => this.#name(p)) };
-    this.#log({
-      event: 'propose',
-      server: this.#name(i),
-      ballot: this.#ballotName(ballot),
-      slot,
-      value,
-      ...names,
-    });
+    this.#log(i, 'propose', { slot, value, ...names }, ballot);
     this.#sendAll((to) => ({ kind: 'propose', from: i, to, ballot, slot, value }));
   }
 
   #accept(server: Server, { to, ballot, slot, value }: Message & { kind: 'propose' }): void {
     server.round = Math.max(server.round, ballot.round);
-    if (
-      below(ballot, server.promised.get(slot) ?? NONE) ||
-      below(ballot, server.accepted.get(slot)?.ballot ?? NONE)
-    )
-      return;
+    if (isOutdated(server, slot, ballot)) return;
     server.accepted.set(slot, { slot, ballot, value });
-    this.#log({
-      event: 'accept',
-      server: this.#name(to),
-      ballot: this.#ballotName(ballot),
-      slot,
-      value,
-    });
+    this.#log(to, 'accept', { slot, value }, ballot);
     this.#sendAll((other) => ({ kind: 'accepted', from: to, to: other, ballot, slot, value }));
   }
 
@@ -336,13 +283,7 @@ class System {
     const server = this.#servers[i]!;
     if (server.learnt.has(slot)) return;
     server.learnt.set(slot, value);
-    this.#log({
-      event: 'chosen',
-      server: this.#name(i),
-      ...(ballot && { ballot: this.#ballotName(ballot) }),
-      slot,
-      value,
-    });
+    this.#log(i, 'chosen', { slot, value }, ballot);
   }
 
   #execute(i: number): void {
@@ -350,21 +291,10 @@ class System {
     const slot = server.executed + 1;
     const value = server.learnt.get(slot);
     if (value === undefined) return;
-    const isDone = (it: TraceValue | undefined): boolean =>
-      typeof value === 'object' &&
-      value !== null &&
-      typeof it === 'object' &&
-      it?.client === value.client &&
-      it.sequence === value.sequence;
-    const before = [...server.learnt].some(([other, it]) => other < slot && isDone(it));
+    const isRequest = typeof value === 'object' && value !== null;
+    const before = isRequest && [...server.learnt].some(([at, it]) => at < slot && it === value);
     server.executed = slot;
-    this.#log({
-      event: 'execute',
-      server: this.#name(i),
-      slot,
-      value,
-      ...(before && { skipped: true }),
-    });
+    this.#log(i, 'execute', { slot, value, ...(before && { skipped: true }) });
   }
 
   #install(i: number): void {
@@ -373,7 +303,7 @@ class System {
     if (furthest.executed <= server.executed || furthest.isDown) return;
     for (const [slot, value] of furthest.learnt) server.learnt.set(slot, value);
     server.executed = furthest.executed;
-    this.#log({ event: 'install', server: this.#name(i), slot: furthest.executed });
+    this.#log(i, 'install', { slot: furthest.executed });
   }
 
   #tell(from: number): void {

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { Code } from '../../../src/input/codes.js';
 import type { Position } from '../../../src/input/diagnostic.js';
 import { checkTrace } from '../../../src/replication/trace/check.js';
-import type { TraceEvent, TraceValue } from '../../../src/replication/trace/event.js';
 import { TRACE_RULES } from '../../../src/replication/trace/paxos/reasons.js';
 import { INPUT_FAULTS } from '../../../src/replication/trace/rule.js';
 import { type ByCode, rowsOf } from '../../refusals.js';
+import { ndjson, outcome, paxos } from './log.js';
 
 /**
  * A trace that must be refused; the title says what went wrong in the system, or in the log of it.
@@ -23,455 +23,184 @@ interface Reject {
 const VOTE = '{"event":"vote","server":"p0","term":1,"candidate":"p1"}';
 const HEADER = '{"format":"sameview/replication-trace","version":1,"servers":["p0","p1","p2"]}';
 
-const lines = (...all: readonly (string | TraceEvent)[]): string =>
-  all.map((line) => `${typeof line === 'string' ? line : JSON.stringify(line)}\n`).join('');
+/** Lines of JSON stay as they are; other texts are events in short. */
+const lines = (...all: readonly string[]): string =>
+  all.map((it) => (it.startsWith('{') ? `${it}\n` : ndjson(paxos(it)))).join('');
 
 /** The usual header with more fields. */
 const headerWith = (fields: string): string => `${HEADER.slice(0, -1)},${fields}}`;
 
 type Traces = ByCode<ReturnType<typeof at>>;
 
-function at(place: string, title: string, log: readonly (string | TraceEvent)[]) {
+function at(place: string, title: string, log: readonly string[]) {
   return { at: place, title, text: lines(...log) };
 }
 
-function rejects(kind: Reject['kind'], traces: Traces, head = ''): readonly Reject[] {
-  return rowsOf(traces).map(([code, row]) => ({ ...row, kind, code, text: head + row.text }));
+function rejects(kind: Reject['kind'], traces: Traces): readonly Reject[] {
+  return rowsOf(traces).map(([code, row]) => ({ ...row, kind, code }));
 }
 
-type Ballot = string | number;
-
-const prepare = (server: string, ballot: Ballot) => ({ event: 'prepare', server, ballot }) as const;
-const promise = (server: string, ballot: Ballot, more = {}) =>
-  ({ event: 'promise', server, ballot, ...more }) as const;
-const propose = (server: string, ballot: Ballot, slot: number, value: TraceValue, more = {}) =>
-  ({ event: 'propose', server, ballot, slot, value, ...more }) as const;
-const accept = (server: string, ballot: Ballot, slot: number, value: TraceValue) =>
-  ({ event: 'accept', server, ballot, slot, value }) as const;
-const chosen = (server: string, slot: number, value: TraceValue, more = {}) =>
-  ({ event: 'chosen', server, slot, value, ...more }) as const;
-const execute = (server: string, slot: number, value: TraceValue, more = {}) =>
-  ({ event: 'execute', server, slot, value, ...more }) as const;
-const crash = (server: string) => ({ event: 'crash', server }) as const;
-const recover = (server: string, more = {}) => ({ event: 'recover', server, ...more }) as const;
-
 /** p0 leads with the promises of p0 and p1. */
-const led = [promise('p0', '1.p0'), promise('p1', '1.p0')];
+const LED = 'p0 promise 1.p0; p1 promise 1.p0';
 /** … and has a value chosen in a slot. */
-const agreed = (slot: number, value: TraceValue): readonly TraceEvent[] => [
-  accept('p0', '1.p0', slot, value),
-  accept('p1', '1.p0', slot, value),
-];
-const reconfigure = (
-  slot: number,
-  command: number,
-  ...acceptors: readonly string[]
-): TraceEvent => ({ event: 'reconfigure', slot, command, acceptors });
-const x1 = { client: 'c', sequence: 1, command: 'x' };
-const y1 = { client: 'c', sequence: 1, command: 'y' };
+const agreed = (slot: number, value: string) =>
+  `p0 accept 1.p0 ${slot} ${value}; p1 accept 1.p0 ${slot} ${value}`;
 
-/** The events behind the usual header. The last one breaks the rule. */
-const BROKEN: Traces = {
-  'trace.ballot-of-another': [
-    at('2 #/ballot', 'a server begins a ballot with the name of another in it', [
-      prepare('p1', '1.p0'),
-    ]),
-    at('3 #/ballot', 'all servers number their ballots 1, 2, 3 …', [
-      prepare('p0', 1),
-      prepare('p1', 1),
-    ]),
-    at('5 #/ballot', 'a server that does not lead proposes in the ballot of the leader', [
-      prepare('p0', 1),
-      promise('p0', 1),
-      promise('p1', 1),
-      propose('p1', 1, 1, 'x'),
-    ]),
-  ],
-  'trace.ballot-reused': [
-    at('5 #/ballot', 'the number of the last ballot is not in stable storage', [
-      prepare('p0', '1.p0'),
-      crash('p0'),
-      recover('p0'),
-      prepare('p0', '1.p0'),
-    ]),
-    at(
-      '8 #/ballot',
-      'a leader that has restarted goes on in its old ballot, as if it knew its proposals',
-      [
-        prepare('p0', '1.p0'),
-        ...led,
-        propose('p0', '1.p0', 1, 'x'),
-        crash('p0'),
-        recover('p0'),
-        propose('p0', '1.p0', 2, 'y'),
-      ],
-    ),
-  ],
-  'trace.ballot-not-higher': [
-    at('3 #/ballot', 'the counter of ballots goes back', [
-      prepare('p0', '2.p0'),
-      prepare('p0', '1.p0'),
-    ]),
-  ],
-  'trace.reconfigured-unchosen': [
-    at('2 #/command', 'an operator adds a server by hand', [reconfigure(2, 1, 'p0', 'p1')]),
-    at('2 #/command', 'a server makes itself the only voter before anything is chosen', [
-      reconfigure(1, 0, 'p0'),
-    ]),
-    at('6 #/command', 'a command changes the voters of its own slot', [
-      ...led,
-      ...agreed(1, 'p0 and p1 vote'),
-      reconfigure(1, 1, 'p0', 'p1'),
-    ]),
-  ],
-  'trace.reconfigured-late': [
-    at('7 #/slot', 'the leader has gone on before the change takes effect', [
-      ...led,
-      ...agreed(1, 'p0 and p1 vote'),
-      accept('p0', '1.p0', 2, 'x'),
-      reconfigure(2, 1, 'p0', 'p1'),
-    ]),
-  ],
-  'trace.chosen-without-quorum': [
-    at('8 #/value', 'the old voters still count after a change', [
-      ...led,
-      ...agreed(1, 'p2 votes alone'),
-      promise('p2', '1.p0'),
-      reconfigure(2, 1, 'p2'),
-      chosen('p0', 2, 'x'),
-    ]),
-    at('5 #/value', 'one acceptance is taken for enough', [
-      ...led,
-      accept('p1', '1.p0', 1, 'x'),
-      chosen('p0', 1, 'x'),
-    ]),
-    at('8 #/value', 'acceptances of the same value in two ballots are added up', [
-      ...led,
-      accept('p0', '1.p0', 1, 'x'),
-      promise('p1', '2.p2', { accepted: [] }),
-      promise('p2', '2.p2', { accepted: [] }),
-      accept('p1', '2.p2', 1, 'x'),
-      chosen('p0', 1, 'x'),
-    ]),
-    at('6 #/value', 'a learner names a ballot in which it was not chosen', [
-      ...led,
-      ...agreed(1, 'x'),
-      chosen('p0', 1, 'x', { ballot: '3.p1' }),
-    ]),
-  ],
-  'trace.promise-before-prepare': [
-    at('3 #/ballot', 'the logs were merged by clocks that disagree', [
-      promise('p1', '1.p0'),
-      prepare('p0', '1.p0'),
-    ]),
-  ],
-  'trace.promise-not-higher': [
-    at('3 #/ballot', 'an acceptor answers every prepare', [
-      promise('p1', '2.p2'),
-      promise('p1', '1.p0'),
-    ]),
-    at('4 #/ballot', 'one slot of many was promised to another server', [
-      promise('p1', '1.p0', { from: 4 }),
-      promise('p1', '2.p2', { slots: [7] }),
-      promise('p1', '2.p0', { slots: [2], from: 5 }),
-    ]),
-    at(
-      '5 #/ballot',
-      'an acceptor promises less than it has accepted, without having promised that',
-      [...led, accept('p2', '1.p0', 1, 'x'), promise('p2', '0.p1')],
-    ),
-  ],
-  'trace.promise-forgotten': [
-    at('5 #/ballot', 'promises are kept in memory only', [
-      promise('p1', '2.p2'),
-      crash('p1'),
-      recover('p1'),
-      promise('p1', '1.p0'),
-    ]),
-    at('7 #/ballot', 'after a crash an acceptor accepts whatever comes', [
-      ...led,
-      promise('p1', '2.p2'),
-      crash('p1'),
-      recover('p1'),
-      accept('p1', '1.p0', 1, 'x'),
-    ]),
-  ],
-  'trace.promise-hides-accepted': [
-    at('5 #', 'a promise has no room for what was accepted', [
-      ...led,
-      accept('p1', '1.p0', 3, 'x'),
-      promise('p1', '2.p2'),
-    ]),
-    at('5 #/accepted', 'only the listed slots are looked up, not those from 16 on', [
-      ...led,
-      accept('p1', '1.p0', 17, 'x'),
-      promise('p1', '2.p2', { from: 16, accepted: [] }),
-    ]),
-    at('8 #/accepted', 'the first value that was accepted is reported, not the last', [
-      ...led,
-      accept('p1', '1.p0', 1, 'x'),
-      promise('p0', '2.p2', { accepted: [] }),
-      promise('p2', '2.p2', { accepted: [] }),
-      accept('p1', '2.p2', 1, 'y'),
-      promise('p1', '3.p0', { accepted: [{ slot: 1, ballot: '1.p0', value: 'x' }] }),
-    ]),
-  ],
-  'trace.accepted-forgotten': [
-    at('7 #', 'what is accepted is kept in memory only', [
-      ...led,
-      accept('p1', '1.p0', 3, 'x'),
-      crash('p1'),
-      recover('p1'),
-      promise('p1', '2.p2'),
-    ]),
-    at('9 #/ballot', 'after a crash an acceptor does not know what it has accepted', [
-      ...led,
-      promise('p1', '2.p2'),
-      promise('p0', '2.p2'),
-      accept('p2', '2.p2', 1, 'x'),
-      crash('p2'),
-      recover('p2'),
-      accept('p2', '1.p0', 1, 'y'),
-    ]),
-  ],
-  'trace.promise-reports-unaccepted': [
-    at('4 #/accepted/0/ballot', 'a promise reports what others have accepted', [
-      ...led,
-      promise('p1', '2.p2', { accepted: [{ slot: 1, ballot: '1.p0', value: 'x' }] }),
-    ]),
-    at(
-      '5 #/accepted/0/ballot',
-      'a value is reported with the ballot of the promise instead of its own',
-      [
-        ...led,
-        accept('p1', '1.p0', 1, 'x'),
-        promise('p1', '2.p2', { from: 1, accepted: [{ slot: 1, ballot: '2.p2', value: 'x' }] }),
-      ],
-    ),
-    at('6 #/accepted/1/value', 'values of two slots are mixed up', [
-      ...led,
-      accept('p1', '1.p0', 1, 'x'),
-      accept('p1', '1.p0', 2, 'y'),
-      promise('p1', '2.p2', {
-        accepted: [
-          { slot: 1, ballot: '1.p0', value: 'x' },
-          { slot: 2, ballot: '1.p0', value: 'x' },
-        ],
-      }),
-    ]),
-  ],
-  'trace.propose-without-quorum': [
-    at('2 #/ballot', 'a new leader skips phase 1', [propose('p0', '1.p0', 1, 'x')]),
-    at('3 #/ballot', 'a leader counts the answers of one server only', [
-      promise('p0', '1.p0'),
-      propose('p0', '1.p0', 1, 'x'),
-    ]),
-    at(
-      '4 #/ballot',
-      'a leader fills a gap for which it did not run phase 1; its proposal is not logged',
-      [
-        promise('p0', '1.p0', { from: 16 }),
-        promise('p1', '1.p0', { from: 16 }),
-        accept('p1', '1.p0', 11, null),
-      ],
-    ),
-    at('4 #/promises', 'a leader counts a server that never promised', [
-      ...led,
-      propose('p0', '1.p0', 1, 'x', { promises: ['p0', 'p2'] }),
-    ]),
-    at('4 #/ballot', 'a leader counts the same server twice', [
-      ...led,
-      propose('p0', '1.p0', 1, 'x', { promises: ['p0', 'p0'] }),
-    ]),
-  ],
-  'trace.propose-not-highest': [
-    at('7 #/value', 'a new leader proposes its own value over one that was accepted', [
-      ...led,
-      accept('p1', '1.p0', 1, 'x'),
-      promise('p1', '2.p2', { accepted: [{ slot: 1, ballot: '1.p0', value: 'x' }] }),
-      promise('p2', '2.p2'),
-      propose('p2', '2.p2', 1, 'y'),
-    ]),
-    at(
-      '10 #/value',
-      'of two values that are reported, a leader takes the one with the lower ballot',
-      [
-        ...led,
-        accept('p0', '1.p0', 1, 'x'),
-        promise('p1', '2.p2', { accepted: [] }),
-        promise('p2', '2.p2', { accepted: [] }),
-        accept('p1', '2.p2', 1, 'y'),
-        promise('p0', '3.p0', { accepted: [{ slot: 1, ballot: '1.p0', value: 'x' }] }),
-        promise('p1', '3.p0', { accepted: [{ slot: 1, ballot: '2.p2', value: 'y' }] }),
-        propose('p0', '3.p0', 1, 'x'),
-      ],
-    ),
-    at(
-      '8 #/value',
-      'a leader that has heard of more than a quorum looks at the first two promises only',
-      [
-        ...led,
-        accept('p2', '1.p0', 1, 'x'),
-        ...['p0', 'p1'].map((server) => promise(server, '2.p1')),
-        promise('p2', '2.p1', { accepted: [{ slot: 1, ballot: '1.p0', value: 'x' }] }),
-        propose('p1', '2.p1', 1, 'y', { promises: ['p0', 'p1', 'p2'] }),
-      ],
-    ),
-  ],
-  'trace.two-values-in-ballot': [
-    at('5 #/value', 'a leader changes its mind', [
-      ...led,
-      propose('p0', '1.p0', 1, 'x'),
-      propose('p0', '1.p0', 1, 'y'),
-    ]),
-    at('5 #/value', 'a message was damaged on its way to one of the acceptors', [
-      ...led,
-      accept('p1', '1.p0', 1, x1),
-      accept('p2', '1.p0', 1, y1),
-    ]),
-  ],
-  'trace.accept-before-propose': [
-    at('5 #/ballot', 'the log of the leader is late', [
-      ...led,
-      accept('p1', '1.p0', 1, 'x'),
-      propose('p0', '1.p0', 1, 'x'),
-    ]),
-  ],
-  'trace.accept-below-promise': [
-    at('5 #/ballot', 'an acceptor does not compare ballots', [
-      ...led,
-      promise('p1', '2.p2'),
-      accept('p1', '1.p0', 1, 'x'),
-    ]),
-  ],
-  'trace.accept-below-accepted': [
-    at(
-      '7 #/ballot',
-      'an acceptor compares ballots with its promise, but not with what it has accepted',
-      [
-        ...led,
-        promise('p1', '2.p2'),
-        promise('p0', '2.p2'),
-        accept('p2', '2.p2', 1, 'x'),
-        accept('p2', '1.p0', 1, 'y'),
-      ],
-    ),
-  ],
-  'trace.chosen-differs': [
-    at('6 #/value', 'a learner mixes up slots', [...led, ...agreed(1, 'x'), chosen('p2', 1, 'y')]),
-  ],
-  'trace.execute-past-gap': [
-    at('6 #/slot', 'what is chosen is executed at once', [
-      ...led,
-      ...agreed(2, 'x'),
-      execute('p0', 2, 'x'),
-    ]),
-  ],
-  'trace.execute-unchosen': [
-    at('5 #/slot', 'a leader executes what it has only proposed', [
-      ...led,
-      accept('p0', '1.p0', 1, 'x'),
-      execute('p0', 1, 'x'),
-    ]),
-  ],
-  'trace.execute-differs': [
-    at('6 #/value', 'a replica executes the wrong command', [
-      ...led,
-      ...agreed(1, 'x'),
-      execute('p2', 1, null),
-    ]),
-  ],
-  'trace.executed-twice': [
-    at('7 #/slot', 'a replica executes a slot whenever it hears that it is chosen', [
-      ...led,
-      ...agreed(1, 'x'),
-      execute('p0', 1, 'x'),
-      execute('p0', 1, 'x'),
-    ]),
-    at('9 #/slot', 'after a crash the log is replayed on a state that has survived', [
-      ...led,
-      ...agreed(1, 'x'),
-      execute('p0', 1, 'x'),
-      crash('p0'),
-      recover('p0'),
-      execute('p0', 1, 'x'),
-    ]),
-  ],
-  'trace.request-executed-twice': [
-    at('9 #/value', 'a request that a client has repeated is done again', [
-      ...led,
-      ...agreed(1, x1),
-      ...agreed(2, x1),
-      execute('p0', 1, x1),
-      execute('p0', 2, x1),
-    ]),
-  ],
-  'trace.request-skipped': [
-    at('6 #/skipped', 'a replica takes the first request of a client for a repeated one', [
-      ...led,
-      ...agreed(1, x1),
-      execute('p0', 1, x1, { skipped: true }),
-    ]),
-  ],
-  'trace.execution-diverges': [
-    at('11 #/skipped', 'two replicas disagree about what is outdated', [
-      ...led,
-      ...agreed(1, { ...x1, sequence: 2 }),
-      ...agreed(2, x1),
-      execute('p0', 1, { ...x1, sequence: 2 }),
-      execute('p1', 1, { ...x1, sequence: 2 }),
-      execute('p0', 2, x1),
-      execute('p1', 2, x1, { skipped: true }),
-    ]),
-  ],
-  'trace.crashed-acts': [
-    at('3 #/server', 'the crash of another server was logged', [
-      crash('p1'),
-      promise('p1', '1.p0'),
-    ]),
-  ],
-  'trace.crashed-twice': [
-    at('3 #/server', 'the recovery was not logged', [crash('p1'), crash('p1')]),
-  ],
-  'trace.recovered-uncrashed': [at('2 #/server', 'the crash was not logged', [recover('p1')])],
-  'trace.recovered-ahead': [
-    at('3 #/executed', 'a snapshot of another server is taken for one of its own', [
-      crash('p1'),
-      recover('p1', { executed: 3 }),
-    ]),
-  ],
-  'trace.snapshot-unexecuted': [
-    at('2 #/slot', 'a snapshot is of a state that no server has been in', [
-      { event: 'install', server: 'p1', slot: 1 },
-    ]),
-    at('4 #/slot', 'the log is truncated before it is executed', [
-      ...led,
-      { event: 'truncate', slot: 1 },
-    ]),
-  ],
-  'trace.truncated': [
-    at('8 #/slot', 'a server still needs what was truncated', [
-      ...led,
-      ...agreed(1, 'x'),
-      execute('p0', 1, 'x'),
-      { event: 'truncate', slot: 1 },
-      accept('p2', '1.p0', 1, 'x'),
-    ]),
-  ],
-};
+/** What went wrong, the events behind the usual header, and how the last of them is rejected. */
+const BROKEN = `
+a server begins a ballot with the name of another in it
+  p1 prepare 1.p0 => trace.ballot-of-another #/ballot
+all servers number their ballots 1, 2, 3 …
+  p0 prepare 1; p1 prepare 1 => trace.ballot-of-another #/ballot
+a server that does not lead proposes in the ballot of the leader
+  p0 prepare 1; p0 promise 1; p1 promise 1; p1 propose 1 1 x => trace.ballot-of-another #/ballot
+the number of the last ballot is not in stable storage
+  p0 prepare 1.p0; p0 crash; p0 recover; p0 prepare 1.p0 => trace.ballot-reused #/ballot
+a leader that has restarted goes on in its old ballot, as if it knew its proposals
+  p0 prepare 1.p0; ${LED}; p0 propose 1.p0 1 x; p0 crash; p0 recover; p0 propose 1.p0 2 y
+  => trace.ballot-reused #/ballot
+the counter of ballots goes back
+  p0 prepare 2.p0; p0 prepare 1.p0 => trace.ballot-not-higher #/ballot
+an operator adds a server by hand
+  - reconfigure 2 command=1 acceptors=[p0,p1] => trace.reconfigured-unchosen #/command
+a server makes itself the only voter before anything is chosen
+  - reconfigure 1 command=0 acceptors=[p0] => trace.reconfigured-unchosen #/command
+a command changes the voters of its own slot
+  ${LED}; ${agreed(1, 'change')}; - reconfigure 1 command=1 acceptors=[p0,p1]
+  => trace.reconfigured-unchosen #/command
+the leader has gone on before the change takes effect
+  ${LED}; ${agreed(1, 'change')}; p0 accept 1.p0 2 x; - reconfigure 2 command=1 acceptors=[p0,p1]
+  => trace.reconfigured-late #/slot
+the old voters still count after a change
+  ${LED}; ${agreed(1, 'change')}; p2 promise 1.p0; - reconfigure 2 command=1 acceptors=[p2];
+  p0 chosen 2 x => trace.chosen-without-quorum #/value
+one acceptance is taken for enough
+  ${LED}; p1 accept 1.p0 1 x; p0 chosen 1 x => trace.chosen-without-quorum #/value
+acceptances of the same value in two ballots are added up
+  ${LED}; p0 accept 1.p0 1 x; p1 promise 2.p2 accepted=[]; p2 promise 2.p2 accepted=[];
+  p1 accept 2.p2 1 x; p0 chosen 1 x => trace.chosen-without-quorum #/value
+a learner names a ballot in which it was not chosen
+  ${LED}; ${agreed(1, 'x')}; p0 chosen 1 x ballot=3.p1 => trace.chosen-without-quorum #/value
+the logs were merged by clocks that disagree
+  p1 promise 1.p0; p0 prepare 1.p0 => trace.promise-before-prepare #/ballot
+an acceptor answers every prepare
+  p1 promise 2.p2; p1 promise 1.p0 => trace.promise-not-higher #/ballot
+one slot of many was promised to another server
+  p1 promise 1.p0 from=4; p1 promise 2.p2 slots=[7]; p1 promise 2.p0 slots=[2] from=5
+  => trace.promise-not-higher #/ballot
+an acceptor promises less than it has accepted, without having promised that
+  ${LED}; p2 accept 1.p0 1 x; p2 promise 0.p1 => trace.promise-not-higher #/ballot
+promises are kept in memory only
+  p1 promise 2.p2; p1 crash; p1 recover; p1 promise 1.p0 => trace.promise-forgotten #/ballot
+after a crash an acceptor accepts whatever comes
+  ${LED}; p1 promise 2.p2; p1 crash; p1 recover; p1 accept 1.p0 1 x
+  => trace.promise-forgotten #/ballot
+a promise has no room for what was accepted
+  ${LED}; p1 accept 1.p0 3 x; p1 promise 2.p2 => trace.promise-hides-accepted #
+only the listed slots are looked up, not those from 16 on
+  ${LED}; p1 accept 1.p0 17 x; p1 promise 2.p2 from=16 accepted=[]
+  => trace.promise-hides-accepted #/accepted
+the first value that was accepted is reported, not the last
+  ${LED}; p1 accept 1.p0 1 x; p0 promise 2.p2 accepted=[]; p2 promise 2.p2 accepted=[];
+  p1 accept 2.p2 1 y; p1 promise 3.p0 accepted=[1:1.p0:x] => trace.promise-hides-accepted #/accepted
+what is accepted is kept in memory only
+  ${LED}; p1 accept 1.p0 3 x; p1 crash; p1 recover; p1 promise 2.p2 => trace.accepted-forgotten #
+after a crash an acceptor does not know what it has accepted
+  ${LED}; p1 promise 2.p2; p0 promise 2.p2; p2 accept 2.p2 1 x; p2 crash; p2 recover;
+  p2 accept 1.p0 1 y => trace.accepted-forgotten #/ballot
+a promise reports what others have accepted
+  ${LED}; p1 promise 2.p2 accepted=[1:1.p0:x]
+  => trace.promise-reports-unaccepted #/accepted/0/ballot
+a value is reported with the ballot of the promise instead of its own
+  ${LED}; p1 accept 1.p0 1 x; p1 promise 2.p2 from=1 accepted=[1:2.p2:x]
+  => trace.promise-reports-unaccepted #/accepted/0/ballot
+values of two slots are mixed up
+  ${LED}; p1 accept 1.p0 1 x; p1 accept 1.p0 2 y; p1 promise 2.p2 accepted=[1:1.p0:x,2:1.p0:x]
+  => trace.promise-reports-unaccepted #/accepted/1/value
+a new leader skips phase 1
+  p0 propose 1.p0 1 x => trace.propose-without-quorum #/ballot
+a leader counts the answers of one server only
+  p0 promise 1.p0; p0 propose 1.p0 1 x => trace.propose-without-quorum #/ballot
+a leader fills a gap for which it did not run phase 1; its proposal is not logged
+  p0 promise 1.p0 from=16; p1 promise 1.p0 from=16; p1 accept 1.p0 11 null
+  => trace.propose-without-quorum #/ballot
+a leader counts a server that never promised
+  ${LED}; p0 propose 1.p0 1 x promises=[p0,p2] => trace.propose-without-quorum #/promises
+a leader counts the same server twice
+  ${LED}; p0 propose 1.p0 1 x promises=[p0,p0] => trace.propose-without-quorum #/ballot
+a new leader proposes its own value over one that was accepted
+  ${LED}; p1 accept 1.p0 1 x; p1 promise 2.p2 accepted=[1:1.p0:x]; p2 promise 2.p2;
+  p2 propose 2.p2 1 y => trace.propose-not-highest #/value
+of two values that are reported, a leader takes the one with the lower ballot
+  ${LED}; p0 accept 1.p0 1 x; p1 promise 2.p2 accepted=[]; p2 promise 2.p2 accepted=[];
+  p1 accept 2.p2 1 y; p0 promise 3.p0 accepted=[1:1.p0:x]; p1 promise 3.p0 accepted=[1:2.p2:y];
+  p0 propose 3.p0 1 x => trace.propose-not-highest #/value
+a leader that has heard of more than a quorum looks at the first two promises only
+  ${LED}; p2 accept 1.p0 1 x; p0 promise 2.p1; p1 promise 2.p1; p2 promise 2.p1 accepted=[1:1.p0:x];
+  p1 propose 2.p1 1 y promises=[p0,p1,p2] => trace.propose-not-highest #/value
+a leader changes its mind
+  ${LED}; p0 propose 1.p0 1 x; p0 propose 1.p0 1 y => trace.two-values-in-ballot #/value
+a message was damaged on its way to one of the acceptors
+  ${LED}; p1 accept 1.p0 1 x#1; p2 accept 1.p0 1 y#1 => trace.two-values-in-ballot #/value
+the log of the leader is late
+  ${LED}; p1 accept 1.p0 1 x; p0 propose 1.p0 1 x => trace.accept-before-propose #/ballot
+an acceptor does not compare ballots
+  ${LED}; p1 promise 2.p2; p1 accept 1.p0 1 x => trace.accept-below-promise #/ballot
+an acceptor compares ballots with its promise, but not with what it has accepted
+  ${LED}; p1 promise 2.p2; p0 promise 2.p2; p2 accept 2.p2 1 x; p2 accept 1.p0 1 y
+  => trace.accept-below-accepted #/ballot
+a learner mixes up slots
+  ${LED}; ${agreed(1, 'x')}; p2 chosen 1 y => trace.chosen-differs #/value
+what is chosen is executed at once
+  ${LED}; ${agreed(2, 'x')}; p0 execute 2 x => trace.execute-past-gap #/slot
+a leader executes what it has only proposed
+  ${LED}; p0 accept 1.p0 1 x; p0 execute 1 x => trace.execute-unchosen #/slot
+a replica executes the wrong command
+  ${LED}; ${agreed(1, 'x')}; p2 execute 1 null => trace.execute-differs #/value
+a replica executes a slot whenever it hears that it is chosen
+  ${LED}; ${agreed(1, 'x')}; p0 execute 1 x; p0 execute 1 x => trace.executed-twice #/slot
+after a crash the log is replayed on a state that has survived
+  ${LED}; ${agreed(1, 'x')}; p0 execute 1 x; p0 crash; p0 recover; p0 execute 1 x
+  => trace.executed-twice #/slot
+a request that a client has repeated is done again
+  ${LED}; ${agreed(1, 'x#1')}; ${agreed(2, 'x#1')}; p0 execute 1 x#1; p0 execute 2 x#1
+  => trace.request-executed-twice #/value
+a replica takes the first request of a client for a repeated one
+  ${LED}; ${agreed(1, 'x#1')}; p0 execute 1 x#1 skipped=true => trace.request-skipped #/skipped
+two replicas disagree about what is outdated
+  ${LED}; ${agreed(1, 'x#2')}; ${agreed(2, 'x#1')}; p0 execute 1 x#2; p1 execute 1 x#2;
+  p0 execute 2 x#1; p1 execute 2 x#1 skipped=true => trace.execution-diverges #/skipped
+the crash of another server was logged
+  p1 crash; p1 promise 1.p0 => trace.crashed-acts #/server
+the recovery was not logged
+  p1 crash; p1 crash => trace.crashed-twice #/server
+the crash was not logged
+  p1 recover => trace.recovered-uncrashed #/server
+a snapshot of another server is taken for one of its own
+  p1 crash; p1 recover executed=3 => trace.recovered-ahead #/executed
+a snapshot is of a state that no server has been in
+  p1 install 1 => trace.snapshot-unexecuted #/slot
+the log is truncated before it is executed
+  ${LED}; - truncate 1 => trace.snapshot-unexecuted #/slot
+a server still needs what was truncated
+  ${LED}; ${agreed(1, 'x')}; p0 execute 1 x; - truncate 1; p2 accept 1.p0 1 x
+  => trace.truncated #/slot
+`;
+
+function brokenRule(row: string): Reject {
+  const [, title, log, code, pointer] = /^(.+)\n([\s\S]+) => (\S+) (\S+)$/.exec(row)!;
+  const place = `${log!.split(';').length + 1} ${pointer}`;
+  return { kind: 'rejected', code: code as Code, ...at(place, title!, [HEADER, log!]) };
+}
 
 /** Logs that are not traces. */
 const INVALID: Traces = {
   'trace.unknown-server': [
-    at('2 #/server', 'a server was added later', [HEADER, prepare('p3', '1.p3')]),
-    at('2 #/ballot', 'a ballot is of a server that was added later', [
-      HEADER,
-      promise('p0', '1.p3'),
-    ]),
+    at('2 #/server', 'a server was added later', [HEADER, 'p3 prepare 1.p3']),
+    at('2 #/ballot', 'a ballot is of a server that was added later', [HEADER, 'p0 promise 1.p3']),
     at('4 #/promises/1', 'a quorum has a server that was added later', [
       HEADER,
-      ...led,
-      propose('p0', '1.p0', 1, 'x', { promises: ['p0', 'p3'] }),
+      `${LED}; p0 propose 1.p0 1 x promises=[p0,p3]`,
     ]),
     at('1 #/weights/p3', 'a weight of a server that does not exist', [
       headerWith('"weights":{"p3":2}'),
@@ -480,8 +209,8 @@ const INVALID: Traces = {
   'trace.ballot-kind': [
     at('3 #/ballot', 'two versions log ballots differently', [
       HEADER,
-      prepare('p0', 4),
-      prepare('p1', '5.p1'),
+      'p0 prepare 4',
+      'p1 prepare 5.p1',
     ]),
   ],
   'trace.servers': [at('1 #/servers/1', 'a server is listed twice', [HEADER.replace('p1', 'p0')])],
@@ -495,9 +224,9 @@ const INVALID: Traces = {
     at('1:1', 'nothing was logged', []),
     at('3:27', 'a line before the last is cut off', [
       HEADER,
-      crash('p0'),
+      'p0 crash',
       '{"event":"crash","server":',
-      crash('p1'),
+      'p1 crash',
     ]),
   ],
   'format.version': [
@@ -505,24 +234,15 @@ const INVALID: Traces = {
   ],
   'format.schema': [
     at('1 #/format', 'this is another file', ['{"format":"sameview/run","version":1}']),
-    at('1 #', 'the header is forgotten', [prepare('p0', '1.p0')]),
+    at('1 #', 'the header is forgotten', ['p0 prepare 1.p0']),
     at('1 #/servers', 'no servers', [HEADER.replace('"p0","p1","p2"', '')]),
     at('2 #/event', 'an event is called as in another paper', [
       HEADER,
       '{"event":"propagate","server":"p0"}',
     ]),
-    at('2 #', 'a field is forgotten', [
-      HEADER,
-      '{"event":"accept","server":"p0","ballot":"1.p0","slot":1}',
-    ]),
-    at('2 #/ballot', 'a ballot is named like a version', [
-      HEADER,
-      '{"event":"prepare","server":"p0","ballot":"v1"}',
-    ]),
-    at('2 #/when', 'a field is not of the format', [
-      HEADER,
-      '{"event":"crash","server":"p0","when":12}',
-    ]),
+    at('2 #', 'a field is forgotten', [HEADER, 'p0 accept 1.p0 1']),
+    at('2 #/ballot', 'a ballot is named like a version', [HEADER, 'p0 prepare v1']),
+    at('2 #/when', 'a field is not of the format', [HEADER, 'p0 crash when=12']),
   ],
   'trace.mapping': [
     at('2:1', 'the log calls a field otherwise than the mapping says', [
@@ -532,14 +252,14 @@ const INVALID: Traces = {
   ],
   'trace.protocol': [
     at('2:1', 'a log of Raft does not say so', [HEADER, VOTE]),
-    at('3:1', 'a mapping would pass over votes', [headerWith('"mapping":{}'), crash('p1'), VOTE]),
+    at('3:1', 'a mapping would pass over votes', [headerWith('"mapping":{}'), 'p1 crash', VOTE]),
     at('2:1', 'a mapping takes votes for promises', [
       headerWith('"mapping":{"events":{"vote":"promise"},"fields":{"ballot":"term"}}'),
       VOTE,
     ]),
     at('2:1', 'a log of Multi-Paxos is called one of Raft', [
       headerWith('"protocol":"raft","mapping":{}'),
-      promise('p0', '1.p0'),
+      'p0 promise 1.p0',
     ]),
     at('1 #/quorum', 'Raft is given a quorum', [headerWith('"protocol":"raft","quorum":2')]),
     at('1 #/voters', 'Multi-Paxos is given voters', [headerWith('"voters":["p0"]')]),
@@ -565,7 +285,7 @@ const INVALID: Traces = {
   'trace.wrong-role': [
     at('2 #/server', 'a proposer votes, and the header says that it does not', [
       headerWith('"roles":{"acceptors":["p1","p2"]}'),
-      promise('p0', '1.p0'),
+      'p0 promise 1.p0',
     ]),
   ],
   'trace.slot-range': [
@@ -580,7 +300,9 @@ const INVALID: Traces = {
 };
 
 const REJECTS: readonly Reject[] = [
-  ...rejects('rejected', BROKEN, lines(HEADER)),
+  ...BROKEN.trim()
+    .split(/\n(?! )/)
+    .map(brokenRule),
   ...rejects('rejected', {
     'trace.quorums-disjoint': [
       at('1 #/quorum', 'half of the servers is taken for a quorum', [
@@ -593,7 +315,7 @@ const REJECTS: readonly Reject[] = [
     'trace.ballot-below-first': [
       at('2 #/ballot', 'a server begins a ballot below that of the first leader', [
         headerWith('"firstBallot":"1.p1"'),
-        prepare('p0', '1.p0'),
+        'p0 prepare 1.p0',
       ]),
     ],
   }),
@@ -605,14 +327,10 @@ const REJECTS: readonly Reject[] = [
 
 describe.each(REJECTS)('$code at $at', ({ title, kind, code, at, text }) => {
   test(title, async () => {
-    const verdict = await checkTrace([Buffer.from(text)]);
+    const verdict = await checkTrace(text);
     if (verdict.kind === 'accepted') throw new Error('it is accepted');
     const { code: found, at: place } = verdict.diagnostic;
-    expect({ kind: verdict.kind, code: found, at: placeIn(text, place) }).toEqual({
-      kind,
-      code,
-      at,
-    });
+    expect([verdict.kind, found, placeIn(text, place)]).toEqual([kind, code, at]);
   });
 });
 
@@ -640,31 +358,13 @@ test('every rule, and every way to be no trace of it, has a trace that is refuse
   expect(codes.filter((code) => !REJECTS.some((reject) => reject.code === code))).toEqual([]);
 });
 
-test('all but the last event of a trace that breaks a rule keep the rules', async () => {
-  for (const { text } of REJECTS.filter(
-    (reject) => reject.kind === 'rejected' && reject.text.split('\n').length > 3,
-  )) {
-    const before = text.trimEnd().split('\n').slice(0, -1).join('\n');
-    expect(await checkTrace([Buffer.from(before)])).toMatchObject({ kind: 'accepted' });
-  }
-});
-
 test('a leader that does not say whose promises it has may have those of any quorum', async () => {
-  const text =
-    REJECTS.find(({ title }) => title.startsWith('a leader that has heard of more than a quorum'))
-      ?.text ?? '';
-  expect(
-    await checkTrace([Buffer.from(text.replace(',"promises":["p0","p1","p2"]', ''))]),
-  ).toMatchObject({ kind: 'accepted' });
+  const { text } = REJECTS.find(({ title }) => title.includes('more than a quorum'))!;
+  expect(await outcome(text.replace(',"promises":["p0","p1","p2"]', ''))).toBe('accepted');
 });
 
 test('a request that is older than the last one of its client may be skipped, or not', async () => {
-  const numbered = [3, 1, 2].map((sequence) => ({ ...x1, sequence }));
-  const events = [...led, ...numbered.flatMap((value, i) => agreed(i + 1, value))];
-  const done = numbered.map((value, i) =>
-    execute('p0', i + 1, value, i === 2 ? { skipped: true } : {}),
-  );
-  expect(await checkTrace([Buffer.from(lines(HEADER, ...events, ...done))])).toMatchObject({
-    kind: 'accepted',
-  });
+  const chosen = ['x#3', 'x#1', 'x#2'].map((value, i) => agreed(i + 1, value));
+  const executed = 'p0 execute 1 x#3; p0 execute 2 x#1; p0 execute 3 x#2 skipped=true';
+  expect(await outcome(lines(HEADER, LED, ...chosen, executed))).toBe('accepted');
 });

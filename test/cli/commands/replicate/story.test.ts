@@ -23,15 +23,6 @@ describe('replicate tells a story', () => {
     expect((await slots('--table 6')).stderr).toContain('there are 5 tables');
   });
 
-  test('from a file as from standard input', async () => {
-    const [file, stdin] = [
-      await sameview(`replicate '${SLIDES}'`),
-      await sameview('replicate -', { stdin: readFileSync(SLIDES) }),
-    ];
-    expect(file).toEqual(stdin);
-    expect([file.exit, file.stderr]).toEqual([0, '']);
-  });
-
   test('step by step, with the slots after each step that changes them', async () => {
     const { exit, stdout } = await sameview(`replicate '${CRASH}' --steps`);
     expect(exit).toBe(0);
@@ -68,12 +59,6 @@ describe('replicate tells a story', () => {
 refuses('replicate story', '', [
   ['', "missing required argument 'file'"],
   ['x.json --break own-value', "unknown option '--break'"],
+  ['x.json --steps --format svg', '--steps is for text'],
   ['x.json --format trace', 'Allowed choices are text, json, svg, tikz'],
 ]);
-
-test('every step is told in words only', async () => {
-  expect(await sameview(`replicate '${SLIDES}' --steps --format svg`)).toMatchObject({
-    exit: 2,
-    stderr: expect.stringContaining('--steps is for text'),
-  });
-});

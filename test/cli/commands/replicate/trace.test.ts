@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { Interrupted } from '../../../../src/cli/io.js';
 import type { TraceEvent } from '../../../../src/replication/trace/event.js';
 import { sameview } from '../../sameview.js';
+import { refuses } from '../refuses.js';
 
 const HEADER = '{"format":"sameview/replication-trace","version":1,"servers":["p0","p1","p2"]}\n';
 const line = (event: TraceEvent): string => `${JSON.stringify(event)}\n`;
@@ -35,16 +36,6 @@ describe('replicate trace', () => {
     },
   );
 
-  test('names the place, the rule, the earlier event, and why there is such a rule', async () => {
-    const { stdout } = await sameview('replicate trace -', { stdin: BAD });
-    const [first, hint] = stdout.split('\n');
-    expect(first).toBe(
-      '<stdin>:3:43: trace.promise-not-higher: p0 promises ballot 1, but it ' +
-        'promised ballot 2 in line 2',
-    );
-    expect(hint).toMatch(/^ {2}hint: the ballot of an acceptor never decreases/);
-  });
-
   test('says who has executed how far', async () => {
     const log = fileURLToPath(
       new URL('../../../../scenarios/trace-new-leader/log.ndjson', import.meta.url),
@@ -69,19 +60,6 @@ describe('replicate trace', () => {
   test('gives programs the numbers', async () => {
     const { stdout } = await sameview('replicate trace - --reporter json', { stdin: BAD });
     expect(JSON.parse(stdout)).toMatchObject({ verdict: 'rejected', events: 1, ballots: 1 });
-  });
-
-  test('refuses a file that cannot be read, and a command line without one', async () => {
-    expect(await sameview('replicate trace nowhere.ndjson')).toMatchObject({
-      exit: 2,
-      stderr: expect.stringContaining('file.unreadable'),
-    });
-    for (const line of ['replicate trace', 'replicate trace - --format json'])
-      expect(await sameview(line)).toMatchObject({
-        exit: 2,
-        stdout: '',
-        stderr: expect.stringContaining('usage'),
-      });
   });
 
   test('takes what a random schedule writes', async () => {
@@ -112,6 +90,14 @@ describe('replicate trace', () => {
   });
 });
 
+refuses('replicate trace', '', [
+  ['nowhere.ndjson', 'file.unreadable'],
+  ['', 'usage'],
+  ['- --format json', 'usage'],
+  ['- --parser (', 'Invalid regular expression'],
+  ['- --parser p0', 'It needs named groups'],
+]);
+
 describe('a log of Raft in text', () => {
   const header = HEADER.replace('"servers"', '"protocol":"raft","voters":["p0"],"servers"');
   const entries = Array.from({ length: 2100 }, (_, i) => `p0,append,1,${i + 1}\n`).join('');
@@ -125,11 +111,5 @@ describe('a log of Raft in text', () => {
     expect(stdout).toMatch(
       /^Line 2104: .*\n +index +1980 .* 2003\n.*ends at 2100\n.*×.*ends at 1\n/,
     );
-  });
-
-  test.each(['(', 'p0'])('is not read by the parser %s', async (parser) => {
-    expect(await sameview(`replicate trace - --parser ${parser}`, { stdin })).toMatchObject({
-      exit: 2,
-    });
   });
 });

@@ -3,24 +3,16 @@ import { expect, test } from 'vitest';
 import { raftSlots } from '../../../../src/present/replication/raft-slots.js';
 import type { RaftEvent } from '../../../../src/replication/trace/event.js';
 import { RaftChecker } from '../../../../src/replication/trace/raft/checker.js';
-import { recordTrace } from '../../../../src/replication/trace/recorded-trace.js';
 import { law } from '../../../law.js';
 import { firstBrokenRule } from '../../../oracle/raft.js';
-import { merged, ndjson, outcome } from '../log.js';
+import { firstFault, merged, outcome, recording } from '../log.js';
 import { BUGS, type Bug, HEADER, simulate } from './cluster.js';
 
 const seed = fc.noBias(fc.nat());
 const bug = fc.constantFrom(...(Object.keys(BUGS) as Bug[]));
 const skews = fc.array(fc.nat(300), { minLength: 4, maxLength: 4 });
 
-function firstFault(events: readonly RaftEvent[]) {
-  const checker = new RaftChecker(HEADER);
-  for (const [index, event] of events.entries()) {
-    const fault = checker.push(event, index + 1);
-    if (fault) return { index, code: fault.code };
-  }
-  return undefined;
-}
+const faultIn = (events: readonly RaftEvent[]) => firstFault(new RaftChecker(HEADER), events);
 
 const optional = fc.subarray(['commit', 'snapshot', 'crash', 'value', 'last', 'executed']);
 
@@ -48,14 +40,14 @@ law([seed, skews], { numRuns: 200 })(
 
 test.each(Object.entries(BUGS))('a server that %s breaks %s', (bug, rule) => {
   const seeds = Array.from({ length: 500 }, (_, i) => i);
-  expect(seeds.some((it) => firstFault(simulate(it, bug as Bug))?.code === `trace.${rule}`)).toBe(
+  expect(seeds.some((it) => faultIn(simulate(it, bug as Bug))?.code === `trace.${rule}`)).toBe(
     true,
   );
 });
 
 law([seed, bug], { numRuns: 600 })('a run with a bug ends where the oracle says', (seed, bug) => {
   const events = simulate(seed, bug);
-  expect(firstFault(events)).toEqual(firstBrokenRule(HEADER.voters, events));
+  expect(faultIn(events)).toEqual(firstBrokenRule(HEADER.voters, events));
 });
 
 law([seed, seed, seed], { numRuns: 1000 })(
@@ -74,7 +66,7 @@ law([seed, seed, seed], { numRuns: 1000 })(
       ),
     ];
     const changed = events.toSpliced(at % events.length, 1, ...changes[how % changes.length]!);
-    expect(firstFault(changed)).toEqual(firstBrokenRule(HEADER.voters, changed));
+    expect(faultIn(changed)).toEqual(firstBrokenRule(HEADER.voters, changed));
   },
 );
 
@@ -94,8 +86,7 @@ law([seed], { numRuns: 40 })(
   'the grid shows each entry as it is stored and executed',
   async (seed) => {
     const events = simulate(seed).slice(0, 40);
-    const trace = await recordTrace(ndjson(events), { header: HEADER });
-    if (trace.kind === 'invalid') throw new Error(trace.diagnostic.message);
+    const trace = await recording(events, HEADER);
     const { steps, names } = raftSlots(trace.raft!, trace.verdict, '');
     fc.pre(events.every((it) => !('index' in it) || it.index <= 24));
     const cells = new Map<string, object>();

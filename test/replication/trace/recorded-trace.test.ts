@@ -1,0 +1,66 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { traceSubject } from '../../../src/explorer/subject/trace.js';
+import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
+import { traceOf } from '../../../src/replication/trace/trace-of.js';
+import { runFault } from '../../../src/run/fault.js';
+import { law } from '../../law.js';
+import { CLUSTER } from '../setup.js';
+import { paxos, recording } from './log.js';
+
+const cluster = { ...CLUSTER, servers: 4, slots: 4 };
+const HEADER = { servers: ['a', 'b', 'c'] };
+
+law([fc.nat()], { numRuns: 100 })(
+  'a trace becomes a run in which servers only go on, and that ends with its last event',
+  async (seed) => {
+    const { events } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
+    const log = traceOf(cluster, events);
+    const trace = await recording(log.events, log.header);
+    const { run } = trace.run;
+    expect(runFault(run)).toBeUndefined();
+    const kept = [run.events.map(() => 0), ...trace.steps.map((step) => step.kept)];
+    expect(kept.slice(1).filter((now, i) => now.some((it, p) => it < kept[i]![p]!))).toEqual([]);
+    expect(kept.at(-1)).toEqual(run.events.map((log) => log.length));
+  },
+);
+
+test('an acceptor has received the proposal, and a learner its acceptance', async () => {
+  const log = paxos(`a prepare 1; a promise 1; b promise 1; a propose 1 1 x;
+    a accept 1 1 x; b accept 1 1 x; a chosen 1 x ballot=1; c chosen 1 x ballot=1`);
+  const { run, names } = (await recording(log, HEADER)).run;
+  expect(names).toEqual(['a', 'b', 'c']);
+  expect(run.messages.map(({ from, to, label }) => [from, to, label])).toEqual([
+    [0, 1, '1a @1'],
+    [1, 0, '1b'],
+    [0, 1, '2a 1:x'],
+    [1, 0, undefined],
+    [0, 2, undefined],
+  ]);
+  expect(run.events[0]).toEqual([
+    { kind: 'send', message: 0 },
+    { kind: 'receive', message: 1 },
+    { kind: 'send', message: 2 },
+    { kind: 'receive', message: 3 },
+    { kind: 'decide', value: '1 x' },
+    { kind: 'send', message: 4 },
+  ]);
+  expect(run.events[2]).toEqual([
+    { kind: 'receive', message: 4 },
+    { kind: 'decide', value: '1 x' },
+  ]);
+});
+
+test('a page has a step for each event, up to the one that breaks a rule', async () => {
+  const log = paxos('a prepare 1; a propose 1 1 x');
+  expect(traceSubject(await recording(log, HEADER), 'a.ndjson')).toMatchObject({
+    subject: {
+      verdict: { tone: 'bad', words: expect.stringMatching(/^Line 2: /) },
+      steps: [
+        { words: 'Before' },
+        { words: 'a begins ballot 1' },
+        { broken: [{ server: 0, slot: 1 }] },
+      ],
+    },
+  });
+});
