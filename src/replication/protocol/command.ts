@@ -99,7 +99,7 @@ export function isAnswered(machine: Machine, command: Command): boolean {
 
 /** The answer is the stored value after the command. A key that was never written holds 0. */
 function resultOf({ store }: Machine, { operation }: Command): number {
-  const now = store[operation.key] ?? 0;
+  const now = Object.hasOwn(store, operation.key) ? store[operation.key]! : 0;
   if (operation.kind === 'get') return now;
   return operation.kind === 'put' ? operation.value : now + operation.value;
 }

@@ -16,6 +16,11 @@ describe('a story', () => {
     expect(await executed(...requests, { deliver: 'all' })).toEqual([16, 16, 16]);
   });
 
+  test.each(['constructor', '__proto__'])('may have the key %s, which starts at 0', async (key) => {
+    const { servers } = await played({ chosen: { '1-2': `a1 ${key}+=1` } });
+    expect(servers[0]!.machine.answers).toEqual({ a1: 1, a2: 2 });
+  });
+
   test('has its steps also by their earlier name', async () => {
     const { story } = await played(SLIDES);
     expect(story.events).toBe(story.steps);
