@@ -1,11 +1,11 @@
 import fc from 'fast-check';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../src/replication/trace/event.js';
 import { TraceChecker } from '../../../src/replication/trace/paxos/checker.js';
 import { law } from '../../law.js';
 import { brokenBy, chosenValues, firstBroken } from '../../oracle/replication-trace.js';
 import { eventOf, growth, SERVERS } from './grown.js';
-import { firstFault } from './log.js';
+import { firstFault, paxos } from './log.js';
 import { mutated } from './mutated.js';
 import { type Recorded, recorded } from './recorded.js';
 
@@ -130,3 +130,9 @@ law([fc.array(voters, { minLength: 1, maxLength: 8 })], { numRuns: 300 })(
     expect(firstBroken({ header, events })).toBeUndefined();
   },
 );
+
+test('a vote counts once, even if the caller gives no line numbers', () => {
+  const checker = new TraceChecker({ servers: SERVERS });
+  const log = paxos('p0 accept 0 1 x; p0 accept 0 1 x; p0 chosen 1 x');
+  expect(log.map((it) => checker.push(it)).at(-1)?.code).toBe('trace.chosen-without-quorum');
+});

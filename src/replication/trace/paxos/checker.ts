@@ -28,8 +28,8 @@ export class TraceChecker {
     this.#state = new TraceState(header);
   }
 
-  /** Checks the next event, which is in this line; gives the rule that it breaks, if any. */
-  push(event: TraceEvent, line: number): TraceFault | undefined {
+  /** Checks the next event, and returns the rule that it breaks, if any. Lines count from 1. */
+  push(event: TraceEvent, line = this.#events + 1): TraceFault | undefined {
     const broken = check(this.#state, event, line);
     if (broken) return broken;
     this.#events++;
