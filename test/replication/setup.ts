@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import fc from 'fast-check';
 import type { Cluster } from '../../src/replication/protocol/cluster.js';
 import type { StoryResult } from '../../src/replication/story/parse-story.js';
 import { playStory } from '../../src/replication/story/play-story.js';
 import { readStory } from '../../src/replication/story/read-story.js';
+import { ROOT } from '../folder.js';
 
 export const CLUSTER: Cluster = {
   servers: 3,
@@ -22,7 +24,9 @@ export const anyCluster: fc.Arbitrary<Cluster> = fc
   })
   .map((it) => ({ ...CLUSTER, ...it, leaders: Math.min(it.leaders, it.servers) }));
 
-export const SLIDES = JSON.parse(readFileSync('scenarios/replicate-slides/slides.json', 'utf8'));
+export const SLIDES = JSON.parse(
+  readFileSync(join(ROOT, 'scenarios/replicate-slides/slides.json'), 'utf8'),
+);
 
 /** Reads a story with these fields. It has three servers and no steps, unless they say more. */
 export function readFields(fields: object): Promise<StoryResult> {

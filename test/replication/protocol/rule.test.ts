@@ -14,7 +14,7 @@ import { storyOf } from '../../../src/replication/story/story-of.js';
 import { TraceChecker } from '../../../src/replication/trace/paxos/checker.js';
 import { traceOf } from '../../../src/replication/trace/trace-of.js';
 import { runToEnd } from '../../../src/work.js';
-import { seeds, tried } from '../../law.js';
+import { largest, seeds } from '../../law.js';
 import { CLUSTER, played } from '../setup.js';
 import { firstFault } from '../trace/log.js';
 
@@ -91,6 +91,8 @@ const UNBROKEN = new Map(
   }),
 );
 
-test.each(tried([...UNBROKEN]))('with all rules the same instance is safe: %s', (_, instance) => {
+const [SMALLEST, ...LARGER] = UNBROKEN.values();
+
+test.each([SMALLEST!, ...largest(...LARGER)])('with all rules %j is safe', (instance) => {
   expect(runToEnd(explore(instance, OPTIONS)).outcome).toEqual({ kind: 'holds' });
 });

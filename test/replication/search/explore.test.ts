@@ -44,7 +44,7 @@ describe('exploring', () => {
 
   test.each<[Small, number]>([
     [{ ...SMALL, servers: 4, leaders: 1, ballots: 1 }, 6],
-    [{ ...SMALL, servers: 4, ballots: 2 }, 2],
+    ...largest<[Small, number]>([{ ...SMALL, servers: 4, ballots: 2 }, 2]),
   ])(
     'finds the same with states taken as one where servers that never lead change places: %j',
     (small, renamings) => {

@@ -12,11 +12,11 @@ const steps = (...list: readonly string[]): string => `"steps":[${list.join(',')
 const REJECTS = byCode({
   'format.schema': [
     ['no steps', '"title":"x"', '1:1 #'],
-    ['a field that there is not', '"steps":[],"colour":"red"', '2:21 #/colour'],
-    ['a rule that there is not', '"steps":[],"break":"all"', '2:20 #/break'],
-    ['a slot that is no number', '"steps":[],"chosen":{"one":"a1 x=1"}', '2:21 #/chosen'],
+    ['a field that does not exist', '"steps":[],"colour":"red"', '2:21 #/colour'],
+    ['a rule that does not exist', '"steps":[],"break":"all"', '2:20 #/break'],
+    ['a slot that is not a number', '"steps":[],"chosen":{"one":"a1 x=1"}', '2:21 #/chosen'],
     ['slot 0', '"steps":[],"chosen":{"0":"a1 x=1"}', '2:21 #/chosen'],
-    ['a range that is none', state('"knows":["1..3"]'), '2:42 #/state/0/knows/0'],
+    ['a malformed range', state('"knows":["1..3"]'), '2:42 #/state/0/knows/0'],
     ['a match of nothing', steps('{"deliver":{}}'), '2:21 #/steps/0/deliver'],
   ],
   'format.duplicate-key': [['the same field twice', '"steps":[],"steps":[]', '2:12']],
@@ -24,18 +24,18 @@ const REJECTS = byCode({
   'story.server-range': [
     ['more leaders than servers', '"steps":[],"leaders":4', '2:22 #/leaders'],
     [
-      'the state of a server that there is not',
+      'the state of a server that does not exist',
       '"steps":[],"state":[{"server":3}]',
       '2:31 #/state/0/server',
     ],
-    ['a step of a server that there is not', steps('{"crash":3}'), '2:19 #/steps/0/crash'],
+    ['a step of a server that does not exist', steps('{"crash":3}'), '2:19 #/steps/0/crash'],
     [
-      'a request to a server that there is not',
+      'a request to a server that does not exist',
       steps('{"request":"a1 x=1","to":7}'),
       '2:35 #/steps/0/to',
     ],
     [
-      'messages to a server that there is not',
+      'messages to a server that does not exist',
       steps('{"lose":{"to":3}}'),
       '2:24 #/steps/0/lose/to',
     ],
@@ -181,7 +181,7 @@ const REJECTS = byCode({
   ],
   'story.is-up': [['a recovery of a server that is up', steps('{"recover":1}'), '2:10 #/steps/0']],
   'story.no-leader': [
-    ['a leader that is none', `${steps('{"campaign":2}')},"leaders":2`, '2:10 #/steps/0'],
+    ['a server that may not lead', `${steps('{"campaign":2}')},"leaders":2`, '2:10 #/steps/0'],
   ],
   'story.too-large': [
     [

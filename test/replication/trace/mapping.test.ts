@@ -1,17 +1,18 @@
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkTrace, readTraceHeader } from '../../../src/replication/trace/check.js';
 import type { TraceEvent, TraceHeader } from '../../../src/replication/trace/event.js';
 import { EVENT_FIELDS } from '../../../src/replication/trace/paxos/shapes.js';
+import { ROOT } from '../../folder.js';
 import { law } from '../../law.js';
 import { ndjson, paxos } from './log.js';
 import { type Recorded, recorded } from './recorded.js';
 
-const EXAMPLE = fileURLToPath(new URL('../../../examples/paxos/', import.meta.url));
+const EXAMPLE = join(ROOT, 'examples/paxos/');
 
 const result = await readTraceHeader([await readFile(`${EXAMPLE}header.json`)]);
 if (result.kind === 'invalid') throw new Error(result.diagnostic.message);

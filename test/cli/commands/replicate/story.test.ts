@@ -1,17 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { emptyFolder } from '../../../folder.js';
+import { emptyFolder, ROOT } from '../../../folder.js';
 import { sameview } from '../../sameview.js';
 import { refuses } from '../refuses.js';
 
-const SLIDES = fileURLToPath(
-  new URL('../../../../scenarios/replicate-slides/slides.json', import.meta.url),
-);
-const CRASH = fileURLToPath(
-  new URL('../../../../scenarios/replicate-crash/crash.json', import.meta.url),
-);
+const SLIDES = join(ROOT, 'scenarios/replicate-slides/slides.json');
+const CRASH = join(ROOT, 'scenarios/replicate-crash/crash.json');
 
 const folder = emptyFolder();
 

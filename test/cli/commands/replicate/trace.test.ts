@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { Interrupted } from '../../../../src/cli/io.js';
 import type { TraceEvent } from '../../../../src/replication/trace/event.js';
+import { ROOT } from '../../../folder.js';
 import { sameview } from '../../sameview.js';
 import { refuses } from '../refuses.js';
 
@@ -37,9 +38,7 @@ describe('replicate trace', () => {
   );
 
   test('says who has executed how far', async () => {
-    const log = fileURLToPath(
-      new URL('../../../../scenarios/trace-new-leader/log.ndjson', import.meta.url),
-    );
+    const log = join(ROOT, 'scenarios/trace-new-leader/log.ndjson');
     const { stdout } = await sameview(['replicate', 'trace', log]);
     expect(stdout.split('\n')[1]).toBe('16 slots have a chosen value; λ executes through slot 16.');
     const all = ['p0', 'p1'].map((server) => line({ event: 'install', server, slot: 16 })).join('');
