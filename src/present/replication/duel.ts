@@ -10,7 +10,7 @@ export function duelText(lasso: Lasso): string {
   const lines = replayed(cluster, start.servers, [...prefix, ...loop]).lines(5);
   const [before, repeated] = [lines.slice(0, prefix.length), lines.slice(prefix.length)];
   return `An infinite schedule: the prefix once, then the loop for ever. Every message is delivered,
-nobody crashes, and nothing is ever chosen.
+no server crashes, and nothing is ever chosen.
 Prefix:
 ${before.join('')}Loop, after which all is as before, except that every ballot is ${shift} higher:
 ${repeated.join('')}

@@ -80,7 +80,7 @@ export function livenessText(liveness: Liveness, style: Style): string {
     return `${head}${style.warning('incomplete')}: there are more states than the limit allows.\n`;
   const found =
     `Of ${grouped(states)} states, a leader is stable in ${grouped(stable)}: it has the last ` +
-    'ballot, and nobody crashes any more.\n';
+    'ballot, and no server crashes any more.\n';
   if (outcome.kind === 'decides')
     return (
       `${head}${found}${style.good('live')}: no delivery leads back to an earlier state, so ` +

@@ -129,7 +129,7 @@ export function instanceWords({ cluster, ballots, crashes, commands }: Instance)
     `${leaders} of them may lead, with ${count(commands, 'command')} each`,
     `${count(slots, 'slot')}, gaps filled by ${fill === 'no-op' ? 'no-ops' : 'commands'}`,
     count(ballots, 'ballot'),
-    crashes === 0 ? 'nobody crashes' : `at most ${count(crashes, 'restart')} after a crash`,
+    crashes === 0 ? 'no server crashes' : `at most ${count(crashes, 'restart')} after a crash`,
   ];
   return `${parts.join('; ')}; messages may be late, lost, duplicated and reordered`;
 }

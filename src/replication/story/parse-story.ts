@@ -167,7 +167,7 @@ class StoryReader {
     this.#paths.set(`promise of ${id}`, at);
     if (promised < last) {
       const message = `p${id} has accepted with ballot ${last}, but has promised only ${promised}`;
-      this.#fail('story.vote-promise', at, message, 'who accepts promises as much');
+      this.#fail('story.vote-promise', at, message, 'a server that accepts a ballot promises it');
     }
     const commands = waiting.map((text, i) => this.#command(text, [...path, 'waiting', i]));
     const machine = chosen

@@ -44,7 +44,7 @@ export function instanceCommand(replicate: Command, name: string) {
     .addOption(serversOption(1, MAX_SERVERS))
     .addOption(leadersOption(1, MAX_SERVERS))
     .option('--slots <count>', 'propose nothing beyond this slot', numberBetween(1, 99))
-    .option('--ballots <count>', 'nobody tries to lead with a higher ballot', numberBetween(1, 99))
+    .option('--ballots <count>', 'the highest ballot that a leader may use', numberBetween(1, 99))
     .option('--crashes <count>', 'how many crashes there are at most', wholeNumber)
     .option(
       '--commands <count>',

@@ -27,7 +27,7 @@ export const declareDuel: Declare = (replicate, context, answering) => {
     .summary('show an infinite schedule of leaders that pre-empt each other')
     .description(
       'Shows an infinite schedule in which leaders pre-empt each other: every message arrives, ' +
-        'nobody crashes, and nothing is ever chosen. Paxos is safe, but not always live.',
+        'no server crashes, and nothing is ever chosen. Paxos is safe, but not always live.',
     )
     .addOption(serversOption(3, 20).default(3))
     .addOption(leadersOption(2, MAX_LEADERS).default(2))

@@ -28,8 +28,8 @@ export const declareLive: Declare = (replicate, context, answering) => {
     .summary('check that a stable leader decides under every fair schedule')
     .description(
       'Visits all states of a small instance of Multi-Paxos in which a leader is stable: it has ' +
-        'the last ballot, and nobody crashes any more. Checks that it decides under every fair ' +
-        'schedule.',
+        'the last ballot, and no server crashes any more. Checks that it decides under every ' +
+        'fair schedule.',
     )
     .addOption(formatOption(FORMATS))
     .addOption(reporterOption().conflicts('format'))
