@@ -16,6 +16,7 @@ import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { formatResult } from '../../../src/lower-bound/chain/shard/format-result.js';
 import { type Similar, WHOLE } from '../../../src/lower-bound/chain/shard/shard.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { textbookProof } from '../../../src/lower-bound/proof/textbook.js';
 import { emptyFolder, PROGRAM } from '../../folder.js';
 import { sameview } from '../sameview.js';
 
@@ -225,6 +226,15 @@ describe('merge', () => {
     );
     expect(stdout).toContain('rejected: nothing is proven.');
   });
+});
+
+test.each([
+  ['-r 1', 0],
+  ['-r 2', 1],
+])('the verdict on a proof with %s is kept for merge', async (rounds, exit) => {
+  const stdin = textbookProof({ n: 3, f: 1, rounds: 1 });
+  await sameview(`check - ${rounds} --result ${at('1.json')}`, { stdin });
+  expect((await sameview(`merge ${folder}`)).exit).toBe(exit);
 });
 
 describe('check --resume', () => {
