@@ -116,7 +116,7 @@ type Next = (message: Message) => void | Promise<void>;
  * Hands on what an editor says between `initialize` and `shutdown`. As the protocol demands, all
  * other requests are refused, and of the notifications only `exit` counts then.
  */
-export class EditorSession {
+class EditorSession {
   #state: 'new' | 'open' | 'over' = 'new';
 
   constructor(readonly writer: MessageWriter) {}

@@ -7,7 +7,7 @@ import {
   withFailures,
 } from '../failures/omissions.js';
 
-/** Text that is no execution. `column` counts from 1. */
+/** Text that is not an execution. `column` counts from 1. */
 export type NotationFault =
   | { readonly kind: 'syntax'; readonly column: number; readonly expected: string }
   | { readonly kind: 'execution'; readonly column: number; readonly fault: ExecutionFault };

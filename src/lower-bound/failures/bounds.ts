@@ -74,7 +74,7 @@ export const ONE_CRASH_IN_SET_AGREEMENT = setAgreement(
   () => 0,
   ({ agreement }) =>
     `one round is enough to solve ${agreement}-set agreement: at most one process ` +
-    "crashes in it, so everybody's smallest value is one of two",
+    'crashes in it, so the smallest value of each process is one of two',
 );
 
 /** A bound for more processes than may decide differently; for fewer no round is needed. */

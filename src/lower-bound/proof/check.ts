@@ -160,7 +160,7 @@ function explain(
       };
     case 'claim.end':
       return {
-        message: `the theorem does not end at α^${model.n}: nobody fails, and everybody proposes 1`,
+        message: `the theorem does not end at α^${model.n}: no process fails, and all propose 1`,
       };
   }
 }

@@ -203,7 +203,7 @@ class Triangulation {
  * in two executions, and cannot tell them apart, still cannot after both are merged with the same
  * others: it hears less, and nothing new differs (docs/explanation/k-set.md).
  */
-export function merge(executions: readonly Execution[]): Execution {
+function merge(executions: readonly Execution[]): Execution {
   const [first] = executions;
   if (first === undefined) throw new RangeError('nothing to merge');
   const inputs = first.inputs.map((_, p) => executions.reduce((sum, it) => sum + it.inputs[p]!, 0));

@@ -159,7 +159,7 @@ const MOST_TURNS = 4;
  * A line of notation without the usual slips; undefined if it still cannot be read. The witness is
  * left out if the line cannot have one.
  */
-export function mended(line: string, hasWitness: boolean): string | undefined {
+function mended(line: string, hasWitness: boolean): string | undefined {
   if (line.length > LONGEST_MENDED) return undefined;
   let text = withoutLookalikes(line);
   for (let turn = 0; turn < MOST_TURNS; turn++) text = rewritten(text);

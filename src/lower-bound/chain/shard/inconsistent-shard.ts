@@ -13,10 +13,7 @@ export interface FiledShard extends Omit<ReadShard, 'kind'> {
   readonly file: string;
 }
 
-/**
- * Which of the results, in the order of their shards, is not of one chain cut once as the others
- * are, and why.
- */
+/** The first result that is of another chain or another cut than the others, and why. */
 export function findInconsistentShard(
   sorted: readonly FiledShard[],
 ): { readonly file: string; readonly diagnostic: Diagnostic } | undefined {

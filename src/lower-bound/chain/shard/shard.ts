@@ -12,15 +12,15 @@ export interface Shard {
 export const WHOLE: Shard = { index: 1n, of: 1n };
 
 /**
- * A part of a chain from its execution `from` to its execution `to` (0 is the start): so many links
- * as they are apart.
+ * A part of a chain from its execution `from` to its execution `to` (0 is the start): it has
+ * `to` − `from` links.
  */
 export interface Stretch {
   readonly from: bigint;
   readonly to: bigint;
 }
 
-/** Reads `3/8`, the third of eight; undefined where it is no shard. */
+/** Reads `3/8`, the third of eight; undefined if it is not a shard. */
 export function parseShard(text: string): Shard | undefined {
   const [, index, of] = /^(\d{1,1000})\/(\d{1,1000})$/.exec(text) ?? [];
   if (index === undefined || of === undefined) return undefined;
@@ -49,7 +49,7 @@ export interface ShardResult extends Origin {
   readonly outcome: ShardOutcome;
 }
 
-/** What was checked, and by whom. */
+/** What was checked, and by which version. */
 export interface Origin {
   /** The version of sameview that checked it. */
   readonly tool: string;
@@ -75,7 +75,7 @@ export interface Similar {
   readonly end: Execution;
 }
 
-/** Why the shard is no chain. */
+/** Why the shard is not a chain. */
 interface Refused {
   readonly kind: 'rejected';
   readonly fault: { readonly code: string; readonly message: string };
@@ -104,7 +104,7 @@ export function rangesWithout(present: readonly bigint[], last: bigint): readonl
   return ranges;
 }
 
-/** `3,7-9`, as job arrays are told; of more than `most` ranges only the first. */
+/** `3,7-9`, as job arrays take it; of more than `most` ranges only the first. */
 export function formatRanges(ranges: readonly Range[], most = Number.POSITIVE_INFINITY): string {
   const shown = ranges
     .slice(0, most)

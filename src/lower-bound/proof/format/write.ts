@@ -133,7 +133,7 @@ function isOnly({ constant, plus, minus }: Sum<string>): boolean {
 }
 
 /** A sum as text. What is added stands before what is subtracted. */
-export function sum({ constant, plus, minus }: Sum<string>): string {
+function sum({ constant, plus, minus }: Sum<string>): string {
   const terms = [...plus.map((name) => `+${name}`), ...minus.map((name) => `-${name}`)];
   const own = constant < 0 ? String(constant) : `+${constant}`;
   return (constant === 0 && terms.length > 0 ? terms : [...terms, own]).join('').replace(/^\+/, '');

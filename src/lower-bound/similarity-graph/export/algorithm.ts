@@ -67,7 +67,7 @@ export const algorithm = {
     const key = [...heard, process].join();
     return { process, input, view: round < ${rounds} ? VIEWS[round - 1].get(key) : key };
   },
-  // Who sees what nobody correct can see is faulty; then it does not matter.
+  // A process with a view that no correct one can have is faulty: its decision does not matter.
   decide: ({ input, view }) => DECISIONS.get(String(view)) ?? input,
 };
 `;

@@ -65,7 +65,7 @@ function* valid(graph: SimilarityGraph): Generator<Clause> {
   const { values = 2 } = graph.tree.model;
   yield 'Validity: ' +
     `${values === 2 ? '0 where all propose 0, 1 where all propose 1' : 'v where all propose v'}, ` +
-    'if nobody fails.';
+    'if no process fails.';
   for (let value = 0; value < values; value++) {
     for (const view of seenIn(graph, unanimous(graph.tree, value)))
       yield [decides(graph, view, value)];
