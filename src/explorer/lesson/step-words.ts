@@ -24,7 +24,7 @@ export function firstToNotice({ standings }: Comparison) {
 export function newsOf(comparison: Comparison): string {
   const { model, standings, witnesses, second } = comparison;
   const first = firstToNotice(comparison);
-  if (first === undefined) return 'Nobody notices.';
+  if (first === undefined) return 'No process notices.';
   const { process, round, cause } = first;
   const event =
     cause.kind === 'only'

@@ -52,7 +52,7 @@ export function spreadWords(comparison: Comparison, round: number): string {
   const { processes, standings } = comparison;
   const known = processes.filter((p) => isInformed(comparison, p, round));
   const when = round === 0 ? 'At the start' : `After round ${round}`;
-  if (known.length === 0) return `${when} nobody can tell the executions apart.`;
+  if (known.length === 0) return `${when} no process can tell the executions apart.`;
   const who = known.length === processes.length ? 'everybody' : processNames(known);
   const fresh = known.filter((p) => standings[p]?.difference?.round === round);
   return [
@@ -92,10 +92,8 @@ function silenceWords(
   });
   if (silent.length === 0) return [];
   const isOver = comparison.standings.every(({ difference }) => (difference?.round ?? 0) <= round);
-  const outcome = isOver && silent.length === known.length ? ', so nobody else hears of it' : '';
-  return [
-    `${processNames(silent)} ${plural(silent.length, 'is', 'are')} silent afterwards${outcome}.`,
-  ];
+  const end = isOver && silent.length === known.length ? ', so no other process hears of it' : '';
+  return [`${processNames(silent)} ${plural(silent.length, 'is', 'are')} silent afterwards${end}.`];
 }
 
 /** Whether a difference stays hidden from a process that could be the witness, as a title. */
@@ -108,7 +106,7 @@ export function hidingWords({ witnesses }: Comparison): string {
 /** What is left when the rounds are over. */
 export function endWords({ witnesses }: Comparison): string {
   return witnesses.length === 0
-    ? 'Nobody who is correct in both sees the same: this is not a link.'
+    ? 'No process that is correct in both sees the same: this is not a link.'
     : `The rounds are over, and p${witnesses[0]} still sees the same.`;
 }
 

@@ -9,12 +9,12 @@ describe('the tabs about a link', () => {
     const visit = await chromium.open(`${address}#link=6&tab=who-knows`);
     const { page } = visit;
     expect(await page.locator('.spread p').allTextContents()).toEqual([
-      expect.stringContaining('p3 is silent afterwards, so nobody else hears of it.'),
+      expect.stringContaining('p3 is silent afterwards, so no other process hears of it.'),
       expect.stringContaining('p1 and p2 hear it from p3.'),
     ]);
     expect(await visit.text('.purpose')).toMatch(/in link 19 .*silence p0crashes used: 2 of 2$/);
     await page.getByRole('slider', { name: 'Rounds' }).press('Home');
-    expect(await visit.text('.spread p')).toMatch(/^At the start nobody can tell/);
+    expect(await visit.text('.spread p')).toMatch(/^At the start no process can tell/);
     expect(await visit.violations()).toEqual([]);
     await visit.click('One process', 'tab');
     expect(await visit.count('.view-trees li.same')).toBeGreaterThan(20);

@@ -46,7 +46,7 @@ describe('the spread of a difference', () => {
       const round = asked % (model.rounds + 1);
       const words = spreadWords(compare(model, a, b), round);
       const later = firstDifferences(model, a, b).filter((it) => (it ?? 0) > round);
-      if (words.includes('nobody else hears')) expect(later).toEqual([]);
+      if (words.includes('no other process hears')) expect(later).toEqual([]);
     },
   );
 
@@ -58,7 +58,7 @@ describe('the spread of a difference', () => {
     const leaking = compare(model, x('0000'), x('0000 p0@1-p3'));
     expect(hidingWords(leaking)).toBe('Here it does not stay hidden');
     expect(endWords(leaking)).toBe(
-      'Nobody who is correct in both sees the same: this is not a link.',
+      'No process that is correct in both sees the same: this is not a link.',
     );
     expect(leakOf(leaking)).toBeUndefined();
   });
@@ -66,10 +66,10 @@ describe('the spread of a difference', () => {
   test('is told in words: which processes notice it, how, and which are silent then', () => {
     const model = { n: 4, f: 2, rounds: 2 };
     const hidden = compare(model, x('0000 p0@2 p3@2'), x('0000 p0@1-p3 p3@2'));
-    expect(spreadWords(hidden, 0)).toBe('At the start nobody can tell the executions apart.');
+    expect(spreadWords(hidden, 0)).toBe('At the start no process can tell the executions apart.');
     expect(spreadWords(hidden, 1)).toBe(
       'After round 1 p3 can tell the executions apart. p3 hears p0 in round 1 only in the first ' +
-        'execution. p3 is silent afterwards, so nobody else hears of it.',
+        'execution. p3 is silent afterwards, so no other process hears of it.',
     );
     const leaking = compare(model, x('0000 p0@2'), x('0000 p0@1-p3'));
     expect(spreadWords(leaking, 2)).toBe(

@@ -65,7 +65,7 @@ export class RideView implements SceneView {
     stage.keep([String(step), ...(isDone ? ['done'] : [])]);
     if (this.#isPlaying) {
       this.#player.textContent = 'Pause';
-      stage.say('At each step somebody sees the same: still 0, still 0, still 0 …', false);
+      stage.say('At each step a survivor sees the same: still 0, still 0, still 0 …', false);
       stage.later(() => this.#go(step + Math.ceil(ride.steps / PICTURES), true), PAUSE);
     } else {
       this.#player.textContent = isDone ? 'Again' : 'Play the rest';

@@ -112,7 +112,7 @@ export class ViewPanel implements Panel {
   #heard({ heard, missed }: ViewRow, side: 'first' | 'second', at: string): Child {
     const isHeard = (it: HeardProcess): boolean => it.side === 'both' || it.side === side;
     const here = heard.filter(isHeard);
-    if (here.length === 0) return 'hears nobody';
+    if (here.length === 0) return 'hears no process';
     const isFew = heard.length <= MOST_BUTTONS;
     const isTelling = (it: HeardProcess): boolean => isFew || it.side !== 'both' || it.differs;
     const buttons = here.filter(isTelling).map((it) => this.#button(it, at));

@@ -92,7 +92,7 @@ export class WhoKnows implements Panel {
 const LEAD = 'Something changes. Who notices it, and whom do they tell?';
 
 const LEAKS: Readonly<Record<Leak['kind'], string>> = {
-  unhidden: 'It leaks if nobody else is silent',
+  unhidden: 'It leaks if no other process is silent',
   longer: 'It leaks if there is one more round',
 };
 

@@ -17,7 +17,7 @@ const FLOODING = {
       comparison.processes.filter((p) => !crashIn(play.run, p) && decisions[p] === value);
     const [zero, one] = [deciding('0'), deciding('1')];
     if (zero.length === 0)
-      return 'Nobody who is left hears of the 0, so they agree on 1. Give a message back.';
+      return 'No survivor hears of the 0, so they agree on 1. Give a message back.';
     const last = carriers(play).find(({ round }) => round === 3);
     if (last)
       return (
@@ -88,7 +88,7 @@ export const enough: Puzzle = {
   model: { n: 4, f: 2, rounds: 3 },
   refusal: () => ({
     done:
-      'No third crash! One round always has no crash: there, whoever knows the 0 tells ' +
+      'No third crash! One round always has no crash: there, any process that knows the 0 tells ' +
       'everybody. So three rounds are enough.',
   }),
 };

@@ -18,7 +18,7 @@ export const validity: Puzzle = {
     'Three computers tell each other all they know: one round. Then they must agree on a ' +
     'proposed value. Change proposals until only one decision is possible.',
   more:
-    'All must decide the same (agreement), a value that somebody ' +
+    'All must decide the same (agreement), a value that a process ' +
     'proposed (validity). You play bad luck against an unknown algorithm, and will prove: if f ' +
     'processes may crash, it needs f + 1 rounds.',
   model,
@@ -63,15 +63,15 @@ export const noticed: Puzzle = {
   handles: () => [input(0)],
   reply: () => ({
     done:
-      'Everybody notices, so all may switch to 1. You need a smaller step: whoever does not ' +
-      'notice must still decide 0.',
+      'Everybody notices, so all may switch to 1. You need a smaller step: a process that ' +
+      'does not notice must still decide 0.',
   }),
   hint: () => input(0),
 };
 
 export const witness: Puzzle = {
   name: 'witness',
-  title: 'Somebody does not',
+  title: 'One process does not',
   task:
     'One computer, or process, may crash while it sends: then some of its messages get lost. ' +
     'Tap a message of p0 to take it away.',

@@ -85,7 +85,7 @@ export const shortcut: Puzzle = {
       );
     if (move.kind !== 'message')
       return {
-        done: 'Nobody hears p0, so nobody else notices. p0 proposes 1, and they still decide 0.',
+        done: 'p0 is silent, so no other process notices. p0 proposes 1, and they still decide 0.',
       };
     const next =
       crashIn(play.run, 0)!.reaches.length > 0 ? 'take away the last message' : 'change the value';
