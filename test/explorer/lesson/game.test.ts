@@ -18,7 +18,7 @@ import { trick, wholeChain } from '../../../src/explorer/lesson/scenes/two-crash
 import { LARGER, SCENES } from '../../../src/explorer/lesson/scenes.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { sameview } from '../../cli/sameview.js';
-import { law } from '../../law.js';
+import { IN_CI, law } from '../../law.js';
 import { disagreements } from '../../words/agreement.js';
 
 const PUZZLES = SCENES.filter((scene) => 'model' in scene);
@@ -76,7 +76,7 @@ function played(puzzle: Puzzle, actions: string): Play {
 }
 
 describe('whatever the reader touches', () => {
-  law([touches], { numRuns: 200 })(
+  law([touches], { numRuns: IN_CI ? 200 : 60 })(
     'the hints lead to the goal, and each sentence is true of its picture',
     (picks) => {
       const progress = new LessonProgress();
@@ -92,18 +92,21 @@ describe('whatever the reader touches', () => {
     },
   );
 
-  law([touches], { numRuns: 60 })('check accepts the chains that come of it', async (picks) => {
-    const progress = new LessonProgress();
-    for (const puzzle of [witness, firstValue, trick]) stumble(progress, puzzle, picks);
-    for (const scene of [contradiction, wholeChain]) {
-      const ride = new ChainRide(scene.chain(progress.solutions));
-      const { stdout } = await sameview('check - --strict', { stdin: chainFile(ride.chain) });
-      expect(stdout).toContain(`accepted: ${ride.steps} links`);
-      for (let i = 1; i <= ride.steps; i++) expectTrueOf(ride.board(i), ride.words(i));
-    }
-  });
+  law([touches], { numRuns: IN_CI ? 60 : 20 })(
+    'check accepts the chains that come of it',
+    async (picks) => {
+      const progress = new LessonProgress();
+      for (const puzzle of [witness, firstValue, trick]) stumble(progress, puzzle, picks);
+      for (const scene of [contradiction, wholeChain]) {
+        const ride = new ChainRide(scene.chain(progress.solutions));
+        const { stdout } = await sameview('check - --strict', { stdin: chainFile(ride.chain) });
+        expect(stdout).toContain(`accepted: ${ride.steps} links`);
+        for (let i = 1; i <= ride.steps; i++) expectTrueOf(ride.board(i), ride.words(i));
+      }
+    },
+  );
 
-  law([touches], { numRuns: 200 })(
+  law([touches], { numRuns: IN_CI ? 200 : 60 })(
     'FloodSet ends in disagreement after two rounds, and never after three',
     (picks) => {
       const progress = new LessonProgress();
