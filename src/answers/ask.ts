@@ -1,12 +1,11 @@
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Answer } from '../present/answer.js';
 import { closest } from '../words/closest.js';
-import { quote } from '../words/quote.js';
+import { quote } from '../words/json.js';
 import { COMMANDS } from './command-list.js';
 import type { Context } from './context.js';
 import { exists } from './files.js';
-import type { CommandHost } from './host.js';
-import { needsShell } from './host.js';
+import { type CommandHost, needsShell } from './host.js';
 import { formatIn, noteEnding } from './options/output.js';
 import type { Answered, Answering, Declare, Form, Reply } from './question.js';
 import { type Refusal, usageError } from './refusal.js';

@@ -1,14 +1,12 @@
-import { once } from '../collections/once.js';
+import { once } from '../collections/lazy.js';
+import { readableText } from '../input/bytes.js';
 import type { Chunks } from '../input/input.js';
-import { readableText } from '../input/utf8.js';
 import type { Answer, Finding } from '../present/answer.js';
 import { jsonDocument } from '../words/json.js';
 import type { System } from './context.js';
-import { EXIT } from './exit.js';
-import type { CommandHost, Stream } from './host.js';
+import { type CommandHost, EXIT, type Stream } from './host.js';
 import { MemorySink } from './memory-files.js';
-import type { FileNote } from './respond.js';
-import { respond } from './respond.js';
+import { type FileNote, respond } from './respond.js';
 import { FILE } from './write-answer.js';
 
 /** What a command line found out, and what it would print in a shell. */

@@ -1,7 +1,6 @@
 import type { Model } from '../kernel/model/model.js';
 import type { Run } from '../run/run.js';
-import { groupedCount } from '../words/count.js';
-import { grouped } from '../words/grouped.js';
+import { grouped, groupedCount } from '../words/count.js';
 import { Refusal } from './refusal.js';
 
 /** With more messages, or more pictures of a run, than this, a drawing is unreadable. */

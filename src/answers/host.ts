@@ -31,3 +31,15 @@ export interface Stream extends Sink {
 export function needsShell(what: string): Refusal {
   return usageError(`${what} is not available here`, 'use sameview in a shell for this');
 }
+
+/** What the exit code of every command means. */
+export const EXIT = {
+  holds: 0,
+  fails: 1,
+  invalid: 2,
+  incomplete: 3,
+  bug: 70,
+  interrupted: 130,
+} as const;
+
+export type Exit = (typeof EXIT)[keyof typeof EXIT];

@@ -1,9 +1,7 @@
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import { FORMATS, type Format } from '../input/format.js';
-import type { Chunks } from '../input/input.js';
-import { type Input, openInput } from '../input/input.js';
-import { shellWord } from '../words/shell-word.js';
-import { visible } from '../words/visible.js';
+import { type Chunks, type Input, openInput } from '../input/input.js';
+import { shellWord, visible } from '../words/escape.js';
 import type { Context } from './context.js';
 import { reasonOf, unreadable } from './files.js';
 import { performOn } from './perform.js';

@@ -1,8 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
-import { GrowingBuffer } from '../input/growing-buffer.js';
-import { bytesOf } from '../input/utf8.js';
-import type { Files, FolderEntry, ResultFile, Sink } from './files.js';
-import { unwritable } from './files.js';
+import { bytesOf, GrowingBuffer } from '../input/bytes.js';
+import { type Files, type FolderEntry, type ResultFile, type Sink, unwritable } from './files.js';
 import { usageError } from './refusal.js';
 
 /** Files that exist only in memory. A folder exists if a file is in it. */

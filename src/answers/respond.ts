@@ -1,7 +1,6 @@
-import type { ReadingNote } from '../input/reading.js';
-import { Reading } from '../input/reading.js';
+import { Reading, type ReadingNote } from '../input/reading.js';
 import type { Answer } from '../present/answer.js';
-import { visible } from '../words/visible.js';
+import { visible } from '../words/escape.js';
 import { ask } from './ask.js';
 import type { Context } from './context.js';
 import { todaysArguments } from './earlier-arguments.js';

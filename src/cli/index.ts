@@ -7,7 +7,7 @@
 import type { Captured } from '../answers/capture.js';
 import { capture } from '../answers/capture.js';
 import { MemoryFiles } from '../answers/memory-files.js';
-import { bytesOf } from '../input/utf8.js';
+import { bytesOf } from '../input/bytes.js';
 import { commandLineFault, commandsOf } from '../scenario/command-line.js';
 import { nodeHost } from './node-host.js';
 

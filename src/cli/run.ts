@@ -1,13 +1,11 @@
 import { COMMANDS } from '../answers/command-list.js';
 import { Interrupted } from '../answers/context.js';
-import type { Exit } from '../answers/exit.js';
-import { EXIT } from '../answers/exit.js';
 import { reasonOf, unreadable, unwritable } from '../answers/files.js';
+import { EXIT, type Exit } from '../answers/host.js';
 import type { Refusal } from '../answers/refusal.js';
 import { refuse, respond } from '../answers/respond.js';
 import { yieldToEventLoop } from './interrupts.js';
-import type { Io } from './io.js';
-import { BrokenOutput, ClosedPipe } from './io.js';
+import { BrokenOutput, ClosedPipe, type Io } from './io.js';
 import { shellHost } from './node-host.js';
 
 /** Runs a command line (without the program's name) and gives its exit code. Never throws. */

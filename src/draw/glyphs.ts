@@ -1,4 +1,4 @@
-import { visible } from '../words/visible.js';
+import { visible } from '../words/escape.js';
 import { codePoint } from './label.js';
 
 /** The characters of a text picture. Each of them is one cell wide. */

@@ -4,8 +4,7 @@ import { line, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
 import { type LegendWords, legendBlock, legendOf } from './legend.js';
 import { METRICS, type Size } from './metrics.js';
-import type { Picture, PictureCell } from './picture.js';
-import { type DrawnRelation, signOf } from './picture.js';
+import { type DrawnRelation, type Picture, type PictureCell, signOf } from './picture.js';
 
 /** How a picture is fitted into the plane. */
 export interface SheetOptions {

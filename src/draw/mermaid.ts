@@ -1,13 +1,11 @@
 import { isFault } from '../lower-bound/failures/omissions.js';
-import { visible } from '../words/visible.js';
+import { visible } from '../words/escape.js';
 import { omissionWords } from './describe.js';
 import type { Arrow, Diagram, Mark, Row } from './diagram.js';
 import type { Column } from './grid.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from './outline.js';
-import type { Picture, PictureCell } from './picture.js';
-import { signOf } from './picture.js';
-import type { Ring } from './ring.js';
-import { edgesOf, nodeName } from './ring.js';
+import { type Picture, type PictureCell, signOf } from './picture.js';
+import { edgesOf, nodeName, type Ring } from './ring.js';
 
 /**
  * A picture as a Mermaid sequence diagram, for issues and wikis. Time runs downwards there, so the

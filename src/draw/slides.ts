@@ -1,15 +1,13 @@
 import { row, stack, textBlock } from './arrange.js';
 import type { Diagram } from './diagram.js';
 import type { Block, Figure } from './figure.js';
-import type { Geometry } from './geometry.js';
-import { type Room, stretched } from './geometry.js';
+import { type Geometry, type Room, stretched } from './geometry.js';
 import { group, text } from './items.js';
 import { relationBlock, remarks, type SheetOptions } from './lay-out-picture.js';
 import { layOutPanel, panelsOf } from './layout.js';
 import { METRICS, type Metrics } from './metrics.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from './outline.js';
-import type { Picture, PictureCell } from './picture.js';
-import { signOf } from './picture.js';
+import { type Picture, type PictureCell, signOf } from './picture.js';
 
 /** No text has less than 11 units, which are 8.25 points. */
 const SLIDE: Metrics = {

@@ -1,6 +1,6 @@
 import stringWidth from 'fast-string-width';
 import { isFault } from '../lower-bound/failures/omissions.js';
-import { abbreviated } from '../words/grouped.js';
+import { abbreviated } from '../words/count.js';
 import { flow } from './arrange.js';
 import { Canvas } from './canvas.js';
 import { omissionLegend } from './describe.js';
@@ -13,10 +13,8 @@ import {
   type OutlineLine,
   outlineLines,
 } from './outline.js';
-import type { Picture, PictureCell } from './picture.js';
-import { signOf } from './picture.js';
-import type { Ring } from './ring.js';
-import { edgesOf, nodeName } from './ring.js';
+import { type Picture, type PictureCell, signOf } from './picture.js';
+import { edgesOf, nodeName, type Ring } from './ring.js';
 import { type TextBlock, TextDiagram } from './text-diagram.js';
 
 export interface TextOptions {

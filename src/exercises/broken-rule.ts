@@ -1,4 +1,4 @@
-import { once } from '../collections/once.js';
+import { once } from '../collections/lazy.js';
 import { single } from '../draw/picture.js';
 import { counterexampleRun, isViolated } from '../present/replication/exploration.js';
 import { usualInstance } from '../replication/protocol/instance.js';

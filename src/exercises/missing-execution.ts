@@ -12,8 +12,7 @@ import {
   sameEnds,
   witnesses,
 } from './chain-steps.js';
-import type { ExerciseSteps } from './exercise.js';
-import { type MakeExercise, sizeFor } from './exercise.js';
+import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 
 /** Two executions that are not similar, but both are similar to one in between: which one? */
 export const missingExecution: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {

@@ -1,8 +1,8 @@
 import type { Picture } from '../draw/picture.js';
 import { type Naming, processName, renameProcesses } from '../present/pictures/naming.js';
 import type { Rendering } from '../present/pictures/render.js';
-import { countedFrom } from '../words/process-names.js';
-import { visible } from '../words/visible.js';
+import { visible } from '../words/escape.js';
+import { countedFrom } from '../words/list.js';
 import {
   answersOf,
   choiceWord,

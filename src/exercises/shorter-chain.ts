@@ -11,8 +11,7 @@ import {
   shown,
   witnesses,
 } from './chain-steps.js';
-import type { ExerciseSteps } from './exercise.js';
-import { type MakeExercise, sizeFor } from './exercise.js';
+import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 
 /** The search gives up after this many places that cannot be shortened. */
 const TRIES = 60;

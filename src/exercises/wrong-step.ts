@@ -12,8 +12,7 @@ import {
   shown,
   witnesses,
 } from './chain-steps.js';
-import type { ExerciseSteps } from './exercise.js';
-import { type MakeExercise, sizeFor } from './exercise.js';
+import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 
 /** Some executions in a row, of which one link does not hold: which one, and why not? */
 export const wrongStep: MakeExercise = (source) => {

@@ -1,4 +1,4 @@
-import { readableText } from '../input/utf8.js';
+import { readableText } from '../input/bytes.js';
 import { chainWriter } from '../lower-bound/chain/format/write.js';
 import { embeddedChain } from './embedded-chain.js';
 import type { PageSubject } from './subject/subject.js';

@@ -1,4 +1,4 @@
-import { countedFrom } from '../words/process-names.js';
+import { countedFrom } from '../words/list.js';
 import type { Code } from './codes.js';
 
 /**

@@ -1,4 +1,4 @@
-import { once } from '../collections/once.js';
+import { once } from '../collections/lazy.js';
 import { type Invalid, type Position, refused } from './diagnostic.js';
 import { type FormatName, formatCalled, otherFormat, versionFault } from './format.js';
 import { type Located, locateJson, pointerOf } from './located.js';

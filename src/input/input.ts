@@ -1,13 +1,10 @@
+import { bytesOf, GrowingBuffer, leadingSpaces } from './bytes.js';
 import { type Diagnostic, diagnosticOf } from './diagnostic.js';
 import { inUtf8 } from './encoding.js';
-import { withoutFence } from './fence.js';
-import { GrowingBuffer } from './growing-buffer.js';
-import { LineEndings } from './line-endings.js';
-import { LONGEST, tooLong } from './lines.js';
+import { withoutFence } from './frame.js';
+import { LineEndings, LONGEST, tooLong } from './lines.js';
 import { Reading } from './reading.js';
 import { type Recognized, recognize } from './recognize.js';
-import { leadingSpaces } from './space.js';
-import { bytesOf } from './utf8.js';
 
 /** Bytes as they arrive. */
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;

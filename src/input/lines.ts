@@ -1,3 +1,4 @@
+import { GrowingBuffer } from './bytes.js';
 import {
   type Diagnostic,
   diagnosticOf,
@@ -5,7 +6,6 @@ import {
   type Position,
   refused,
 } from './diagnostic.js';
-import { GrowingBuffer } from './growing-buffer.js';
 
 export const LINE_FEED = 0x0a;
 
@@ -80,4 +80,61 @@ export class LineCutter<Result> {
   #refuse(): Invalid {
     return refused(tooLong({ line: this.#line, column: 1 }));
   }
+}
+
+const RETURN = 0x0d;
+
+/**
+ * Gives every line of a text the same end, one line feed, whichever system it was written on (CR LF
+ * on Windows, CR on old Macs). The last line gets one too. No format of ours has a carriage return
+ * inside a line, so that nothing else changes.
+ */
+export class LineEndings {
+  #last = LINE_FEED;
+  #isAfterReturn = false;
+
+  /** The chunk itself, unless it has a carriage return. */
+  write(chunk: Uint8Array): Uint8Array {
+    const isSplit = this.#isAfterReturn && chunk[0] === LINE_FEED;
+    const rest = isSplit ? chunk.subarray(1) : chunk;
+    if (chunk.length > 0) this.#isAfterReturn = chunk.at(-1) === RETURN;
+    const text = rest.includes(RETURN) ? unified(rest) : rest;
+    this.#last = text.at(-1) ?? this.#last;
+    return text;
+  }
+
+  /** What is missing at the end of the text. */
+  end(): Uint8Array {
+    return Uint8Array.from(this.#last === LINE_FEED ? [] : [LINE_FEED]);
+  }
+}
+
+function unified(bytes: Uint8Array): Uint8Array {
+  const text = new Uint8Array(bytes.length);
+  let length = 0;
+  for (let i = 0; i < bytes.length; i++) {
+    const isEnd = bytes[i] === RETURN;
+    if (isEnd && bytes[i + 1] === LINE_FEED) i++;
+    text[length++] = isEnd ? LINE_FEED : bytes[i]!;
+  }
+  return text.subarray(0, length);
+}
+
+/** A line of text without its comment and the blanks at its end. It is not empty. */
+export interface TextLine {
+  readonly text: string;
+  /** How many blanks stand at its beginning. */
+  readonly indent: number;
+  readonly number: number;
+  /** What stands after `#`. */
+  readonly comment?: string | undefined;
+}
+
+/** Removes the comment, from `#` on; undefined if nothing else is in the line. */
+export function textLine(whole: string, number: number): TextLine | undefined {
+  const hash = whole.indexOf('#');
+  const text = (hash < 0 ? whole : whole.slice(0, hash)).trimEnd();
+  if (text === '') return undefined;
+  const comment = hash < 0 ? undefined : whole.slice(hash + 1);
+  return { text, indent: text.length - text.trimStart().length, number, comment };
 }

@@ -7,9 +7,9 @@ import {
   type ValueNode,
 } from '@humanwhocodes/momoa';
 import type { Path } from '../kernel/model/model.js';
-import { quote } from '../words/quote.js';
-import { decode, positionOf } from './decode.js';
+import { quote } from '../words/json.js';
 import { type Diagnostic, type Invalid, type Position, refused } from './diagnostic.js';
+import { decode, positionOf } from './encoding.js';
 
 /**
  * No format of ours is nested deeper. Deeper values are refused before a recursive parser sees

@@ -1,5 +1,5 @@
+import { GrowingBuffer } from './bytes.js';
 import { type Invalid, refused } from './diagnostic.js';
-import { GrowingBuffer } from './growing-buffer.js';
 import { type Input, openInput, type TextSource } from './input.js';
 import { tooLong } from './lines.js';
 

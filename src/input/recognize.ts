@@ -1,7 +1,7 @@
-import { positionOf } from './decode.js';
+import { readableText } from './bytes.js';
 import type { Position } from './diagnostic.js';
+import { positionOf } from './encoding.js';
 import { type FormatName, formatCalled } from './format.js';
-import { readableText } from './utf8.js';
 
 /** The format of a text, and the place that shows it. */
 export interface Recognized {

@@ -1,14 +1,18 @@
 import { asMeant } from '../words/lookalike.js';
-import { type Decoded, decode } from './decode.js';
 import { type Diagnostic, type Invalid, invalid, type Position, refused } from './diagnostic.js';
-import { firstLineHint, readFirstLine } from './first-line.js';
+import { type Decoded, decode } from './encoding.js';
 import { FORMATS, type FormatName, firstLine } from './format.js';
 import { withoutColours } from './frame.js';
-import { LineCutter } from './lines.js';
-import { type ModelGrammar, type ModelLine, readModelLine } from './model-line.js';
+import {
+  firstLineHint,
+  type ModelGrammar,
+  type ModelLine,
+  readFirstLine,
+  readModelLine,
+} from './header.js';
+import { LineCutter, type TextLine, textLine } from './lines.js';
 import type { Reader } from './reader.js';
 import { Reading } from './reading.js';
-import { type TextLine, textLine } from './text-line.js';
 
 /**
  * A line of notation as its writer meant it; undefined where that is what it says, and in a strict

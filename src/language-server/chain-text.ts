@@ -1,5 +1,5 @@
 import type { TextDocument } from 'vscode-languageserver-textdocument';
-import { textLine } from '../input/text-line.js';
+import { textLine } from '../input/lines.js';
 import { TextReader } from '../input/text-reader.js';
 import { similarity } from '../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';

@@ -10,7 +10,7 @@ import { checkWindows } from '../lower-bound/lying/format.js';
 import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
 import { readRun } from '../run/format/read.js';
-import { countedFrom } from '../words/process-names.js';
+import { countedFrom } from '../words/list.js';
 import { lineOf } from './chain-text.js';
 import { inSteps, pieces } from './in-steps.js';
 

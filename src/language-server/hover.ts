@@ -9,7 +9,7 @@ import { PLAIN } from '../present/style.js';
 import { withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
 import { readRun } from '../run/format/read.js';
-import { countedFrom } from '../words/process-names.js';
+import { countedFrom } from '../words/list.js';
 import {
   type ExecutionLine,
   executionIn,

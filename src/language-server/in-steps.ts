@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { bytesOf } from '../input/utf8.js';
+import { bytesOf } from '../input/bytes.js';
 import type { Work } from '../work.js';
 
 /** Milliseconds of work before other requests are answered. */

@@ -3,10 +3,8 @@ import type { Call } from '../lower-bound/refute/fault.js';
 import { judge, watchBuiltIns } from '../lower-bound/refute/judge.js';
 import type { SearchProgress } from '../lower-bound/refute/limits.js';
 import { loadAlgorithm } from '../lower-bound/refute/load.js';
-import type { CurrentCall } from '../lower-bound/refute/recorder.js';
-import { Recorder } from '../lower-bound/refute/recorder.js';
-import type { Task, TaskResult } from '../lower-bound/refute/task.js';
-import { largestModel } from '../lower-bound/refute/task.js';
+import { type CurrentCall, Recorder } from '../lower-bound/refute/recorder.js';
+import { largestModel, type Task, type TaskResult } from '../lower-bound/refute/task.js';
 import { place } from './node/place.js';
 
 /** What the worker of an algorithm is told, with all files that the module may import. */

@@ -8,11 +8,9 @@ import { commandLineFault, commandsOf } from '../scenario/command-line.js';
 import { drawingOf, exploringOf } from './drawing.js';
 import { notationWords } from './notation-words.js';
 import { OptionFields } from './option-fields.js';
-import type { FileRemark, ProgramInput } from './program.js';
-import { LONGEST, Program } from './program.js';
+import { type FileRemark, LONGEST, Program, type ProgramInput } from './program.js';
 import { ExplorerDialog, ResultPanel } from './result-panel.js';
-import type { Example } from './session.js';
-import { formatSession, parseSession, type Session } from './session.js';
+import { type Example, formatSession, parseSession, type Session } from './session.js';
 import { CHOSEN, QUESTIONS, STARTS } from './starts.js';
 
 /*

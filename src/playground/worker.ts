@@ -1,6 +1,5 @@
-import type { Captured, QuietHost } from '../answers/capture.js';
-import { capture } from '../answers/capture.js';
-import { EXIT } from '../answers/exit.js';
+import { type Captured, capture, type QuietHost } from '../answers/capture.js';
+import { EXIT } from '../answers/host.js';
 import { MemoryFiles } from '../answers/memory-files.js';
 import type { PageAssets } from '../explorer/html.js';
 import { serveAlgorithm } from './algorithm-worker.js';

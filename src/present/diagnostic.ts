@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../input/diagnostic.js';
-import { visible, visibleLines } from '../words/visible.js';
+import { visible, visibleLines } from '../words/escape.js';
 import type { Style } from './style.js';
 
 /**

@@ -1,7 +1,6 @@
 import { bisect } from '../collections/bisect.js';
 import type { Work } from '../work.js';
-import type { Checkpoint, CheckpointPattern } from './pattern.js';
-import { intervals } from './pattern.js';
+import { type Checkpoint, type CheckpointPattern, intervals } from './pattern.js';
 
 /** The messages of a zigzag path, in order. */
 export type ZigzagPath = readonly number[];

@@ -1,5 +1,5 @@
 import type { Position } from '../input/diagnostic.js';
-import { visible } from '../words/visible.js';
+import { visible } from '../words/escape.js';
 import type { Event, EventPosition, Message, Run } from './run.js';
 
 /**

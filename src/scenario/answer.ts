@@ -2,7 +2,7 @@ import type { Answer, Finding } from '../present/answer.js';
 import { renderDiagnostic } from '../present/diagnostic.js';
 import type { Style } from '../present/style.js';
 import { count } from '../words/count.js';
-import { visible } from '../words/visible.js';
+import { visible } from '../words/escape.js';
 import type { BrokenScenario, FoundScenario, ScenarioOutcome } from './replay.js';
 
 /** A scenario that was replayed. */

@@ -20,7 +20,7 @@ export function sortedJson(data: unknown): string {
  * JSON, with escapes for characters that are not visible but may stand in a string, and
  * for `##vso[`, which a CI service obeys wherever it stands.
  */
-export function visibleJson(json: string): string {
+function visibleJson(json: string): string {
   return json.replace(INVISIBLE, escaped);
 }
 
@@ -54,4 +54,10 @@ export function* jsonPieces(data: object, key: string, items: Iterable<object>):
  */
 export function exactNumber(count: number | bigint): number | string {
   return count <= Number.MAX_SAFE_INTEGER ? Number(count) : String(count);
+}
+
+/** Quotes user input in a message, however long it is and whatever it contains. */
+export function quote(value: unknown): string {
+  const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? 'nothing');
+  return visibleJson(JSON.stringify(text.length > 40 ? `${text.slice(0, 40)}…` : text));
 }

@@ -3,3 +3,29 @@ export function list(names: readonly string[], last: 'and' | 'or' = 'and'): stri
   const [final = '', ...others] = names.toReversed();
   return others.length === 0 ? final : `${others.toReversed().join(', ')} ${last} ${final}`;
 }
+
+/** `p0`, `p1–p4 and p7`: in increasing order, three or more in a row as a range. */
+export function processNames(processes: readonly number[]): string {
+  return list(ranges(processes).flatMap(rangeNames));
+}
+
+function ranges(processes: readonly number[]): readonly (readonly number[])[] {
+  const found: number[][] = [];
+  for (const process of [...processes].sort((a, b) => a - b)) {
+    const range = found.at(-1);
+    if (range !== undefined && range.at(-1) === process - 1) range.push(process);
+    else found.push([process]);
+  }
+  return found;
+}
+
+function rangeNames(range: readonly number[]): readonly string[] {
+  return range.length < 3 ? range.map((p) => `p${p}`) : [`p${range[0]}–p${range.at(-1)}`];
+}
+
+/** Our own words about p0, p1 …, for a reader whose first process has the number `first`. */
+export function countedFrom(first: number | undefined, words: string): string {
+  if (!first) return words;
+  // A name can follow the code of a colour, which ends with a letter.
+  return words.replace(/(?<=\b|\dm)p(\d+)/g, (_, number) => `p${Number(number) + first}`);
+}

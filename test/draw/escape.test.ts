@@ -9,7 +9,7 @@ import { single } from '../../src/draw/picture.js';
 import { svg } from '../../src/draw/svg.js';
 import { tex } from '../../src/draw/tex.js';
 import { text } from '../../src/draw/text.js';
-import { visible } from '../../src/words/visible.js';
+import { visible } from '../../src/words/escape.js';
 import { law } from '../law.js';
 
 import { HOSTILE, run } from './examples.js';

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { DIFFICULTIES } from '../../src/exercises/exercise.js';
 import { sheetAssignment } from '../../src/exercises/grading/sheet-assignment.js';
 import { type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
-import { bytesOf } from '../../src/input/utf8.js';
+import { bytesOf } from '../../src/input/bytes.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { judgeChain } from '../../src/lower-bound/chain/chain-judge.js';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { LineEndings } from '../../src/input/line-endings.js';
+import { LineEndings } from '../../src/input/lines.js';
 import { law } from '../law.js';
 
 const chunks = fc.array(

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { readableText } from '../../src/input/bytes.js';
 import { LINE_FEED, LineCutter, LONGEST } from '../../src/input/lines.js';
-import { readableText } from '../../src/input/utf8.js';
 import { law } from '../law.js';
 
 /** The lines of the chunks, up to one that is `stop`, each with its number, and the result. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Position } from '../../src/input/diagnostic.js';
-import type { ModelGrammar, ModelLine } from '../../src/input/model-line.js';
+import type { ModelGrammar, ModelLine } from '../../src/input/header.js';
+import type { TextLine } from '../../src/input/lines.js';
 import { Reading } from '../../src/input/reading.js';
-import type { TextLine } from '../../src/input/text-line.js';
 import { type TextGrammar, TextReader } from '../../src/input/text-reader.js';
 import { found, type Refusal, refusals } from '../refusals.js';
 

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { EXIT } from '../../src/answers/exit.js';
+import { EXIT } from '../../src/answers/host.js';
 import { run } from '../../src/cli/run.js';
 import { testIo } from '../io.js';
 import { judged } from './judged.js';

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PolicyName } from '../../src/rollback-recovery/simulate.js';
-import { POLICIES } from '../../src/rollback-recovery/simulate.js';
+import { POLICIES, type PolicyName } from '../../src/rollback-recovery/simulate.js';
 
 /**
  * What three processes do, and in brackets what the policy orders then. `0t`: the timer of p0

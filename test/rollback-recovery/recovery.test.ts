@@ -1,11 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Cut } from '../../src/rollback-recovery/cut.js';
-import { keptBy } from '../../src/rollback-recovery/cut.js';
+import { type Cut, keptBy } from '../../src/rollback-recovery/cut.js';
 import { garbage, uselessCheckpoints } from '../../src/rollback-recovery/garbage.js';
 import { patternOf, withCrashes } from '../../src/rollback-recovery/pattern.js';
-import type { Recovery } from '../../src/rollback-recovery/recovery.js';
-import { propagate, recover } from '../../src/rollback-recovery/recovery.js';
+import { propagate, type Recovery, recover } from '../../src/rollback-recovery/recovery.js';
 import {
   lineByCheckpointGraph,
   lineByRollbackGraph,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { once } from '../../src/collections/once.js';
+import { once } from '../../src/collections/lazy.js';
 import { workload } from '../../src/rollback-recovery/workload.js';
 
 const MESSAGES = 4000;

@@ -11,7 +11,7 @@ import { executionSummary } from '../../src/lower-bound/link/execution-summary.j
 import { linkReason } from '../../src/lower-bound/link/link-reason.js';
 import { changeSentences, newsSentences } from '../../src/lower-bound/link/reason-sentences.js';
 import { impossibility } from '../../src/present/chain/conclusion.js';
-import { processNames } from '../../src/words/process-names.js';
+import { processNames } from '../../src/words/list.js';
 import { pairs, smallVariant } from '../arbitraries.js';
 import { law } from '../law.js';
 import { disagreements } from './agreement.js';

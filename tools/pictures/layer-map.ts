@@ -1,4 +1,4 @@
-import { grouped } from '../../src/words/grouped.js';
+import { grouped } from '../../src/words/count.js';
 import { imports, LAYERS, moduleOf, sources } from '../../test/layers.js';
 
 /**

@@ -9,18 +9,16 @@ import {
   endsPicture,
   lemmasOf,
 } from '../../present/pictures/chain-picture.js';
-import type { Drawable } from '../../present/pictures/render.js';
-import { PICTURE_FORMATS } from '../../present/pictures/render.js';
-import { range } from '../../words/range.js';
+import { type Drawable, PICTURE_FORMATS } from '../../present/pictures/render.js';
+import { range } from '../../words/count.js';
 import type { Context } from '../context.js';
-import type { InputFile } from '../input.js';
-import { openFor } from '../input.js';
+import { type InputFile, openFor } from '../input.js';
 import { chainFor, strategyOption } from '../options/chain.js';
-import type { OrLying } from '../options/model.js';
 import {
   failuresOrLyingOption,
   faultyOption,
   modelOf,
+  type OrLying,
   processesOption,
   roundsOption,
   withoutLying,
@@ -32,8 +30,7 @@ import { perform } from '../perform.js';
 import type { Declare } from '../question.js';
 import { usageError } from '../refusal.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
-import type { DrawOptions } from './draw/options.js';
-import { selectionOf } from './draw/options.js';
+import { type DrawOptions, selectionOf } from './draw/options.js';
 
 const EXAMPLES = `
 Examples:

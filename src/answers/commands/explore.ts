@@ -5,11 +5,11 @@ import type { Context } from '../context.js';
 import { ALGORITHMS, coinOption, withLimits, withProblem } from '../options/algorithm.js';
 import { assertBuilt, strategyOption } from '../options/chain.js';
 import { logOptionIn, withLogOptions } from '../options/log.js';
-import type { OrLying } from '../options/model.js';
 import {
   failuresOrLyingOption,
   faultyOption,
   modelOf,
+  type OrLying,
   processesOption,
   roundsOption,
   withoutLying,

@@ -1,5 +1,5 @@
 import { Option } from '@commander-js/extra-typings';
-import { bytesOf } from '../../input/utf8.js';
+import { bytesOf } from '../../input/bytes.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { chainFromSteps } from '../../lower-bound/chain/changes-between.js';
@@ -16,7 +16,7 @@ import {
   shortest,
 } from '../../lower-bound/similarity-graph/survey.js';
 import type { Content } from '../../present/answer.js';
-import { grouped } from '../../words/grouped.js';
+import { grouped } from '../../words/count.js';
 import { LimitReached } from '../../work.js';
 import type { Context } from '../context.js';
 import { assertBuilt, withExecutions } from '../options/chain.js';

@@ -12,10 +12,9 @@ import { FEEDBACK_HINTS, type FeedbackHints } from '../../exercises/grading/assi
 import type { Gradebook } from '../../exercises/grading/grade.js';
 import { gradeClass } from '../../exercises/grading/grade-class.js';
 import { Reading } from '../../input/reading.js';
-import { visible } from '../../words/visible.js';
+import { visible } from '../../words/escape.js';
 import type { Context } from '../context.js';
-import type { Files } from '../files.js';
-import { exists } from '../files.js';
+import { exists, type Files } from '../files.js';
 import { strategyOption } from '../options/chain.js';
 import { faultyOption, processesOption, roundsOption } from '../options/model.js';
 import { firstOption, firstProcessOption } from '../options/naming.js';

@@ -13,7 +13,7 @@ import {
 import type { Answer } from '../../present/answer.js';
 import { graphJson, graphText, sizesJson, sizesText } from '../../present/similarity-graph.js';
 import type { Style } from '../../present/style.js';
-import { grouped } from '../../words/grouped.js';
+import { grouped } from '../../words/count.js';
 import { LimitReached } from '../../work.js';
 import type { Context } from '../context.js';
 import { type ModelOptions, modelArguments, modelOf, withModel } from '../options/model.js';

@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
 import type { Ring } from '../../draw/ring.js';
 import type { RingSubject } from '../../explorer/subject/subject.js';
+import { bytesOf } from '../../input/bytes.js';
 import { CODES } from '../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
-import { bytesOf } from '../../input/utf8.js';
 import type { WindowProof } from '../../kernel/lying/checker.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
 import { lyingProof } from '../../lower-bound/lying/construction.js';

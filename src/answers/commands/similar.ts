@@ -3,7 +3,7 @@ import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Answer } from '../../present/answer.js';
 import { renderStandings, similarityWords } from '../../present/chain/similarity.js';
 import { count } from '../../words/count.js';
-import { countedFrom } from '../../words/process-names.js';
+import { countedFrom } from '../../words/list.js';
 import { executionArgument } from '../options/execution.js';
 import { type ModelOptions, withExecutionModel } from '../options/model.js';
 import { firstOption } from '../options/naming.js';

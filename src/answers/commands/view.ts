@@ -6,11 +6,9 @@ import {
   processView,
   renderProcessView,
 } from '../../present/chain/process-view.js';
-import { groupedCount } from '../../words/count.js';
-import { grouped } from '../../words/grouped.js';
+import { grouped, groupedCount, range } from '../../words/count.js';
 import { jsonPieces } from '../../words/json.js';
-import { countedFrom } from '../../words/process-names.js';
-import { range } from '../../words/range.js';
+import { countedFrom } from '../../words/list.js';
 import type { Context } from '../context.js';
 import { executionArgument } from '../options/execution.js';
 import { type ModelOptions, withExecutionModel } from '../options/model.js';

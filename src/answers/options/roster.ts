@@ -1,7 +1,7 @@
 import { type Roster, rosterOf } from '../../exercises/class/roster.js';
 import { readTable, type SavedTable } from '../../exercises/class/table.js';
+import { GrowingBuffer } from '../../input/bytes.js';
 import type { Invalid } from '../../input/diagnostic.js';
-import { GrowingBuffer } from '../../input/growing-buffer.js';
 import { tooLong } from '../../input/lines.js';
 import { type Files, reasonOf, unreadable } from '../files.js';
 import { Refusal } from '../refusal.js';

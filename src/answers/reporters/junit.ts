@@ -1,5 +1,5 @@
 import type { Finding, Report } from '../../present/answer.js';
-import { escapeXml } from '../../words/xml.js';
+import { escapeXml } from '../../words/escape.js';
 
 /** The findings as a JUnit test suite, a test case each. */
 export function junit({ command, findings }: Report): string {

@@ -1,5 +1,5 @@
-import { type Decoded, decode } from '../../input/decode.js';
 import { type Invalid, invalid } from '../../input/diagnostic.js';
+import { type Decoded, decode } from '../../input/encoding.js';
 import { openInput } from '../../input/input.js';
 import { read, WholeReader } from '../../input/reader.js';
 import type { Reading } from '../../input/reading.js';

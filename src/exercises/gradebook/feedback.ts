@@ -1,6 +1,5 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { escapeMarkdown } from '../../words/markdown.js';
-import { escapeXml } from '../../words/xml.js';
+import { escapeMarkdown, escapeXml } from '../../words/escape.js';
 import type { Assignment } from '../grading/assignment.js';
 import {
   diagnosticsFor,

@@ -1,7 +1,6 @@
 import type { Invalid } from '../../input/diagnostic.js';
-import { csvRow } from '../../words/csv.js';
-import { quote } from '../../words/quote.js';
-import { visibleLines } from '../../words/visible.js';
+import { csvRow, visibleLines } from '../../words/escape.js';
+import { quote } from '../../words/json.js';
 import type { Student } from '../class/student.js';
 import { cellOf, rowFault, type SavedRow, type SavedTable, spreadsheet } from '../class/table.js';
 import type { Assignment } from '../grading/assignment.js';

@@ -3,8 +3,8 @@ import type { Answer, Finding } from '../../present/answer.js';
 import type { Style } from '../../present/style.js';
 import { type Cell, columns } from '../../present/table.js';
 import { count, plural } from '../../words/count.js';
+import { visible } from '../../words/escape.js';
 import { list } from '../../words/list.js';
-import { visible } from '../../words/visible.js';
 import type { Student } from '../class/student.js';
 import type { FeedbackHints } from '../grading/assignment.js';
 import {

@@ -7,8 +7,7 @@ import { finderOf } from '../class/student.js';
 import { PartNames } from '../handed-in/sections.js';
 import { type Submission, type SubmittedFile, submissionsIn } from '../handed-in/submission.js';
 import type { Assignment, Part } from './assignment.js';
-import type { Gradebook, StudentGrades } from './grade.js';
-import { type Grade, hasFault, marked } from './grade.js';
+import { type Grade, type Gradebook, hasFault, marked, type StudentGrades } from './grade.js';
 import { gradeStudent } from './grade-student.js';
 import { onlyChains } from './sheet-assignment.js';
 

@@ -1,6 +1,6 @@
+import { bytesOf } from '../../input/bytes.js';
 import { openInput } from '../../input/input.js';
 import type { Reading } from '../../input/reading.js';
-import { bytesOf } from '../../input/utf8.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';

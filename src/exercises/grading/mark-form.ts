@@ -1,11 +1,11 @@
 import { addToGroup } from '../../collections/groups.js';
-import { once } from '../../collections/once.js';
+import { once } from '../../collections/lazy.js';
 import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
+import { quote } from '../../words/json.js';
+import { countedFrom } from '../../words/list.js';
 import { asMeant } from '../../words/lookalike.js';
-import { countedFrom } from '../../words/process-names.js';
-import { quote } from '../../words/quote.js';
 import { answerWords, isRight, lineLabel, type Question } from '../exercise.js';
 import { FORM_LINE, isProse, LONGEST_TEXT } from '../handed-in/sections.js';
 import { LANGUAGES } from '../texts/languages.js';

@@ -1,7 +1,7 @@
 import { decodeHTML } from 'entities/lib/decode.js';
+import { bytesOf, readableText } from '../../input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
-import { bytesOf, readableText } from '../../input/utf8.js';
 import { notText, savedText } from '../class/saved-text.js';
 import { type PartNames, sectionsOf } from './sections.js';
 import type { NamedFile } from './submission.js';

@@ -5,8 +5,7 @@ import { h } from '../browser/dom.js';
 import { save } from '../browser/download.js';
 import { embeddedText } from '../browser/embedded.js';
 import { AlgorithmPage } from './algorithm-page.js';
-import type { AlgorithmSubject } from './place.js';
-import { hashOf, placeAt, readRun } from './place.js';
+import { type AlgorithmSubject, hashOf, placeAt, readRun } from './place.js';
 
 /*
  * The script of an algorithm's page. If the proof refutes the algorithm, the file also has the page

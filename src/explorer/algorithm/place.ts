@@ -1,6 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
-import { isWithin } from '../../kernel/model/model.js';
+import { isWithin, type Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
 import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';

@@ -17,7 +17,7 @@ import {
   missingWords,
   propertyNames,
 } from '../../present/refute/judgement.js';
-import { grouped } from '../../words/grouped.js';
+import { grouped } from '../../words/count.js';
 import type { Work } from '../../work.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
 

@@ -1,5 +1,4 @@
-import type { Algorithm } from '../../lower-bound/refute/algorithm.js';
-import { always, sometimes } from '../../lower-bound/refute/algorithm.js';
+import { type Algorithm, always, sometimes } from '../../lower-bound/refute/algorithm.js';
 import { bundled } from '../../lower-bound/refute/bundled.js';
 import { chooseAlgorithm } from '../../lower-bound/refute/choose-algorithm.js';
 import { describe } from '../../lower-bound/refute/describe.js';

@@ -1,5 +1,4 @@
-import type { Child, DomAttributes } from './dom.js';
-import { each, fill, h, set, svgElement } from './dom.js';
+import { type Child, type DomAttributes, each, fill, h, set, svgElement } from './dom.js';
 
 export function textButton(
   content: Child,

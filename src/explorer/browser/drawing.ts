@@ -4,8 +4,7 @@ import { layOut } from '../../draw/layout.js';
 import { KEY, type LegendEntry, type LegendWords, legendOf } from '../../draw/legend.js';
 import { METRICS } from '../../draw/metrics.js';
 import { elements } from '../../draw/svg.js';
-import type { DomAttributes } from './dom.js';
-import { fill, h, path, svgElement } from './dom.js';
+import { type DomAttributes, fill, h, path, svgElement } from './dom.js';
 
 /** How much a diagram may be scaled to fit into the page. */
 export const [SMALLEST, LARGEST] = [0.92, 1.4];

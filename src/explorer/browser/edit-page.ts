@@ -6,8 +6,7 @@ import type { AddressBar } from './address-bar.js';
 import { ChainPage } from './chain-page.js';
 import { fill, h, set } from './dom.js';
 import { editorParts } from './embedded.js';
-import type { Mode } from './page-frame.js';
-import { modeLink } from './page-frame.js';
+import { type Mode, modeLink } from './page-frame.js';
 
 /** Milliseconds without a key after which the chain is checked. */
 const PAUSE = 250;

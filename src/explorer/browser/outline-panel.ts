@@ -1,11 +1,10 @@
-import { abbreviated } from '../../words/grouped.js';
+import { abbreviated } from '../../words/count.js';
 import type { ChainPart } from '../chain-part.js';
 import { type LemmaLine, type TreeLine, treeLines } from '../lemma-tree.js';
 import { sidePane } from './controls.js';
 import { fill, h, label, set } from './dom.js';
 import { KeyedList } from './keyed-list.js';
-import type { Keys } from './keys.js';
-import { onKeys } from './keys.js';
+import { type Keys, onKeys } from './keys.js';
 
 /** Deeper levels are not indented further. */
 const MOST_INDENTED = 6;

@@ -1,7 +1,6 @@
 import type { PageSubject } from '../subject/subject.js';
 import { button, themeButton } from './controls.js';
-import type { Child } from './dom.js';
-import { each, h, label } from './dom.js';
+import { type Child, each, h, label } from './dom.js';
 import { type Downloadable, downloadMenu } from './download.js';
 import { embeddedText } from './embedded.js';
 import { type HelpPage, helpButton } from './help.js';

@@ -1,14 +1,11 @@
-import { abbreviated } from '../../words/grouped.js';
-import type { Milestone } from '../position.js';
-import { clamp, parsePosition } from '../position.js';
+import { abbreviated } from '../../words/count.js';
+import { clamp, type Milestone, parsePosition } from '../position.js';
 import type { Movement } from './address-bar.js';
 import { button, icon, menu, textButton } from './controls.js';
 import { h, label, set } from './dom.js';
-import type { Keys } from './keys.js';
-import { arrowKeys } from './keys.js';
+import { arrowKeys, type Keys } from './keys.js';
 import { Player } from './player.js';
-import type { Track } from './slider.js';
-import { Slider } from './slider.js';
+import { Slider, type Track } from './slider.js';
 
 /** Steps per second. */
 const SPEEDS = [1, 2, 5, 10, 25];

@@ -1,15 +1,13 @@
 import { formatAddress, parseAddress } from '../address.js';
 import { clamp } from '../position.js';
 import type { SteppedSubject } from '../subject/subject.js';
-import type { Movement } from './address-bar.js';
-import { AddressBar } from './address-bar.js';
+import { AddressBar, type Movement } from './address-bar.js';
 import { textButton } from './controls.js';
 import { each, fill, h, label, set } from './dom.js';
 import { listenTo } from './keys.js';
 import { header, mainPane, openPage } from './page-frame.js';
 import { PositionBar } from './position-bar.js';
-import type { StepView } from './step-views.js';
-import { ringView, runView } from './step-views.js';
+import { ringView, runView, type StepView } from './step-views.js';
 import { explained } from './views/glossary-panel.js';
 
 /* The script of a page about a run or a ring. A page about a chain has page.ts instead. */

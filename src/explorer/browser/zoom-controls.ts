@@ -1,7 +1,6 @@
 import { defaultZoom, firstDifference, type Viewport, type Zoom } from '../../draw/viewport.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
-import type { IconName } from './controls.js';
-import { button, icon } from './controls.js';
+import { button, type IconName, icon } from './controls.js';
 import { fill, h, path, pointIn, svgElement } from './dom.js';
 import { pathLegend } from './drawing.js';
 

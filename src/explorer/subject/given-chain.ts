@@ -9,8 +9,7 @@ import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink, ReadResult } from '../../lower-bound/chain/format/result.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { conclusion } from '../../present/chain/conclusion.js';
-import type { VerdictWords } from './subject.js';
-import { refused, type SubjectResult } from './subject.js';
+import { refused, type SubjectResult, type VerdictWords } from './subject.js';
 
 /** A page holds at most this many executions, and this many characters of them. */
 const [MOST, MOST_CHARACTERS] = [20_000, 6_000_000];

@@ -3,13 +3,10 @@ import { labelled, nameRemarks, recoveryStages } from '../../present/rollback-re
 import { EXTENT_WORDS, shortList, verdictWords } from '../../present/rollback-recovery/words.js';
 import { uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { type Recovery, recover } from '../../rollback-recovery/recovery.js';
-import type { NamedRun } from '../../run/named-run.js';
-import { nameOf } from '../../run/named-run.js';
-import { groupedCount } from '../../words/count.js';
-import { grouped } from '../../words/grouped.js';
+import { type NamedRun, nameOf } from '../../run/named-run.js';
+import { grouped, groupedCount } from '../../words/count.js';
 import { sentence } from '../../words/sentence.js';
-import type { RunStep } from './subject.js';
-import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
+import { type RunStep, runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
 /**
  * The recovery of a run as the subject of a page. The steps are what happened, and the dominoes.

@@ -4,7 +4,7 @@ import type { Decisions } from '../../draw/execution-diagram.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
 import { plural } from '../../words/count.js';
-import { processNames } from '../../words/process-names.js';
+import { processNames } from '../../words/list.js';
 import type { RefutedAlgorithm } from '../subject/subject.js';
 
 /** What the processes decide in an execution, and which decisions break a rule. */

@@ -5,12 +5,11 @@ import type { Viewport } from '../../draw/viewport.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { standingWords } from '../../lower-bound/chain/explain-standing.js';
-import type { Comparison } from '../../lower-bound/link/comparison.js';
-import { compare } from '../../lower-bound/link/comparison.js';
+import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
 import { marksOf } from '../../lower-bound/link/link-marks.js';
 import { silenceAfter } from '../../lower-bound/link/link-reason.js';
 import { plural } from '../../words/count.js';
-import { processNames } from '../../words/process-names.js';
+import { processNames } from '../../words/list.js';
 
 /** The most reasons that are given for one round. */
 const MOST_REASONS = 3;

@@ -1,6 +1,5 @@
 import type { Diagnostic, Position } from '../../input/diagnostic.js';
-import type { TextSource } from '../../input/input.js';
-import { openInput } from '../../input/input.js';
+import { openInput, type TextSource } from '../../input/input.js';
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Accepted, Rejected } from '../../kernel/chain/verdict.js';
 import { type Execution, isUnanimous } from '../../kernel/model/execution.js';

@@ -10,10 +10,8 @@ import {
   modelFault,
   type OmissionKind,
 } from '../../kernel/model/model.js';
-import { count } from '../../words/count.js';
+import { count, ordinal, range } from '../../words/count.js';
 import { list } from '../../words/list.js';
-import { ordinal } from '../../words/ordinal.js';
-import { range } from '../../words/range.js';
 import { FAILURES, failuresOf } from '../failures/failure-kinds.js';
 import { isFault } from '../failures/omissions.js';
 

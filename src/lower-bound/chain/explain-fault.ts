@@ -1,5 +1,4 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
-import { renumbered } from '../../input/diagnostic.js';
+import { type Diagnostic, renumbered } from '../../input/diagnostic.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ChainFault, FaultyChain } from './chain-judge.js';

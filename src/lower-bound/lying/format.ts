@@ -6,14 +6,14 @@ import {
   type Position,
 } from '../../input/diagnostic.js';
 import { firstLine } from '../../input/format.js';
+import type { ModelGrammar, ModelLine } from '../../input/header.js';
 import type { TextSource } from '../../input/input.js';
-import type { ModelGrammar, ModelLine } from '../../input/model-line.js';
+import type { TextLine } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
-import type { TextLine } from '../../input/text-line.js';
 import { type Meant, type TextGrammar, TextReader } from '../../input/text-reader.js';
 import { type WindowFault, windowProofFault } from '../../kernel/lying/checker.js';
+import { quote } from '../../words/json.js';
 import { lookalikeIn } from '../../words/lookalike.js';
-import { quote } from '../../words/quote.js';
 import { modelDiagnostic } from '../chain/explain-execution.js';
 import type { NamedWindows } from './construction.js';
 import { explainWindowFault, liarWords } from './explain.js';

@@ -1,4 +1,4 @@
-import { once } from '../../collections/once.js';
+import { once } from '../../collections/lazy.js';
 import type { Crash } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';

@@ -1,7 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Work } from '../../work.js';
-import type { Algorithm } from './algorithm.js';
-import { always } from './algorithm.js';
+import { type Algorithm, always } from './algorithm.js';
 import { exhausting } from './exhaustive/exhaust.js';
 import type { AlgorithmFault } from './fault.js';
 import { propertyOfCheck } from './invariant.js';

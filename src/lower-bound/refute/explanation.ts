@@ -1,15 +1,13 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { groupedCount } from '../../words/count.js';
-import { abbreviated, grouped } from '../../words/grouped.js';
+import { abbreviated, grouped, groupedCount } from '../../words/count.js';
+import { quote } from '../../words/json.js';
 import { list } from '../../words/list.js';
-import { quote } from '../../words/quote.js';
 import { omittingWords } from '../chain/explain-standing.js';
 import { formatExecution } from '../chain/notation.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import { safeSnippet } from './describe.js';
-import type { Outcome } from './outcome.js';
-import { describeDecision } from './outcome.js';
+import { describeDecision, type Outcome } from './outcome.js';
 import {
   type Counterexample,
   DEMANDS,

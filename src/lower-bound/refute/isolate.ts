@@ -1,6 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
-import { modelFault } from '../../kernel/model/model.js';
+import { type Model, modelFault } from '../../kernel/model/model.js';
 import { runToEnd } from '../../work.js';
 import type { Algorithm } from './algorithm.js';
 import { bundled } from './bundled.js';
@@ -12,8 +11,7 @@ import type { Refutation } from './refutation.js';
 import type { Method, Request } from './refute.js';
 import { beyondProof } from './refute-along-proof.js';
 import type { Replay, ReplaySetting } from './replay.js';
-import type { Task, TaskResult } from './task.js';
-import { largestModel } from './task.js';
+import { largestModel, type Task, type TaskResult } from './task.js';
 
 /**
  * `refute` for the algorithm that `reference` names, in a process of its own. A counterexample is

@@ -8,8 +8,7 @@ import type { StoppedFault } from './fault.js';
 import { type HostReport, hostLine, REPORTS, ReportReader } from './host-report.js';
 import type { Limits } from './limits.js';
 import type { CurrentCall } from './recorder.js';
-import type { Task, TaskResult } from './task.js';
-import { stopped } from './task.js';
+import { stopped, type Task, type TaskResult } from './task.js';
 
 /** The built process, also where this file runs from its source. */
 const HOST = createRequire(import.meta.url).resolve('#refute-host');

@@ -6,10 +6,8 @@ import {
   type SetAgreementModelFault,
 } from '../../kernel/set-agreement/model.js';
 import type { SimplexFault, SimplicesFault, Vertex } from '../../kernel/set-agreement/verdict.js';
-import { count, plural } from '../../words/count.js';
-import { grouped } from '../../words/grouped.js';
+import { count, grouped, plural, range } from '../../words/count.js';
 import { list } from '../../words/list.js';
-import { range } from '../../words/range.js';
 import {
   type Explanation,
   explainExecutionFault,

@@ -1,9 +1,9 @@
 import { type Diagnostic, invalid, type Position, refused } from '../../input/diagnostic.js';
 import { firstLine } from '../../input/format.js';
+import type { ModelGrammar, ModelLine } from '../../input/header.js';
 import type { Chunks } from '../../input/input.js';
-import type { ModelGrammar, ModelLine } from '../../input/model-line.js';
+import type { TextLine } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
-import type { TextLine } from '../../input/text-line.js';
 import { type Meant, type TextGrammar, TextReader } from '../../input/text-reader.js';
 import type { Path } from '../../kernel/model/model.js';
 import {

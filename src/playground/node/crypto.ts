@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { bytesOf } from '../../input/utf8.js';
+import { bytesOf } from '../../input/bytes.js';
 
 /** SHA-256 alone: no other digest is asked for. */
 export function createHash(_name: 'sha256') {

@@ -1,6 +1,6 @@
 import { dirname, isAbsolute, join, resolve } from 'pathe';
 import { transform } from 'sucrase';
-import { readableText } from '../../input/utf8.js';
+import { readableText } from '../../input/bytes.js';
 import * as refute from '../../lower-bound/refute/index.js';
 import { existsSync, place } from './place.js';
 

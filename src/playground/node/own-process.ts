@@ -1,8 +1,7 @@
 import { performConfirmed } from '../../lower-bound/refute/confirm.js';
 import type { Limits } from '../../lower-bound/refute/limits.js';
 import type { CurrentCall } from '../../lower-bound/refute/recorder.js';
-import type { Task, TaskResult } from '../../lower-bound/refute/task.js';
-import { stopped } from '../../lower-bound/refute/task.js';
+import { stopped, type Task, type TaskResult } from '../../lower-bound/refute/task.js';
 import type { AlgorithmInput, AlgorithmMessage } from '../algorithm-worker.js';
 import { place } from './place.js';
 

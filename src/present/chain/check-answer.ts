@@ -9,7 +9,7 @@ import { briefExecution, formatExecution } from '../../lower-bound/chain/notatio
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { count, plural } from '../../words/count.js';
 import { exactNumber } from '../../words/json.js';
-import { countedFrom } from '../../words/process-names.js';
+import { countedFrom } from '../../words/list.js';
 import type { Answer } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';

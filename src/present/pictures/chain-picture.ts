@@ -2,8 +2,8 @@ import { describe } from '../../draw/describe.js';
 import type { Diagram } from '../../draw/diagram.js';
 import { defaultMessages, linkDiagrams } from '../../draw/link-diagrams.js';
 import type { ChainOutline } from '../../draw/outline.js';
-import type { DrawnLink } from '../../draw/picture.js';
 import {
+  type DrawnLink,
   type DrawnStep,
   link,
   type Picture,

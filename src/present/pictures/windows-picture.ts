@@ -3,7 +3,7 @@ import type { WindowProof } from '../../kernel/lying/checker.js';
 import type { NamedWindows } from '../../lower-bound/lying/construction.js';
 import { liarWords } from '../../lower-bound/lying/explain.js';
 import { plural } from '../../words/count.js';
-import { processNames } from '../../words/process-names.js';
+import { processNames } from '../../words/list.js';
 
 /**
  * A proof about liars as a ring. Doubles that hear the same and are in the same windows are one

@@ -4,7 +4,7 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import type { Demands } from '../../lower-bound/refute/problem.js';
 import { CONSENSUS, nameOfProperty } from '../../lower-bound/refute/property.js';
 import type { Refuted } from '../../lower-bound/refute/refutation.js';
-import { shellWord } from '../../words/shell-word.js';
+import { shellWord } from '../../words/escape.js';
 
 /** All that it takes to run an algorithm in an execution again. */
 export interface Repetition extends Demands {

@@ -16,8 +16,7 @@ import { type Counterexample, correct } from '../../lower-bound/refute/property.
 import { unreached } from '../../lower-bound/refute/reach.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../lower-bound/refute/refutation.js';
 import type { Tipping } from '../../lower-bound/refute/tipping.js';
-import { count, groupedCount } from '../../words/count.js';
-import { abbreviated } from '../../words/grouped.js';
+import { abbreviated, count, groupedCount } from '../../words/count.js';
 import { list } from '../../words/list.js';
 import { crashes } from '../chain/conclusion.js';
 import type { Style } from '../style.js';

@@ -2,8 +2,7 @@ import type { Figure, Item } from '../../draw/figure.js';
 import { line, text } from '../../draw/items.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { ChainTrials, Trials } from '../../lower-bound/refute/trials.js';
-import { groupedCount } from '../../words/count.js';
-import { grouped } from '../../words/grouped.js';
+import { grouped, groupedCount } from '../../words/count.js';
 
 /** How often an execution failed, as a clause. */
 export function trialsWords({ count, seed, failures }: Trials): string {

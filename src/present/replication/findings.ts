@@ -3,7 +3,7 @@ import type { Exploration } from '../../replication/search/explore.js';
 import type { ScheduleTotals } from '../../replication/search/schedule.js';
 import type { Liveness } from '../../replication/search/stable-leader.js';
 import type { StoryOutcome } from '../../replication/story/story.js';
-import { grouped } from '../../words/grouped.js';
+import { grouped } from '../../words/count.js';
 import type { Finding } from '../answer.js';
 import { SAFETY_WORDS, violationWords } from './words.js';
 

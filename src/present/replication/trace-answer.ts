@@ -1,10 +1,9 @@
 import type { TraceVerdict } from '../../replication/trace/check.js';
 import type { TraceSummary } from '../../replication/trace/judge.js';
-import { groupedCount, plural } from '../../words/count.js';
-import { grouped } from '../../words/grouped.js';
+import { grouped, groupedCount, plural } from '../../words/count.js';
+import { visible } from '../../words/escape.js';
+import { quote } from '../../words/json.js';
 import { list } from '../../words/list.js';
-import { quote } from '../../words/quote.js';
-import { visible } from '../../words/visible.js';
 import type { Answer, Finding } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';

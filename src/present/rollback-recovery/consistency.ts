@@ -6,8 +6,7 @@ import {
   patternOf,
 } from '../../rollback-recovery/pattern.js';
 import type { ZigzagPaths } from '../../rollback-recovery/zigzag.js';
-import type { NamedRun } from '../../run/named-run.js';
-import { nameOf } from '../../run/named-run.js';
+import { type NamedRun, nameOf } from '../../run/named-run.js';
 import { count } from '../../words/count.js';
 import type { Answer, Finding } from '../answer.js';
 import { PLAIN, type Style } from '../style.js';

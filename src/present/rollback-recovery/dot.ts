@@ -1,6 +1,5 @@
 import { groupBy } from '../../collections/groups.js';
-import type { RestorableState } from '../../rollback-recovery/pattern.js';
-import { delivered, intervals } from '../../rollback-recovery/pattern.js';
+import { delivered, intervals, type RestorableState } from '../../rollback-recovery/pattern.js';
 import { nameOf } from '../../run/named-run.js';
 import type { Findings } from './findings.js';
 

@@ -1,8 +1,6 @@
 import type { CheckpointPattern } from '../../rollback-recovery/pattern.js';
-import type { Recovery, Rollback } from '../../rollback-recovery/recovery.js';
-import { totalLoss } from '../../rollback-recovery/recovery.js';
-import type { NamedRun } from '../../run/named-run.js';
-import { nameOf } from '../../run/named-run.js';
+import { type Recovery, type Rollback, totalLoss } from '../../rollback-recovery/recovery.js';
+import { type NamedRun, nameOf } from '../../run/named-run.js';
 import { count, plural } from '../../words/count.js';
 import { list } from '../../words/list.js';
 

@@ -3,9 +3,8 @@ import { type Diagnostic, diagnosticOf, type Invalid, refused } from '../../inpu
 import { documentReader } from '../../input/document.js';
 import type { Located } from '../../input/located.js';
 import type { Path } from '../../kernel/model/model.js';
-import { grouped } from '../../words/grouped.js';
-import { quote } from '../../words/quote.js';
-import { range } from '../../words/range.js';
+import { grouped, range } from '../../words/count.js';
+import { quote } from '../../words/json.js';
 import { type Ballot, type Cluster, ownerOf } from '../protocol/cluster.js';
 import {
   type Command,

@@ -1,9 +1,9 @@
-import { decode } from '../../input/decode.js';
+import { bytesOf, readableText } from '../../input/bytes.js';
 import { type Invalid, invalid, type Position, refused } from '../../input/diagnostic.js';
+import { decode } from '../../input/encoding.js';
 import { LONGEST, tooLong } from '../../input/lines.js';
 import { locateJson } from '../../input/located.js';
 import { parseQuickly } from '../../input/quick-json.js';
-import { bytesOf, readableText } from '../../input/utf8.js';
 import type { Path } from '../../kernel/model/model.js';
 import { type CleanLine, cleanLine } from '../../run/format/clean-line.js';
 import type { TraceMapping } from './event.js';

@@ -1,5 +1,5 @@
 import { count, plural } from '../../words/count.js';
-import { quote } from '../../words/quote.js';
+import { quote } from '../../words/json.js';
 
 /** The word "checkpoint" or "checkpointed", but not "checkpointer" or "checkpoint-interval". */
 export const CHECKPOINT = /(?<![\w-])checkpoint(?:ed)?(?!\w|-[a-z])/i;

@@ -1,9 +1,9 @@
-import { decode } from '../../input/decode.js';
+import { readableText } from '../../input/bytes.js';
+import { decode } from '../../input/encoding.js';
 import { withoutFrame } from '../../input/frame.js';
 import type { TextSource } from '../../input/input.js';
 import { read, WholeReader } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
-import { readableText } from '../../input/utf8.js';
 import { withVisibleNames } from '../named-run.js';
 import type { LogOptions } from './log/read-log.js';
 import type { RunResult } from './result.js';

@@ -1,10 +1,7 @@
-import type { Position } from '../../input/diagnostic.js';
-import { type Invalid, invalid } from '../../input/diagnostic.js';
-import { plural } from '../../words/count.js';
-import { range } from '../../words/range.js';
+import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
+import { plural, range } from '../../words/count.js';
 import { type RunFault, runFault } from '../fault.js';
-import type { NamedRun } from '../named-run.js';
-import { nameOf } from '../named-run.js';
+import { type NamedRun, nameOf } from '../named-run.js';
 import type { Run } from '../run.js';
 
 /** The run in a file. */

@@ -1,8 +1,8 @@
 import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
-import type { TextLine } from '../../input/text-line.js';
+import type { TextLine } from '../../input/lines.js';
 import type { Meant, TextGrammar } from '../../input/text-reader.js';
+import { quote } from '../../words/json.js';
 import { hasOtherSigns } from '../../words/lookalike.js';
-import { quote } from '../../words/quote.js';
 import type { RunFault } from '../fault.js';
 import type { Event, EventPosition, Message, Run } from '../run.js';
 import { complete, type RunResult, refuseRun } from './result.js';

@@ -1,5 +1,5 @@
 import { createContext, Script } from 'node:vm';
-import { once } from '../../collections/once.js';
+import { once } from '../../collections/lazy.js';
 
 /** A user's regular expression did not finish its search from `offset` on. */
 export class ExpressionHangs extends Error {

@@ -18,9 +18,9 @@ import { gradingAnswer } from '../../../src/exercises/gradebook/grading-answer.j
 import { gradeClass } from '../../../src/exercises/grading/grade-class.js';
 import type { SubmittedFile } from '../../../src/exercises/handed-in/submission.js';
 import { en } from '../../../src/exercises/texts/en.js';
+import { bytesOf } from '../../../src/input/bytes.js';
 import { invalid } from '../../../src/input/diagnostic.js';
 import { Reading } from '../../../src/input/reading.js';
-import { bytesOf } from '../../../src/input/utf8.js';
 import { PLAIN } from '../../../src/present/style.js';
 import { emptyFolder, sharedFolder, writerIn } from '../../folder.js';
 import { sameview } from '../sameview.js';

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import type { WindowProof } from '../../../src/kernel/lying/checker.js';
-import { windowProofFault } from '../../../src/kernel/lying/checker.js';
+import { type WindowProof, windowProofFault } from '../../../src/kernel/lying/checker.js';
 import { lyingProof } from '../../../src/lower-bound/lying/construction.js';
 import { checkWindows, formatWindows } from '../../../src/lower-bound/lying/format.js';
 import { Random } from '../../../src/random.js';

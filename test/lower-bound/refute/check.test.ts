@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
-import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
 import {
+  type Algorithm,
   type AlgorithmCheck,
   always,
   sometimes,

@@ -6,7 +6,7 @@ import { explainSimplicesFault } from '../../../lower-bound/set-agreement/explai
 import { readSimplices, type SimplexSink } from '../../../lower-bound/set-agreement/format.js';
 import { faultAnswer } from '../../../present/chain/check-answer.js';
 import { simplicesAnswer } from '../../../present/set-agreement/conclusion.js';
-import { grouped } from '../../../words/grouped.js';
+import { grouped } from '../../../words/count.js';
 import { usageError } from '../../refusal.js';
 import { type CheckFile, type CheckOptions, refuseDemands } from './options.js';
 

@@ -1,10 +1,9 @@
 import { renumbered } from '../../../input/diagnostic.js';
-import { textLine } from '../../../input/text-line.js';
+import { textLine } from '../../../input/lines.js';
 import type { Failures } from '../../../kernel/model/model.js';
 import type { Chain } from '../../../lower-bound/chain/chain.js';
 import { length } from '../../../lower-bound/chain/derivation.js';
-import type { NumberedStep } from '../../../lower-bound/chain/excerpt.js';
-import { type Excerpt, excerpt } from '../../../lower-bound/chain/excerpt.js';
+import { type Excerpt, excerpt, type NumberedStep } from '../../../lower-bound/chain/excerpt.js';
 import { readExcerpt } from '../../../lower-bound/chain/format/read-excerpt.js';
 import { formatExecution } from '../../../lower-bound/chain/notation.js';
 import { FAILURES, failuresOf } from '../../../lower-bound/failures/failure-kinds.js';

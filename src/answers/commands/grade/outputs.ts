@@ -2,8 +2,8 @@ import { zipSync } from 'fflate';
 import { fileNames } from '../../../exercises/class/student.js';
 import { feedbackMarkdown, feedbackPage } from '../../../exercises/gradebook/feedback.js';
 import type { Gradebook } from '../../../exercises/grading/grade.js';
-import { bytesOf, readableText } from '../../../input/utf8.js';
-import { shellWord } from '../../../words/shell-word.js';
+import { bytesOf, readableText } from '../../../input/bytes.js';
+import { shellWord } from '../../../words/escape.js';
 import { exists, type Files, reasonOf, unreadable } from '../../files.js';
 import { pathsIn } from './student-files.js';
 

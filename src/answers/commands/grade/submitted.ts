@@ -1,9 +1,8 @@
 import { join } from 'node:path';
 import type { SubmittedBytes, SubmittedFile } from '../../../exercises/handed-in/submission.js';
-import type { Invalid } from '../../../input/diagnostic.js';
-import { invalid } from '../../../input/diagnostic.js';
-import { GrowingBuffer } from '../../../input/growing-buffer.js';
-import { grouped } from '../../../words/grouped.js';
+import { GrowingBuffer } from '../../../input/bytes.js';
+import { type Invalid, invalid } from '../../../input/diagnostic.js';
+import { grouped } from '../../../words/count.js';
 import { type Files, type FolderEntry, reasonOf, unreadable } from '../../files.js';
 import { Refusal } from '../../refusal.js';
 import { type ZipEntry, zipEntries } from './zip.js';

@@ -1,11 +1,9 @@
 import { groupBy } from '../../../collections/groups.js';
-import type { Checkpoint } from '../../../rollback-recovery/pattern.js';
-import { withCrashes } from '../../../rollback-recovery/pattern.js';
-import type { NamedRun } from '../../../run/named-run.js';
-import { nameOf } from '../../../run/named-run.js';
+import { type Checkpoint, withCrashes } from '../../../rollback-recovery/pattern.js';
+import { type NamedRun, nameOf } from '../../../run/named-run.js';
 import { count } from '../../../words/count.js';
+import { quote } from '../../../words/json.js';
 import { list } from '../../../words/list.js';
-import { quote } from '../../../words/quote.js';
 import { usageError } from '../../refusal.js';
 
 /** The run in which these processes, listed as in `p1,p2`, crash at the end, and no others. */

@@ -3,7 +3,7 @@ import type { Code } from '../../../input/codes.js';
 import type { Diagnostic } from '../../../input/diagnostic.js';
 import { readRun } from '../../../run/format/read.js';
 import type { NamedRun } from '../../../run/named-run.js';
-import { visible } from '../../../words/visible.js';
+import { visible } from '../../../words/escape.js';
 import type { Context } from '../../context.js';
 import { type InputFile, openFor } from '../../input.js';
 import { type LogFileOptions, logOptions, withLogOptions } from '../../options/log.js';

@@ -1,5 +1,5 @@
 import source from '../../../../docs/explanation/glossary.md';
-import { once } from '../../../collections/once.js';
+import { once } from '../../../collections/lazy.js';
 import { Explainer, parseGlossary, type Term } from '../../views/glossary.js';
 import { button, textButton } from '../controls.js';
 import { h, label } from '../dom.js';

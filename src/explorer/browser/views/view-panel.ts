@@ -1,6 +1,6 @@
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import { count } from '../../../words/count.js';
-import { processNames } from '../../../words/process-names.js';
+import { processNames } from '../../../words/list.js';
 import {
   type HeardProcess,
   proposesDifferently,
@@ -9,8 +9,7 @@ import {
 } from '../../views/view-table.js';
 import { type ViewNode, viewTree } from '../../views/view-tree.js';
 import { menu, textButton } from '../controls.js';
-import type { Child } from '../dom.js';
-import { each, fill, h, headRow, label } from '../dom.js';
+import { type Child, each, fill, h, headRow, label } from '../dom.js';
 import type { Panel, ShownLink } from '../panel.js';
 
 /**

@@ -1,8 +1,6 @@
+import { bytesOf, GrowingBuffer, isSpace, readableText } from '../../../input/bytes.js';
 import { type Position, refused } from '../../../input/diagnostic.js';
-import { GrowingBuffer } from '../../../input/growing-buffer.js';
 import { LONGEST, tooLong } from '../../../input/lines.js';
-import { isSpace } from '../../../input/space.js';
-import { bytesOf, readableText } from '../../../input/utf8.js';
 import type { ReadResult } from './result.js';
 
 const [QUOTE, BACKSLASH, COMMA, COLON, NEWLINE] = [0x22, 0x5c, 0x2c, 0x3a, 0x0a];

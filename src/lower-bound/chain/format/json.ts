@@ -1,4 +1,4 @@
-import { decode } from '../../../input/decode.js';
+import { isSpace } from '../../../input/bytes.js';
 import {
   type Diagnostic,
   type Invalid,
@@ -7,11 +7,11 @@ import {
   refused,
 } from '../../../input/diagnostic.js';
 import { formatValidator } from '../../../input/document.js';
+import { decode } from '../../../input/encoding.js';
 import { LINE_FEED, LineCutter, tooLong } from '../../../input/lines.js';
 import { type Located, locateJson, parseLocated } from '../../../input/located.js';
 import { parseQuickly } from '../../../input/quick-json.js';
 import type { Reader } from '../../../input/reader.js';
-import { isSpace } from '../../../input/space.js';
 import { validator } from '../../../input/validate.js';
 import type { Crash, Execution, Omission } from '../../../kernel/model/execution.js';
 import type { Model, Path } from '../../../kernel/model/model.js';

@@ -1,4 +1,4 @@
-import { bytesOf } from '../../../input/utf8.js';
+import { bytesOf } from '../../../input/bytes.js';
 
 /**
  * ASCII text that is quick to write and to compare: `view` allows to read four bytes at a time,

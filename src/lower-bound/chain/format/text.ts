@@ -5,9 +5,9 @@ import {
   type Position,
   refused,
 } from '../../../input/diagnostic.js';
-import type { ModelGrammar, ModelLine } from '../../../input/model-line.js';
+import type { ModelGrammar, ModelLine } from '../../../input/header.js';
+import type { TextLine } from '../../../input/lines.js';
 import { Reading } from '../../../input/reading.js';
-import type { TextLine } from '../../../input/text-line.js';
 import type { Meant, TextGrammar } from '../../../input/text-reader.js';
 import type { Failures, Model } from '../../../kernel/model/model.js';
 import { explainExecution, modelDiagnostic } from '../explain-execution.js';

@@ -1,5 +1,4 @@
-import { LazyList } from '../../../collections/lazy-list.js';
-import { once } from '../../../collections/once.js';
+import { LazyList, once } from '../../../collections/lazy.js';
 import type { Crash } from '../../../kernel/model/execution.js';
 import { plural } from '../../../words/count.js';
 import { crashesBetween } from '../changes-between.js';

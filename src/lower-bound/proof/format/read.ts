@@ -1,8 +1,8 @@
 import type { Diagnostic, Invalid, Position } from '../../../input/diagnostic.js';
+import type { ModelGrammar, ModelLine } from '../../../input/header.js';
 import type { TextSource } from '../../../input/input.js';
-import type { ModelGrammar, ModelLine } from '../../../input/model-line.js';
+import type { TextLine } from '../../../input/lines.js';
 import { read, WholeReader } from '../../../input/reader.js';
-import type { TextLine } from '../../../input/text-line.js';
 import { type Meant, type TextGrammar, TextReader } from '../../../input/text-reader.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { modelDiagnostic } from '../../chain/explain-execution.js';

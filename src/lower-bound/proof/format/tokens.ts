@@ -6,8 +6,8 @@ import {
   type Position,
   refused,
 } from '../../../input/diagnostic.js';
-import type { TextLine } from '../../../input/text-line.js';
-import { quote } from '../../../words/quote.js';
+import type { TextLine } from '../../../input/lines.js';
+import { quote } from '../../../words/json.js';
 
 /** A line of a proof, in words and signs. */
 export interface Line {

@@ -1,4 +1,4 @@
-import { Sequences } from '../../../collections/sequences.js';
+import { Sequences } from '../../../collections/rows.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import type { Outbox, StepTables } from './step-tables.js';

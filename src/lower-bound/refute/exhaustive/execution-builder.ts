@@ -3,8 +3,7 @@ import type { Model, OmissionKind } from '../../../kernel/model/model.js';
 import type { FailureKind } from '../../failures/failure-kind.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { withFailures } from '../../failures/omissions.js';
-import type { Failing } from './cohorts.js';
-import { memberOf } from './cohorts.js';
+import { type Failing, memberOf } from './cohorts.js';
 import type { Receivers, Reception } from './reception.js';
 import type { Tally } from './tally.js';
 

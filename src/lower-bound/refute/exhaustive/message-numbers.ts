@@ -1,4 +1,4 @@
-import { doubled, Sequences } from '../../../collections/sequences.js';
+import { doubled, Sequences } from '../../../collections/rows.js';
 import { MAX_DEPTH, NotData } from '../message.js';
 
 /** What a number stands for is in its two lowest bits. */

@@ -5,12 +5,10 @@ import { LimitReached, type Work } from '../../../work.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { allInputs, inputsInOrder } from '../canonical.js';
 import { cohortsOf, FailureChoices, isFaulty, memberOf, standingOf } from './cohorts.js';
-import type { RoundBranch } from './execution-builder.js';
-import { ExecutionBuilder, type TakenBranch } from './execution-builder.js';
+import { ExecutionBuilder, type RoundBranch, type TakenBranch } from './execution-builder.js';
 import { nextStateCounts, picksLosing, Reception } from './reception.js';
 import type { StepTables } from './step-tables.js';
-import type { Judge, VisitedProcess } from './tally.js';
-import { unpackDecision } from './tally.js';
+import { type Judge, unpackDecision, type VisitedProcess } from './tally.js';
 
 /** What a state holds: how many rounds are over, the tally, and each process. */
 const [ROUND, TALLY, MEMBERS] = [0, 1, 2];

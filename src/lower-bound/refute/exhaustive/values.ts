@@ -1,4 +1,4 @@
-import { doubled, Sequences } from '../../../collections/sequences.js';
+import { doubled, Sequences } from '../../../collections/rows.js';
 import { type Kind, kindOf, type Lock, locked, lockOf, Opaque } from './kind.js';
 
 /**

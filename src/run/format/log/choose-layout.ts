@@ -1,5 +1,5 @@
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
-import { quote } from '../../../words/quote.js';
+import { quote } from '../../../words/json.js';
 import { cleanLine } from '../clean-line.js';
 import { withinTime } from '../time-limit.js';
 import { hostIn, isClockOf, parseClock } from './clock.js';

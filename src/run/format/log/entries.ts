@@ -2,8 +2,8 @@ import { bisect } from '../../../collections/bisect.js';
 import { addToGroup } from '../../../collections/groups.js';
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import { count } from '../../../words/count.js';
+import { quote } from '../../../words/json.js';
 import { list } from '../../../words/list.js';
-import { quote } from '../../../words/quote.js';
 import { noEvent } from './choose-layout.js';
 import {
   type Clock,

@@ -1,6 +1,6 @@
 import { addToGroup } from '../../../collections/groups.js';
-import { positionOf } from '../../../input/decode.js';
 import type { Position } from '../../../input/diagnostic.js';
+import { positionOf } from '../../../input/encoding.js';
 import { cleanLine } from '../clean-line.js';
 import { timed } from '../time-limit.js';
 

@@ -1,6 +1,5 @@
 import { addToGroup } from '../../../collections/groups.js';
-import type { Invalid } from '../../../input/diagnostic.js';
-import { invalid } from '../../../input/diagnostic.js';
+import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import type { Event, Message } from '../../run.js';
 import { CHECKPOINT } from '../notes.js';
 import { direct, news, type Source } from './clock.js';

@@ -1,12 +1,10 @@
 import { count, plural } from '../../../words/count.js';
+import { quote } from '../../../words/json.js';
 import { list } from '../../../words/list.js';
-import { quote } from '../../../words/quote.js';
 import { checkpointNote, firstOf, MANY } from '../notes.js';
 import { type Entry, type Hosts, withFollowers } from './entries.js';
-import type { Layout, LogText, Span } from './layout.js';
-import { placeIn } from './layout.js';
-import type { EventOptions, LogMessages } from './messages.js';
-import { missingOf } from './messages.js';
+import { type Layout, type LogText, placeIn, type Span } from './layout.js';
+import { type EventOptions, type LogMessages, missingOf } from './messages.js';
 
 /** How many events a log has, and how they are written. */
 export function layoutNotes(hosts: Hosts, { title, doubt }: Layout): readonly string[] {

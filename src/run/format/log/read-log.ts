@@ -1,8 +1,7 @@
 import { type Invalid, invalid, refused } from '../../../input/diagnostic.js';
 import type { Reading } from '../../../input/reading.js';
 import type { Run } from '../../run.js';
-import type { RunResult } from '../result.js';
-import { blamedEvent, refuseRun } from '../result.js';
+import { blamedEvent, type RunResult, refuseRun } from '../result.js';
 import { ExpressionHangs, timed, withinTime } from '../time-limit.js';
 import { chooseLayout, hasPrefixes, uploadForm } from './choose-layout.js';
 import { type Entries, entriesOf, withFollowers } from './entries.js';

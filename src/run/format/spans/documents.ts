@@ -1,7 +1,5 @@
-import { GrowingBuffer } from '../../../input/growing-buffer.js';
+import { bytesOf, GrowingBuffer, isBlank, readableText } from '../../../input/bytes.js';
 import { LINE_FEED } from '../../../input/lines.js';
-import { isBlank } from '../../../input/space.js';
-import { bytesOf, readableText } from '../../../input/utf8.js';
 import { cleanLine } from '../clean-line.js';
 
 /** A document from its first bracket to its last, one that is cut off, or a line of other text. */

@@ -1,15 +1,13 @@
+import { bytesOf, GrowingBuffer, readableText } from '../../../input/bytes.js';
 import { type Invalid, invalid, type Position, refused } from '../../../input/diagnostic.js';
-import { GrowingBuffer } from '../../../input/growing-buffer.js';
 import { LINE_FEED, LONGEST } from '../../../input/lines.js';
 import { type Located, locateJson, pointerOf } from '../../../input/located.js';
 import { parseQuickly } from '../../../input/quick-json.js';
 import type { Reader } from '../../../input/reader.js';
-import { bytesOf, readableText } from '../../../input/utf8.js';
 import { count, groupedCount, plural } from '../../../words/count.js';
-import { quote } from '../../../words/quote.js';
+import { quote } from '../../../words/json.js';
 import { CHECKPOINT, checkpointNote, firstOf, MANY } from '../notes.js';
-import type { RunResult } from '../result.js';
-import { blamedEvent, refuseRun } from '../result.js';
+import { blamedEvent, type RunResult, refuseRun } from '../result.js';
 import { printedAsJson } from './console.js';
 import { ESCAPE, ExportCutter, type ExportPart } from './documents.js';
 import { exportsIn, unknownExport } from './exporters.js';

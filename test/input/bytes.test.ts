@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isBlank, isSpace } from '../../src/input/space.js';
+import { isBlank, isSpace } from '../../src/input/bytes.js';
 import { law } from '../law.js';
 
 function isJson(text: string): boolean {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decode } from '../../src/input/decode.js';
+import { decode } from '../../src/input/encoding.js';
 import { law } from '../law.js';
 
 const at = { line: 7, column: 5 };

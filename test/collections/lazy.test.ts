@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LazyList } from '../../src/collections/lazy-list.js';
+import { LazyList } from '../../src/collections/lazy.js';
 
 test('an element is made when it is first read, and only once', () => {
   const made: number[] = [];

@@ -1,0 +1,77 @@
+const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
+const encoder = new TextEncoder();
+
+/** The text that bytes in UTF-8 stand for; undefined if they are not UTF-8. */
+export function textOf(bytes: Uint8Array): string | undefined {
+  try {
+    return strict.decode(bytes);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The same with U+FFFD in place of what is not UTF-8. */
+export function readableText(bytes: Uint8Array): string {
+  return lenient.decode(bytes);
+}
+
+export function bytesOf(text: string): Uint8Array {
+  return encoder.encode(text);
+}
+
+/** Whether JSON treats the byte as white space. */
+export function isSpace(byte: number): boolean {
+  return byte === 0x20 || byte === 0x09 || byte === 0x0d || byte === 0x0a;
+}
+
+/** Whether there is nothing but white space. */
+export function isBlank(bytes: Uint8Array): boolean {
+  return leadingSpaces(bytes) === bytes.length;
+}
+
+/** How many bytes of white space stand at the beginning. */
+export function leadingSpaces(bytes: Uint8Array): number {
+  let at = 0;
+  while (at < bytes.length && isSpace(bytes[at]!)) at++;
+  return at;
+}
+
+/**
+ * Bytes that arrive in chunks, put together. The memory doubles when it is full, so that many small
+ * chunks cost no more than a few large ones.
+ */
+export class GrowingBuffer {
+  #memory = new Uint8Array(0);
+  #length = 0;
+
+  get length(): number {
+    return this.#length;
+  }
+
+  /** All bytes so far; valid until the next `take`. */
+  get bytes(): Uint8Array {
+    return this.#memory.subarray(0, this.#length);
+  }
+
+  /** Adds a copy of the bytes. */
+  add(bytes: Uint8Array): void {
+    const length = this.#length + bytes.length;
+    if (length > this.#memory.length) {
+      const memory = new Uint8Array(Math.max(2 * this.#memory.length, length));
+      memory.set(this.bytes);
+      this.#memory = memory;
+    }
+    this.#memory.set(bytes, this.#length);
+    this.#length = length;
+  }
+
+  /** Empties the buffer, and returns what was in it, with `tail` behind; valid until `add`. */
+  take(tail: Uint8Array): Uint8Array {
+    if (this.#length === 0) return tail;
+    this.add(tail);
+    const whole = this.bytes;
+    this.#length = 0;
+    return whole;
+  }
+}

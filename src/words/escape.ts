@@ -1,0 +1,69 @@
+/**
+ * Text from outside, such as a name or an error message, as it can be shown on one line in any
+ * format. Line breaks and tabs become spaces, and other control characters their pictures. What
+ * would reorder or hide the text around it (bidirectional controls, zero-width characters, broken
+ * surrogates) becomes a replacement character. CI services obey `::error::` at the start of a line
+ * and `##vso[` anywhere, so these get characters that look alike.
+ */
+export function visible(text: string): string {
+  return text
+    .replace(/[\t\n\v\f\r\u0085\u2028\u2029]+/gu, ' ')
+    .replace(/[\u0000-\u001f]/gu, (character) =>
+      String.fromCodePoint(0x2400 + (character.codePointAt(0) ?? 0)),
+    )
+    .replace(/\u007f/gu, '\u2421')
+    .replace(/[\u0080-\u009f\p{Cf}\p{Cs}\uFFFE\uFFFF]/gu, '\uFFFD')
+    .replace(/(?<!\S)::(?=[a-z])/gi, '∷')
+    .replace(/##(?=\w*\[)/g, '♯♯');
+}
+
+/** The same for a text of several lines, which stay lines. */
+export function visibleLines(text: string): string {
+  return text.split('\n').map(visible).join('\n');
+}
+
+/** Text as the content of an XML element or of an attribute in double quotes. */
+export function escapeXml(text: string): string {
+  return visible(text).replace(/[&<>"']/gu, (character) => `&#${character.codePointAt(0)};`);
+}
+
+/** Escapes a text for a paragraph of Markdown, where it then means nothing but itself. */
+export function escapeMarkdown(text: string): string {
+  return visible(text)
+    .replace(/[\\`*_{}[\]<>()#+!|&~$]/g, '\\$&')
+    .replace(/^(\d*)([-.])(?=\s|$)/, '$1\\$2');
+}
+
+/**
+ * A row of a table, as RFC 4180 has it. No cell becomes a formula in a spreadsheet, or moves the
+ * cursor of a terminal.
+ */
+export function csvRow(cells: readonly (string | number)[]): string {
+  return `${cells.map(cell).join(',')}\n`;
+}
+
+function cell(value: string | number): string {
+  if (typeof value === 'number') return String(value);
+  const shown = visibleLines(value);
+  const text = /^\s*[=+\-@]/.test(shown) ? `'${shown}` : shown;
+  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}
+
+/**
+ * Text as one word of a command line, for a shell of Unix. It stays on one line: control characters
+ * and other invisible ones are written with escapes, as POSIX defines them since 2024.
+ */
+export function shellWord(text: string): string {
+  if (/^[\w@%+=:,./-]+$/.test(text)) return text;
+  if (!INVISIBLE.test(text)) return `'${text.replaceAll("'", "'\\''")}'`;
+  const escaped = text.replace(/['\\]/g, '\\$&').replace(new RegExp(INVISIBLE, 'gu'), octal);
+  return `$'${escaped}'`;
+}
+
+const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u;
+
+function octal(character: string): string {
+  return [...new TextEncoder().encode(character)]
+    .map((byte) => `\\${byte.toString(8).padStart(3, '0')}`)
+    .join('');
+}
