@@ -101,15 +101,16 @@ test.each([
   ['anna-meier anna-lee wu', 'anna-lee anna-meier'],
   ['paxos-meier paxos-lee paxos-wu paxos-anna-wu', 'paxos-anna-wu'],
   ['paxos-meier paxos-lee', ''],
+  ['consensus-octocat', ''],
   ['bernd-meier blatt3-lee', ''],
 ])('of the folders %s, "%s" is not taken for the login at its end', async (folders, unlisted) => {
   const files = Object.fromEntries(folders.split(' ').map((it) => [`in/${it}/answer1.chain`, ONE]));
-  const roster = 'name,login\nBernd Otto Meier,meier\nAl Lee,lee\nJo Wu,wu';
+  const roster = 'name,login\nBernd Otto Meier,meier\nAl Lee,lee\nJo Wu,wu\nMo Li,octocat';
   const { points } = await graded(
     { ...files, roster },
     `grade 7 in ${SHEET} --roster roster --variants 1`,
   );
-  expect(Object.keys(points).slice(3).join(' ')).toBe(unlisted);
+  expect(Object.keys(points).slice(4).join(' ')).toBe(unlisted);
 });
 
 test('the files of two students with one name say whose they are', async () => {

@@ -44,7 +44,7 @@ const ASSIGNMENT =
   /(?:^|,)(?:homework|hw|assignment|sheet|lab|exercise|blatt|aufgabe|abgabe|ue?bung)?\d{0,4}$/;
 const FEWEST_SHARING = 3;
 
-/** Where only a login fits, `prefix` has the words before it, without the student's own name. */
+/** Where only a login fits that is part of the name, `prefix` has the other words before it. */
 function matchOf<S extends Student>(
   wanted: Student,
   having: (key: string) => readonly S[],
@@ -60,8 +60,10 @@ function matchOf<S extends Student>(
   const numbered = (name.match(/\d{4,}/g) ?? []).flatMap(withId);
   const [student, other] = new Set([...withId(login.join()), ...numbered]);
   if (student === undefined || other) return undefined;
-  const before = numbered.length > 0 ? [] : words.slice(0, -login.length);
-  return { student, prefix: before.filter((it) => !wordsOf(student.name).includes(it)).join() };
+  const own = wordsOf(student.name);
+  const isName = login.every((it) => own.includes(it));
+  const before = numbered.length > 0 || !isName ? [] : words.slice(0, -login.length);
+  return { student, prefix: before.filter((it) => !own.includes(it)).join() };
 }
 
 /** The number and the logins of a student, alone and behind the name. */
