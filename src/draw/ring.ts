@@ -87,7 +87,7 @@ function windowBlock(ring: Ring, { title, note, members }: RingWindow): Block {
 }
 
 /** The ring alone, with these nodes lit. */
-export function ringDrawing({ nodes }: Ring, members: readonly number[]) {
+export function ringDrawing({ nodes }: Ring, members: readonly number[]): Block {
   const size = Math.max(NODE, ...nodes.map((it) => measure(it.value, 13) + 10));
   const radius = Math.max(78, 0.5 * size * nodes.length);
   const width = 2 * (radius + size + Math.max(...nodes.map((it) => measure(it.name, 15))));

@@ -105,7 +105,7 @@ async function checkFile(
 ): Promise<Answer> {
   const file = await openFile(context, path, readFrom(context, path, true));
   const diagnostic = otherCommand(file, 'check');
-  const expected = 'a chain, a proof or a list of simplices';
+  const expected = 'a chain, a proof, simplices or windows';
   if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
   const { format, reading } = file.input;
   reading.first = given.first ?? 0;

@@ -63,7 +63,7 @@ export const list = (item: Field, description: string): Field => ({
 
 type Fields = Readonly<Record<string, Field>>;
 
-interface FieldShape {
+export interface FieldShape {
   readonly fields: Fields;
   readonly optional?: readonly string[];
   /** Two optional fields that mean nothing without each other. */

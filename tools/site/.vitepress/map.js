@@ -78,7 +78,7 @@ function move(place, near) {
   if (near.length > 0) place.x = near.reduce((sum, { x }) => sum + x, 0) / near.length;
 }
 
-/** Makes module between neighbours: the left one and the right one each give way by half of it. */
+/** Makes space between neighbours: the left one and the right one each give way by half of it. */
 function spread(layer) {
   const right = pushed(layer, 1);
   const left = pushed(layer.toReversed(), -1).toReversed();
