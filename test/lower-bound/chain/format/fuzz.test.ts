@@ -134,10 +134,17 @@ function linesIn(bytes: Buffer): Whole | undefined {
 /** UTF-8 text without a byte-order mark. */
 function textOf(bytes: Buffer): string | undefined {
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return new TextDecoder('utf-8', { fatal: true }).decode(unfenced(bytes));
   } catch {
     return undefined;
   }
+}
+
+/** If JSON follows a line that begins with a backtick, all such lines are a fence of Markdown. */
+function unfenced(bytes: Buffer): Buffer {
+  const text = bytes.toString('latin1');
+  const isFenced = /^[ \t\r\n]*`.*[\r\n][ \t\r\n]*\{/.test(text);
+  return isFenced ? Buffer.from(text.replace(/^[ \t]*`.*/gm, ''), 'latin1') : bytes;
 }
 
 function parse(text: string | undefined): unknown {
