@@ -91,10 +91,10 @@ function range(n: number): number[] {
 
 function aCrash(
   process: number,
-  everybody: readonly number[],
+  allProcesses: readonly number[],
   rounds: number,
 ): fc.Arbitrary<Crash> {
-  const others = everybody.filter((q) => q !== process);
+  const others = allProcesses.filter((q) => q !== process);
   const reaches = fc.oneof(
     fc.constant<number[]>([]),
     fc.constant(others),

@@ -9,7 +9,7 @@ import type { ReplaySetting } from '../lower-bound/refute/replay.js';
 import { Simulator } from '../lower-bound/refute/simulator.js';
 import type { Io } from './io.js';
 
-/** Whoever connects can run any code, so the address cannot be chosen. */
+/** A client that connects can run any code, so the address cannot be chosen. */
 const LOOPBACK = '127.0.0.1';
 
 /** Runs an execution once in this process, without limits and on the algorithm's own states. */

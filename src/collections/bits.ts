@@ -1,7 +1,7 @@
 /* Sets of at most 31 processes, as bits: process p is bit p. */
 
 /** All of them among `n`. */
-export function everybody(n: number): number {
+export function fullSet(n: number): number {
   return 2 ** n - 1;
 }
 

@@ -19,7 +19,7 @@ export function describe(run: Run): string {
   return [
     `${count(run.events.length, 'process')}, ${count(run.messages.length, 'message')}.`,
     ...valueSentence(run),
-    ...(isQuiet ? ['Nobody crashes.'] : []),
+    ...(isQuiet ? ['No process crashes.'] : []),
     ...events,
     ...omissionSentences(run),
   ].join(' ');

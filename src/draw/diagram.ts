@@ -286,7 +286,7 @@ function gapNotes(columns: readonly Column[]): readonly string[] {
   return columns.flatMap((column) =>
     column.kind === 'gap'
       ? [
-          `rounds ${column.from} to ${column.to} are not drawn: nobody crashes or ` +
+          `rounds ${column.from} to ${column.to} are not drawn: no process crashes or ` +
             'decides in them and no message is lost',
         ]
       : [],

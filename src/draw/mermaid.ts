@@ -84,7 +84,7 @@ function arrowWords({ label, fate, omitted, emphasis, changed }: Arrow): string 
   const words = [
     ...(label === undefined ? [] : [escapeMermaid(label)]),
     ...(fate === 'lost' ? [loss] : []),
-    ...(fate === 'unseen' ? ['received by nobody'] : []),
+    ...(fate === 'unseen' ? ['never received'] : []),
     ...(emphasis === 'lit' ? ['seen'] : []),
     ...(changed ? ['changed'] : []),
   ];

@@ -94,9 +94,9 @@ function judgement({ kind, witness }: DrawnLink['relation'], differ: readonly nu
   const name = witness === undefined ? undefined : `p${witness}`;
   if (kind === 'different')
     return name === undefined
-      ? 'nobody who is correct in both sees the same'
+      ? 'no process that is correct in both sees the same'
       : `${name} sees a difference`;
-  const same = `${name ?? 'somebody'} sees the same`;
+  const same = `${name ?? 'a process'} sees the same`;
   return differ.length === 0
     ? same
     : `${same}; ${processWords(differ)} ${plural(differ.length, 'does', 'do')} not`;

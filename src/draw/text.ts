@@ -122,7 +122,7 @@ function legend({ cells }: Picture, glyphs: Glyphs): readonly string[] {
   return [
     ...(isLost ? [`${glyphs.lost} lost`] : []),
     ...omissionLegend(diagrams),
-    ...(arrows.some((it) => it.fate === 'unseen') ? [`${glyphs.unseen} received by nobody`] : []),
+    ...(arrows.some((it) => it.fate === 'unseen') ? [`${glyphs.unseen} never received`] : []),
     ...(marks.some((it) => it.kind === 'crash') ? [`${glyphs.crash} crash`] : []),
     ...(diagrams.some(hasChange) ? [`${glyphs.changed} changed`] : []),
     ...(signs.some((it) => it.hides && !it.changed) ? [`${glyphs.hides} keeps it hidden`] : []),

@@ -44,10 +44,10 @@ export const CODES = {
     'both',
   'claim.start':
     'the chain does not start where it must: for the bound at α^0, where all propose 0 and ' +
-    'nobody fails',
+    'no process fails',
   'claim.end':
     'the chain does not end where it must: for the bound at α^n, where all propose 1 and ' +
-    'nobody fails',
+    'no process fails',
   'claim.model': 'the chain is for another model than demanded',
   'claim.execution': 'an execution is not the one that is demanded at this place',
   'claim.witness': 'a link does not name its witness, though that is demanded',
@@ -77,7 +77,7 @@ export const CODES = {
   'proof.round': 'a round is before that of the lemma, or after the last one',
   'proof.number': 'a lemma gets a number that is not from 0 to 1000',
   'proof.no-model': 'neither the proof nor the command line names a model',
-  'view.too-large': 'the views of an execution name more processes than anybody could read',
+  'view.too-large': 'the views of an execution name too many processes to print',
   'proof.too-large': 'the proof takes more work than allowed',
   'run.empty': 'the run has no process',
   'run.processes': 'the run has more than 10000 processes',
@@ -241,7 +241,7 @@ export const CODES = {
   'story.votes-conflict': 'no run of the protocol leads to the votes for a slot',
   'story.ballot-owner': 'a ballot is in use that its owner has not promised',
   'story.not-chosen': 'a value is listed as chosen, but no quorum has accepted it',
-  'story.too-large': 'a story has more events than anybody could read',
+  'story.too-large': 'a story has too many events to print',
   'story.step': 'a step does not say exactly one thing',
   'story.no-message': 'a step delivers or loses a message that is not underway',
   'story.is-down': 'a server that is down has to act',

@@ -11,7 +11,7 @@ const CHAIN: readonly Meaning[] = [
   [/^~(p\d+)$/, (p) => `The claim that ${p} sees the same here as in the execution before.`],
   [/^(\d+)$/, (inputs) => `In their order, the processes propose ${list([...inputs])}.`],
   [/^(p\d+)@(\d+)$/, (p, k) => `${p} crashes in round ${k}, and reaches no process in it.`],
-  [/^(p\d+)@(\d+)-$/, (p, k) => `${p} crashes in round ${k}, after it has reached everybody.`],
+  [/^(p\d+)@(\d+)-$/, (p, k) => `${p} crashes in round ${k}, after it has reached all others.`],
   [
     /^(p\d+)@(\d+):(.+)$/,
     (p, k, to) => `${p} crashes in round ${k}, and reaches only ${names(to)} in it.`,

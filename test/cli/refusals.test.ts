@@ -83,7 +83,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
     ["'000 p0!1 p1!1' -f 1", '2 processes are faulty, but at most f=1'],
     [
       "'000 p0@2 p1@2' -f 2 --failures one-per-round",
-      'reaches nobody is the same as a crash in round 1',
+      'reaches no process is the same as a crash in round 1',
     ],
     ['000 --highlight p3', 'the processes are p0 to p2'],
     ['a.chain b.chain', 'cannot draw several files'],

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { everybody, membersOf, sizeOf, subsetsOf } from '../../src/collections/bits.js';
+import { fullSet, membersOf, sizeOf, subsetsOf } from '../../src/collections/bits.js';
 import { law } from '../law.js';
 
 const members = fc.uniqueArray(fc.nat(30), { maxLength: 8 });
@@ -16,5 +16,5 @@ law([members])('a set of bits has the size, members and subsets of a plain set',
 });
 
 law([fc.integer({ min: 0, max: 31 })])('the set of all n processes is p0 to p(n−1)', (n) => {
-  expect(membersOf(everybody(n))).toEqual(Array.from({ length: n }, (_, p) => p));
+  expect(membersOf(fullSet(n))).toEqual(Array.from({ length: n }, (_, p) => p));
 });

@@ -157,7 +157,7 @@ test('the name of a process says what it omits, but not in a blank diagram', () 
 
 test('the description has one sentence for each omission, and counts many receivers', () => {
   const words = (execution: string) =>
-    describe(run(execution, 2)).replace(/^.*?Nobody crashes\. ?/, '');
+    describe(run(execution, 2)).replace(/^.*?No process crashes\. ?/, '');
   expect(words('0000 p0!1 p3?2:p1')).toBe(
     'p0 omits to send to p1, p2 and p3 in round 1. p3 omits to receive from p0 and p2 in round 2.',
   );
@@ -191,7 +191,9 @@ test('the caption of two executions that are not similar says so', () => {
       differ: [1, 2],
     }).caption;
   expect(caption(2)).toBe('first ≁p2 second: p2 sees a difference');
-  expect(caption(undefined)).toBe('first ≁ second: nobody who is correct in both sees the same');
+  expect(caption(undefined)).toBe(
+    'first ≁ second: no process that is correct in both sees the same',
+  );
 });
 
 test('the picture of a hundred processes says how many messages it leaves out', () => {

@@ -76,8 +76,8 @@ function crashesOf(process: number, { n, rounds }: Model): Crash[] {
 }
 
 function subsets(n: number): number[][] {
-  const everybody = Array.from({ length: n }, (_, p) => p);
+  const allProcesses = Array.from({ length: n }, (_, p) => p);
   return Array.from({ length: 2 ** n }, (_, bits) =>
-    everybody.filter((p) => (bits >> p) % 2 === 1),
+    allProcesses.filter((p) => (bits >> p) % 2 === 1),
   );
 }

@@ -51,15 +51,15 @@ function* everyPattern({
   rounds,
   failures = 'crash',
 }: Model): Generator<Omit<Failing, 'inputs'>> {
-  const everybody = Array.from({ length: n }, (_, p) => p);
+  const allProcesses = Array.from({ length: n }, (_, p) => p);
   const kinds = MAY_OMIT[failures];
   const never = kinds.length > 0 && rounds > 0 ? [Number.POSITIVE_INFINITY] : [];
   const times = [...Array.from({ length: rounds }, (_, i) => i + 1), ...never];
-  for (const faulty of subsets(everybody).filter((set) => set.length <= f)) {
+  for (const faulty of subsets(allProcesses).filter((set) => set.length <= f)) {
     for (const crashes of product(faulty.map(() => times))) {
       const finite = crashes.filter(Number.isFinite);
       if (failures === 'one-per-round' && new Set(finite).size < finite.length) continue;
-      const stops = everybody.map((p) => crashes[faulty.indexOf(p)] ?? Number.POSITIVE_INFINITY);
+      const stops = allProcesses.map((p) => crashes[faulty.indexOf(p)] ?? Number.POSITIVE_INFINITY);
       const messages = everyMessage(n, rounds).filter(
         ({ from, to, round }) => round < stops[to]! && round <= stops[from]!,
       );
@@ -100,10 +100,10 @@ export function toldTo(
   { n, rounds, failures = 'crash' }: Model,
 ): Execution {
   const kinds = MAY_OMIT[failures];
-  const everybody = Array.from({ length: n }, (_, p) => p);
+  const allProcesses = Array.from({ length: n }, (_, p) => p);
   const crashes = faulty.flatMap((process) => {
     const round = stops[process]!;
-    const reaches = everybody.filter(
+    const reaches = allProcesses.filter(
       (to) => to !== process && !lost.has(key({ from: process, to, round })),
     );
     return Number.isFinite(round) ? [{ process, round, reaches }] : [];

@@ -14,23 +14,23 @@ export type Decisions = readonly ({ readonly value: number; readonly round: numb
 export function run(algorithm: Algorithm, execution: Execution, model: Model): Decisions {
   const { n, f, rounds } = model;
   const { inputs } = execution;
-  const everybody = [...inputs.keys()];
+  const allProcesses = [...inputs.keys()];
   const decisions: Decisions[number][] = inputs.map(() => undefined);
   const states = inputs.map((input, p) => algorithm.init(p, n, f, input));
   decide(0);
   for (let round = 1; round <= rounds; round++) {
-    const sent = everybody.map((from) =>
+    const sent = allProcesses.map((from) =>
       isUp(execution, from, round - 1)
-        ? everybody.map((to) =>
+        ? allProcesses.map((to) =>
             from === to ? undefined : copied(algorithm.send(states[from], round, to)),
           )
         : [],
     );
-    for (const p of everybody.filter((it) => isUp(execution, it, round)))
+    for (const p of allProcesses.filter((it) => isUp(execution, it, round)))
       states[p] = algorithm.receive(
         states[p],
         round,
-        everybody
+        allProcesses
           .filter((from) => isDelivered(execution, from, p, round) && sent[from]![p] !== undefined)
           .map((from) => ({ from, message: sent[from]![p] })),
       );
@@ -40,7 +40,7 @@ export function run(algorithm: Algorithm, execution: Execution, model: Model): D
 
   function decide(round: number): void {
     if (round < rounds && algorithm.early !== true) return;
-    for (const p of everybody) {
+    for (const p of allProcesses) {
       if (!isUp(execution, p, round) || decisions[p] !== undefined) continue;
       const value = algorithm.decide(states[p]);
       if (value !== undefined) decisions[p] = { value, round };

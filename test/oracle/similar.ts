@@ -5,7 +5,7 @@ import { isCorrect, Names, type Views, viewsOf } from './views.js';
 /** All p with α ~p β: correct in both, and with the same view at the end. */
 export function witnessesOf(model: Model, a: Execution, b: Execution): number[] {
   const [viewsOfA, viewsOfB] = viewsOfBoth(model, a, b);
-  return everybody(model).filter(
+  return allProcesses(model).filter(
     (p) =>
       isCorrect(a, p) &&
       isCorrect(b, p) &&
@@ -19,7 +19,7 @@ export function witnessesOf(model: Model, a: Execution, b: Execution): number[] 
  */
 export function firstDifferences(model: Model, a: Execution, b: Execution): (number | undefined)[] {
   const [viewsOfA, viewsOfB] = viewsOfBoth(model, a, b);
-  return everybody(model).map((p) => {
+  return allProcesses(model).map((p) => {
     const round = viewsOfA.findIndex((views, k) => {
       const [mine, its] = [views[p], viewsOfB[k]?.[p]];
       return mine !== undefined && its !== undefined && mine !== its;
@@ -33,6 +33,6 @@ export function viewsOfBoth(model: Model, a: Execution, b: Execution): [Views, V
   return [viewsOf(a, model.rounds, names), viewsOf(b, model.rounds, names)];
 }
 
-export function everybody({ n }: Model): number[] {
+export function allProcesses({ n }: Model): number[] {
   return Array.from({ length: n }, (_, p) => p);
 }

@@ -68,11 +68,11 @@ class Unroller {
   }
 
   theorem(): void {
-    const everybody = Array.from({ length: this.model.n }, (_, p) => p);
-    const numbers = this.#numbers(everybody.length);
+    const allProcesses = Array.from({ length: this.model.n }, (_, p) => p);
+    const numbers = this.#numbers(allProcesses.length);
     this.#run(
       this.proof.theorem,
-      { processes: new Map(), numbers, round: 1, alive: everybody },
+      { processes: new Map(), numbers, round: 1, alive: allProcesses },
       false,
     );
   }
@@ -151,17 +151,17 @@ class Unroller {
     const isThere = (q: number): boolean => alive.includes(q) && this.#crashOf(q).round >= round;
     if (receivers.some((q) => !isThere(q) || q === p))
       throw new Broken('a receiver is no longer there');
-    const everybody = alive.filter((q) => q !== p && isThere(q));
+    const allProcesses = alive.filter((q) => q !== p && isThere(q));
     const isLast =
       crash.round === round || (crash.round === round + 1 && crash.reaches.length === 0);
     if (!isLast) throw new Broken('not the last round in which it speaks');
-    const before = crash.round === round ? crash.reaches : everybody;
+    const before = crash.round === round ? crash.reaches : allProcesses;
     if (receivers.some((q) => before.includes(q) !== isRemoval))
       throw new Broken('no such message');
     if (isRemoval)
       return { process: p, round, reaches: before.filter((q) => !receivers.includes(q)) };
     const after = alive.filter((q) => before.includes(q) || receivers.includes(q));
-    if (everybody.every((q) => after.includes(q)))
+    if (allProcesses.every((q) => after.includes(q)))
       return { process: p, round: round + 1, reaches: [] };
     return { process: p, round, reaches: after };
   }

@@ -4,7 +4,7 @@ import { sameView, view } from '../../src/run/view.js';
 import { anExecution, pairs, smallVariant } from '../arbitraries.js';
 import { law } from '../law.js';
 import { x } from '../notation.js';
-import { everybody, viewsOfBoth } from '../oracle/similar.js';
+import { allProcesses, viewsOfBoth } from '../oracle/similar.js';
 import { runIn } from './format/run-in.js';
 
 law([pairs(smallVariant)], { numRuns: 500 })(
@@ -14,7 +14,7 @@ law([pairs(smallVariant)], { numRuns: 500 })(
     const [last, lastInB] = viewsOfBoth(model, a, b).map((views) => views[model.rounds]!);
     const isAlive = (p: number) => last![p] !== undefined && lastInB![p] !== undefined;
     const [runA, runB] = [unfold(a, model.rounds), unfold(b, model.rounds)];
-    for (const p of everybody(model).filter(isAlive))
+    for (const p of allProcesses(model).filter(isAlive))
       expect(sameView(runA, runB, p)).toBe(last![p] === lastInB![p]);
   },
 );

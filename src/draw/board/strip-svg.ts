@@ -16,7 +16,7 @@ export interface ChainStrip {
   readonly columns?: number;
   /** Where the reader is, from 0 to 1. */
   readonly place?: number;
-  /** True if everybody notices the step after the last execution. */
+  /** True if all processes notice the step after the last execution. */
   readonly isTorn?: boolean;
   readonly words: string;
 }

@@ -34,7 +34,7 @@ export interface Puzzle extends SceneWords {
   readonly columns?: number;
   /** True if a step needs no witness. */
   readonly isFree?: boolean;
-  /** True if the reader is asked to mend a step that everybody notices, not to take it back. */
+  /** True if the reader is asked to mend a step that all notice, not to take it back. */
   readonly insists?: boolean;
   readonly handles: (play: Play) => readonly Handle[];
   /** The small steps that one touch stands for; `given` solves the puzzle before. */
@@ -61,11 +61,11 @@ export interface Play {
   /** The execution on the board, and how it compares with the one before. */
   readonly run: Execution;
   readonly comparison: Comparison;
-  /** True if everybody notices the last step. Then it is not part of the chain. */
+  /** True if all processes notice the last step. Then it is not part of the chain. */
   readonly isBroken: boolean;
   readonly isRefused: boolean;
   readonly isDone: boolean;
-  /** The number of steps that everybody noticed. */
+  /** The number of steps that all processes noticed. */
   readonly mistakes: number;
   readonly words: string;
   /** Where Undo leads. */

@@ -73,7 +73,7 @@ export interface DecidedExecution {
 export function conclusion(witness: number): string {
   return (
     `p${witness} is correct in both and sees the same, so it decides the same. ` +
-    `Everybody who is correct must decide like p${witness}.`
+    `Every correct process must decide like p${witness}.`
   );
 }
 

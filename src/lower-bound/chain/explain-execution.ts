@@ -172,8 +172,8 @@ function crashRoundTaken(process: number, round: number): Explanation {
     'one process crashes in each round';
   if (round === 1) return { message };
   const hint =
-    `a crash in round ${round} that reaches nobody is the same as a crash in round ` +
-    `${round - 1} that reaches everybody: p${process}@${round - 1}-`;
+    `a crash in round ${round} that reaches no process is the same as a crash in round ` +
+    `${round - 1} that reaches all: p${process}@${round - 1}-`;
   return { message, hint };
 }
 

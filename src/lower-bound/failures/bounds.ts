@@ -10,7 +10,7 @@ export const CRASHES: Bound<Model> = {
     reasonForConsensus(
       model,
       `despite f=${count(model.f, 'crash')} (FloodSet does it in f+1)`,
-      'crash, and in one of the n−1 rounds nobody does',
+      'crash, and in one of the n−1 rounds none does',
     ),
 };
 

@@ -74,7 +74,7 @@ export interface FailureKind extends FailureModel {
   rangeOfF(n: number): string;
   /**
    * What happens in a model, as it stands after "if": `up to f=2 of them may crash`, or
-   * `nobody crashes`.
+   * `no process crashes`.
    */
   condition(f: number): string;
   /** The kinds of omissions that an execution may have. */

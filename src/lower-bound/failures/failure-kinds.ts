@@ -71,7 +71,7 @@ function faultyProcesses(
     mostLost: ({ n }) => n * (n - 1),
     mostAtOnce,
     condition: (f) =>
-      f > 0 ? `up to f=${f} of them may ${may}` : `nobody ${mayOmit ? 'is faulty' : 'crashes'}`,
+      f > 0 ? `up to f=${f} of them may ${may}` : `no process ${mayOmit ? 'is faulty' : 'crashes'}`,
     consensus: mayOmit ? OMISSIONS : CRASHES,
     setAgreement: mayOmit ? OMISSIONS_IN_SET_AGREEMENT : CRASHES_IN_SET_AGREEMENT,
     chain: crashChain,

@@ -1,5 +1,5 @@
 import { binomial } from '../../collections/binomial.js';
-import { everybody } from '../../collections/bits.js';
+import { fullSet } from '../../collections/bits.js';
 import type { Execution, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { count } from '../../words/count.js';
@@ -83,7 +83,7 @@ function allowed({ inputs, omissions = [] }: Execution, { f }: Model): Execution
 
 /** Each set of at most f messages is an outcome of its own. */
 function ways({ n, f }: FailedSoFar): readonly RoundOutcome[] {
-  const all = [{ lost: 0, must: new Array<number>(n).fill(everybody(n)) }];
+  const all = [{ lost: 0, must: new Array<number>(n).fill(fullSet(n)) }];
   for (let from = 0; from < n; from++)
     for (let to = 0; to < n; to++)
       for (const { lost, must } of from === to ? [] : all.filter((it) => it.lost < f))

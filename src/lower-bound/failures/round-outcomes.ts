@@ -1,4 +1,4 @@
-import { everybody, membersOf, sizeOf, subsetsOf } from '../../collections/bits.js';
+import { fullSet, membersOf, sizeOf, subsetsOf } from '../../collections/bits.js';
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
 import type { FailedSoFar, History, RoundOutcome } from './failure-kind.js';
@@ -15,7 +15,7 @@ export function roundOutcomes(
   situation: FailedSoFar,
 ): readonly RoundOutcome[] {
   const { n, f, faulty } = situation;
-  return subsetsOf(everybody(n) & ~faulty)
+  return subsetsOf(fullSet(n) & ~faulty)
     .filter((failing) => sizeOf(failing) <= mostAtOnce && sizeOf(failing | faulty) <= f)
     .flatMap((failing) =>
       stopping(kinds, failing | faulty, situation).map((crashing) =>
@@ -45,7 +45,7 @@ function waysWith(
   crashing: number,
   { n, stopped, isLast }: FailedSoFar,
 ): RoundOutcome {
-  const going = everybody(n) & ~stopped & ~crashing;
+  const going = fullSet(n) & ~stopped & ~crashing;
   const senders = crashing | (kinds.includes('send') ? failed & going : 0);
   const may = Array.from({ length: n }, (_, p) => {
     const isFaulty = (failed >>> p) & 1;

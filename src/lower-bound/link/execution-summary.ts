@@ -34,7 +34,7 @@ function failureWords(execution: Execution): string {
   const lost = omissions.reduce((sum, { peers }) => sum + peers.length, 0);
   if (count === 0)
     return lost === 0
-      ? 'nobody crashes'
+      ? 'no process crashes'
       : `${lost} ${plural(lost, 'message is', 'messages are')} lost`;
   const verb =
     omissions.length === 0

@@ -13,7 +13,7 @@ const MOST = 12;
  * first ones are left.
  */
 export function changeSentences({ changes }: LinkReason): readonly string[] {
-  if (changes.length === 0) return ['Nothing that anybody could notice.'];
+  if (changes.length === 0) return ['Nothing that a process could notice.'];
   return shortened(changes.map(changeWords), 'changes');
 }
 
@@ -88,12 +88,12 @@ function noticeWords(group: readonly Informed[], isOnly: boolean): readonly stri
   const them = be('it', 'them');
   const verb = since === 0 ? be('knows', 'know') : be('notices', 'notice');
   const who = `${isOnly ? 'Only ' : ''}${names} ${verb} it, but`;
-  const unheard = `${who} nobody hears ${them}${since === 0 ? '' : ' afterwards'}:`;
+  const unheard = `${who} no process hears ${them}${since === 0 ? '' : ' afterwards'}:`;
   switch (silence) {
     case undefined:
       return since === 0 ? [] : [`${names} ${verb} it in round ${since}.`];
     case 'end':
-      return [`${who} no round is left to tell anybody.`];
+      return [`${who} no round is left to pass it on.`];
     case 'crash':
       return [`${unheard} ${be('it crashes', 'they crash')} in round ${since + 1}.`];
     case 'omission':
@@ -101,7 +101,7 @@ function noticeWords(group: readonly Informed[], isOnly: boolean): readonly stri
     case 'lost':
       return [`${unheard} ${be('its', 'their')} messages are lost.`];
     case 'unheard':
-      return [`${who} nobody is left to hear ${them}.`];
+      return [`${who} no process is left to hear ${them}.`];
   }
 }
 

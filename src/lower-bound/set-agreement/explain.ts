@@ -70,7 +70,7 @@ export function explainSimplicesFault(
         message:
           `in the end ${fault.found} views are left that know only 0; to prove anything, this ` +
           'number must be odd',
-        hint: 'the simplices must lead from where all propose 0 to where nobody does',
+        hint: 'the simplices must lead from where all propose 0 to where none does',
       };
     default: {
       const { message, ...rest } = explainExecutionFault(fault, executionModel(model));

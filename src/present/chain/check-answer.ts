@@ -170,5 +170,7 @@ function viewRows(
 
 function hearing(senders: readonly number[] | undefined): string {
   if (senders === undefined) return 'crashed';
-  return senders.length === 0 ? 'hears nobody' : `hears ${senders.map((q) => `p${q}`).join(' ')}`;
+  return senders.length === 0
+    ? 'hears no process'
+    : `hears ${senders.map((q) => `p${q}`).join(' ')}`;
 }

@@ -42,7 +42,7 @@ export function conclusion(proven: ProvenChain, { withChance = false } = {}): re
 function trustWords({ results }: Merged): string {
   return (
     `This trusts ${count(results, 'result')} of earlier checks: no link was checked again, and ` +
-    'whoever can change such a file can forge it.'
+    'write access to such a file is enough to forge it.'
   );
 }
 

@@ -78,7 +78,7 @@ function omissionWords({ round, kind, peers }: Omission): string {
 }
 
 function names(processes: readonly number[]): string {
-  return processes.length === 0 ? 'nobody' : processes.map((p) => `p${p}`).join(' ');
+  return processes.length === 0 ? 'no process' : processes.map((p) => `p${p}`).join(' ');
 }
 
 /**

@@ -18,7 +18,7 @@ export function similarityWords(
 ): string {
   if (witnesses.length === 0)
     return (
-      `${style.bad('not similar')}: nobody who is correct in both executions sees the same ` +
+      `${style.bad('not similar')}: no process that is correct in both executions sees the same ` +
       'in both.'
     );
   const names = list(witnesses.map((p) => `p${p}`));

@@ -202,7 +202,7 @@ export function linkPicture(
 }
 
 function judgement({ kind, witness }: PicturedLink['relation']): string {
-  if (witness === undefined) return 'Nobody who is correct in both sees the same.';
+  if (witness === undefined) return 'No process that is correct in both sees the same.';
   return kind === 'similar' ? `p${witness} sees the same.` : `p${witness} sees a difference.`;
 }
 

@@ -12,8 +12,8 @@ describe('check', () => {
     expect(stdout).toBe(
       'accepted: 2 links from 11 to 00, each witnessed by a process that is correct in both ' +
         'executions and sees the same.\n' +
-        'So every algorithm that solves consensus in 0 rounds if nobody crashes decides the same ' +
-        'in both.\n' +
+        'So every algorithm that solves consensus in 0 rounds if no process crashes decides ' +
+        'the same in both.\n' +
         'This is the chain of the lower bound read backwards: that begins where all propose 0.\n',
     );
   });

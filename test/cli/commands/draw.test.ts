@@ -26,7 +26,7 @@ describe('what is drawn', () => {
 
   test('two executions that are not a link', async () => {
     expect(await drawn('000', '000 p0@1')).toContain(
-      'to tell anybody. Nobody who is correct in both',
+      'to pass it on. No process that is correct',
     );
   });
 

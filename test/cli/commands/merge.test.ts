@@ -85,8 +85,8 @@ describe('check', () => {
 /** What merging adds to the verdict on the whole chain. */
 function trusting<T extends { readonly stdout: string }>(results: number, whole: T): T {
   const trust =
-    `This trusts ${results} results of earlier checks: no link was checked again, and whoever ` +
-    'can change such a file can forge it.\n';
+    `This trusts ${results} results of earlier checks: no link was checked again, and write ` +
+    'access to such a file is enough to forge it.\n';
   return { ...whole, stdout: whole.stdout + trust };
 }
 

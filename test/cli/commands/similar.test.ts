@@ -17,7 +17,7 @@ test('exit 1 if the two executions are not similar', async () => {
   expect(await sameview(['similar', '000', '000 p0@1', '-f', '1'])).toMatchObject({
     exit: 1,
     stdout: expect.stringMatching(
-      /\n\nnot similar: nobody who is correct in both executions sees the same in both\.\n$/,
+      /\n\nnot similar: no process that is correct in both executions sees the same in both\.\n$/,
     ),
   });
 });

@@ -18,7 +18,7 @@ import {
 import { law } from '../../law.js';
 import { randomAlgorithm } from '../../oracle/algorithms.js';
 import { everyExecution } from '../../oracle/enumerate.js';
-import { everybody, firstDifferences, viewsOfBoth, witnessesOf } from '../../oracle/similar.js';
+import { allProcesses, firstDifferences, viewsOfBoth, witnessesOf } from '../../oracle/similar.js';
 import { simulate } from '../../oracle/simulator.js';
 import { isCorrect, isDelivered, type Views } from '../../oracle/views.js';
 
@@ -43,7 +43,7 @@ law([anyVariant.chain((model) => anExecution(model).map((a) => ({ model, a })))]
   'an execution is similar to itself with respect to exactly its correct processes',
   ({ model, a }) => {
     const again = structuredClone(a);
-    expect(witnesses(model, a, again)).toEqual(everybody(model).filter((p) => isCorrect(a, p)));
+    expect(witnesses(model, a, again)).toEqual(allProcesses(model).filter((p) => isCorrect(a, p)));
   },
 );
 
@@ -66,7 +66,7 @@ law([pairs(smallVariant)], { numRuns: 1000 })(
   (pair) => {
     const { model, a, b } = pair;
     const [runA, runB] = [unfold(a, model.rounds), unfold(b, model.rounds)];
-    const alike = everybody(model).filter(
+    const alike = allProcesses(model).filter(
       (p) => isCorrect(a, p) && isCorrect(b, p) && sameView(runA, runB, p),
     );
     expect(witnesses(model, a, b)).toEqual(alike);
@@ -109,7 +109,7 @@ law([pairs(smallVariant), fc.nat()], { numRuns: 500 })(
   'a process that is correct in both and no witness decides otherwise under an algorithm ' +
     'that forgets nothing',
   (pair, seed) => {
-    const correct = everybody(pair.model).filter(
+    const correct = allProcesses(pair.model).filter(
       (p) => isCorrect(pair.a, p) && isCorrect(pair.b, p),
     );
     const alike = correct.filter((p) => decidesAlike(pair, p, seed, 2 ** 53));
@@ -151,7 +151,7 @@ law([pairs(anyVariant)], { numRuns: 1000 })(
   (pair) => {
     const all = standings(pair.model, pair.a, pair.b);
     const views = viewsOfBoth(pair.model, pair.a, pair.b);
-    expect(all.map((standing) => standing.process)).toEqual(everybody(pair.model));
+    expect(all.map((standing) => standing.process)).toEqual(allProcesses(pair.model));
     expect(all.filter((standing) => !isTrueCause(pair, standing, all, views))).toEqual([]);
   },
 );
@@ -169,7 +169,7 @@ function isTrueCause(
   if (cause.kind === 'only')
     return hears[0] === (cause.side === 'first') && hears[1] === (cause.side === 'second');
   const [before, beforeInB] = views.map((it) => it[round - 1]?.[cause.sender]);
-  const isMissing = everybody(model).some(
+  const isMissing = allProcesses(model).some(
     (q) => isDelivered(a, q, process, round) !== isDelivered(b, q, process, round),
   );
   return (

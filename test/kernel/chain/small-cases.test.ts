@@ -5,7 +5,7 @@ import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { tried } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
-import { everybody } from '../../oracle/similar.js';
+import { allProcesses } from '../../oracle/similar.js';
 import { isCorrect, Names, viewsOf } from '../../oracle/views.js';
 
 /** Per execution what each process sees in the end; undefined for a faulty one. */
@@ -35,7 +35,7 @@ test.each([
   (model) => {
     const all = seenIn(model);
     const difference = new Difference(model);
-    const processes = everybody(model);
+    const processes = allProcesses(model);
     const wrong: string[] = [];
     const zeros = all.filter(({ execution }) => execution.inputs.every((it) => it === 0));
     for (const a of tried(zeros)) {

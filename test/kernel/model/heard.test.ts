@@ -3,7 +3,7 @@ import { heard } from '../../../src/kernel/model/view.js';
 import { anExecution, anyVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 import { x } from '../../notation.js';
-import { everybody } from '../../oracle/similar.js';
+import { allProcesses } from '../../oracle/similar.js';
 import { isUp, sendersTo } from '../../oracle/views.js';
 
 law([anyVariant.chain((model) => anExecution(model).map((execution) => ({ model, execution })))], {
@@ -12,7 +12,7 @@ law([anyVariant.chain((model) => anExecution(model).map((execution) => ({ model,
   'a process hears those whose messages the definition delivers to it, and none from its ' +
     'crash on',
   ({ model, execution }) => {
-    for (const p of everybody(model)) {
+    for (const p of allProcesses(model)) {
       const rounds = Array.from({ length: model.rounds }, (_, i) => i + 1);
       const expected = rounds.map((round) =>
         isUp(execution, p, round) ? sendersTo(execution, p, round) : undefined,

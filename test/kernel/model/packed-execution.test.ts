@@ -6,7 +6,7 @@ import { anExecution, anyVariant, pairs } from '../../arbitraries.js';
 import { law } from '../../law.js';
 import { x } from '../../notation.js';
 import { faultsOf } from '../../oracle/faults.js';
-import { everybody } from '../../oracle/similar.js';
+import { allProcesses } from '../../oracle/similar.js';
 import { isCorrect, isDelivered, isUp } from '../../oracle/views.js';
 
 const MODEL = { n: 3, f: 2, rounds: 2 };
@@ -140,7 +140,7 @@ law([several], { numRuns: 300 })(
   ({ model, executions }) => {
     const pattern = new PackedExecution(model);
     const [processes, rounds] = [
-      everybody(model),
+      allProcesses(model),
       Array.from({ length: model.rounds }, (_, i) => i + 1),
     ];
     for (const execution of executions) {

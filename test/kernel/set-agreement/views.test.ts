@@ -6,7 +6,7 @@ import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { Views } from '../../../src/kernel/set-agreement/views.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
-import { everybody } from '../../oracle/similar.js';
+import { allProcesses } from '../../oracle/similar.js';
 import { isCorrect, isUp } from '../../oracle/views.js';
 import { spelled } from './spelled.js';
 
@@ -27,7 +27,7 @@ law([pairs(smallVariant)], { numRuns: 1000 })(
   ({ model, a, b }) => {
     const compared = similarity(model, a, b);
     const { numbers } = numbered(model, [a, b]);
-    const same = everybody(model).filter(
+    const same = allProcesses(model).filter(
       (p) => isCorrect(a, p) && isCorrect(b, p) && numbers[0]![p] === numbers[1]![p],
     );
     expect(compared).toMatchObject({ kind: 'compared', witnesses: same });
@@ -39,8 +39,8 @@ law([pairs(smallVariant)], { numRuns: 500 })(
   ({ model, a, b }) => {
     const { views, numbers } = numbered(model, [a, b]);
     for (const [i, execution] of [a, b].entries()) {
-      const up = everybody(model).filter((p) => isUp(execution, p, model.rounds));
-      expect(everybody(model).filter((p) => numbers[i]![p] !== undefined)).toEqual(up);
+      const up = allProcesses(model).filter((p) => isUp(execution, p, model.rounds));
+      expect(allProcesses(model).filter((p) => numbers[i]![p] !== undefined)).toEqual(up);
       const { simplices, knows } = spelled([{ execution, processes: up }], model.rounds);
       for (const [j, p] of up.entries()) {
         const number = numbers[i]![p]!;
@@ -70,7 +70,7 @@ test('an execution adds no view to itself, and no two processes have the same', 
 test('views are told apart by all that is in them, whatever numbers the parts have', () => {
   const alone = (a: number, b: number): Execution => ({
     inputs: new Array(13).fill(0),
-    crashes: everybody(model).flatMap((process) =>
+    crashes: allProcesses(model).flatMap((process) =>
       process === a || process === b ? [] : [{ process, round: 1, reaches: [] }],
     ),
   });

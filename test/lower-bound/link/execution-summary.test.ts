@@ -8,7 +8,7 @@ test('a short execution is summed up by its notation', () => {
 
 test.each([
   [`${'1'.repeat(30)}${'0'.repeat(70)} p3@1`, '1 from p0–p29, 0 from the others; 1 of 100 crashes'],
-  ['0'.repeat(100), 'all propose 0; nobody crashes'],
+  ['0'.repeat(100), 'all propose 0; no process crashes'],
   [
     `02${'1'.repeat(98)} p3@1 p3!1 p4?1-p0`,
     '2 from p1, 1 from p2–p99, 0 from the others; 2 of 100 are faulty',

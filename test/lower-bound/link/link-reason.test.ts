@@ -5,7 +5,7 @@ import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { type Informed, linkReason } from '../../../src/lower-bound/link/link-reason.js';
 import { type Pair, pairs, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
-import { everybody, firstDifferences } from '../../oracle/similar.js';
+import { allProcesses, firstDifferences } from '../../oracle/similar.js';
 import { isDelivered, isOmitted, isUp } from '../../oracle/views.js';
 
 describe('what is said of two executions is true of their views', () => {
@@ -19,13 +19,13 @@ describe('what is said of two executions is true of their views', () => {
       ]);
       expect(since.size).toBe(informed.length + news.length);
       const parted = firstDifferences(model, a, b);
-      expect(everybody(model).map((p) => since.get(p))).toEqual(parted);
+      expect(allProcesses(model).map((p) => since.get(p))).toEqual(parted);
       const tells = (from: number, to: number, round: number): boolean =>
         (parted[from] ?? round) < round &&
         [a, b].every((execution) => isDelivered(execution, from, to, round));
       expect(news.every(({ from, to, round }) => tells(from, to, round))).toBe(true);
       for (const { process: p, since: round } of informed)
-        expect(everybody(model).filter((q) => tells(q, p, round))).toEqual([]);
+        expect(allProcesses(model).filter((q) => tells(q, p, round))).toEqual([]);
     },
   );
 
@@ -58,8 +58,8 @@ describe('what is said of two executions is true of their views', () => {
 const keyOf = (message: object): string => JSON.stringify(message);
 
 function messagesOf(model: Model, execution: Execution) {
-  return everybody(model).flatMap((from) =>
-    everybody(model).flatMap((to) =>
+  return allProcesses(model).flatMap((from) =>
+    allProcesses(model).flatMap((to) =>
       roundsAfter(0, model).flatMap((round) =>
         isDelivered(execution, from, to, round) ? [{ from, to, round }] : [],
       ),
@@ -75,7 +75,7 @@ function expectSilence({ process: p, since, silence }: Informed, { model, a, b }
   for (const execution of [a, b]) {
     const rounds = roundsAfter(since, model);
     const receivers = (round: number): number[] =>
-      everybody(model).filter((q) => q !== p && isUp(execution, q, round));
+      allProcesses(model).filter((q) => q !== p && isUp(execution, q, round));
     const missed = rounds.flatMap((round) => receivers(round).map((q) => ({ q, round })));
     expect(missed.filter(({ q, round }) => isDelivered(execution, p, q, round))).toEqual([]);
     expect(rounds.length === 0).toBe(silence === 'end');

@@ -23,7 +23,7 @@ describe('what is different in the second execution', () => {
       '0000 p2@3:p3',
       'p2 crashes in round 3, reaching p3; before, it crashes in round 1, reaching p0 and p1.',
     ],
-    ['0110', '0110', 'Nothing that anybody could notice.'],
+    ['0110', '0110', 'Nothing that a process could notice.'],
   ])('%s to %s: %s', (first, second, expected) => {
     expect(words(first, second)).toBe(expected);
   });
@@ -94,13 +94,13 @@ const ONE_CHANGE =
 
 describe('which processes notice it, and why no other does', () => {
   test.each([
-    ['0000', '0000 p0@3-p3', 'Only p3 notices it, but no round is left to tell anybody.'],
+    ['0000', '0000 p0@3-p3', 'Only p3 notices it, but no round is left to pass it on.'],
     [
       '0000 p3@3 p0@3',
       '0000 p3@3 p0@2-p3',
-      'Only p3 notices it, but nobody hears it afterwards: it crashes in round 3.',
+      'Only p3 notices it, but no process hears it afterwards: it crashes in round 3.',
     ],
-    ['0000 p0@1', '1000 p0@1', 'Only p0 knows it, but nobody hears it: it crashes in round 1.'],
+    ['0000 p0@1', '1000 p0@1', 'Only p0 knows it, but no process hears it: it crashes in round 1.'],
     ['0000', '1000', 'p0 tells p1–p3 of it in round 1.'],
     ['0000', '0000', ''],
     ['0000', '0000 p0@2-p3', 'p3 notices it in round 2. p3 tells p1 and p2 of it in round 3.'],

@@ -34,7 +34,7 @@ test('a refutation along the chain is told as the proof', () => {
 test('an algorithm that is wrong at an end has no place where it tips', () => {
   const { algorithm, counterexample, ...rest } = refuted('absent-is-zero', byProof(4, 2, 0));
   expect(explainRefutation({ algorithm, counterexample, ...rest })).toEqual([
-    'In α^4 nobody crashes and all propose 1, so validity demands 1.',
+    'In α^4 no process crashes and all propose 1, so validity demands 1.',
   ]);
   expect(explainViolation(counterexample)).toBe('p0 decides 0, which no process proposes');
 });

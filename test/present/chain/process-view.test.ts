@@ -13,9 +13,9 @@ const any = smallVariant
 law([any])(
   'a process hears, misses and knows what its full-information view says',
   ([model, execution]) => {
-    const everybody = [...execution.inputs.keys()];
+    const allProcesses = [...execution.inputs.keys()];
     const known = runToEnd(knownInputs(model, execution));
-    for (const process of everybody) {
+    for (const process of allProcesses) {
       const { rounds } = processView(model, execution, known, process);
       const up = Array.from({ length: model.rounds }, (_, i) => i + 1).filter((round) =>
         isUp(execution, process, round),
@@ -23,7 +23,7 @@ law([any])(
       expect(rounds.map(({ round }) => round)).toEqual(up);
       for (const { round, hears, misses, knows } of rounds) {
         expect(hears).toEqual(sendersTo(execution, process, round));
-        expect([...hears, ...misses, process].sort()).toEqual(everybody);
+        expect([...hears, ...misses, process].sort()).toEqual(allProcesses);
         expect(knows.map((it) => `(p${it.process} ${it.input})`)).toEqual(
           inputsIn(nestedView(execution, process, round)),
         );

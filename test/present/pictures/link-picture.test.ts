@@ -73,7 +73,7 @@ function namedIn(sentence: string, diagrams: readonly Diagram[]): readonly strin
   const [, teller, listeners, told] = read('P ?tells P ?of it in round R') ?? [];
   if (listeners !== undefined)
     return processesIn(listeners).map((p) => `news ${teller?.trim()}→${p}@${told}`);
-  const [, silent] = read('(?:Only )?P ?(?:knows?|notices?) it, but nobody hears') ?? [];
+  const [, silent] = read('(?:Only )?P ?(?:knows?|notices?) it, but no process hears') ?? [];
   return silent === undefined ? [] : processesIn(silent).map((p) => `hidden by ${p}`);
 }
 

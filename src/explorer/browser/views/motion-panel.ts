@@ -31,7 +31,7 @@ class MotionView implements Panel {
   constructor(readonly page: ChainContext) {
     const { subject } = page;
     const isOpen = subject.kind === 'generated' && subject.algorithm === undefined;
-    const words = 'In the first execution of the chain, let everybody decide ';
+    const words = 'In the first execution of the chain, let all processes decide ';
     const choice = isOpen ? h('label', { class: 'choice' }, words, this.#choice) : undefined;
     const picture = [this.#board.element, this.#board.legend];
     this.element = h('section', { class: 'motion' }, this.#sentence, ...picture, choice);

@@ -1,4 +1,4 @@
-import { everybody, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
+import { fullSet, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
 import { IntList } from '../../../collections/int-list.js';
 import { Rows } from '../../../collections/rows.js';
 import type { Model } from '../../../kernel/model/model.js';
@@ -68,7 +68,7 @@ export class Pseudospheres {
 
   /** The number of facets in a union: at least one correct process hears each optional one. */
   facetsIn(union: number): bigint {
-    const hearerSets = everybody(sizeOf(this.unions.cell(union, 1)));
+    const hearerSets = fullSet(sizeOf(this.unions.cell(union, 1)));
     return BigInt(hearerSets) ** BigInt(this.#optional.at(union));
   }
 
@@ -89,7 +89,7 @@ export class Pseudospheres {
   }
 
   #enter(state: number, { faulty, must, may }: RoundOutcome): void {
-    const correct = everybody(this.model.n) & ~faulty;
+    const correct = fullSet(this.model.n) & ~faulty;
     if (correct === 0) {
       this.hasEmptyFacet = true;
       return;

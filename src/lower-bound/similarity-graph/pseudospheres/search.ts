@@ -1,4 +1,4 @@
-import { everybody, membersOf } from '../../../collections/bits.js';
+import { fullSet, membersOf } from '../../../collections/bits.js';
 import { RowPlaces } from '../../../collections/sparse-rows.js';
 import type { Execution, Value } from '../../../kernel/model/execution.js';
 import { scaleProgress, type Work } from '../../../work.js';
@@ -191,7 +191,7 @@ function executionWith(
   const past = pastOf(tree, rounds - 1, state);
   const ways = tree.deliveries
     .ways(...situationOf(tree.levels.at(-1)!, state), true)
-    .find(({ faulty }) => faulty === (everybody(n) & ~correct))!;
+    .find(({ faulty }) => faulty === (fullSet(n) & ~correct))!;
   const heard = ways.must.map((must, p) => must | ways.may[p]!);
   for (const view of views) heard[view % n] = heardIn(found, Math.floor(view / n));
   const last = { faulty: ways.faulty, heard };

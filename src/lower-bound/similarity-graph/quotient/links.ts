@@ -1,4 +1,4 @@
-import { everybody, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
+import { fullSet, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
 import { RowPlaces } from '../../../collections/sparse-rows.js';
 import type { Work } from '../../../work.js';
 import { Forgetting, type QuotientLevel } from './level.js';
@@ -12,7 +12,7 @@ const PIECE = 1 << 13;
  * remain: the empty set first, then single processes, then larger sets.
  */
 function forgettable(size: number, least: number): readonly number[] {
-  const sets = subsetsOf(everybody(size)).filter((set) => sizeOf(set) <= size - least);
+  const sets = subsetsOf(fullSet(size)).filter((set) => sizeOf(set) <= size - least);
   return sets.sort((a, b) => sizeOf(a) - sizeOf(b) || a - b);
 }
 

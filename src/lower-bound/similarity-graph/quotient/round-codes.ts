@@ -1,4 +1,4 @@
-import { everybody, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
+import { fullSet, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
 
 const UNKNOWN = -1;
 
@@ -148,7 +148,7 @@ export class RoundCodes {
 
 /** The sets of at least `least` among `size` processes, the largest first. */
 export function largeSets(size: number, least: number): readonly number[] {
-  const sets = subsetsOf(everybody(size)).filter((set) => sizeOf(set) >= least);
+  const sets = subsetsOf(fullSet(size)).filter((set) => sizeOf(set) >= least);
   return sets.sort((a, b) => sizeOf(b) - sizeOf(a) || a - b);
 }
 

@@ -1,4 +1,4 @@
-import { everybody, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
+import { fullSet, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
 import { scaleProgress, type Work } from '../../../work.js';
 import { Links } from './links.js';
 import { placeIn } from './round-codes.js';
@@ -101,7 +101,7 @@ export class QuotientSearch {
     for (let t = 0; t < last.big + last.small; t++) {
       if (t % 64 === 0) yield t / (last.big + last.small);
       if (this.distance(t, 0) === UNREACHED) continue;
-      const everyone = everybody(last.sizes[t]!);
+      const everyone = fullSet(last.sizes[t]!);
       for (const survivors of subsetsOf(everyone)) {
         if (survivors !== 0 && sizeOf(survivors) >= model.n - model.f)
           farthest = Math.max(farthest, this.#farthest(t, survivors));
@@ -121,7 +121,7 @@ export class QuotientSearch {
     const perSurvivor = membersOf(survivors).map((p) => {
       const ways = [...sets.keys()].filter((way) => (sets[way]! & survivors) === 0);
       const seen = ways.map((way) => {
-        const place = placeIn(everybody(size) & ~sets[way]!, p);
+        const place = placeIn(fullSet(size) & ~sets[way]!, p);
         return this.distance(this.links.target(t, way), this.links.position(t, way, place));
       });
       return Math.max(...seen);

@@ -1,4 +1,4 @@
-import { everybody, membersOf } from '../../../collections/bits.js';
+import { fullSet, membersOf } from '../../../collections/bits.js';
 import type { Crash, Execution, Value } from '../../../kernel/model/execution.js';
 import type { Step } from '../../chain/chain.js';
 import { allPropose } from '../../failures/omissions.js';
@@ -54,7 +54,7 @@ function back(
   const { user } = use;
   const sets = links.sets(last.sizes[user]!);
   const [now, then] = [sets[use.way]!, sets[way]!];
-  const everyone = everybody(last.sizes[user]!);
+  const everyone = fullSet(last.sizes[user]!);
   const names = namesOfUser(search, view, use, now);
   const looking = membersOf(everyone & ~then)[place]!;
   const after = carried(states, round, user, then);
@@ -111,7 +111,7 @@ function namesOfUser(
   const round = states.levels.length - 1;
   if (!states.isRenamed) return membersOf(originOf(states, round, user));
   const size = states.last.sizes[user]!;
-  const seen = links.position(user, way, placeIn(everybody(size) & ~forgotten, position));
+  const seen = links.position(user, way, placeIn(fullSet(size) & ~forgotten, position));
   const group = states.groups.at(states.last.groups[view.state]!);
   const images = Array.from(group.taking(seen, view.position)).slice(
     0,
