@@ -1,10 +1,29 @@
 import { createContext, Script } from 'node:vm';
 import { once } from '../../collections/lazy.js';
+import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
 
 /** A user's regular expression did not finish its search from `offset` on. */
-export class ExpressionHangs extends Error {
+class ExpressionHangs extends Error {
   constructor(readonly offset: number) {
     super('a regular expression takes too long');
+  }
+}
+
+/** The result of `read`, or a refusal at the place where it ran out of time. */
+export function unlessHanging<T>(
+  placeOf: (offset: number) => Position,
+  read: () => T,
+): T | Invalid {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof ExpressionHangs)) throw error;
+    return invalid(
+      'log.expression',
+      placeOf(error.offset),
+      'a regular expression takes too long on the text from here on',
+      'begin it with ^, and avoid a repetition inside another one, as in (a+)+',
+    );
   }
 }
 
@@ -30,6 +49,22 @@ const context = once(() => createContext());
 
 /** The limit starts again after this many matches or milliseconds. Each start needs a thread. */
 const [MOST_MATCHES, SLICE] = [4096, 100];
+
+/** Searches each item, with the limit for each. `characters` is at least the length of one. */
+export function searchEach<T>(
+  items: readonly T[],
+  characters: number,
+  search: (item: T) => void,
+  offsetOf: (item: T) => number,
+): void {
+  let next = 0;
+  const slice = () => {
+    const until = Date.now() + SLICE;
+    for (; next < items.length && Date.now() < until; next++) search(items[next]!);
+  };
+  const reached = () => offsetOf(items[next] ?? items.at(-1)!);
+  while (next < items.length) withinTime(characters, slice, reached);
+}
 
 /** The same matches, with the limit for each search: one that makes progress may take any time. */
 export function* timed(

@@ -1,7 +1,6 @@
 import { addToGroup } from '../../../collections/groups.js';
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import type { Event, Message } from '../../run.js';
-import { CHECKPOINT } from '../notes.js';
 import { direct, news, type Source } from './clock.js';
 import { countOf, type Entry, entryOf, type Hosts, indexFrom } from './entries.js';
 import { placeIn } from './layout.js';
@@ -109,6 +108,13 @@ export interface EventOptions {
   readonly isSendFirst?: boolean | undefined;
 }
 
+/** What these options say about the text of an event. */
+export interface EventKinds {
+  readonly isCheckpoint: (text: string) => boolean;
+  readonly isCrash: ((text: string) => boolean) | undefined;
+  readonly isSendFirst: boolean;
+}
+
 /** An event of the run, and the event of the log that it comes from. */
 export interface DraftedEvent {
   readonly event: Event;
@@ -122,12 +128,12 @@ export interface DraftedEvent {
 export function eventsOfRun(
   entries: readonly Entry[],
   { received, sent }: LogMessages,
-  { checkpoint = CHECKPOINT, crash, isSendFirst = false }: EventOptions,
+  { isCheckpoint, isCrash, isSendFirst }: EventKinds,
 ): readonly DraftedEvent[] {
   const last = entries.at(-1);
   const selfOf = (entry: Entry): Event | undefined => {
-    if (entry === last && crash?.test(entry.text)) return { kind: 'crash' };
-    if (checkpoint.test(entry.text)) return { kind: 'checkpoint' };
+    if (entry === last && isCrash?.(entry.text)) return { kind: 'crash' };
+    if (isCheckpoint(entry.text)) return { kind: 'checkpoint' };
     return received.has(entry) || sent.has(entry) ? undefined : { kind: 'compute' };
   };
   return entries.flatMap((entry) => {

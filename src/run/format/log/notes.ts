@@ -4,6 +4,7 @@ import { list } from '../../../words/list.js';
 import { checkpointNote, firstOf, MANY } from '../notes.js';
 import { type Entry, type Hosts, withFollowers } from './entries.js';
 import { type Layout, type LogText, placeIn, type Span } from './layout.js';
+import type { EventKinds } from './messages.js';
 import { type EventOptions, type LogMessages, missingOf } from './messages.js';
 
 /** How many events a log has, and how they are written. */
@@ -35,12 +36,12 @@ export function checkpointNotes(
 }
 
 /** The hosts that have gone on after a crash. */
-export function recoveryNotes(hosts: Hosts, { crash }: EventOptions): readonly string[] {
-  if (crash === undefined) return [];
+export function recoveryNotes(hosts: Hosts, { isCrash }: EventKinds): readonly string[] {
+  if (isCrash === undefined) return [];
   const recovered = [...hosts].filter(([, entries]) =>
     withFollowers(entries)
       .slice(0, -1)
-      .some(({ text }) => crash.test(text)),
+      .some(({ text }) => isCrash(text)),
   );
   return recovered.length === 0
     ? []

@@ -1,10 +1,11 @@
-import { type Invalid, invalid, refused } from '../../../input/diagnostic.js';
+import { type Invalid, invalid, type Position, refused } from '../../../input/diagnostic.js';
 import type { Reading } from '../../../input/reading.js';
 import type { Run } from '../../run.js';
+import { CHECKPOINT } from '../notes.js';
 import { blamedEvent, type RunResult, refuseRun } from '../result.js';
-import { ExpressionHangs, timed, withinTime } from '../time-limit.js';
+import { searchEach, timed, unlessHanging } from '../time-limit.js';
 import { chooseLayout, hasPrefixes, uploadForm } from './choose-layout.js';
-import { type Entries, entriesOf, withFollowers } from './entries.js';
+import { type Entries, type Entry, entriesOf, withFollowers } from './entries.js';
 import {
   type Layout,
   type LogText,
@@ -16,6 +17,7 @@ import {
 } from './layout.js';
 import {
   type DraftedEvent,
+  type EventKinds,
   type EventOptions,
   eventsOfRun,
   type LogMessages,
@@ -58,31 +60,21 @@ export interface LogOptions extends EventOptions {
  */
 export function readLog(whole: string, options: LogOptions, reading?: Reading): RunResult {
   const isPrefixed =
-    !reading?.isStrict && unlessHanging('', () => hasPrefixes(whole, options.parser));
+    !reading?.isStrict && unlessHanging(placesIn(''), () => hasPrefixes(whole, options.parser));
   if (typeof isPrefixed !== 'boolean') return isPrefixed;
   if (isPrefixed)
     reading?.note({ line: 1, column: 1 }, 'what containers or terminals add to lines was left out');
   const log: LogText = isPrefixed
     ? withoutPrefixes(whole, options.separator === undefined)
     : { text: whole, inFile: (at) => at };
-  const result = unlessHanging(log.text, () => readText(log, options));
+  const result = unlessHanging(placesIn(log.text), () => readText(log, options));
   if (result.kind === 'run') return result;
   const { diagnostic } = result;
   return refused({ ...diagnostic, at: diagnostic.at && log.inFile(diagnostic.at) });
 }
 
-function unlessHanging<T>(whole: string, read: () => T): T | Invalid {
-  try {
-    return read();
-  } catch (error) {
-    if (!(error instanceof ExpressionHangs)) throw error;
-    return invalid(
-      'log.expression',
-      placeIn(whole, Math.min(error.offset, whole.length)),
-      'a regular expression takes too long on the text from here on',
-      'begin it with ^, and avoid a repetition inside another one, as in (a+)+',
-    );
-  }
+function placesIn(whole: string): (offset: number) => Position {
+  return (offset) => placeIn(whole, Math.min(offset, whole.length));
 }
 
 function readText(log: LogText, options: LogOptions): RunResult {
@@ -106,11 +98,14 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   const hosts = isIncomplete ? withMissingEvents(entries.hosts) : entries.hosts;
   const found = messagesOf(hosts, whole, isIncomplete);
   if (found.kind === 'invalid') return found;
-  const limited = <T>(work: () => T) =>
-    (options.checkpoint ?? options.crash) ? withinTime(whole.length, work) : work();
-  const drafts = limited(() =>
-    [...hosts.values()].map((log) => eventsOfRun(withFollowers(log), found, options)),
-  );
+  const logs = [...hosts.values()].map(withFollowers);
+  const { checkpoint, crash, isSendFirst = false } = options;
+  const kinds: EventKinds = {
+    isCheckpoint: checkpoint ? matching(checkpoint, logs, whole) : (it) => CHECKPOINT.test(it),
+    isCrash: crash && matching(crash, logs, whole),
+    isSendFirst,
+  };
+  const drafts = logs.map((log) => eventsOfRun(log, found, kinds));
   const run = assembled(drafts, found);
   const refusal = refuseRun(run, (it) => placeIn(whole, blamedEvent(it, drafts)?.entry.start ?? 0));
   if (refusal) return refusal;
@@ -120,12 +115,20 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   const notes = [
     ...layoutNotes(entries.hosts, layout),
     ...checkpointNotes(checkpoints, found, options),
-    ...limited(() => recoveryNotes(hosts, options)),
+    ...recoveryNotes(hosts, kinds),
     ...missingNotes(entries.hosts, found),
     ...ignoredNotes(entries.ignored, text),
   ];
   const outside = run.events.length > hosts.size ? [outsideName(hosts)] : [];
   return { kind: 'run', run, names: [...hosts.keys(), ...outside], notes };
+}
+
+/** Tries a user's expression on all events at once, within the time limit. */
+function matching(expression: RegExp, logs: readonly (readonly Entry[])[], whole: string) {
+  const texts = new Set<string>();
+  const search = ({ text }: Entry) => text.search(expression) >= 0 && texts.add(text);
+  searchEach(logs.flat(), whole.length, search, ({ start }) => start);
+  return (text: string) => texts.has(text);
 }
 
 /** What comes from outside is sent by a process of its own, which does nothing else. */

@@ -8,6 +8,7 @@ import { count, groupedCount, plural } from '../../../words/count.js';
 import { quote } from '../../../words/json.js';
 import { CHECKPOINT, checkpointNote, firstOf, MANY } from '../notes.js';
 import { blamedEvent, type RunResult, refuseRun } from '../result.js';
+import { unlessHanging } from '../time-limit.js';
 import { printedAsJson } from './console.js';
 import { ESCAPE, ExportCutter, type ExportPart } from './documents.js';
 import { exportsIn, unknownExport } from './exporters.js';
@@ -65,8 +66,10 @@ export class SpansReader implements Reader<RunResult> {
       const message = `the export has no span${this.#untimed > 0 ? ' with a time' : ''}`;
       return this.#doubt ?? invalid('spans.empty', { line: 1, column: 1 }, message);
     }
-    this.#spans.close();
-    return this.#resultOf(runOfSpans(this.#spans));
+    return unlessHanging(startOf, () => {
+      this.#spans.close();
+      return this.#resultOf(runOfSpans(this.#spans));
+    });
   }
 
   #read(parts: Iterable<ExportPart>): Invalid | undefined {
@@ -82,7 +85,8 @@ export class SpansReader implements Reader<RunResult> {
   #readDocument(part: ExportPart): Invalid | undefined {
     const text = asJson(part.text);
     const value = parseQuickly(text, text.length, text === part.text ? part.colons : undefined);
-    if (value !== undefined) return this.#readSpans(value, { ...part, text });
+    if (value !== undefined)
+      return unlessHanging(startOf, () => this.#readSpans(value, { ...part, text }));
     if (part.kind === 'document' && SPAN_ID.test(readableText(text)))
       return refusedJson(text, part.line);
     this.#doubt ??= refusedJson(text, part.line);
@@ -155,6 +159,8 @@ export class SpansReader implements Reader<RunResult> {
     return placeIn(this.#first?.line === line ? this.#first.text : undefined, line, path);
   }
 }
+
+const startOf = (line: number): Position => ({ line, column: 1 });
 
 const SPAN_ID = /"(?:span_?id|traceId|resourceSpans)"/i;
 

@@ -1,6 +1,8 @@
 import { groupBy } from '../../../collections/groups.js';
 import { Interned } from '../../../collections/interned.js';
 import type { Event, Message, Run } from '../../run.js';
+import { CHECKPOINT as CHECKPOINT_WORD } from '../notes.js';
+import { searchEach } from '../time-limit.js';
 import type { PlaceInList, SpanEvent, TracedSpan } from './traced-span.js';
 
 /** An event of the run, when it happened by the clock of its process, and the span it is from. */
@@ -150,9 +152,9 @@ export interface StoredSpan
   readonly causes: readonly number[];
   readonly process: number;
   /** Its name, if the whole span is a checkpoint. */
-  readonly checkpoint: string | undefined;
+  checkpoint: string | undefined;
   /** The checkpoints in it. */
-  readonly checkpoints: readonly SpanEvent[];
+  checkpoints: readonly SpanEvent[];
   /** The line on which its document begins. */
   readonly line: number;
 }
@@ -165,6 +167,8 @@ export class StoredSpans {
   #ids = new Interned<string>((id) => id);
   readonly #processes = new Interned<TracedProcess>((it) => `${it.service}\n${it.instance}`);
   #list = '';
+  /** The spans whose names all count as checkpoints still. */
+  readonly #unsifted: StoredSpan[] = [];
 
   constructor(readonly checkpoint: RegExp) {}
 
@@ -172,7 +176,6 @@ export class StoredSpans {
     const { id, causes, kind, start, end, isAnswered, mayShareId } = span;
     // Most documents with a line of their own look alike, so that they can share the pointer.
     if (place.list !== this.#list) this.#list = place.list;
-    const checkpoints = span.events.filter(({ name }) => this.checkpoint.test(name));
     this.all.push({
       id: this.#ids.numberOf(id),
       causes: causes.map((it) => this.#ids.numberOf(it)),
@@ -182,16 +185,31 @@ export class StoredSpans {
       end,
       isAnswered,
       mayShareId,
-      checkpoint: this.checkpoint.test(span.name) ? span.name : undefined,
-      checkpoints: checkpoints.length === 0 ? NONE : checkpoints,
+      checkpoint: span.name,
+      checkpoints: span.events,
       line,
       list: this.#list,
       index: place.index,
     });
+    if (this.#unsifted.push(this.all.at(-1)!) >= BATCH) this.#sift();
+  }
+
+  /** Keeps only the names of checkpoints. If the expression hangs, the offset is a span's line. */
+  #sift(): void {
+    const isCheckpoint = (name = '') => name.search(this.checkpoint) >= 0;
+    const sift = (span: StoredSpan) => {
+      const checkpoints = span.checkpoints.filter(({ name }) => isCheckpoint(name));
+      span.checkpoints = checkpoints.length === 0 ? NONE : checkpoints;
+      if (!isCheckpoint(span.checkpoint)) span.checkpoint = undefined;
+    };
+    const spans = this.#unsifted.splice(0);
+    if (this.checkpoint === CHECKPOINT_WORD) spans.forEach(sift);
+    else searchEach(spans, 0, sift, ({ line }) => line);
   }
 
   /** Ends the reading: the ids are forgotten, because they take as much memory as the run. */
   close(): void {
+    this.#sift();
     this.#ids = new Interned((id) => id);
   }
 
@@ -204,5 +222,8 @@ export class StoredSpans {
     );
   }
 }
+
+/** To start a time limit is too costly for a single span. */
+const BATCH = 512;
 
 const NONE: readonly SpanEvent[] = [];
