@@ -157,6 +157,7 @@ refuses('recover cut', DOMINO, [
   ['- p0', '"p0" is not a checkpoint'],
   ['- p7.1', 'there is no process "p7"'],
   ['- p0.3', 'there is no checkpoint p0.3: p0 has 2 checkpoints'],
+  ['- p1.1 p1.1 p0.1 p0.2', '"p0.1" and "p0.2" are checkpoints of the same process'],
   ['- p0.1 --format svg', 'Allowed choices are text, json'],
 ]);
 

@@ -1,11 +1,14 @@
 import { cutAnswer, zigzagAnswer } from '../../../present/rollback-recovery/consistency.js';
+import type { Checkpoint } from '../../../rollback-recovery/pattern.js';
 import { patternOf } from '../../../rollback-recovery/pattern.js';
 import { findZigzagPaths } from '../../../rollback-recovery/zigzag.js';
+import { quote } from '../../../words/json.js';
 import { sourceName } from '../../input.js';
 import { numberBetween } from '../../options/number.js';
 import { formatOption, outputOption } from '../../options/output.js';
 import { perform } from '../../perform.js';
 import type { Declare } from '../../question.js';
+import { usageError } from '../../refusal.js';
 import { reporterOption } from '../../reporters/report.js';
 import { checkpointNamed } from './names.js';
 import { readRunFile, runCommand } from './run-file.js';
@@ -34,10 +37,23 @@ export const declareCut: Declare = (recover, context, answering) => {
       answering(async (file, checkpoints, options) => {
         const named = await readRunFile(context, file, options);
         const through = checkpoints.map((word) => checkpointNamed(named, word));
+        assertOnePerProcess(through, checkpoints);
         return cutAnswer(sourceName(file), named, through);
       }),
     );
 };
+
+function assertOnePerProcess(through: readonly Checkpoint[], words: readonly string[]): void {
+  const lastOf = new Map(through.map(({ process }, i) => [process, i]));
+  for (const [i, { process, checkpoint }] of through.entries()) {
+    const last = lastOf.get(process)!;
+    if (through[last]!.checkpoint !== checkpoint)
+      throw usageError(
+        `${quote(words[i]!)} and ${quote(words[last]!)} are checkpoints of the same process`,
+        'a cut goes through one state of each process',
+      );
+  }
+}
 
 /** All paths are kept until they are written. */
 const MOST = 100_000;
