@@ -1,24 +1,21 @@
 import { type Figure, type Run, recorded } from './record.js';
 
 /*
- * Compares the last recorded run of the bench with the one before it on the same machine: `npm run
- * bench:compare [PERCENT]`. Exit 1 where something is worse by more than this many percent (15 if
- * no number is given). On a machine that is busy with other work, runs differ by more.
+ * Compares the commit of the last recorded run with the one measured before it on the same machine:
+ * `npm run bench:compare [PERCENT]`. Exit 1 where something is worse by more than this many percent
+ * (15 if no number is given). Other work on the machine only ever slows a run, so each commit counts
+ * with the best figures of its runs.
  */
 const PERCENT = Number(process.argv[2] ?? 15);
 
-const runs = recorded();
-const last = runs.at(-1);
-const before = last && runs.slice(0, -1).findLast((run) => kindOf(run) === kindOf(last));
+const runs = recorded().filter((run, _, all) => kindOf(run) === kindOf(all.at(-1)!));
+const [last, before] = [...new Set(runs.map(({ commit }) => commit).reverse())].map(bestOf);
 if (last === undefined || before === undefined) {
-  console.log('there are no two recorded runs to compare: npm run bench -- --record');
+  console.log('there are no recorded runs of two commits to compare: npm run bench -- --record');
   process.exit(2);
 }
 
-console.log(
-  `${before.commit} (${before.date}, load ${before.load}) -> ${last.commit} ` +
-    `(${last.date}, load ${last.load})`,
-);
+console.log(`${before.title} -> ${last.title}`);
 let worse = 0;
 for (const figure of last.figures) {
   const old = before.figures.find(({ name }) => name === figure.name);
@@ -37,6 +34,15 @@ console.log(
     : `${worse} worse by more than ${PERCENT} %`,
 );
 process.exit(worse === 0 ? 0 : 1);
+
+function bestOf(commit: string): { readonly title: string; readonly figures: readonly Figure[] } {
+  // Runs with uncommitted changes may each have measured other code.
+  const own = runs.filter((run) => run.commit === commit).slice(commit.endsWith('+') ? -1 : 0);
+  const best = new Map<string, Figure>();
+  for (const figure of own.flatMap(({ figures }) => figures))
+    if (gain(figure, best.get(figure.name) ?? figure) >= 0) best.set(figure.name, figure);
+  return { title: `${commit} (best of ${own.length})`, figures: [...best.values()] };
+}
 
 /** Only runs of the same kind on the same machine say anything about each other. */
 function kindOf({ machine, quick }: Run): string {

@@ -52,14 +52,6 @@ export function proofs(sizes: readonly number[]): readonly Figure[] {
   return figures;
 }
 
-/** Does this version write such certificates? */
-export function hasProofs(): boolean {
-  return (
-    spawnSync(process.execPath, [PROGRAM, 'generate', '-n', '3', '-f', '1', '--format', 'proof'])
-      .status === 0
-  );
-}
-
 function sameview(args: readonly string[], input = ''): string {
   const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...args], {
     input,

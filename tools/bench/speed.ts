@@ -1,12 +1,12 @@
 import { links } from './links.js';
-import { hasProofs, proofs } from './proof.js';
+import { proofs } from './proof.js';
 import { circumstances, type Figure, record } from './record.js';
 import { starts } from './start.js';
 
 /*
  * How fast the program is, all in one run: `npm run bench`, or with `-- --quick` small sizes only.
  * It prints the figures. With `-- --record` it also adds them to results.ndjson as a line;
- * `npm run bench:compare` compares the last two lines.
+ * `npm run bench:compare` compares the last two commits there.
  */
 const quick = process.argv.includes('--quick');
 const SIZES = quick
@@ -38,6 +38,5 @@ const tell = (title: string, some: readonly Figure[]): void => {
 
 tell('start-up, the quickest of nine', starts());
 for (const [n, f] of SIZES) tell(`the textbook chain for n=${n}, f=${f}`, await links(n, f));
-if (hasProofs()) tell('the compressed certificate for f = n − 2', proofs(PROOFS));
-else console.log('\nthis version writes no compressed certificates');
+tell('the compressed certificate for f = n − 2', proofs(PROOFS));
 if (process.argv.includes('--record')) record({ ...run, figures });
