@@ -10,13 +10,14 @@ import { svg } from '../../src/draw/svg.js';
 import { tex } from '../../src/draw/tex.js';
 import { text } from '../../src/draw/text.js';
 import { visible } from '../../src/words/escape.js';
+import { unicodeText } from '../any-text.js';
 import { law } from '../law.js';
 
 import { HOSTILE, run } from './examples.js';
 
 /** Names that try to break out of a format. */
 const anyName = fc.oneof(
-  fc.string({ unit: 'binary' }),
+  unicodeText(),
   fc
     .array(
       fc.constantFrom(

@@ -1,8 +1,8 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { graphemes } from '../../src/draw/canvas.js';
 import { single } from '../../src/draw/picture.js';
 import { text } from '../../src/draw/text.js';
+import { unicodeText } from '../any-text.js';
 import { law, tried } from '../law.js';
 import { PICTURES, run, SIZES } from './examples.js';
 
@@ -29,7 +29,7 @@ test('in ASCII every line is as wide as with box drawing characters', () => {
 const SEGMENTER = new Intl.Segmenter();
 const naive = (text: string) => Array.from(SEGMENTER.segment(text), ({ segment }) => segment);
 
-law([fc.string({ unit: 'binary' })])('a text has the same characters as in Unicode', (any) => {
+law([unicodeText()])('a text has the same characters as in Unicode', (any) => {
   expect(graphemes(any)).toEqual(naive(any));
 });
 

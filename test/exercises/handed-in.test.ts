@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
+import { unicodeText } from '../any-text.js';
 import { law } from '../law.js';
 import { type FileTree, graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
 
@@ -96,7 +97,7 @@ const PIECES = [
   ...WRONG.split(/(?<=\n)/),
   ...'<p>|<!--|&#0;|{|\0|\n|answer2:\n|2a: |?|#|p9'.split('|'),
 ];
-const anyText = fc.array(fc.oneof(fc.constantFrom(...PIECES), fc.string({ unit: 'binary' })), {
+const anyText = fc.array(fc.oneof(fc.constantFrom(...PIECES), unicodeText()), {
   size: 'medium',
 });
 

@@ -56,18 +56,18 @@ function noteOmission(model: Model, { process, round, kind, peers }: Omission, n
 }
 
 function notePlace({ n, rounds }: Model, process: number, round: number, note: Note): void {
-  note(isNobody(n, process), 'process-range', 'process');
+  note(isNoProcess(n, process), 'process-range', 'process');
   note(!Array.from({ length: rounds }, (_, k) => k + 1).includes(round), 'round-range', 'round');
 }
 
 function notePeers({ n }: Model, process: number, peers: readonly number[], note: Note): void {
   for (const [i, q] of peers.entries()) {
-    note(isNobody(n, q), 'process-range', i);
+    note(isNoProcess(n, q), 'process-range', i);
     note(q === process, 'reaches-itself', i);
     note(peers.indexOf(q) < i, 'reached-twice', i);
   }
 }
 
-function isNobody(n: number, p: number): boolean {
-  return !Array.from({ length: n }, (_, q) => q).includes(p);
+function isNoProcess(n: number, p: number): boolean {
+  return !Number.isInteger(p) || p < 0 || p >= n;
 }

@@ -3,9 +3,10 @@ import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { csvRow, shellWord, visibleLines } from '../../src/words/escape.js';
+import { unicodeText } from '../any-text.js';
 import { law } from '../law.js';
 
-law([fc.array(fc.string({ unit: 'binary' }), { minLength: 2 })])(
+law([fc.array(unicodeText(), { minLength: 2 })])(
   'a reader of CSV finds the cells again, and a terminal neither a formula nor a command',
   (cells) => {
     const row = csvRow(cells);

@@ -6,16 +6,12 @@ import type { Delivery } from '../../../src/lower-bound/failures/failure-kind.js
 import { failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../../src/lower-bound/failures/omissions.js';
 import { Deliveries } from '../../../src/lower-bound/similarity-graph/deliveries.js';
+import { largest } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { PROCESS_FAILURES } from '../../process-failures.js';
 
 /** (n, f, rounds) */
-const SIZES = [
-  [2, 1, 2],
-  [2, 2, 2],
-  [3, 1, 1],
-  [3, 2, 1],
-] as const;
+const SIZES = [[2, 1, 2], [3, 2, 1], ...largest([2, 2, 2], [3, 1, 1])] as const;
 
 /** Every way to crash, and to omit to send or to receive, where all propose 0. */
 const PATTERNS = new Map(

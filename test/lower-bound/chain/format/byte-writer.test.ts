@@ -2,12 +2,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ByteWriter } from '../../../../src/lower-bound/chain/format/byte-writer.js';
 import { literal } from '../../../../src/lower-bound/chain/format/spelling.js';
+import { unicodeText } from '../../../any-text.js';
 import { law } from '../../../law.js';
 
 /** Few texts are long: they take much more time than all others together. */
 const anyText = fc.oneof(
-  { weight: 20, arbitrary: fc.string({ unit: 'binary' }) },
-  { weight: 20, arbitrary: fc.string({ unit: 'binary', minLength: 60, maxLength: 90 }) },
+  { weight: 20, arbitrary: unicodeText() },
+  { weight: 20, arbitrary: unicodeText({ minLength: 60, maxLength: 90 }) },
   { weight: 1, arbitrary: fc.constant('x'.repeat(40_000)) },
 );
 

@@ -8,6 +8,7 @@ import { readChain } from '../../../../src/lower-bound/chain/format/read.js';
 import type { ReadResult } from '../../../../src/lower-bound/chain/format/result.js';
 import { executionSchema } from '../../../../src/lower-bound/chain/format/schema.js';
 import { type ChainFormat, chainWriter } from '../../../../src/lower-bound/chain/format/write.js';
+import { unicodeText } from '../../../any-text.js';
 import { type Claimed, randomWalks, smallModel } from '../../../arbitraries.js';
 import type { Step } from '../../../oracle/judge.js';
 import { CASES } from '../../../rejects/cases.js';
@@ -90,7 +91,7 @@ function compareOmissions(a: Omission, b: Omission): number {
 /** Names with everything that a name might hold. */
 export const aName: fc.Arbitrary<string | undefined> = fc.option(
   fc.oneof(
-    fc.string({ unit: 'binary' }),
+    unicodeText(),
     fc.string({
       unit: fc.constantFrom('"', '\\', '\n', '\r', '\0', '#', '~', 'α', '😀', '\ud800', ' '),
     }),
