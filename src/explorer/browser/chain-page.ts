@@ -51,6 +51,8 @@ export class ChainPage implements Mode, ChainContext {
     h('span', {}, 'as seen by '),
     this.#viewer,
   );
+  /** The title of the tab. Other modes have their own. */
+  readonly #title: string;
   #address: PageAddress;
 
   constructor(
@@ -72,6 +74,7 @@ export class ChainPage implements Mode, ChainContext {
     const names = Array.from({ length: model.n }, (_, p) => `p${p}`);
     fill(this.#viewer, each('option', ['the witness', ...names]));
     this.element = this.#build();
+    this.#title = document.title;
     listenTo(this.element, {
       ...this.#bar.keys,
       w: () => this.go({ process: undefined }),
@@ -87,6 +90,7 @@ export class ChainPage implements Mode, ChainContext {
 
   /** An address without a link leaves the link as it is. */
   follow(): void {
+    document.title = this.#title;
     const { link = this.link, process, tab } = parseAddress(this.addressBar.read());
     this.#show({ link, process, tab });
   }

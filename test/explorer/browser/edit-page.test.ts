@@ -37,6 +37,15 @@ test('the editor opens at the link where the reader was', async () => {
   expect(await visit.text('.cm-activeLine')).toMatch(/^~p1 1000 p0@1 /);
 });
 
+test('the tab has the title of the proof again when the editor is left', async () => {
+  const visit = await chromium.explore('-n 3 -f 1 #link=2');
+  const title = await visit.page.title();
+  await visit.click('Edit', 'link');
+  await verdict(visit, 'accepted');
+  await visit.page.goBack();
+  await expect.poll(() => visit.page.title()).toBe(title);
+});
+
 test('the address holds the text, also one that is not a chain', async () => {
   const visit = await edit(`${await chromium.write('explore -n 3 -f 1')}#edit`);
   const { page } = visit;
