@@ -27,8 +27,7 @@ export const CODES = {
   'execution.crashed-twice': 'a process crashes twice',
   'execution.reaches-itself': 'a process is listed as reaching, or not reaching, itself',
   'execution.reached-twice': 'a crash or an omission names a process twice',
-  'execution.crash-round-taken':
-    'two processes crash in the same round, in a model where only one may',
+  'execution.crash-round-taken': 'more processes crash in one round than the model allows',
   'execution.omission-kind':
     'a message is lost in a way that the failures of this model do not allow',
   'execution.omits-twice': 'two omissions of the same kind are given for a process in one round',

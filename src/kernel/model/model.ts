@@ -25,6 +25,9 @@ export const OMISSIONS: Readonly<Record<Failures, readonly OmissionKind[]>> = {
   'message-loss': ['network'],
 };
 
+/** The most crashes in one round, for the kinds that limit them. */
+export const CRASHES_AT_ONCE: Readonly<Partial<Record<Failures, number>>> = { 'one-per-round': 1 };
+
 /**
  * The synchronous model: `n` processes p0 … p(n−1), of which at most `f` are faulty, and `rounds`
  * rounds, counted from 1. The defaults are those of the slides: faulty processes crash, and there

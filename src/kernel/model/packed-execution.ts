@@ -1,5 +1,5 @@
 import type { Crash, Execution, ExecutionFault, Omission, Value } from './execution.js';
-import { isWithin, type Model, modelFault, OMISSIONS } from './model.js';
+import { CRASHES_AT_ONCE, isWithin, type Model, modelFault, OMISSIONS } from './model.js';
 import { emptySet, has, insert, lowest, type ProcessSet, remove } from './process-set.js';
 
 /** The round of a crash, or of a lost message, that does not happen. */
@@ -182,7 +182,20 @@ export class PackedExecution {
       for (let rest = this.faulty[w]! & ~seen[w]!; rest !== 0; rest &= rest - 1)
         this.#clear(lowest(rest, w));
     }
-    return failures === 'one-per-round' ? roundTaken(crashes, this.#crashRound) : undefined;
+    const most = failures && CRASHES_AT_ONCE[failures];
+    return most === undefined ? undefined : this.#roundTaken(crashes, most);
+  }
+
+  #roundTaken(crashes: readonly Crash[], most: number): ExecutionFault | undefined {
+    const counts = new Map<number, number>();
+    for (const [i, { process }] of crashes.entries()) {
+      const round = this.#crashRound[process]!;
+      const before = counts.get(round) ?? 0;
+      const path = ['crashes', i, 'round'];
+      if (before === most) return { code: 'execution.crash-round-taken', path, process, round };
+      counts.set(round, before + 1);
+    }
+    return undefined;
   }
 
   #loadCrash(crash: Crash): ExecutionFault | undefined {
@@ -291,13 +304,4 @@ export class PackedExecution {
 /** A fault of element `index` of a list, with the path from the execution. */
 function within(list: string, index: number, fault: ExecutionFault): ExecutionFault {
   return { ...fault, path: [list, index, ...fault.path] };
-}
-
-function roundTaken(crashes: readonly Crash[], packed: Int32Array): ExecutionFault | undefined {
-  const rounds = crashes.map(({ process }) => packed[process]!);
-  const index = rounds.findIndex((round, i) => rounds.indexOf(round) < i);
-  if (index < 0) return undefined;
-  const { process, round } = crashes[index]!;
-  const path = ['crashes', index, 'round'];
-  return { code: 'execution.crash-round-taken', path, process, round };
 }

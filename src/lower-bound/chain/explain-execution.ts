@@ -12,6 +12,7 @@ import {
 } from '../../kernel/model/model.js';
 import { count, ordinal, range } from '../../words/count.js';
 import { list } from '../../words/list.js';
+import { crashesAtMost } from '../failures/bounds.js';
 import { FAILURES, failuresOf } from '../failures/failure-kinds.js';
 import { isFault } from '../failures/omissions.js';
 
@@ -101,7 +102,7 @@ export function explainExecutionFault(
           `${isCrash(fault) ? 'the crash' : 'an omission'} of p${fault.process}`,
       };
     case 'execution.crash-round-taken':
-      return crashRoundTaken(fault.process, fault.round);
+      return crashRoundTaken(fault.process, fault.round, model);
     case 'execution.omission-kind':
       return {
         message: `${omissionWords(fault)}, but in this model ${failuresOf(model ?? {}).allows}`,
@@ -166,10 +167,10 @@ function isCrash({ path }: ExecutionFault): boolean {
   return path[0] !== 'omissions';
 }
 
-function crashRoundTaken(process: number, round: number): Explanation {
+function crashRoundTaken(process: number, round: number, model: Partial<Model> = {}): Explanation {
   const message =
-    `p${process} crashes in round ${round}, and so does another process; in this model at most ` +
-    'one process crashes in each round';
+    `p${process} crashes in round ${round}, and so does another process; in this model ` +
+    `${crashesAtMost(failuresOf(model).mostAtOnce)} in each round`;
   if (round === 1) return { message };
   const hint =
     `a crash in round ${round} that reaches no process is the same as a crash in round ` +

@@ -70,12 +70,24 @@ export const OMISSIONS_IN_SET_AGREEMENT = setAgreement(
     `${enoughRounds(model)} enough`,
 );
 
-export const ONE_CRASH_IN_SET_AGREEMENT = setAgreement(
-  () => 0,
-  ({ agreement }) =>
-    `one round is enough to solve ${agreement}-set agreement: at most one process ` +
-    'crashes in it, so the smallest value of each process is one of two',
-);
+/** A bound for a limit on the crashes of a round: fewer than k cannot delay k-set agreement. */
+export function withFewCrashes(
+  bound: Bound<SetAgreementModel>,
+  mostAtOnce: number,
+): Bound<SetAgreementModel> {
+  const few = setAgreement(
+    () => 0,
+    ({ agreement }) =>
+      `one round is enough to solve ${agreement}-set agreement: ${crashesAtMost(mostAtOnce)} in ` +
+      `it, so the smallest value of each process is one of ${mostAtOnce + 1}`,
+  );
+  const boundOf = ({ agreement }: SetAgreementModel) => (agreement > mostAtOnce ? few : bound);
+  return { most: (it) => boundOf(it).most(it), reason: (it) => boundOf(it).reason(it) };
+}
+
+export function crashesAtMost(most: number): string {
+  return most === 1 ? 'at most one process crashes' : `at most ${most} processes crash`;
+}
 
 /** A bound for more processes than may decide differently; for fewer no round is needed. */
 export function setAgreement(

@@ -5,9 +5,10 @@ import { crashChain, onePerRound } from '../chain/crash-chain.js';
 import {
   CRASHES,
   CRASHES_IN_SET_AGREEMENT,
+  crashesAtMost,
   OMISSIONS,
   OMISSIONS_IN_SET_AGREEMENT,
-  ONE_CRASH_IN_SET_AGREEMENT,
+  withFewCrashes,
 } from './bounds.js';
 import type { FailureKind } from './failure-kind.js';
 import { MESSAGE_LOSS } from './message-loss.js';
@@ -19,11 +20,7 @@ import { executionOf, roundOutcomes } from './round-outcomes.js';
  * few lines for what an execution of a kind is.
  */
 const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
-  'one-per-round': {
-    ...faultyProcesses('crash (no two in the same round)', [], 1),
-    setAgreement: ONE_CRASH_IN_SET_AGREEMENT,
-    chain: (model) => ({ ...crashChain(model), spelling: onePerRound }),
-  },
+  'one-per-round': faultyProcesses('crash (no two in the same round)', [], 1),
   crash: {
     ...faultyProcesses('crash'),
     coq: 'Model',
@@ -61,6 +58,7 @@ function faultyProcesses(
   mostAtOnce = Number.POSITIVE_INFINITY,
 ): FailureKind {
   const mayOmit = omits.length > 0;
+  const isLimited = Number.isFinite(mostAtOnce);
   return {
     blamesProcesses: true,
     allows: `a faulty process may only ${may}`,
@@ -73,21 +71,23 @@ function faultyProcesses(
     condition: (f) =>
       f > 0 ? `up to f=${f} of them may ${may}` : `no process ${mayOmit ? 'is faulty' : 'crashes'}`,
     consensus: mayOmit ? OMISSIONS : CRASHES,
-    setAgreement: mayOmit ? OMISSIONS_IN_SET_AGREEMENT : CRASHES_IN_SET_AGREEMENT,
-    chain: crashChain,
+    setAgreement: mayOmit
+      ? OMISSIONS_IN_SET_AGREEMENT
+      : withFewCrashes(CRASHES_IN_SET_AGREEMENT, mostAtOnce),
+    chain: isLimited ? (model) => ({ ...crashChain(model), spelling: onePerRound }) : crashChain,
     // The short chains use all crashes, also where there are more of them than rounds.
     unbuilt: (strategy, { f, rounds }) =>
       strategy === 'short' && rounds > 0 && f > mostAtOnce
         ? 'the short chain has executions in which several processes crash in the same round; ' +
-          'in this model at most one does'
+          `in this model ${crashesAtMost(mostAtOnce)} in each round`
         : undefined,
     ways: (situation) => roundOutcomes(omits, mostAtOnce, situation),
     execution: (history) => executionOf(omits, history),
     mostFailing: ({ f }) => f,
     allowed: (execution) =>
-      mostAtOnce === Number.POSITIVE_INFINITY
-        ? execution
-        : { ...execution, crashes: firstOfEachRound(execution.crashes, mostAtOnce) },
+      isLimited
+        ? { ...execution, crashes: firstOfEachRound(execution.crashes, mostAtOnce) }
+        : execution,
   };
 }
 

@@ -27,7 +27,8 @@ export function* randomExecutions(model: Model, seed: number): Generator<Executi
  */
 function likeInTheProof(model: Model, random: Random): Execution {
   const { n, f, rounds, values = 2 } = model;
-  const secrets = failuresOf(model).mostAtOnce < 2 ? 1 : 1 + random.below(values - 1);
+  const { mostAtOnce } = failuresOf(model);
+  const secrets = mostAtOnce < 2 ? 1 : 1 + random.below(Math.min(values - 1, mostAtOnce));
   const most = Math.min(Math.floor(Math.min(f, n - 1) / secrets), rounds);
   const length = random.below(2) === 0 ? most : random.below(most + 1);
   const start = 1 + random.below(rounds - length + 1);
