@@ -114,7 +114,7 @@ export class Walk {
   }
 
   #follow({ changes, witness }: Link): Step {
-    for (const change of changes) this.#apply(change);
+    for (let i = 0; i < changes.length; i++) this.#apply(changes[i]!);
     this.#current = { execution: this.#execution(), witness };
     return this.#current;
   }

@@ -148,12 +148,12 @@ interface Removal {
 }
 
 function linkOf(removal: Removal, rounds: number): Link {
-  const { p, others, left } = removal;
+  const { p, round, others, left } = removal;
   const q = others[left - 1]!;
-  const [from, to] = [crashOf(removal, rounds), crashOf({ ...removal, left: left - 1 }, rounds)!];
+  const to = { process: p, round, reaches: others.slice(0, left - 1) };
   return {
     kind: 'link',
-    changes: [crashChange(p, from, to, q)],
+    changes: [crashChange(p, crashOf(removal, rounds), to, q)],
     witness: others[0] === q ? (others[1] ?? q) : (others[0] ?? q),
   };
 }

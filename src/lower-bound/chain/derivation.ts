@@ -235,5 +235,8 @@ function inverted(changes: readonly Change[]): readonly Change[] {
 }
 
 function inverse(change: Change): Change {
+  // Half of all links come here, and a spread is slow.
+  if (change.kind === 'crash')
+    return crashChange(change.process, change.to, change.from, change.receiver);
   return { ...change, from: change.to, to: change.from } as Change;
 }

@@ -54,6 +54,12 @@ export class ByteWriter {
     this.#copy(view, 0, length);
   }
 
+  /** Writes one ASCII character. */
+  sign(sign: string): void {
+    this.#reserve(1);
+    this.#bytes[this.#length++] = sign.charCodeAt(0);
+  }
+
   number(value: number): void {
     if (Number.isInteger(value) && value >= 0 && value <= 99) this.#digits(value);
     else this.text(String(value));
@@ -74,15 +80,19 @@ export class ByteWriter {
   #copy(source: DataView, from: number, to: number): void {
     this.#reserve(to - from);
     const shift = this.#length - from;
-    for (let i = from; i < to; i += 4)
-      this.#view.setInt32(i + shift, source.getInt32(i, true), true);
+    const target = this.#view;
+    for (let i = from; i < to; i += 4) target.setInt32(i + shift, source.getInt32(i, true), true);
     this.#length += to - from;
   }
 
   /** Makes room for this many bytes, and three more. */
   #reserve(bytes: number): void {
     const length = this.#length + bytes + 3;
-    if (length <= this.#bytes.length) return;
+    if (length > this.#bytes.length) this.#grow(length);
+  }
+
+  /** Stands apart, so that `#reserve` is small enough to be inlined. */
+  #grow(length: number): void {
     const room = new Uint8Array(Math.max(2 * this.#bytes.length, length));
     room.set(this.#bytes.subarray(0, this.#length));
     this.#bytes = room;

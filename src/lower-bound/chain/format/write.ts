@@ -69,13 +69,7 @@ const FRAMES = {
   json: { open: ',"executions":[', first: literal('\n'), next: literal(',\n'), close: '\n]}\n' },
   ndjson: { open: '}', first: literal('\n'), next: literal('\n'), close: '\n' },
 } as const;
-const [QUOTE, COMMA, CLOSE, CLOSE_BOTH, END] = [
-  literal('"'),
-  literal(','),
-  literal(']'),
-  literal(']}'),
-  literal('}'),
-];
+const CLOSE_BOTH = literal(']}');
 
 /** A part, and the place where it was written. */
 interface Written<T> {
@@ -113,10 +107,11 @@ class JsonWriter extends ByteWriter implements ChainWriter {
     this.#isFirst = false;
     this.#writeInputs(inputs);
     for (let i = 0; i < crashes.length; i++) {
-      this.literal(i === 0 ? CRASHES : COMMA);
+      if (i === 0) this.literal(CRASHES);
+      else this.sign(',');
       this.#writeCrash(crashes[i]!);
     }
-    if (crashes.length > 0) this.literal(CLOSE);
+    if (crashes.length > 0) this.sign(']');
     if (omissions !== undefined && omissions.length > 0)
       this.text(`,"omissions":${JSON.stringify(omissions)}`);
     if (witness !== undefined) {
@@ -127,7 +122,7 @@ class JsonWriter extends ByteWriter implements ChainWriter {
       this.literal(NAME);
       this.text(JSON.stringify(name));
     }
-    this.literal(END);
+    this.sign('}');
   }
 
   end(): void {
@@ -150,7 +145,7 @@ class JsonWriter extends ByteWriter implements ChainWriter {
     const from = this.length;
     this.literal(INPUTS);
     this.text(inputs.join(''));
-    this.literal(QUOTE);
+    this.sign('"');
     this.#inputs = { part: inputs, from, to: this.length };
   }
 
@@ -168,7 +163,7 @@ class JsonWriter extends ByteWriter implements ChainWriter {
     this.number(crash.round);
     this.literal(REACHES);
     for (let i = 0; i < crash.reaches.length; i++) {
-      if (i > 0) this.literal(COMMA);
+      if (i > 0) this.sign(',');
       this.number(crash.reaches[i]!);
     }
     this.literal(CLOSE_BOTH);
