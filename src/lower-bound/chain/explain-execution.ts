@@ -168,9 +168,11 @@ function isCrash({ path }: ExecutionFault): boolean {
 }
 
 function crashRoundTaken(process: number, round: number, model: Partial<Model> = {}): Explanation {
+  const most = failuresOf(model).mostAtOnce;
+  const others = most === 1 ? 'does another process' : `do ${most} others`;
   const message =
-    `p${process} crashes in round ${round}, and so does another process; in this model ` +
-    `${crashesAtMost(failuresOf(model).mostAtOnce)} in each round`;
+    `p${process} crashes in round ${round}, and so ${others}; in this model ` +
+    `${crashesAtMost(most)} in each round`;
   if (round === 1) return { message };
   const hint =
     `a crash in round ${round} that reaches no process is the same as a crash in round ` +
