@@ -180,9 +180,6 @@ export const EXPLAINED: readonly Explained[] = [
   {
     why: 'It makes a difference only for what cannot come up here.',
     changes: {
-      'src/kernel/model/packed-execution.ts': {
-        'if (index < 0) return undefined;': ['if (index <= 0) return undefined;'],
-      },
       'src/kernel/set-agreement/model.ts': {
         'return { n, f, rounds, ...(failures === undefined ? {} : { failures }), values:': [
           'return { n, f, rounds, ...(false ? {} : { failures }), values: agreement + 1 };',
