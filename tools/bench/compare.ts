@@ -9,7 +9,7 @@ import { type Figure, type Run, recorded } from './record.js';
 const PERCENT = Number(process.argv[2] ?? 15);
 
 const runs = recorded().filter((run, _, all) => kindOf(run) === kindOf(all.at(-1)!));
-const [last, before] = [...new Set(runs.map(({ commit }) => commit).reverse())].map(bestOf);
+const [last, before] = [...new Set(runs.map(versionOf).reverse())].map(bestOf);
 if (last === undefined || before === undefined) {
   console.log('there are no recorded runs of two commits to compare: npm run bench -- --record');
   process.exit(2);
@@ -35,13 +35,17 @@ console.log(
 );
 process.exit(worse === 0 ? 0 : 1);
 
-function bestOf(commit: string): { readonly title: string; readonly figures: readonly Figure[] } {
-  // Runs with uncommitted changes may each have measured other code.
-  const own = runs.filter((run) => run.commit === commit).slice(commit.endsWith('+') ? -1 : 0);
+/** Runs with uncommitted changes may each have measured other code. */
+function versionOf({ commit, date }: Run): string {
+  return commit.endsWith('+') ? `${commit} ${date}` : commit;
+}
+
+function bestOf(version: string): { readonly title: string; readonly figures: readonly Figure[] } {
+  const own = runs.filter((run) => versionOf(run) === version);
   const best = new Map<string, Figure>();
   for (const figure of own.flatMap(({ figures }) => figures))
     if (gain(figure, best.get(figure.name) ?? figure) >= 0) best.set(figure.name, figure);
-  return { title: `${commit} (best of ${own.length})`, figures: [...best.values()] };
+  return { title: `${version} (best of ${own.length})`, figures: [...best.values()] };
 }
 
 /** Only runs of the same kind on the same machine say anything about each other. */
