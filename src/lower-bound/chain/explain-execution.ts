@@ -168,7 +168,9 @@ function isCrash({ path }: ExecutionFault): boolean {
 }
 
 function crashRoundTaken(process: number, round: number, model: Partial<Model> = {}): Explanation {
-  const most = failuresOf(model).mostAtOnce;
+  // A caller need not name the kind of failures.
+  const { mostAtOnce } = failuresOf(model);
+  const most = Number.isFinite(mostAtOnce) ? mostAtOnce : 1;
   const others = most === 1 ? 'does another process' : `do ${most} others`;
   const message =
     `p${process} crashes in round ${round}, and so ${others}; in this model ` +

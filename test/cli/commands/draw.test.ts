@@ -25,7 +25,9 @@ describe('what is drawn', () => {
   });
 
   test('two executions that are not a link', async () => {
-    expect(await drawn('000', '000 p0@1')).toContain('to pass it on. No process that is correct');
+    expect(await drawn('000', '000 p0@1')).toMatch(
+      /to pass it on\. No process that is correct\sin\sboth/,
+    );
   });
 
   test('omissions and other values, in the mildest model that has them', async () => {

@@ -2,16 +2,21 @@ import { describe, expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
+import { explainExecutionFault } from '../../../src/lower-bound/chain/explain-execution.js';
 import type { Delivery } from '../../../src/lower-bound/failures/failure-kind.js';
 import { failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../../src/lower-bound/failures/omissions.js';
 import { Deliveries } from '../../../src/lower-bound/similarity-graph/deliveries.js';
-import { largest } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { PROCESS_FAILURES } from '../../process-failures.js';
 
 /** (n, f, rounds) */
-const SIZES = [[2, 1, 2], [3, 2, 1], ...largest([2, 2, 2], [3, 1, 1])] as const;
+const SIZES = [
+  [2, 1, 2],
+  [2, 2, 2],
+  [3, 1, 1],
+  [3, 2, 1],
+] as const;
 
 /** Every way to crash, and to omit to send or to receive, where all propose 0. */
 const PATTERNS = new Map(
@@ -80,3 +85,8 @@ function correctViews(execution: Execution, packed: PackedExecution): string {
     });
   return views.map((view, p) => (packed.isFaulty(p) ? '-' : view)).join();
 }
+
+test.each([undefined, { n: 3 }])('a second crash in a round has words with the model %j', (it) => {
+  const fault = { code: 'execution.crash-round-taken', path: [], process: 1, round: 1 } as const;
+  expect(explainExecutionFault(fault, it).message).toContain('at most one process crashes');
+});

@@ -1,6 +1,5 @@
 import { cutAnswer, zigzagAnswer } from '../../../present/rollback-recovery/consistency.js';
-import type { Checkpoint } from '../../../rollback-recovery/pattern.js';
-import { patternOf } from '../../../rollback-recovery/pattern.js';
+import { type Checkpoint, patternOf } from '../../../rollback-recovery/pattern.js';
 import { findZigzagPaths } from '../../../rollback-recovery/zigzag.js';
 import { quote } from '../../../words/json.js';
 import { sourceName } from '../../input.js';

@@ -4,8 +4,7 @@ import { list } from '../../../words/list.js';
 import { checkpointNote, firstOf, MANY } from '../notes.js';
 import { type Entry, type Hosts, withFollowers } from './entries.js';
 import { type Layout, type LogText, placeIn, type Span } from './layout.js';
-import type { EventKinds } from './messages.js';
-import { type EventOptions, type LogMessages, missingOf } from './messages.js';
+import { type EventKinds, type EventOptions, type LogMessages, missingOf } from './messages.js';
 
 /** How many events a log has, and how they are written. */
 export function layoutNotes(hosts: Hosts, { title, doubt }: Layout): readonly string[] {
