@@ -1,5 +1,6 @@
 import type { PageAssets } from '../explorer/html.js';
 import type { Reading } from '../input/reading.js';
+import type { CheckPool } from '../lower-bound/chain/parallel/task.js';
 import type { Style } from '../present/style.js';
 import type { TaskDescription } from '../work.js';
 import type { DeveloperTools } from './commands/algorithm/developer-tools.js';
@@ -14,6 +15,8 @@ export interface System {
   /** Until the returned function is called, Ctrl-C only aborts `signal`, so work can be saved. */
   readonly holdInterrupts: () => () => Promise<void>;
   readonly pageAssets: () => Promise<PageAssets>;
+  /** Threads for checking a long chain, by default one per core. Absent if the host has none. */
+  readonly checkPool?: ((jobs?: number) => Promise<CheckPool | undefined>) | undefined;
   readonly developerTools?: DeveloperTools | undefined;
 }
 

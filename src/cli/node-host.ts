@@ -40,6 +40,7 @@ export function nodeHost(io: Surroundings, argv: readonly string[]): QuietHost {
     holdInterrupts: io.holdInterrupts,
     progress: () => ({ at: yieldToEventLoop, end: async () => undefined }),
     pageAssets,
+    checkPool: async (jobs) => (await import('./check-pool.js')).checkPool(jobs),
     print: async (source, format) => (await import('./print.js')).print(io, source, format),
   };
 }

@@ -65,6 +65,11 @@ export class LineCutter<Result> {
     return this.#rest.length > LONGEST ? this.#refuse() : undefined;
   }
 
+  /** Counts lines that are not passed to `write`. */
+  skip(lines: number): void {
+    this.#line += lines;
+  }
+
   #takeLine(
     chunk: Uint8Array,
     start: number,

@@ -42,14 +42,33 @@ export interface TextGrammar<Result> {
    * read what was `meant`.
    */
   line(line: TextLine, meant: Meant): Result | Invalid | undefined;
+  /** Takes the text after `#` in a line that has nothing else. */
+  readonly comment?: (text: string) => void;
+  /** Reads the usual lines faster than `line`, with the same result. */
+  readonly fastPath?: FastPath;
   /** Ends the reading. `end` is the place behind the last character that is not blank. */
   end(end: Position): Result | Invalid;
 }
 
+/** Reads lines straight from bytes, without making strings. */
+export interface FastPath {
+  /** Is called for each chunk, because it may reuse the memory of the previous one. */
+  forget(): void;
+  /** Returns the end of the line that begins at `start`, or −1 if it is not a usual line. */
+  scan(bytes: Uint8Array, start: number): number;
+  /** Takes the line that was just scanned. Returns false if the grammar needs it as text, too. */
+  take(bytes: Uint8Array, end: number, line: number): boolean;
+}
+
 /** Reads a text format line by line, by its grammar. */
 export class TextReader<Result> implements Reader<Result> {
-  readonly #lines = new LineCutter<Result | Invalid>((bytes, start, end, line) =>
-    this.#decode(bytes.subarray(start, end), line),
+  readonly #lines = new LineCutter<Result | Invalid>(
+    (bytes, start, end, line, isScanned) =>
+      isScanned && this.grammar.fastPath?.take(bytes, end, line)
+        ? undefined
+        : this.#decode(bytes.subarray(start, end), line),
+    1,
+    (bytes, start) => this.grammar.fastPath?.scan(bytes, start) ?? -1,
   );
   #hasBegun = false;
   /** How the model is written, if its line is the next one. */
@@ -66,7 +85,13 @@ export class TextReader<Result> implements Reader<Result> {
   ) {}
 
   write(chunk: Uint8Array): Result | Invalid | undefined {
+    this.grammar.fastPath?.forget();
     return this.#lines.write(chunk);
+  }
+
+  /** Counts lines that are not passed to `write`. */
+  skip(lines: number): void {
+    this.#lines.skip(lines);
   }
 
   end(): Result | Invalid {
@@ -93,6 +118,8 @@ export class TextReader<Result> implements Reader<Result> {
     const text = this.#unquoted(this.#uncoloured(decoded.text, at), number);
     const line = textLine(text, number);
     if (text.trim() !== '') this.#last = { text, number };
+    if (line === undefined && text.includes('#'))
+      this.grammar.comment?.(text.slice(text.indexOf('#') + 1));
     return line && this.#take(line);
   }
 

@@ -48,6 +48,7 @@ const ENTRIES = Object.values(exports).flatMap(
 /** What package.json names in `exports`, and in `imports` for the algorithm's process. */
 const LIBRARY = [
   ...ENTRIES.filter((it) => !PROGRAM.includes(it)),
+  'src/cli/check-worker.ts',
   'src/lower-bound/refute/host.ts',
   'src/lower-bound/refute/worker.ts',
 ];

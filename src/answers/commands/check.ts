@@ -16,7 +16,7 @@ import {
   valuesOption,
   withoutLying,
 } from '../options/model.js';
-import { wholeNumber } from '../options/number.js';
+import { numberBetween, wholeNumber } from '../options/number.js';
 import { shardOption } from '../options/shard.js';
 import type { Declare } from '../question.js';
 import { usageError } from '../refusal.js';
@@ -65,6 +65,11 @@ export const declare: Declare = (command, context, answering) => {
     );
   withShard(withDemands(ofChain))
     .option('--all', 'report every fault of a chain, and how many of its links are right')
+    .option(
+      '--jobs <count>',
+      'maximum number of threads for a long chain (default: one per core, up to 8; 1 for a shard)',
+      numberBetween(1, 256),
+    )
     .addHelpText('after', HELP)
     .action(answering((files, options) => check(context, files, options)));
 };

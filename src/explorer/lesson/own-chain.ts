@@ -9,7 +9,7 @@ import {
   type Link,
   length,
 } from '../../lower-bound/chain/derivation.js';
-import { pathName } from '../../lower-bound/chain/name.js';
+import { PATH_NAMES } from '../../lower-bound/chain/name.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { moved, renamed } from './move.js';
@@ -41,7 +41,7 @@ export function ownChain(model: Model, turn: MovePlan): Chain {
     return { kind: 'lemma', title: 'your steps', length: links, effect, parts: () => parts };
   };
   const turns = start.inputs.map((_, i) => planFor(turn, (p) => (p + i) % model.n));
-  return { model, start, derivation: lemma(turns), name: pathName };
+  return { model, start, derivation: lemma(turns), ...PATH_NAMES };
 }
 
 function planFor(plan: MovePlan, name: (p: number) => number): MovePlan {

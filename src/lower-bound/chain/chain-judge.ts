@@ -1,12 +1,13 @@
 import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import { openInput, type TextSource } from '../../input/input.js';
 import { Checker } from '../../kernel/chain/checker.js';
-import type { Accepted, Rejected } from '../../kernel/chain/verdict.js';
+import type { Accepted, Rejected, Verdict } from '../../kernel/chain/verdict.js';
 import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
-import { type ChainDemands, type DemandFault, otherModel } from './demands.js';
+import { allPropose } from '../failures/omissions.js';
+import { type ChainDemands, claimOf, type DemandFault, otherModel } from './demands.js';
 import { readChain } from './format/read.js';
-import type { ChainSink } from './format/result.js';
+import type { ChainSink, ReadResult } from './format/result.js';
 import { hasSameMessages, isSame } from './same-execution.js';
 
 /**
@@ -52,21 +53,12 @@ export async function judgeChain(
 ): Promise<ChainJudgement> {
   const judge = new ChainJudge(demands, all);
   const input = await openInput(chunks);
-  const read = await readChain(input, judge, wholeModel(demands.model));
-  if (read.kind === 'complete') judge.end(read.at);
-  if (read.kind === 'invalid' && !judge.isOver) judge.skip(read.diagnostic);
-  const { first } = input.reading;
-  return first === 0 ? judge.judgement : { ...judge.judgement, first };
+  return judge.conclude(await readChain(input, judge, judge.knownModel), input.reading.first);
 }
 
-/** The model that a chain must be for, if the demands say all of it. */
-function wholeModel({ n, f, rounds, ...kind }: Partial<Model> = {}): Model | undefined {
-  if (n === undefined || f === undefined || rounds === undefined) return undefined;
-  const model = { n, f, rounds, ...kind };
-  return modelFault(model) ? undefined : model;
-}
-
-class ChainJudge implements ChainSink {
+/** Passes the executions that a reader finds to the kernel, and checks the other demands. */
+export class ChainJudge implements ChainSink {
+  readonly ignoresNames = true;
   readonly #faults: ChainFault[] = [];
   #more = 0;
   /** In another model than demanded, nothing else is worth judging. */
@@ -78,6 +70,8 @@ class ChainJudge implements ChainSink {
   /** The links between executions that differ. */
   #different = 0;
   #last: Execution | undefined;
+  /** The first execution, once `append` has replaced the checker that knew it. */
+  #start: Execution | undefined;
   /** What is wrong with the last execution, until its place is known. */
   #found: ((at: Position) => ChainFault) | undefined;
 
@@ -85,6 +79,14 @@ class ChainJudge implements ChainSink {
     readonly demands: ChainDemands,
     readonly all: boolean,
   ) {}
+
+  /** The model that the chain must be for, if the demands specify all of it. */
+  get knownModel(): Model | undefined {
+    const { n, f, rounds, ...kind } = this.demands.model ?? {};
+    if (n === undefined || f === undefined || rounds === undefined) return undefined;
+    const model = { n, f, rounds, ...kind };
+    return modelFault(model) ? undefined : model;
+  }
 
   model(model: Model, at: (path: Path) => Position): void {
     this.#checker = new Checker(model, this.demands.claim);
@@ -115,15 +117,41 @@ class ChainJudge implements ChainSink {
     return undefined;
   }
 
+  /**
+   * Continues the chain with links that another checker has accepted. Returns false, and does
+   * nothing, if they do not begin at the last execution or if a demand needs to see each of them.
+   */
+  append({ start, end, links }: Accepted): boolean {
+    const { demands, checker } = this;
+    if (demands.executions || this.#different < (demands.links ?? 0)) return false;
+    if (checker.count === 0 || !this.#last || !this.#isSame(this.#last, start)) return false;
+    const soFar = checker.verdict();
+    // Only the claim `bound` rejects an unfinished chain. Its start has been checked.
+    this.#start ??= soFar.kind === 'accepted' ? soFar.start : allPropose(checker.model.n, 0);
+    this.#checker = new Checker(checker.model);
+    this.#checker.push(end);
+    this.#last = end;
+    this.#count += links;
+    this.#right += links;
+    return true;
+  }
+
+  /** The result, given how the reading ended and the number of the text's first process. */
+  conclude(read: ReadResult, first: number): ChainJudgement {
+    if (read.kind === 'complete') this.#end(read.at);
+    if (read.kind === 'invalid' && !this.isOver) this.#skip(read.diagnostic);
+    return first === 0 ? this.#judgement() : { ...this.#judgement(), first };
+  }
+
   continueAfterError(at: Position, unreadable: Diagnostic | undefined): boolean {
-    if (unreadable && this.all && !this.isOver) this.skip(unreadable);
+    if (unreadable && this.all && !this.isOver) this.#skip(unreadable);
     if (this.#found) this.#add(this.#found(at));
     this.#found = undefined;
     return this.all && !this.isOver;
   }
 
   /** Goes on behind something that is not an execution. */
-  skip(diagnostic: Diagnostic): void {
+  #skip(diagnostic: Diagnostic): void {
     this.#add({ kind: 'unreadable', diagnostic });
     this.#last = undefined;
     if (this.#checker === undefined) return;
@@ -132,7 +160,7 @@ class ChainJudge implements ChainSink {
   }
 
   /** `at` is the place of the last execution. */
-  end(at: Position): void {
+  #end(at: Position): void {
     if (this.isOver) return;
     const rejected = this.#claimFault();
     const fault = this.#endFault();
@@ -140,7 +168,7 @@ class ChainJudge implements ChainSink {
     else if (fault) this.#add({ kind: 'demand', at, fault });
   }
 
-  get judgement(): ChainJudgement {
+  #judgement(): ChainJudgement {
     const [first, ...others] = this.#faults;
     if (first === undefined) return { kind: 'accepted', verdict: this.#accepted() };
     return {
@@ -154,9 +182,21 @@ class ChainJudge implements ChainSink {
   }
 
   #accepted(): Accepted {
-    const verdict = this.checker.verdict();
+    const verdict = this.#verdict();
     if (verdict.kind === 'rejected') throw new Error('a chain was rejected without a fault');
     return verdict;
+  }
+
+  /** The verdict on the whole chain, if it has no fault so far. */
+  #verdict(): Verdict {
+    const verdict = this.checker.verdict();
+    const start = this.#start;
+    if (start === undefined || verdict.kind === 'rejected') return verdict;
+    const [links, proven] = [this.#count - 1, claimOf(start, verdict.end)];
+    const { claim = proven } = this.demands;
+    return claim === 'bound' && proven !== 'bound'
+      ? wrongEnd(links, verdict.end)
+      : { ...verdict, claim, links, start };
   }
 
   get checker(): Checker {
@@ -204,13 +244,12 @@ class ChainJudge implements ChainSink {
   /** A checker that began behind a fault claims nothing, so the end is looked at here. */
   #claimFault(): Rejected | undefined {
     if (this.#faults.length === 0) {
-      const verdict = this.checker.verdict();
+      const verdict = this.#verdict();
       return verdict.kind === 'rejected' ? verdict : undefined;
     }
     const execution = this.#last;
     if (this.demands.claim !== 'bound' || !execution || isUnanimous(execution, 1)) return undefined;
-    const fault = { code: 'claim.end', path: [] } as const;
-    return { kind: 'rejected', fault, index: this.#count - 1, before: undefined, execution };
+    return wrongEnd(this.#count - 1, execution);
   }
 
   #endFault(): DemandFault | undefined {
@@ -232,4 +271,9 @@ class ChainJudge implements ChainSink {
   #isSame(one: Execution, other: Execution): boolean {
     return isSame(one, other, this.checker.model.rounds);
   }
+}
+
+function wrongEnd(index: number, execution: Execution): Rejected {
+  const fault = { code: 'claim.end', path: [] } as const;
+  return { kind: 'rejected', fault, index, before: undefined, execution };
 }

@@ -13,6 +13,7 @@ import {
   partsOf,
   type Reversal,
 } from './derivation.js';
+import { type ChainHeading, heading } from './heading.js';
 
 /**
  * A chain of executions: where it starts, how it goes on, and what to call the execution at the end
@@ -23,6 +24,11 @@ export interface Chain {
   readonly start: Execution;
   readonly derivation: Lemma | Reversal;
   readonly name: (path: readonly Place[]) => string;
+  /**
+   * The same name as an entry in an outline, so that a file can state each lemma once.
+   * @internal
+   */
+  readonly outline?: ChainOutline | undefined;
   /** How to write an execution in a model that forbids some notations. */
   readonly spelling?: ((execution: Execution) => Execution) | undefined;
 }
@@ -48,6 +54,34 @@ export interface Place {
 }
 
 /**
+ * Gives an execution its heading. `link` is the link at the end of the path, or undefined for the
+ * first execution.
+ */
+export type ChainOutline = (path: readonly WalkLevel[], link: Link | undefined) => ChainHeading;
+
+/** A place that caches its derivation's parts and heading while a walk is inside it. */
+export class WalkLevel implements Place {
+  readonly parts: Parts;
+  heading: ChainHeading | undefined = undefined;
+
+  /** @param next the index of the part that comes next */
+  constructor(
+    readonly derivation: Derivation,
+    public next = 0,
+  ) {
+    this.parts = partsOf(derivation);
+  }
+
+  get index(): number {
+    return this.next - 1;
+  }
+}
+
+export function levelOf(place: Place): WalkLevel {
+  return place instanceof WalkLevel ? place : new WalkLevel(place.derivation, place.index + 1);
+}
+
+/**
  * One execution of a chain; `witness` is that of the link from the execution before, undefined for
  * the first.
  */
@@ -62,12 +96,13 @@ export interface Step {
  * further execution costs what its changes touch.
  */
 export class Walk {
-  readonly #frames: Frame[] = [];
+  readonly #frames: WalkLevel[] = [];
   readonly #chain: Chain;
   readonly #crashes: (Crash | undefined)[];
   #inputs: readonly Value[];
   #omissions: readonly Omission[];
   #current: Step;
+  #link: Link | undefined;
 
   /** @throws RangeError where `from` is not between 0 and the chain's length */
   constructor(chain: Chain, from = 0n) {
@@ -93,9 +128,15 @@ export class Walk {
 
   /** What the current execution is called. */
   get name(): string {
-    return this.#chain.name(
-      this.#frames.map(({ derivation, next }) => ({ derivation, index: next - 1 })),
-    );
+    return this.#chain.name([...this.#frames]);
+  }
+
+  /**
+   * The parts of `name`: the step that leads here, below the lemmas that enclose it.
+   * @internal
+   */
+  get heading(): ChainHeading {
+    return this.#chain.outline?.(this.#frames, this.#link) ?? heading(this.name);
   }
 
   /** Goes one link on; undefined at the end of the chain, where it stays. */
@@ -113,14 +154,16 @@ export class Walk {
     }
   }
 
-  #follow({ changes, witness }: Link): Step {
+  #follow(link: Link): Step {
+    const { changes, witness } = link;
+    this.#link = link;
     for (let i = 0; i < changes.length; i++) this.#apply(changes[i]!);
     this.#current = { execution: this.#execution(), witness };
     return this.#current;
   }
 
   #enter(derivation: Derivation): void {
-    this.#frames.push({ derivation, parts: partsOf(derivation), next: 0 });
+    this.#frames.push(new WalkLevel(derivation));
   }
 
   /**
@@ -158,14 +201,8 @@ export class Walk {
   }
 }
 
-interface Frame {
-  readonly derivation: Derivation;
-  readonly parts: Parts;
-  next: number;
-}
-
 /** Passes over the parts that have no more than `links` links, and says how many links are left. */
-function skipParts(frame: Frame, links: bigint): bigint {
+function skipParts(frame: WalkLevel, links: bigint): bigint {
   const { parts } = frame;
   for (let left = links; frame.next < parts.length; ) {
     const part = linksOf(parts, frame.next);
@@ -181,7 +218,7 @@ function skipParts(frame: Frame, links: bigint): bigint {
 }
 
 /** What the parts before the next one change, from the start of a derivation. */
-function passed({ derivation, parts, next }: Frame): readonly Change[] {
+function passed({ derivation, parts, next }: WalkLevel): readonly Change[] {
   if (next === 0) return [];
   const isBack = derivation.kind === 'reversal';
   const { until } = isBack ? derivation.of : (derivation as Lemma);

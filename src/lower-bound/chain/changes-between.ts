@@ -2,7 +2,7 @@ import type { Crash, Execution, Omission } from '../../kernel/model/execution.js
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain, Step } from './chain.js';
 import { type Change, crashChange, type Lemma, type Link } from './derivation.js';
-import { lemmaName } from './name.js';
+import { LEMMA_NAMES } from './name.js';
 
 /**
  * What has to change for one execution to become the other: inputs first, then crashes, each by
@@ -56,7 +56,7 @@ export function chainFromSteps(model: Model, steps: readonly Step[]): Chain {
     until: (i) => changesBetween(start, steps[i]!.execution),
     parts: () => links,
   };
-  return { model, start, derivation, name: lemmaName };
+  return { model, start, derivation, ...LEMMA_NAMES };
 }
 
 function linkTo({ execution, witness }: Step, before: Step): Link {

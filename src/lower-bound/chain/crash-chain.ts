@@ -1,7 +1,7 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { allPropose } from '../failures/omissions.js';
-import type { Chain, Place } from './chain.js';
+import type { Chain } from './chain.js';
 import {
   type Change,
   crashChange,
@@ -11,7 +11,8 @@ import {
   type Parts,
   reverse,
 } from './derivation.js';
-import { pathName, slideName } from './name.js';
+import { type ChainNaming, PATH_NAMES, slideNames } from './name.js';
+import { messageTitle, silenceTitle } from './step-titles.js';
 
 /**
  * The textbook's chain of crashes from α^0 to α^n for any n, f and 1 ≤ rounds ≤ min(f, n−2), or
@@ -20,14 +21,14 @@ import { pathName, slideName } from './name.js';
  */
 export function crashChain(model: Model): Chain {
   const recursion = new Recursion(model.n, model.rounds);
-  return chainOfTurns(model, (i) => recursion.turn(i), pathName);
+  return chainOfTurns(model, (i) => recursion.turn(i), PATH_NAMES);
 }
 
 /** The chain whose turn i leads from α^i to α^(i+1). For one round it has the slides' names. */
 export function chainOfTurns(
   model: Model,
   turnOf: (i: number) => Lemma,
-  nameOf: Chain['name'],
+  naming: ChainNaming,
 ): Chain {
   const { n, rounds } = model;
   const turns = Array.from({ length: n }, (_, i) => turnOf(i));
@@ -38,8 +39,8 @@ export function chainOfTurns(
     effect: turns.flatMap((turn) => turn.effect),
     parts: () => turns,
   };
-  const name = rounds === 1 ? (path: readonly Place[]) => slideName(n, path) : nameOf;
-  return { model, start: allPropose(n, 0), derivation, name };
+  const names = rounds === 1 ? slideNames(n) : naming;
+  return { model, start: allPropose(n, 0), derivation, ...names };
 }
 
 /**
@@ -79,7 +80,7 @@ class Recursion {
   silence(p: number, round: number, alive: readonly number[]): Lemma {
     return {
       kind: 'lemma',
-      title: `silence p${p} from round ${round}`,
+      title: silenceTitle(p, round),
       length: this.silenceLength(round, alive.length),
       effect: [crashChange(p, undefined, { process: p, round, reaches: [] })],
       until: (i) => this.#silenceUntil(p, round, alive, i),
@@ -116,7 +117,7 @@ class Recursion {
     const link = linkOf(removal, this.rounds);
     return {
       kind: 'lemma',
-      title: `lose p${p}→p${q} in round ${round}`,
+      title: messageTitle('lose', p, q, round),
       length: 2n * silence.length + 1n,
       effect: link.changes,
       parts: () => [silence, link, reverse(silence)],

@@ -1,5 +1,5 @@
 import type { Claim } from '../../kernel/chain/verdict.js';
-import type { Execution } from '../../kernel/model/execution.js';
+import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import { count, plural } from '../../words/count.js';
 import type { Explanation } from './explain-execution.js';
@@ -49,6 +49,11 @@ export type DemandFault = { readonly path: Path } & (
   | { readonly code: 'claim.witness'; readonly link: number }
   | { readonly code: 'claim.links'; readonly found: number }
 );
+
+/** What a chain with these ends proves: the bound if it leads from α^0 to α^n. */
+export function claimOf(start: Execution, end: Execution): Claim {
+  return isUnanimous(start, 0) && isUnanimous(end, 1) ? 'bound' : 'similar';
+}
 
 /** The first field of the model in which it is another one than demanded. */
 export function otherModel(found: Model, wanted: ChainDemands['model']): DemandFault | undefined {

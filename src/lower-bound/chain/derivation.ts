@@ -1,5 +1,6 @@
 import type { Crash, Omission, Value } from '../../kernel/model/execution.js';
 import { lostBy } from '../failures/omissions.js';
+import { messageTitle, oppositeTitle } from './step-titles.js';
 
 /**
  * One thing that a link changes: a process's input becomes another one, or its crash (undefined: it
@@ -92,22 +93,7 @@ export function reverse(derivation: Derivation): Derivation {
 
 function reverseLink({ changes, witness, title }: Link): Link {
   const link: Link = { kind: 'link', changes: inverted(changes), witness };
-  return title === undefined ? link : { ...link, title: undone(title) };
-}
-
-/** How titles begin, and those of the opposite. A message has an arrow. */
-const OPPOSITES: readonly (readonly [RegExp, string])[] = [
-  [/^lose /, 'restore '],
-  [/^restore (?=\S+→)/, 'lose '],
-  [/^silence /, 'restore '],
-  [/^restore /, 'silence '],
-  [/^undo /, ''],
-  [/^/, 'undo '],
-];
-
-function undone(title: string): string {
-  const [start, opposite] = OPPOSITES.find(([it]) => it.test(title))!;
-  return title.replace(start, opposite);
+  return title === undefined ? link : { ...link, title: oppositeTitle(title) };
 }
 
 /** What it changes from end to end, in order. */
@@ -119,8 +105,10 @@ export function effect(derivation: Derivation): readonly Change[] {
 /** How a derivation is called: by its lemma, or by what its one link changes. */
 export function title(derivation: Derivation): string {
   if (derivation.kind === 'lemma') return derivation.title;
-  if (derivation.kind === 'reversal') return undone(derivation.of.title);
-  return derivation.title ?? derivation.changes.map(changeTitle).join(', ');
+  if (derivation.kind === 'reversal') return oppositeTitle(derivation.of.title);
+  const { changes } = derivation;
+  if (derivation.title !== undefined) return derivation.title;
+  return changes.length === 1 ? changeTitle(changes[0]!) : changes.map(changeTitle).join(', ');
 }
 
 function changeTitle(change: Change): string {
@@ -128,7 +116,7 @@ function changeTitle(change: Change): string {
   const { process } = change;
   if (change.kind === 'input') return `p${process} proposes ${change.to}`;
   const { receiver, from, to } = change;
-  if (receiver !== undefined) return messageTitle(process, receiver, from, to);
+  if (receiver !== undefined) return receiverTitle(process, receiver, from, to);
   if (to === undefined) return `p${process} is correct`;
   if (from?.round !== to.round) return `p${process} crashes in round ${to.round}`;
   const [lost, regained] = [except(from.reaches, to.reaches), except(to.reaches, from.reaches)];
@@ -139,15 +127,15 @@ function changeTitle(change: Change): string {
 }
 
 /** A message is lost in the round of the new crash, and restored in that of the old one. */
-function messageTitle(
+function receiverTitle(
   process: number,
   receiver: number,
   from: Crash | undefined,
   to: Crash | undefined,
 ): string {
   return isLess(from, to)
-    ? `lose p${process}→p${receiver} in round ${to!.round}`
-    : `restore p${process}→p${receiver} in round ${from!.round}`;
+    ? messageTitle('lose', process, receiver, to!.round)
+    : messageTitle('restore', process, receiver, from!.round);
 }
 
 /**

@@ -3,7 +3,8 @@ import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from './chain.js';
 import { chainOfTurns } from './crash-chain.js';
 import { type Change, type Derivation, type Lemma, reverse } from './derivation.js';
-import { changeName } from './name.js';
+import { CHANGE_NAMES } from './name.js';
+import { messageTitle } from './step-titles.js';
 
 /**
  * The chain of lost messages from α^0 to α^n, for f ≥ n−1 ≥ 1 and any number r of rounds. It has
@@ -12,7 +13,7 @@ import { changeName } from './name.js';
  */
 export function lossChain(model: Model): Chain {
   const recursion = new Recursion(model.n, model.rounds);
-  return chainOfTurns(model, (i) => recursion.turn(i), changeName);
+  return chainOfTurns(model, (i) => recursion.turn(i), CHANGE_NAMES);
 }
 
 /**
@@ -86,7 +87,7 @@ class Recursion {
     ];
     const at = (i: number): Derivation => {
       const q = peers.at(-1 - i)!;
-      const title = `lose p${p}→p${q} in round ${round}`;
+      const title = messageTitle('lose', p, q, round);
       return this.#join({ title, process: q, round, from: after(i), to: after(i + 1) });
     };
     return {

@@ -45,18 +45,18 @@ export function formatExecution(
   return [inputs.join(''), ...parts].join(' ');
 }
 
-function formatCrash({ process, round, reaches }: Crash, n: number): string {
+export function formatCrash({ process, round, reaches }: Crash, n: number): string {
   return `p${process}@${round}${formatPeers(reaches, others(reaches, process, n))}`;
 }
 
-function formatOmission({ process, round, kind, peers }: Omission, n: number): string {
+export function formatOmission({ process, round, kind, peers }: Omission, n: number): string {
   const reached = others(peers, process, n);
   return `p${process}${OMISSION_SIGNS[kind]}${round}${formatPeers(reached, peers)}`;
 }
 
 const SIGN = new RegExp(FAILURE_SIGN, 'y');
 
-function compareOmissions(a: Omission, b: Omission): number {
+export function compareOmissions(a: Omission, b: Omission): number {
   return (
     a.process - b.process ||
     a.round - b.round ||

@@ -13,7 +13,7 @@ import {
   reverse,
   title,
 } from '../chain/derivation.js';
-import { proofName } from '../chain/name.js';
+import { PROOF_NAMES } from '../chain/name.js';
 import { allPropose } from '../failures/omissions.js';
 import {
   type AppliedLemma,
@@ -33,7 +33,7 @@ import {
 export function expand(proof: Proof<number>, accepted: ProofAccepted): IterableChain {
   const { model } = accepted;
   const derivation = new Expansion(proof, accepted).theorem();
-  return iterable({ model, start: allPropose(model.n, 0), derivation, name: proofName });
+  return iterable({ model, start: allPropose(model.n, 0), derivation, ...PROOF_NAMES });
 }
 
 /** Makes derivations of what lemmas do, each on demand. */

@@ -1,5 +1,7 @@
+import type { Execution } from '../../../kernel/model/execution.js';
 import { type Chain, Walk } from '../../../lower-bound/chain/chain.js';
 import { length } from '../../../lower-bound/chain/derivation.js';
+import { TextWriter } from '../../../lower-bound/chain/format/text-writer.js';
 import { type ChainFormat, chainWriter } from '../../../lower-bound/chain/format/write.js';
 import { type Shard, type Stretch, stretchOf } from '../../../lower-bound/chain/shard/shard.js';
 import type { Pieces } from '../../../present/answer.js';
@@ -43,14 +45,17 @@ function* piecesOf(
 ): Generator<Uint8Array> {
   const writer = chainWriter(format);
   const walk = new Walk(chain, from);
-  const name = (): string | undefined => (names ? walk.name : undefined);
+  const write = (execution: Execution, witness: number | undefined): void => {
+    if (names && writer instanceof TextWriter) writer.outlined(execution, witness, walk.heading);
+    else writer.execution(execution, witness, names ? walk.name : undefined);
+  };
   writer.begin(chain.model);
   // The first execution has no link before it, so it has no witness either.
-  writer.execution(walk.current.execution, undefined, name());
+  write(walk.current.execution, undefined);
   for (let links = 1, all = Number(to - from); links <= all; links++) {
     const step = walk.next();
     if (step === undefined) break;
-    writer.execution(step.execution, step.witness, name());
+    write(step.execution, step.witness);
     if (writer.length <= PIECE) continue;
     progress(links);
     yield writer.take();

@@ -1,4 +1,5 @@
-import { judgeChain } from '../../../lower-bound/chain/chain-judge.js';
+import { type ChainJudgement, judgeChain } from '../../../lower-bound/chain/chain-judge.js';
+import type { ChainDemands } from '../../../lower-bound/chain/demands.js';
 import { explainFaults } from '../../../lower-bound/chain/explain-fault.js';
 import {
   allFaultsAnswer,
@@ -6,15 +7,18 @@ import {
   firstFaultAnswer,
   provenAnswer,
 } from '../../../present/chain/check-answer.js';
+import type { Context } from '../../context.js';
+import type { InputFile } from '../../input.js';
 import { demandsFrom } from '../../options/demands.js';
-import type { CheckFile } from './options.js';
+import { type CheckFile, type CheckOptions, poolFor } from './options.js';
 import { keepResult } from './result-file.js';
 
 /** Checks a chain, or a shard of one, while it is read. */
-export const checkChain: CheckFile = async ({ name: file, input }, options, context) => {
+export const checkChain: CheckFile = async (source, options, context) => {
+  const file = source.name;
   const { claim, shard, hints, all } = options;
   const demands = { ...demandsFrom(options), claim };
-  const judgement = await judgeChain(input, demands, all);
+  const judgement = await judgeFile(context, source, demands, options);
   if (judgement.kind === 'accepted') {
     const { verdict, first } = judgement;
     await keepResult(context, options, verdict.model, verdict);
@@ -32,3 +36,21 @@ export const checkChain: CheckFile = async ({ name: file, input }, options, cont
   const rejected = hints === 'all' && fault.kind === 'rejected' ? fault.rejected : undefined;
   return firstFaultAnswer({ file, diagnostic, model, links }, rejected, first);
 };
+
+/** The size in bytes from which threads save more time than they take to start. */
+const LARGE = 32e6;
+
+async function judgeFile(
+  context: Context,
+  { path, input }: InputFile,
+  demands: ChainDemands,
+  options: CheckOptions,
+): Promise<ChainJudgement> {
+  // A pipe stays on one thread, so that an error is reported without waiting for more input.
+  const status = path === '-' ? undefined : await context.files.status(path).catch(() => undefined);
+  const isLarge = status?.kind === 'file' && status.size >= LARGE;
+  const pool = isLarge ? await poolFor(context, options) : undefined;
+  if (pool === undefined) return judgeChain(input, demands, options.all);
+  const { judgeInBlocks } = await import('../../../lower-bound/chain/parallel/judge-in-blocks.js');
+  return judgeInBlocks(input, demands, options.all ?? false, pool).finally(() => pool.close());
+}

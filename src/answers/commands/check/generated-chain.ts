@@ -1,21 +1,20 @@
 import type { Rejected } from '../../../kernel/chain/verdict.js';
 import type { Chain } from '../../../lower-bound/chain/chain.js';
+import { claimOf } from '../../../lower-bound/chain/demands.js';
 import { length } from '../../../lower-bound/chain/derivation.js';
 import { explainRejection } from '../../../lower-bound/chain/explain-rejection.js';
+import type { StretchTask } from '../../../lower-bound/chain/parallel/task.js';
 import { formatResult } from '../../../lower-bound/chain/shard/format-result.js';
 import { isOfChain } from '../../../lower-bound/chain/shard/inconsistent-shard.js';
-import { claimOf } from '../../../lower-bound/chain/shard/merge.js';
 import type { ReadShard } from '../../../lower-bound/chain/shard/read.js';
 import {
   type Origin,
   type ShardOutcome,
   type Similar,
-  type Stretch,
   stretchOf,
   titleOf,
   WHOLE,
 } from '../../../lower-bound/chain/shard/shard.js';
-import { StretchCheck } from '../../../lower-bound/chain/shard/stretch-check.js';
 import type { Answer } from '../../../present/answer.js';
 import { firstFaultAnswer, provenAnswer } from '../../../present/chain/check-answer.js';
 import type { ProvenChain } from '../../../present/chain/conclusion.js';
@@ -30,7 +29,8 @@ import { modelOf, type OrLying, withoutLying } from '../../options/model.js';
 import { perform } from '../../perform.js';
 import { Refusal, usageError } from '../../refusal.js';
 import { version } from '../../version.js';
-import { type CheckOptions, demandedOf } from './options.js';
+import { GeneratedLinks } from './generated-links.js';
+import { type CheckOptions, demandedOf, poolFor } from './options.js';
 import { readResultFile } from './result-file.js';
 
 /** What reports say instead of a file's name. */
@@ -50,7 +50,8 @@ export async function checkGeneratedChain(
   const stretch = stretchOf(shard, length(chain.derivation));
   const generated = { strategy, ...stretch };
   const origin = { tool: version(), model: chain.model, shard, generated };
-  const outcome = await checked(context, chain, stretch, origin, options);
+  const task = { kind: 'stretch', model: chain.model, ...generated } as const;
+  const outcome = await checked(context, chain, task, origin, options);
   if (outcome.kind !== 'rejected') return provenAnswer(SOURCE, proven(chain, outcome, options));
   const { model } = chain;
   const diagnostic = {
@@ -75,23 +76,24 @@ function chainOf(options: CheckOptions): Chain {
 async function checked(
   context: Context,
   chain: Chain,
-  stretch: Stretch,
+  stretch: StretchTask,
   origin: Origin,
-  { result, resume, checkpoint }: CheckOptions,
+  options: CheckOptions,
 ): Promise<Similar | Rejected> {
+  const { result, resume, checkpoint } = options;
   const file = result === undefined ? undefined : context.files.resultFile(result);
   const known = file && resume ? await earlierResult(context, file, origin, chain) : undefined;
   if (known?.kind === 'complete') return known;
   const save = async (outcome: ShardOutcome): Promise<void> => {
     await file?.write(formatResult({ ...origin, outcome }));
   };
-  const check = new StretchCheck(chain, stretch, known);
+  const check = new GeneratedLinks(chain, stretch, known, () => poolFor(context, options));
   const task = { doing: 'checked', unit: 'links', total: Number(check.left) };
   // From the first saved link on, an interrupt has to save the last one, too.
   const release = file === undefined ? undefined : context.holdInterrupts();
-  const outcome = await perform(context, task, checkAndSave(check, save, checkpoint)).finally(
-    release,
-  );
+  const outcome = await perform(context, task, checkAndSave(check, save, checkpoint))
+    .finally(() => check.close())
+    .finally(release);
   if (outcome.kind === 'rejected') {
     const { message } = explainRejection(outcome, chain.model);
     await save({ kind: 'rejected', fault: { code: outcome.fault.code, message } });
@@ -99,29 +101,26 @@ async function checked(
   return outcome;
 }
 
-/** What to check between two looks at the clock and at signals: links, times processes squared. */
-const BATCH = 1 << 18;
-
 /**
  * Checks what is left. It saves the links that hold at first, every `seconds`, when it is
  * interrupted and in the end, and tells how many are checked.
  */
 async function* checkAndSave(
-  check: StretchCheck,
+  check: GeneratedLinks,
   save: (outcome: ShardOutcome) => Promise<void>,
   seconds: number,
 ): AsyncWork<Similar | Rejected> {
-  const links = Math.ceil(BATCH / check.known.start.inputs.length ** 2);
+  const total = check.left;
   await save(check.known);
   for (let saved = Date.now(); check.left > 0n; ) {
-    const rejected = check.advance(links);
+    const rejected = await check.advance();
     if (rejected) return rejected;
     if (check.left > 0n && Date.now() - saved >= 1000 * seconds) {
       await save(check.known);
       saved = Date.now();
     }
     try {
-      yield check.checked;
+      yield Number(total - check.left);
     } catch (interrupt) {
       await save(check.known);
       throw interrupt;

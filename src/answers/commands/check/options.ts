@@ -1,5 +1,6 @@
 import type { Claim } from '../../../kernel/chain/verdict.js';
 import type { Hints } from '../../../lower-bound/chain/explain-fault.js';
+import type { CheckPool } from '../../../lower-bound/chain/parallel/task.js';
 import type { Shard } from '../../../lower-bound/chain/shard/shard.js';
 import type { Strategy } from '../../../lower-bound/chain/strategy.js';
 import type { Answer } from '../../../present/answer.js';
@@ -22,6 +23,8 @@ export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
   readonly hints: Hints;
   /** Report every fault, not only the first. */
   readonly all?: true | undefined;
+  /** The maximum number of threads for a long chain. */
+  readonly jobs?: number | undefined;
 }
 
 /** Checks a file of one format. @throws Refusal for options that do not apply to it */
@@ -30,6 +33,14 @@ export type CheckFile = (
   options: CheckOptions,
   context: Context,
 ) => Promise<Answer>;
+
+/** Threads for a long chain. A shard gets none by default, since shards already run in parallel. */
+export async function poolFor(
+  context: Context,
+  { jobs, shard }: CheckOptions,
+): Promise<CheckPool | undefined> {
+  return context.checkPool?.(jobs ?? (shard === undefined ? undefined : 1));
+}
 
 /** @throws Refusal for options about shards and results that do not go together */
 export function assertShardOptions(options: OrLying<CheckOptions>): void {

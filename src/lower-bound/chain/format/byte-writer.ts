@@ -1,8 +1,16 @@
 import { type Literal, viewOf } from './spelling.js';
 
 const ZERO = 0x30;
+const FOUR_SPACES = 0x20202020;
 
 const encoder = new TextEncoder();
+
+/** A part of an execution, and where it was written. */
+export interface Written<T> {
+  readonly part: T;
+  readonly from: number;
+  readonly to: number;
+}
 
 /**
  * Collects bytes to write. The memory doubles when it is full. Copying bytes that were written
@@ -30,20 +38,27 @@ export class ByteWriter {
     return all;
   }
 
-  /** Writes any text, as UTF-8. For the letters of names that is quicker by hand. */
+  /** Writes any text as UTF-8. For short texts, encoding by hand is faster than `TextEncoder`. */
   text(text: string): void {
-    this.#reserve(3 * text.length);
-    for (let i = 0; i < text.length; i++) {
+    const { length } = text;
+    this.#reserve(3 * length);
+    const bytes = this.#bytes;
+    let at = this.#length;
+    let i = 0;
+    for (; i < length; i++) {
       const code = text.charCodeAt(i);
-      if (code < 0x80) this.#bytes[this.#length++] = code;
+      if (code < 0x80) bytes[at++] = code;
       else if (code < 0x800) {
-        this.#bytes[this.#length++] = 0xc0 | (code >> 6);
-        this.#bytes[this.#length++] = 0x80 | (code & 0x3f);
-      } else {
-        this.#encode(text.slice(i));
-        return;
-      }
+        bytes[at++] = 0xc0 | (code >> 6);
+        bytes[at++] = 0x80 | (code & 0x3f);
+      } else if (code < 0xd800) {
+        bytes[at++] = 0xe0 | (code >> 12);
+        bytes[at++] = 0x80 | ((code >> 6) & 0x3f);
+        bytes[at++] = 0x80 | (code & 0x3f);
+      } else break;
     }
+    this.#length = at;
+    if (i < length) this.#encode(text.slice(i));
   }
 
   #encode(text: string): void {
@@ -54,10 +69,23 @@ export class ByteWriter {
     this.#copy(view, 0, length);
   }
 
+  /** Writes the bytes from `from` to `to` of a literal. */
+  slice({ view }: Literal, from: number, to: number): void {
+    this.#copy(view, from, to);
+  }
+
   /** Writes one ASCII character. */
   sign(sign: string): void {
     this.#reserve(1);
     this.#bytes[this.#length++] = sign.charCodeAt(0);
+  }
+
+  spaces(count: number): void {
+    this.#reserve(count);
+    const view = this.#view;
+    const end = this.#length + count;
+    for (let at = this.#length; at < end; at += 4) view.setInt32(at, FOUR_SPACES, true);
+    this.#length = end;
   }
 
   number(value: number): void {

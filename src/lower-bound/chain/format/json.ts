@@ -11,14 +11,13 @@ import { decode } from '../../../input/encoding.js';
 import { LINE_FEED, LineCutter, tooLong } from '../../../input/lines.js';
 import { type Located, locateJson, parseLocated } from '../../../input/located.js';
 import { parseQuickly } from '../../../input/quick-json.js';
-import type { Reader } from '../../../input/reader.js';
 import { validator } from '../../../input/validate.js';
 import type { Crash, Execution, Omission } from '../../../kernel/model/execution.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
 import { withFailures } from '../../failures/omissions.js';
 import { modelDiagnostic } from '../explain-execution.js';
 import { closed, DocumentCutter, type HeaderText, type Unclosed } from './document-cutter.js';
-import type { ChainSink, ReadResult } from './result.js';
+import type { ChainReader, ChainSink, LinkSyntax, ReadResult } from './result.js';
 import { ExecutionScanner } from './scan.js';
 import { executionSchema, firstHeaderSchema, headerSchema } from './schema.js';
 
@@ -51,7 +50,7 @@ interface ExecutionData {
  * execution on each line after it. The first object tells which of the two it is: the header of
  * NDJSON has no executions.
  */
-export class JsonReader implements Reader<ReadResult> {
+export class JsonReader implements ChainReader {
   readonly limit = Number.POSITIVE_INFINITY;
   readonly #document: DocumentCutter;
   readonly #scanner = new ExecutionScanner();
@@ -76,6 +75,16 @@ export class JsonReader implements Reader<ReadResult> {
   write(chunk: Uint8Array): ReadResult | undefined {
     this.#scanner.forget();
     return this.#lines ? this.#lines.write(chunk) : this.#document.write(chunk);
+  }
+
+  get linkSyntax(): LinkSyntax | undefined {
+    const hasLines = this.#lines !== undefined && !this.#isDocument && this.#count > 0;
+    return hasLines ? { model: this.#model!, isJson: true, first: 0 } : undefined;
+  }
+
+  skip(lines: number, links: number): void {
+    this.#lines?.skip(lines);
+    this.#count += links;
   }
 
   end(): ReadResult {

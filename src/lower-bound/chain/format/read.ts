@@ -1,8 +1,8 @@
-import type { TextSource } from '../../../input/input.js';
+import type { Input, TextSource } from '../../../input/input.js';
 import { read } from '../../../input/reader.js';
 import { TextReader } from '../../../input/text-reader.js';
 import type { Model } from '../../../kernel/model/model.js';
-import type { ChainSink, ReadResult } from './result.js';
+import type { ChainReader, ChainSink, ReadResult } from './result.js';
 import { ChainGrammar } from './text.js';
 
 /**
@@ -10,9 +10,28 @@ import { ChainGrammar } from './text.js';
  * the chain. With a known model, a text may lack its first lines.
  */
 export function readChain(chunks: TextSource, sink: ChainSink, known?: Model): Promise<ReadResult> {
-  return read<ReadResult>(chunks, async ({ isJson, reading }) =>
-    isJson
-      ? new (await import('./json.js')).JsonReader(sink)
-      : new TextReader(new ChainGrammar(sink, known, reading), undefined, reading),
-  );
+  return read<ReadResult>(chunks, (input) => chainReader(input, sink, known));
+}
+
+/** The reader for an input's format. */
+export async function chainReader(
+  { isJson, reading }: Input,
+  sink: ChainSink,
+  known?: Model,
+): Promise<ChainReader> {
+  if (isJson) return new (await import('./json.js')).JsonReader(sink);
+  const grammar = new ChainGrammar(sink, known, reading);
+  const reader = new TextReader(grammar, undefined, reading);
+  return {
+    limit: reader.limit,
+    write: (chunk) => reader.write(chunk),
+    end: () => reader.end(),
+    get linkSyntax() {
+      return grammar.linkSyntax;
+    },
+    skip(lines, links) {
+      reader.skip(lines);
+      grammar.skip(links);
+    },
+  };
 }

@@ -1,4 +1,5 @@
 import type { Diagnostic, Invalid, Position } from '../../../input/diagnostic.js';
+import type { Reader } from '../../../input/reader.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
 
@@ -16,6 +17,8 @@ export interface ChainSink {
   execution(execution: Execution, witness: number | undefined, name?: string): Path | undefined;
   /** True if `execution` needs the name: the comment of a line, or `name` in JSON. It is slower. */
   readonly needsNames?: boolean;
+  /** True if `execution` never looks at the name. Comments are then skipped, which is faster. */
+  readonly ignoresNames?: boolean;
   /**
    * Is told where the reader stops at an execution, and answers whether to read on after it.
    * `unreadable` says why the text there is not an execution. Left out: the reader stops. In JSON,
@@ -29,3 +32,19 @@ export type ReadResult =
   | { readonly kind: 'complete'; readonly at: Position }
   | { readonly kind: 'stopped'; readonly at: Position }
   | Invalid;
+
+/** A reader that can skip lines which were checked elsewhere. */
+export interface ChainReader extends Reader<ReadResult> {
+  /** Defined once the header is read, if each remaining line can be read on its own. */
+  readonly linkSyntax: LinkSyntax | undefined;
+  /** Counts whole lines, and the links in them, that are not passed to `write`. */
+  skip(lines: number, links: number): void;
+}
+
+/** What it takes to read a line from the middle of a chain. */
+export interface LinkSyntax {
+  readonly model: Model;
+  readonly isJson: boolean;
+  /** The number that the first process has in the text. */
+  readonly first: number;
+}

@@ -1,5 +1,7 @@
+import type { Model } from '../../../kernel/model/model.js';
 import { FAILURES } from '../../failures/failure-kinds.js';
 import { OMISSION_KINDS } from '../../failures/omissions.js';
+import { isBinaryCrashModel } from '../variant.js';
 
 /**
  * The JSON Schemas (2020-12) of the chain formats. The model checks the numbers, because it can say
@@ -91,7 +93,12 @@ const execution = {
  * The latest version of the format. The first version has only crashes and the inputs 0 and 1, and
  * the writer uses it where that is enough.
  */
-export const LATEST = 2;
+const LATEST = 2;
+
+/** The earliest version of the format that can describe a model. */
+export function versionOf(model: Model): number {
+  return isBinaryCrashModel(model) ? 1 : LATEST;
+}
 
 const format = { const: 'sameview/chain' } as const;
 const versions = { enum: [1, 2] } as const;

@@ -5,15 +5,18 @@ import {
   type Position,
   refused,
 } from '../../../input/diagnostic.js';
+import { decode } from '../../../input/encoding.js';
 import type { ModelGrammar, ModelLine } from '../../../input/header.js';
 import type { TextLine } from '../../../input/lines.js';
 import { Reading } from '../../../input/reading.js';
-import type { Meant, TextGrammar } from '../../../input/text-reader.js';
-import type { Failures, Model } from '../../../kernel/model/model.js';
+import type { FastPath, Meant, TextGrammar } from '../../../input/text-reader.js';
+import type { Failures, Model, Path } from '../../../kernel/model/model.js';
 import { explainExecution, modelDiagnostic } from '../explain-execution.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
-import type { ChainSink, ReadResult } from './result.js';
+import { OutlineReader } from './outline.js';
+import type { ChainSink, LinkSyntax, ReadResult } from './result.js';
 import { syntaxHintAt, unexpected } from './syntax-hint.js';
+import { TextScanner } from './text-scanner.js';
 
 /** An end before the last line. */
 type Stop = Exclude<ReadResult, { readonly kind: 'complete' }>;
@@ -37,6 +40,17 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   #model: Model | undefined;
   #last: Position | undefined;
   #count = 0;
+  /** Exists from the first execution on, since it reads only links. */
+  #scanner: TextScanner | undefined;
+  /** The sink's objection to a scanned line. The parser then finds the column. */
+  #objection: Path | undefined;
+  readonly #outline = new OutlineReader();
+
+  readonly fastPath: FastPath = {
+    forget: () => this.#scanner?.forget(),
+    scan: (bytes, start) => this.#scanner?.scan(bytes, start) ?? -1,
+    take: (bytes, end, line) => this.#takeScanned(bytes, end, line),
+  };
 
   /** @param known the model, where it is known without the text */
   constructor(
@@ -80,6 +94,36 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return undefined;
   }
 
+  comment(text: string): void {
+    if (!this.sink.ignoresNames) this.#outline.add(text);
+  }
+
+  get linkSyntax(): LinkSyntax | undefined {
+    return this.#scanner && { model: this.#model!, isJson: false, first: this.reading.first };
+  }
+
+  skip(links: number): void {
+    this.#count += links;
+  }
+
+  #takeScanned(bytes: Uint8Array, end: number, line: number): boolean {
+    const { execution, witness, column, comment: hash } = this.#scanner!;
+    const comment = hash < 0 || this.sink.ignoresNames ? undefined : commentIn(bytes, hash, end);
+    const name = this.#nameOf(comment);
+    if (execution === undefined) return true;
+    this.#objection = this.sink.execution(execution, witness, name);
+    if (this.#objection !== undefined) return false;
+    this.#last = { line, column };
+    this.#count++;
+    return true;
+  }
+
+  #nameOf(comment: string | undefined): string | undefined {
+    if (comment === undefined || this.sink.ignoresNames) return undefined;
+    this.#outline.add(comment);
+    return this.sink.needsNames ? this.#outline.name : comment;
+  }
+
   #read(line: TextLine): Stop | undefined {
     const { text, indent, number } = line;
     const at = { line: number, column: indent + 1 };
@@ -119,7 +163,10 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
       return refused(this.#notationFault(notation.fault, text, line));
     this.#last = { line, column: start + 1 };
     this.#count++;
-    const path = this.sink.execution(notation.execution, witness, comment);
+    this.#scanner ??= new TextScanner(this.#model!.n, first);
+    const path =
+      this.#objection ?? this.sink.execution(notation.execution, witness, this.#nameOf(comment));
+    this.#objection = undefined;
     if (path === undefined) return undefined;
     const column =
       path[0] === 'witness' ? indent + 2 : path.length === 0 ? indent + 1 : notation.columnOf(path);
@@ -132,6 +179,12 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
       ? { code: fault.fault.code, at, ...explainExecution(this.#count, fault.fault, this.#model) }
       : unexpected(fault, text, at, HINT);
   }
+}
+
+/** The comment after the `#` at `hash`, or undefined if it is not UTF-8 text. */
+function commentIn(bytes: Uint8Array, hash: number, end: number): string | undefined {
+  const decoded = decode(bytes.subarray(hash + 1, end), { line: 1, column: 1 });
+  return decoded.kind === 'text' ? decoded.text : undefined;
 }
 
 const HINT =

@@ -1,11 +1,11 @@
 import type { Crash, Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { formatExecution } from '../notation.js';
-import { isBinaryCrashModel, modelText, normalizeModel } from '../variant.js';
-import { ByteWriter } from './byte-writer.js';
+import { normalizeModel } from '../variant.js';
+import { ByteWriter, type Written } from './byte-writer.js';
 import { CoqWriter } from './coq.js';
-import { LATEST } from './schema.js';
+import { versionOf } from './schema.js';
 import { CRASHES, INPUTS, literal, NAME, PROCESS, REACHES, ROUND, WITNESS } from './spelling.js';
+import { TextWriter } from './text-writer.js';
 
 export type ChainFormat = 'chain' | 'json' | 'ndjson' | 'coq';
 
@@ -28,39 +28,6 @@ export function chainWriter(format: ChainFormat): ChainWriter {
   return format === 'chain' ? new TextWriter() : new JsonWriter(format);
 }
 
-/** The first version, if that is enough. */
-function versionOf(model: Model): number {
-  return isBinaryCrashModel(model) ? 1 : LATEST;
-}
-
-/** The column where comments begin, if the line is not longer. */
-const COMMENT_COLUMN = 24;
-
-/**
- * Writes names as comments. Control characters in them become blanks, so that the line does not end
- * early.
- */
-class TextWriter extends ByteWriter implements ChainWriter {
-  #isFirst = true;
-
-  begin(model: Model): void {
-    this.text(`sameview/chain ${versionOf(model)}\n${modelText(model)}\n\n`);
-  }
-
-  execution(execution: Execution, witness: number | undefined, name: string | undefined): void {
-    const link = this.#isFirst ? '' : witness === undefined ? '~ ' : `~p${witness} `;
-    this.#isFirst = false;
-    const line = link + formatExecution(execution);
-    this.text(
-      name === undefined
-        ? `${line}\n`
-        : `${line.padEnd(COMMENT_COLUMN)} # ${name.replace(/\p{Cc}/gu, ' ')}\n`,
-    );
-  }
-
-  end(): void {}
-}
-
 /**
  * The text between the header and the executions. The executions themselves are the same in a
  * document and in lines.
@@ -70,13 +37,6 @@ const FRAMES = {
   ndjson: { open: '}', first: literal('\n'), next: literal('\n'), close: '\n' },
 } as const;
 const CLOSE_BOTH = literal(']}');
-
-/** A part, and the place where it was written. */
-interface Written<T> {
-  readonly part: T;
-  readonly from: number;
-  readonly to: number;
-}
 
 /** Writes one execution after another. Copies a part if it is the same object as the last time. */
 class JsonWriter extends ByteWriter implements ChainWriter {

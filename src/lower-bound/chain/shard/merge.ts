@@ -1,8 +1,9 @@
 import type { Code } from '../../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../../input/diagnostic.js';
 import type { Accepted, Claim } from '../../../kernel/chain/verdict.js';
-import { type Execution, isUnanimous } from '../../../kernel/model/execution.js';
+import { isUnanimous } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { claimOf } from '../demands.js';
 import type { Explanation } from '../explain-execution.js';
 import { explainClaimFault } from '../explain-rejection.js';
 import { briefExecution, formatExecution } from '../notation.js';
@@ -172,9 +173,4 @@ function whole(model: Model, sorted: readonly FiledShard[], claim: Claim | undef
 function untrue({ code, message }: Diagnostic, { file, at }: FiledShard): MergeResult {
   const diagnostic = { code, at: at('end'), message: `one of the results is wrong: ${message}` };
   return { kind: 'invalid', file, diagnostic };
-}
-
-/** What a chain with these ends claims: the bound where it leads from α^0 to α^n. */
-export function claimOf(start: Execution, end: Execution): Claim {
-  return isUnanimous(start, 0) && isUnanimous(end, 1) ? 'bound' : 'similar';
 }

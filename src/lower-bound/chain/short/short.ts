@@ -2,7 +2,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { allPropose } from '../../failures/omissions.js';
 import { type IterableChain, iterable } from '../chain.js';
 import type { Change, Lemma, Link } from '../derivation.js';
-import { lemmaName } from '../name.js';
+import { LEMMA_NAMES } from '../name.js';
 import { notProvable, unbuilt } from '../provable.js';
 import { Recursion } from './recursion.js';
 import { bestSplit } from './split.js';
@@ -19,7 +19,7 @@ export function short(model: Model): IterableChain {
   const { n, f, rounds } = model;
   const derivation =
     rounds === 0 ? withoutRounds(n) : new Recursion(bestSplit(n, f, rounds)).whole();
-  return iterable({ model, start: allPropose(n, 0), derivation, name: lemmaName });
+  return iterable({ model, start: allPropose(n, 0), derivation, ...LEMMA_NAMES });
 }
 
 /** Without any round, each process knows only its own input. */

@@ -1,0 +1,240 @@
+import type { Crash, Execution, Omission, Value } from '../../../kernel/model/execution.js';
+import type { OmissionKind } from '../../../kernel/model/model.js';
+import { OMISSION_KINDS, OMISSION_SIGNS } from '../../failures/omissions.js';
+import { viewOf } from './spelling.js';
+
+const LINE_FEED = 0x0a;
+const SPACE = 0x20;
+const HASH = 0x23;
+const COMMA = 0x2c;
+const MINUS = 0x2d;
+const ZERO = 0x30;
+const COLON = 0x3a;
+const AT = 0x40;
+const P = 0x70;
+const TILDE = 0x7e;
+
+const NO_BYTES: Uint8Array = new Uint8Array(0);
+
+/** The kind of omission that each byte is the sign of. */
+const KINDS: readonly (OmissionKind | undefined)[] = Array.from({ length: 256 }, (_, byte) =>
+  OMISSION_KINDS.find((kind) => OMISSION_SIGNS[kind].charCodeAt(0) === byte),
+);
+
+/**
+ * Reads links in the text format straight from bytes, as in `~p1 0000 p0@1-p3 # comment`. It
+ * reads the spellings that `TextWriter` produces and leaves every other line to `parseExecution`,
+ * so it only saves time. A part that is spelled like its predecessor becomes the same object,
+ * which the kernel does not check again.
+ */
+export class TextScanner {
+  /** The execution of the last scanned line, or undefined if it has only a comment or nothing. */
+  execution: Execution | undefined;
+  witness: number | undefined;
+  /** The column where the execution begins, from 1. */
+  column = 0;
+  /** The offset of the line's `#`, or −1. */
+  comment = -1;
+  #bytes = NO_BYTES;
+  #view = viewOf(NO_BYTES);
+  /** The offset of the last line feed. No scan passes it, since no token contains one. */
+  #limit = -1;
+  #number = 0;
+  #peers: readonly number[] = [];
+  #inputs: readonly Value[];
+  /** Each process's last crash, and where it is spelled in `#bytes`. A length of 0 means none. */
+  readonly #crashes: Crash[];
+  readonly #offsets: Int32Array;
+  readonly #lengths: Int32Array;
+  readonly #named: Int32Array;
+
+  /** @param first the number that the first process has in the text */
+  constructor(
+    readonly n: number,
+    readonly first: number,
+  ) {
+    this.#inputs = new Array<Value>(n).fill(0);
+    this.#crashes = new Array<Crash>(n).fill({ process: 0, round: 0, reaches: [] });
+    this.#offsets = new Int32Array(n);
+    this.#lengths = new Int32Array(n);
+    this.#named = new Int32Array(n);
+  }
+
+  /** Call this when the memory that was scanned may hold other bytes. */
+  forget(): void {
+    this.#bytes = NO_BYTES;
+  }
+
+  /** Returns the offset of the line feed that ends the line at `start`, or −1 to leave the line. */
+  scan(bytes: Uint8Array, start: number): number {
+    if (bytes !== this.#bytes) this.#open(bytes);
+    if (start > this.#limit) return -1;
+    this.execution = undefined;
+    let at = bytes[start] === TILDE ? this.#link(bytes, start) : start;
+    if (at < 0) return -1;
+    while (bytes[at] === SPACE) at++;
+    this.comment = bytes[at] === HASH ? at : -1;
+    if (this.comment >= 0) return this.#endOfLine(bytes, at);
+    return bytes[at] === LINE_FEED ? at : -1;
+  }
+
+  #open(bytes: Uint8Array): void {
+    this.#bytes = bytes;
+    this.#view = viewOf(bytes);
+    this.#limit = bytes.lastIndexOf(LINE_FEED);
+    this.#lengths.fill(0);
+  }
+
+  /** Like all methods below, it returns the offset after what it has read, or −1. */
+  #link(bytes: Uint8Array, start: number): number {
+    const isNamed = bytes[start + 1] === P;
+    let at = isNamed ? this.#process(bytes, start + 1) : start + 1;
+    if (at < 0 || bytes[at] !== SPACE) return -1;
+    this.witness = isNamed ? this.#number : undefined;
+    this.column = at - start + 2;
+    at = this.#readInputs(bytes, at + 1);
+    return at < 0 ? -1 : this.#failures(bytes, at);
+  }
+
+  #readInputs(bytes: Uint8Array, start: number): number {
+    const inputs = this.#inputs;
+    const end = start + inputs.length;
+    if (end > this.#limit) return -1;
+    let p = 0;
+    while (p < inputs.length && bytes[start + p]! - ZERO === inputs[p]) p++;
+    if (p === inputs.length) return end;
+    const digits = inputs.map((_, q) => bytes[start + q]! - ZERO);
+    if (digits.some((digit) => digit < 0 || digit > 9)) return -1;
+    this.#inputs = digits;
+    return end;
+  }
+
+  #failures(bytes: Uint8Array, start: number): number {
+    const crashes: Crash[] = [];
+    let omissions: Omission[] | undefined;
+    let at = start;
+    while (bytes[at] === SPACE && bytes[at + 1] === P) {
+      const sign = this.#process(bytes, at + 1);
+      if (sign < 0) return -1;
+      const process = this.#number;
+      if (bytes[sign] === AT) {
+        at = this.#crash(bytes, at, sign, process);
+        crashes.push(this.#crashes[process]!);
+      } else {
+        omissions ??= [];
+        at = this.#omission(bytes, sign, process, omissions);
+      }
+      if (at < 0) return -1;
+    }
+    const inputs = this.#inputs;
+    this.execution = omissions ? { inputs, crashes, omissions } : { inputs, crashes };
+    return at;
+  }
+
+  /** The crash begins with a space at `start`, and its `@` is at `sign`. */
+  #crash(bytes: Uint8Array, start: number, sign: number, process: number): number {
+    const length = this.#lengths[process]!;
+    if (length > 0 && this.#repeats(bytes, this.#offsets[process]!, start, length))
+      return start + length;
+    const list = this.#readNumber(bytes, sign + 1);
+    const round = this.#number;
+    const end = list < 0 ? -1 : this.#readPeers(bytes, list, process, true);
+    if (end < 0) return -1;
+    this.#crashes[process] = { process, round, reaches: this.#peers };
+    this.#offsets[process] = start;
+    this.#lengths[process] = end - start;
+    return end;
+  }
+
+  /** Whether the token at `start` is the one at `known`, whose `length` is at least 4. */
+  #repeats(bytes: Uint8Array, known: number, start: number, length: number): boolean {
+    const end = start + length;
+    if (end > this.#limit || (bytes[end] !== SPACE && bytes[end] !== LINE_FEED)) return false;
+    const view = this.#view;
+    if (length < 8)
+      return (
+        view.getInt32(known, true) === view.getInt32(start, true) &&
+        view.getInt32(known + length - 4, true) === view.getInt32(end - 4, true)
+      );
+    // Eight bytes of ASCII text are neither zero nor NaN, so equal numbers mean equal bytes.
+    for (let i = 0; i < length - 8; i += 8)
+      if (view.getFloat64(known + i, true) !== view.getFloat64(start + i, true)) return false;
+    return view.getFloat64(known + length - 8, true) === view.getFloat64(end - 8, true);
+  }
+
+  #omission(bytes: Uint8Array, sign: number, process: number, omissions: Omission[]): number {
+    const kind = KINDS[bytes[sign]!];
+    if (kind === undefined) return -1;
+    const list = this.#readNumber(bytes, sign + 1);
+    const round = this.#number;
+    const end = list < 0 ? -1 : this.#readPeers(bytes, list, process, false);
+    omissions.push({ process, round, kind, peers: this.#peers });
+    return end;
+  }
+
+  /** Reads `:p1,p2`, `-p3`, `-` or nothing. Sets `#peers` to the reached processes or the rest. */
+  #readPeers(bytes: Uint8Array, start: number, process: number, wantsReached: boolean): number {
+    const sign = bytes[start];
+    const named = this.#named;
+    let count = 0;
+    let at = start;
+    if (sign === COLON || (sign === MINUS && bytes[at + 1] === P)) {
+      do {
+        at = this.#process(bytes, at + 1);
+        const q = this.#number;
+        if (at < 0 || q === process || (count > 0 && q <= named[count - 1]!)) return -1;
+        named[count++] = q;
+      } while (bytes[at] === COMMA);
+    } else if (sign === MINUS) at++;
+    const isListed = (sign !== MINUS) === wantsReached;
+    this.#peers = isListed ? this.#listed(count) : this.#unlisted(count, process);
+    return at;
+  }
+
+  #listed(count: number): readonly number[] {
+    const peers = new Array<number>(count);
+    for (let i = 0; i < count; i++) peers[i] = this.#named[i]!;
+    return peers;
+  }
+
+  #unlisted(count: number, process: number): readonly number[] {
+    const peers = new Array<number>(this.n - 1 - count);
+    for (let q = 0, i = 0, length = 0; q < this.n; q++) {
+      if (i < count && this.#named[i] === q) i++;
+      else if (q !== process) peers[length++] = q;
+    }
+    return peers;
+  }
+
+  /** Reads `p3` into `#number`, counted from 0, if the model has that process. */
+  #process(bytes: Uint8Array, start: number): number {
+    const end = bytes[start] === P ? this.#readNumber(bytes, start + 1) : -1;
+    this.#number -= this.first;
+    return this.#number >= 0 && this.#number < this.n ? end : -1;
+  }
+
+  /** Reads up to four digits into `#number`. */
+  #readNumber(bytes: Uint8Array, start: number): number {
+    let at = start;
+    let value = 0;
+    for (let digit = bytes[at]! - ZERO; digit >= 0 && digit <= 9; digit = bytes[++at]! - ZERO) {
+      if (at - start === 4) return -1;
+      value = 10 * value + digit;
+    }
+    this.#number = value;
+    return at === start ? -1 : at;
+  }
+
+  /** Skips a comment, four bytes at a time. Its bytes may be in any encoding. */
+  #endOfLine(bytes: Uint8Array, start: number): number {
+    const view = this.#view;
+    let at = start;
+    for (const last = this.#limit - 4; at <= last; at += 4) {
+      // The usual test for a zero byte, after turning line feeds into zeros.
+      const word = view.getInt32(at, true) ^ 0x0a0a0a0a;
+      if (((word - 0x01010101) & ~word & 0x80808080) !== 0) break;
+    }
+    while (bytes[at] !== LINE_FEED) at++;
+    return at;
+  }
+}

@@ -1,0 +1,238 @@
+import type { Crash, Execution, Omission } from '../../../kernel/model/execution.js';
+import { isWithin, MAX_PROCESSES, type Model } from '../../../kernel/model/model.js';
+import { OMISSION_SIGNS } from '../../failures/omissions.js';
+import { type ChainHeading, heading } from '../heading.js';
+import { compareOmissions, formatCrash, formatOmission } from '../notation.js';
+import { modelText } from '../variant.js';
+import { ByteWriter, type Written } from './byte-writer.js';
+import { OUTLINE_INDENT } from './outline.js';
+import { versionOf } from './schema.js';
+import { literal } from './spelling.js';
+
+/** The column where comments begin, unless the execution is longer. */
+const COMMENT_COLUMN = 24;
+
+/**
+ * Writes a chain in the text format. It spells executions exactly like `formatExecution`, but
+ * writes bytes directly and copies the parts that it has written before.
+ */
+export class TextWriter extends ByteWriter {
+  #isFirst = true;
+  /** The last comment at each depth. Those up to `#depth` are open. */
+  readonly #headings: ChainHeading[] = [];
+  #depth = -1;
+  /** The list `,p0,p1,…` of all processes that a model can have. */
+  readonly #everyone = literal(Array.from({ length: MAX_PROCESSES }, (_, p) => `,p${p}`).join(''));
+  readonly #titles = new Map<string, Written<string>>();
+  #crashes: (Written<Crash> | undefined)[] = [];
+  #inputs: Written<Execution['inputs']> | undefined;
+
+  begin(model: Model): void {
+    this.text(`sameview/chain ${versionOf(model)}\n${modelText(model)}\n\n`);
+  }
+
+  /** The name becomes a comment. Control characters are replaced, so they cannot end the line. */
+  execution(execution: Execution, witness: number | undefined, name: string | undefined): void {
+    const title = name?.replace(/\p{Cc}/gu, ' ');
+    this.outlined(execution, witness, title === undefined ? undefined : heading(title));
+  }
+
+  /**
+   * Each lemma that begins here gets a comment line, and the step's own title is written next to
+   * the execution. `OutlineReader` puts the name together again.
+   */
+  outlined(
+    execution: Execution,
+    witness: number | undefined,
+    step: ChainHeading | undefined,
+  ): void {
+    if (step?.parent) this.#open(step.parent);
+    const start = this.length;
+    this.#link(witness);
+    this.#execution(execution);
+    if (step === undefined) this.sign('\n');
+    else {
+      this.spaces(Math.max(0, COMMENT_COLUMN - (this.length - start)) + 1);
+      this.#comment(step);
+    }
+  }
+
+  end(): void {}
+
+  override take(): Uint8Array {
+    this.#crashes = [];
+    this.#inputs = undefined;
+    this.#titles.clear();
+    return super.take();
+  }
+
+  /** Writes a heading and those above it, unless they are still open. */
+  #open(lemma: ChainHeading): void {
+    const { title, parent, depth } = lemma;
+    if (depth <= this.#depth && this.#headings[depth] === lemma) return;
+    if (parent) this.#open(parent);
+    if (depth <= this.#depth && this.#headings[depth]!.title === title)
+      this.#headings[depth] = lemma;
+    else this.#comment(lemma);
+  }
+
+  #comment(it: ChainHeading): void {
+    this.sign('#');
+    this.spaces(1 + OUTLINE_INDENT * it.depth);
+    this.#title(it.title);
+    this.#headings[it.depth] = it;
+    this.#depth = it.depth;
+  }
+
+  #title(title: string): void {
+    const known = this.#titles.get(title);
+    if (known !== undefined) this.again(known.from, known.to);
+    else {
+      const from = this.length;
+      this.text(title);
+      this.sign('\n');
+      this.#titles.set(title, { part: title, from, to: this.length });
+    }
+  }
+
+  #link(witness: number | undefined): void {
+    if (this.#isFirst) {
+      this.#isFirst = false;
+      return;
+    }
+    this.sign('~');
+    if (witness !== undefined) this.#process(witness);
+    this.sign(' ');
+  }
+
+  #execution({ inputs, crashes, omissions }: Execution): void {
+    const known = this.#inputs;
+    if (known?.part === inputs) this.again(known.from, known.to);
+    else {
+      // How a crash is spelled depends on the number of processes.
+      if (known?.part.length !== inputs.length) this.#crashes = [];
+      const from = this.length;
+      this.text(inputs.join(''));
+      this.#inputs = { part: inputs, from, to: this.length };
+    }
+    const sorted = inOrder(crashes);
+    for (let i = 0; i < sorted.length; i++) this.#crash(sorted[i]!, inputs.length);
+    if (omissions === undefined) return;
+    for (const omission of omissions.toSorted(compareOmissions))
+      this.#omission(omission, inputs.length);
+  }
+
+  #crash(crash: Crash, n: number): void {
+    const { process, round, reaches } = crash;
+    const known = this.#crashes[process];
+    if (known?.part === crash) {
+      this.again(known.from, known.to);
+      return;
+    }
+    const from = this.length;
+    this.sign(' ');
+    if (!this.#failure(process, '@', round, reaches, n)) this.text(formatCrash(crash, n));
+    this.#crashes[process] = { part: crash, from, to: this.length };
+  }
+
+  #omission(omission: Omission, n: number): void {
+    const { process, round, kind, peers } = omission;
+    this.sign(' ');
+    if (!this.#failure(process, OMISSION_SIGNS[kind], round, peers, n))
+      this.text(formatOmission(omission, n));
+  }
+
+  /**
+   * Lists the reached processes or the others, whichever is shorter. `peers` are the reached ones
+   * for a crash, and the others for an omission. Returns false, and writes nothing, if they are
+   * unsorted or invalid.
+   */
+  #failure(
+    process: number,
+    sign: string,
+    round: number,
+    peers: readonly number[],
+    n: number,
+  ): boolean {
+    const listed = widthOfList(peers, process, n);
+    if (listed < 0) return false;
+    this.#process(process);
+    this.sign(sign);
+    this.number(round);
+    const isCrash = sign === '@';
+    const others = widthOfAll(n) - widthOf(process) - listed;
+    const reached = isCrash ? listed : others;
+    if (reached === 0) return true;
+    const listsLost = (isCrash ? others : listed) <= reached;
+    this.sign(listsLost ? '-' : ':');
+    if (listsLost === isCrash) this.#complement(peers, process, n);
+    else this.#list(peers);
+    return true;
+  }
+
+  /** Like `#complement`, it copies each range of consecutive processes in one piece. */
+  #list(peers: readonly number[]): void {
+    const start = this.length;
+    for (let i = 0; i < peers.length; ) {
+      const from = peers[i]!;
+      let to = from + 1;
+      for (i++; i < peers.length && peers[i] === to; i++) to++;
+      this.#range(from, to, start);
+    }
+  }
+
+  #complement(peers: readonly number[], process: number, n: number): void {
+    const start = this.length;
+    let from = 0;
+    for (let i = 0; i <= peers.length; i++) {
+      const to = i < peers.length ? peers[i]! : n;
+      if (from <= process && process < to) {
+        this.#range(from, process, start);
+        from = process + 1;
+      }
+      if (from < to) this.#range(from, to, start);
+      from = to + 1;
+    }
+  }
+
+  /** Adds the processes from `from` up to, but not including, `to` to the list at `start`. */
+  #range(from: number, to: number, start: number): void {
+    const comma = this.length === start ? 1 : 0;
+    if (from < to) this.slice(this.#everyone, widthOfAll(from) + comma, widthOfAll(to));
+  }
+
+  #process(process: number): void {
+    this.sign('p');
+    this.number(process);
+  }
+}
+
+function inOrder(crashes: readonly Crash[]): readonly Crash[] {
+  for (let i = 1; i < crashes.length; i++)
+    if (crashes[i - 1]!.process > crashes[i]!.process)
+      return crashes.toSorted((a, b) => a.process - b.process);
+  return crashes;
+}
+
+/** The width of a list, or −1 unless it is sorted and has only other processes of the model. */
+function widthOfList(peers: readonly number[], process: number, n: number): number {
+  let last = -1;
+  let width = 0;
+  for (let i = 0; i < peers.length; i++) {
+    const q = peers[i]!;
+    if (q <= last || q === process || (q | 0) !== q) return -1;
+    width += widthOf(q);
+    last = q;
+  }
+  return last < n && n <= MAX_PROCESSES && isWithin(process, 0, n - 1) ? width : -1;
+}
+
+/** The number of characters that a process takes in a list, as in `,p12`. */
+function widthOf(process: number): number {
+  return process < 10 ? 3 : process < 100 ? 4 : 5;
+}
+
+/** The width of the first `n` processes. */
+function widthOfAll(n: number): number {
+  return n <= 10 ? 3 * n : n <= 100 ? 4 * n - 10 : 5 * n - 110;
+}

@@ -1,0 +1,48 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { SplitStretchCheck } from '../../../../src/lower-bound/chain/parallel/split-stretch-check.js';
+import type { StretchTask } from '../../../../src/lower-bound/chain/parallel/task.js';
+import { StretchCheck } from '../../../../src/lower-bound/chain/shard/stretch-check.js';
+import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
+import { law } from '../../../law.js';
+import { localPool } from './pool.js';
+
+const model = { n: 4, f: 2, rounds: 2 };
+const chain = textbook(model);
+const WHOLE: StretchTask = { kind: 'stretch', strategy: 'textbook', model, from: 0n, to: 148n };
+
+law([fc.bigInt(0n, 70n), fc.bigInt(80n, 148n), fc.nat(9), fc.integer({ min: 1, max: 60 })])(
+  'after each task, a split check knows what an unsplit one knows at that link',
+  async (from, to, first, size) => {
+    const plain = new StretchCheck(chain, { from, to });
+    plain.advance(first);
+    const task = { ...WHOLE, from, to };
+    const split = new SplitStretchCheck(task, plain.known, localPool(), BigInt(size));
+    while (plain.left > 0n) {
+      expect(await split.advance()).toBe(plain.advance(size));
+      expect([split.known, split.left]).toEqual([plain.known, plain.left]);
+    }
+  },
+);
+
+/** Changes the results of all tasks but the first. */
+async function advanceTwice(change: object) {
+  const pool = localPool();
+  const { run } = pool;
+  pool.run = async (task) => {
+    const isFirst = pool.results.length === 0;
+    return { ...(await run(task))!, ...(!isFirst && change) };
+  };
+  const known = new StretchCheck(chain, WHOLE).known;
+  const split = new SplitStretchCheck(WHOLE, known, pool, 10n);
+  return (await split.advance()) ?? split.advance();
+}
+
+test('a rejection is numbered from the start of the whole stretch', async () => {
+  expect(await advanceTwice({ kind: 'rejected', index: 3 })).toMatchObject({ index: 13 });
+});
+
+test('stretches that do not meet are never joined', async () => {
+  const start = { inputs: [1, 1, 1, 1], crashes: [] };
+  await expect(advanceTwice({ start })).rejects.toThrow('does not begin where');
+});
