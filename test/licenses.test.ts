@@ -11,7 +11,9 @@ test('the package has the license of each package whose code it holds', () => {
   // esbuild names the file above its code.
   const held = [...code.join('\n').matchAll(/^\/\/ node_modules\/((?:@[^/]+\/)?[^/]+)/gm)];
   expect(held.length).toBeGreaterThan(0);
-  expect(titlesIn('licenses.txt')).toEqual([...new Set(held.map(([, name]) => name))].sort());
+  const inScripts = ['@commander-js/extra-typings', 'chalk', 'commander'];
+  const names = new Set([...held.map(([, name]) => name), ...inScripts]);
+  expect(titlesIn('licenses.txt')).toEqual([...names].sort());
   expect(titlesIn('licenses-of-pages.txt')).toContain('@codemirror/view');
 });
 

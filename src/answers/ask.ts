@@ -31,7 +31,12 @@ export async function ask(
   const program = new Command('sameview')
     .exitOverride()
     .configureOutput({ writeOut: collect, writeErr: collect, outputError: () => undefined })
-    .showSuggestionAfterError();
+    .showSuggestionAfterError()
+    // Commander's own version option needs its text in advance, and reading that slows every start.
+    .on('option:version', () => {
+      collect(`${versionText()}\n`);
+      throw new CommanderError(0, 'commander.version', '');
+    });
   let answers: readonly Answered[] = [];
   const answering: Answering =
     (answer) =>
@@ -151,7 +156,7 @@ export async function declareProgram(
       'Generates, checks and explains the chains of look-alike executions that prove the ' +
         'f+1 round lower bound for consensus.',
     )
-    .version(versionText(), '-v, --version', 'print the version, and what it was built from')
+    .option('-v, --version', 'print the version, and what it was built from')
     .addHelpText('after', HELP);
   for (const { name, summary, load = hosted?.[name] } of COMMANDS) {
     const command = program.command(name).summary(summary).description(summary);

@@ -3,6 +3,8 @@ import { Interrupted, nodeIo } from './io.js';
 import { run } from './run.js';
 
 const io = nodeIo();
-const exit = await run(process.argv.slice(2), io);
-if (io.signal.reason instanceof Interrupted) endBy(io.signal.reason);
-process.exit(exit);
+// The build makes a script of this file, and a script cannot use top-level await.
+void run(process.argv.slice(2), io).then((exit) => {
+  if (io.signal.reason instanceof Interrupted) endBy(io.signal.reason);
+  process.exit(exit);
+});

@@ -3,6 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
 import { commonChunk } from './common-chunk.js';
 import { licensesIn } from './licenses.js';
+import { buildScript, cacheBytecode, SCRIPTED } from './scripts.js';
 
 /*
  * Writes the code of dist/, without types. Node takes about a millisecond for each file that it
@@ -45,7 +46,7 @@ const ENTRIES = Object.values(exports).flatMap(
   (it) => it.default?.replace(/^\.\/dist(.*)\.js$/, 'src$1.ts') ?? [],
 );
 
-/** What package.json names in `exports`, and in `imports` for the algorithm's process. */
+/** What package.json names in `exports`, and in `imports` for threads and child processes. */
 const LIBRARY = [
   ...ENTRIES.filter((it) => !PROGRAM.includes(it)),
   'src/cli/check-worker.ts',
@@ -53,12 +54,18 @@ const LIBRARY = [
   'src/lower-bound/refute/worker.ts',
 ];
 
-// The names of shared files change with what is in them, so those of an older build would stay.
-rmSync('dist/shared', { recursive: true, force: true });
-const library = await build({ ...OPTIONS, entryPoints: LIBRARY });
-const program = await build({ ...OPTIONS, entryPoints: PROGRAM, plugins: [commonChunk(COMMON)] });
-writeFileSync('dist/licenses.txt', licensesIn([library.metafile, program.metafile]));
-writeFileSync('dist/build.json', JSON.stringify(origin()));
+export async function buildCode(): Promise<void> {
+  // The names of shared files depend on their content, so those of an older build would stay.
+  rmSync('dist/shared', { recursive: true, force: true });
+  const [library, program, ...scripts] = await Promise.all([
+    build({ ...OPTIONS, entryPoints: LIBRARY }),
+    build({ ...OPTIONS, entryPoints: PROGRAM, plugins: [commonChunk(COMMON)] }),
+    ...SCRIPTED.map((command) => buildScript(command, OPTIONS.external)),
+  ]);
+  writeFileSync('dist/licenses.txt', licensesIn([library.metafile, program.metafile, ...scripts]));
+  writeFileSync('dist/build.json', JSON.stringify(origin()));
+  cacheBytecode();
+}
 
 /** The commit that is built, for `--version`; nothing where these files are not in git. */
 function origin(): { readonly commit?: string; readonly isClean?: boolean } {

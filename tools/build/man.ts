@@ -12,17 +12,17 @@ import { shellHost } from '../../src/cli/node-host.js';
  * `man dist/sameview.1` shows it.
  */
 
-const program = new Command('sameview');
-const names = COMMANDS.map(({ name }) => name);
-const host = await shellHost(nodeIo());
-await declareProgram(program, names, host.commands, (question, command) =>
-  question(command, contextOf(host), () => async () => undefined),
-);
-const help = program.createHelp();
-writeFileSync('dist/sameview.1', `${page().join('\n')}\n`);
-process.exit();
+export async function buildManual(): Promise<void> {
+  const program = new Command('sameview');
+  const names = COMMANDS.map(({ name }) => name);
+  const host = await shellHost(nodeIo());
+  await declareProgram(program, names, host.commands, (question, command) =>
+    question(command, contextOf(host), () => async () => undefined),
+  );
+  writeFileSync('dist/sameview.1', `${page(program).join('\n')}\n`);
+}
 
-function page(): readonly string[] {
+function page(program: CommandUnknownOpts): readonly string[] {
   return [
     `.TH SAMEVIEW 1 ${new Date().toISOString().slice(0, 10)} "sameview ${version()}" "User Commands"`,
     ...['.SH NAME', `sameview \\- check proofs that consensus needs f+1 rounds`],
@@ -34,6 +34,7 @@ function page(): readonly string[] {
 
 /** A command with its arguments and options, then its subcommands. */
 function section(command: CommandUnknownOpts): readonly string[] {
+  const help = command.createHelp();
   return [
     `.SS ${text(help.commandUsage(command))}`,
     text(command.description()),

@@ -1,7 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { dirname, join, resolve, sep } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { playgroundPage } from '../../src/playground/html.js';
 import type { Example } from '../../src/playground/session.js';
@@ -41,7 +40,7 @@ const standIns: Plugin = {
       const isOfNode = path.startsWith('node:');
       const file = IN_BROWSER[path] ?? (isOfNode ? 'nothing.ts' : undefined);
       if (file === undefined) return undefined;
-      const found = fileURLToPath(new URL(`../../src/playground/node/${file}`, import.meta.url));
+      const found = resolve('src/playground/node', file);
       return isOfNode ? { path: found, namespace: 'node' } : { path: found };
     });
     onLoad({ filter: /./, namespace: 'node' }, ({ path }) => ({
@@ -68,9 +67,10 @@ const bundles: Metafile[] = [];
 const textOnly: Plugin = {
   name: 'no JSON',
   setup: ({ onResolve }) => {
-    const path = fileURLToPath(new URL('../../src/explorer/text-only.ts', import.meta.url));
     onResolve({ filter: /^\.\/json\.js$/ }, ({ importer }) =>
-      /chain\/format\/read\.ts$/.test(importer) ? { path } : undefined,
+      importer === resolve('src/lower-bound/chain/format/read.ts')
+        ? { path: resolve('src/explorer/text-only.ts') }
+        : undefined,
     );
   },
 };
@@ -89,50 +89,57 @@ const glossary: Plugin = {
   },
 };
 
-const explorer = {
-  script: await bundled('src/explorer/browser/page.ts', { plugins: [glossary] }),
-  steps: await bundled('src/explorer/browser/steps-script.ts', { plugins: [glossary] }),
-  style: await bundled('src/explorer/browser/page.css'),
-  editor: await bundled('src/explorer/browser/editor-script.ts', { plugins: [textOnly] }),
-  algorithm: await bundled('src/explorer/algorithm/page-script.ts', {
-    define: {
-      ASSETS: JSON.stringify({
-        worker: await bundled('src/explorer/algorithm/worker-script.ts', { plugins: [standIns] }),
-        style: await bundled('src/explorer/algorithm/page.css'),
-      }),
-    },
-  }),
-};
+export async function buildPages({ withPlayground }: { withPlayground: boolean }): Promise<void> {
+  const explorer = await explorerAssets();
+  mkdirSync('dist/explorer/browser', { recursive: true });
+  writeFileSync('dist/explorer/browser/page.js', explorer.script);
+  writeFileSync('dist/explorer/browser/steps.js', explorer.steps);
+  writeFileSync('dist/explorer/browser/page.css', explorer.style);
+  writeFileSync('dist/explorer/browser/editor.js', explorer.editor);
+  writeFileSync('dist/explorer/browser/algorithm.js', explorer.algorithm);
+  if (withPlayground) writeFileSync('dist/playground.html', await playground(explorer));
+  writeFileSync('dist/licenses-of-pages.txt', licensesIn(bundles));
+}
 
-mkdirSync('dist/explorer/browser', { recursive: true });
-writeFileSync('dist/explorer/browser/page.js', explorer.script);
-writeFileSync('dist/explorer/browser/steps.js', explorer.steps);
-writeFileSync('dist/explorer/browser/page.css', explorer.style);
-writeFileSync('dist/explorer/browser/editor.js', explorer.editor);
-writeFileSync('dist/explorer/browser/algorithm.js', explorer.algorithm);
+type Assets = Readonly<Record<'script' | 'steps' | 'style' | 'editor' | 'algorithm', string>>;
 
-const [program, page, style] = await Promise.all([
-  bundled('src/playground/worker.ts', {
-    define: {
-      'import.meta.url': '"/"',
-      'process.versions.node': '"not used"',
-      PACKAGE: JSON.stringify({
-        'sameview/package.json': { version },
-        '#build': JSON.parse(readFileSync('dist/build.json', 'utf8')),
-      }),
-      PAGE_ASSETS: JSON.stringify({ ...explorer, editor: undefined }),
-    },
-    plugins: [standIns],
-  }),
-  bundled('src/playground/page.ts'),
-  bundled('src/playground/page.css'),
-]);
+async function explorerAssets(): Promise<Assets> {
+  const [script, steps, style, editor, algorithm] = await Promise.all([
+    bundled('src/explorer/browser/page.ts', { plugins: [glossary] }),
+    bundled('src/explorer/browser/steps-script.ts', { plugins: [glossary] }),
+    bundled('src/explorer/browser/page.css'),
+    bundled('src/explorer/browser/editor-script.ts', { plugins: [textOnly] }),
+    algorithmScript(),
+  ]);
+  return { script, steps, style, editor, algorithm };
+}
 
-writeFileSync(
-  'dist/playground.html',
-  playgroundPage({ program, page, style, explorer, examples: examples() }),
-);
-writeFileSync('dist/licenses-of-pages.txt', licensesIn(bundles));
+async function algorithmScript(): Promise<string> {
+  const worker = await bundled('src/explorer/algorithm/worker-script.ts', { plugins: [standIns] });
+  const style = await bundled('src/explorer/algorithm/page.css');
+  const define = { ASSETS: JSON.stringify({ worker, style }) };
+  return bundled('src/explorer/algorithm/page-script.ts', { define });
+}
+
+async function playground(explorer: Assets): Promise<string> {
+  const [program, page, style] = await Promise.all([
+    bundled('src/playground/worker.ts', {
+      define: {
+        'import.meta.url': '"/"',
+        'process.versions.node': '"not used"',
+        PACKAGE: JSON.stringify({
+          'sameview/package.json': { version },
+          '#build': JSON.parse(readFileSync('dist/build.json', 'utf8')),
+        }),
+        PAGE_ASSETS: JSON.stringify({ ...explorer, editor: undefined }),
+      },
+      plugins: [standIns],
+    }),
+    bundled('src/playground/page.ts'),
+    bundled('src/playground/page.css'),
+  ]);
+  return playgroundPage({ program, page, style, explorer, examples: examples() });
+}
 
 async function bundled(
   file: string,
@@ -160,7 +167,7 @@ function examples(): readonly Example[] {
     const others = run.split(' ').filter((word) => word.startsWith('../'));
     const files = [...own, ...others]
       .filter((file) => file !== 'scenario.json' && statSync(join(folder, file)).isFile())
-      .map((file) => [file, contentOf(readFileSync(join(folder, file)))] as const);
+      .map((file) => [file.replaceAll(sep, '/'), contentOf(readFileSync(join(folder, file)))]);
     const line = run.replace(/ (?:--reporter json|--json|--format json)$/, '');
     return { name, line, files: Object.fromEntries(files) };
   });

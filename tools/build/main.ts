@@ -1,0 +1,30 @@
+import { rmSync } from 'node:fs';
+
+/*
+ * The build: `main.ts STEP…` runs the named steps in order. The scripts in package.json bundle this
+ * file with esbuild and run the result, which is much faster than loading TypeScript on demand.
+ */
+
+const STEPS = {
+  clean: async () => rmSync('dist', { recursive: true, force: true }),
+  code: async () => (await import('./code.js')).buildCode(),
+  pages: async () => (await import('./pages.js')).buildPages({ withPlayground: false }),
+  playground: async () => (await import('./pages.js')).buildPages({ withPlayground: true }),
+  man: async () => (await import('./man.js')).buildManual(),
+  types: async () => (await import('./types.js')).buildTypes(),
+} satisfies Record<string, () => Promise<void>>;
+
+type Step = keyof typeof STEPS;
+
+/**
+ * `npm ci` builds only what the commands need. An install from a git URL runs `npm install`, and
+ * must build everything that the package ships.
+ */
+function stepsOfInstall(): readonly Step[] {
+  const isCi = process.env['npm_command'] === 'ci';
+  return isCi ? ['clean', 'code', 'pages'] : ['clean', 'code', 'playground', 'man', 'types'];
+}
+
+const given = process.argv.slice(2);
+for (const step of given[0] === 'install' ? stepsOfInstall() : (given as Step[]))
+  await STEPS[step]();
