@@ -13,9 +13,10 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v6
       with:
-        node-version: 20
+        node-version: 24
+        package-manager-cache: false
     - name: Build sameview
       shell: bash
       working-directory: ${{ github.action_path }}

@@ -26,7 +26,7 @@ export async function ask(
   await refuseFile(context, argv[0]);
   let help = '';
   const collect = (text: string): void => {
-    help += text;
+    help += withExamplesFor(context.shell, text);
   };
   const program = new Command('sameview')
     .exitOverride()
@@ -58,6 +58,12 @@ export async function ask(
     if (error.code !== 'commander.help') throw usageOf(error);
     return ofProgram({ outcome: 'invalid', error: () => help });
   }
+}
+
+/** The examples in the help have single quotes, which cmd.exe does not understand. */
+function withExamplesFor(shell: Context['shell'], help: string): string {
+  if (shell === undefined || shell === 'posix') return help;
+  return help.replace(/^ {2}sameview .*/gm, (example) => example.replaceAll("'", '"'));
 }
 
 function ofProgram(answer: Answer): readonly Answered[] {

@@ -2,6 +2,7 @@ import type { PageAssets } from '../explorer/html.js';
 import type { Reading } from '../input/reading.js';
 import type { CheckPool } from '../lower-bound/chain/parallel/task.js';
 import type { Style } from '../present/style.js';
+import type { UserShell } from '../words/shell.js';
 import type { TaskDescription } from '../work.js';
 import type { DeveloperTools } from './commands/algorithm/developer-tools.js';
 import type { Files } from './files.js';
@@ -17,6 +18,8 @@ export interface System {
   readonly pageAssets: () => Promise<PageAssets>;
   /** Threads for checking a long chain, by default one per core. Absent if the host has none. */
   readonly checkPool?: ((jobs?: number) => Promise<CheckPool | undefined>) | undefined;
+  /** The shell for which printed commands are quoted. The default is a POSIX shell. */
+  readonly shell?: UserShell | undefined;
   readonly developerTools?: DeveloperTools | undefined;
 }
 

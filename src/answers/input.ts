@@ -1,7 +1,8 @@
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import { FORMATS, type Format } from '../input/format.js';
 import { type Chunks, type Input, openInput } from '../input/input.js';
-import { shellWord, visible } from '../words/escape.js';
+import { visible } from '../words/escape.js';
+import { shellWord } from '../words/shell.js';
 import type { Context } from './context.js';
 import { reasonOf, unreadable } from './files.js';
 import { performOn } from './perform.js';
@@ -20,6 +21,8 @@ export interface InputFile {
   readonly path: string;
   /** What messages call it. */
   readonly name: string;
+  /** Its path, quoted for the user's shell. */
+  readonly quoted: string;
   readonly input: Input;
 }
 
@@ -34,7 +37,7 @@ export async function openFile(
 ): Promise<InputFile> {
   const name = sourceName(path);
   const input = await openInput(bytes, context.reading(name));
-  return { path, name, input };
+  return { path, name, quoted: shellWord(visible(path), context.shell), input };
 }
 
 /**
@@ -73,7 +76,7 @@ export async function* readFrom(
 
 /** Names the command that reads a file, if this one does not; without a command, in any case. */
 export function otherCommand(
-  { path, input: { format } }: InputFile,
+  { quoted, input: { format } }: InputFile,
   command = '',
 ): Diagnostic | undefined {
   if (format === undefined) return undefined;
@@ -81,7 +84,7 @@ export function otherCommand(
   const isCertain = format.isDeclared || !command.endsWith('--log');
   if (!isCertain || readBy.some((it) => it === command)) return undefined;
   const other = readBy.find((it) => nameIn(it) === nameIn(command)) ?? readBy[0];
-  const line = `sameview ${other} ${shellWord(visible(path))}`;
+  const line = `sameview ${other} ${quoted}`;
   return diagnosticOf('format.other', format.at, `this is ${title}`, `read it with: ${line}`);
 }
 

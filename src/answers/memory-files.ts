@@ -1,4 +1,4 @@
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, resolve, sep } from 'node:path';
 import { bytesOf, GrowingBuffer } from '../input/bytes.js';
 import { type Files, type FolderEntry, type ResultFile, type Sink, unwritable } from './files.js';
 import { usageError } from './refusal.js';
@@ -7,7 +7,7 @@ import { usageError } from './refusal.js';
 export class MemoryFiles implements Files {
   /** By their absolute paths. */
   readonly contents = new Map<string, Uint8Array>();
-  /** What commands have written, by the paths that they used. */
+  /** What commands have written, by the paths that they used, with slashes on every system. */
   readonly written = new Map<string, Uint8Array>();
   readonly #folders = new Map<string, Map<string, FolderEntry['kind']>>();
 
@@ -49,7 +49,7 @@ export class MemoryFiles implements Files {
     await produce(sink);
     const bytes = sink.bytes.slice();
     this.#put(path, bytes);
-    this.written.set(path, bytes);
+    this.written.set(path.replaceAll(sep, '/'), bytes);
   }
 
   async assertWritable(path: string): Promise<void> {

@@ -55,10 +55,10 @@ export async function refuse(
 
 /** What a question gets of its host: no stream to write to. */
 export function contextOf(host: CommandHost, isStrict = false): Context & { notes(): FileNote[] } {
-  const { files, signal, progress, holdInterrupts, pageAssets, checkPool, stderr } = host;
+  const { files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, stderr } = host;
   const readings: (readonly [string, Reading])[] = [];
   return {
-    ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool },
+    ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool, shell },
     developerTools: host.developerTools,
     stdin: () => (host.stdinIsTerminal ? typedInput(host) : performOn(host, host.stdin)),
     reading(source) {

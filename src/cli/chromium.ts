@@ -1,14 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
 import { mkdtemp, readlink, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { reasonOf, unwritable } from '../answers/files.js';
 import { usageError } from '../answers/refusal.js';
-import type { Io, Surroundings } from './io.js';
-
-const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+import { findBrowser } from './find-browser.js';
+import type { Surroundings } from './io.js';
 
 /** Without these, Chromium asks the network for updates and the like. */
 const ARGUMENTS = [
@@ -20,27 +18,6 @@ const ARGUMENTS = [
   '--disable-component-update',
   '--disable-sync',
 ];
-
-/** The path of Chromium: `CHROMIUM`, or one of its names in `PATH`. */
-function chromiumOf({ env }: Pick<Io, 'env'>): string {
-  const folders = (env['PATH'] ?? '').split(delimiter).filter(Boolean);
-  const inPath = COMMANDS.flatMap((name) => folders.map((folder) => join(folder, name)));
-  const found = (env['CHROMIUM'] ? [env['CHROMIUM']] : inPath).find(isExecutable);
-  if (found !== undefined) return found;
-  throw usageError(
-    'PNG and PDF are made with the browser Chromium, which was not found',
-    'install it (Debian: apt-get install chromium), or set CHROMIUM to its path; SVG needs nothing',
-  );
-}
-
-function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 /** A page of Chromium, driven through the two pipes of its DevTools protocol. */
 export class ChromiumPage {
@@ -73,7 +50,7 @@ export class ChromiumPage {
 
   /** Opens a page, gives it to `use`, and closes the browser whatever happens. */
   static async with<T>(io: Surroundings, use: (page: ChromiumPage) => Promise<T>): Promise<T> {
-    const path = chromiumOf(io);
+    const path = findBrowser(io.env);
     return withTemporaryFolder(io, async (profile) => {
       const page = await ChromiumPage.#open(path, profile, io.signal);
       try {

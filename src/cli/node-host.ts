@@ -6,6 +6,7 @@ import type { CommandHost, Stream } from '../answers/host.js';
 import type { PageAssets } from '../explorer/html.js';
 import { PLAIN, type Style } from '../present/style.js';
 import { rightsIn } from '../scenario/rights.js';
+import { shellOf } from '../words/shell.js';
 import { DiskFiles } from './disk-files.js';
 import { yieldToEventLoop } from './interrupts.js';
 import type { Io, Output, Surroundings } from './io.js';
@@ -17,6 +18,8 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
   return {
     ...nodeHost(io, argv),
     progress: (task) => new ProgressLine(io, task),
+    // A scenario expects the same output on every system.
+    shell: rightsIn(io.env) ? 'posix' : shellOf(io.env),
     stdin: io.stdin,
     stdinIsTerminal: io.stdinIsTerminal,
     stdout,

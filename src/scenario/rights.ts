@@ -1,4 +1,4 @@
-import { relative, resolve, sep } from 'node:path';
+import nodePath, { type PlatformPath, resolve } from 'node:path';
 
 /**
  * What the commands of a scenario may do. They may always read. Only a trusted scenario may run
@@ -24,7 +24,8 @@ export function rightsIn(environment: Environment): ScenarioRights | undefined {
   return folder === undefined ? undefined : { folder, isTrusted: trust === 'trusted' };
 }
 
-export function isWithin(folder: string, path: string): boolean {
-  const way = relative(folder, path);
-  return way !== '..' && !way.startsWith(`..${sep}`) && resolve(folder, way) === resolve(path);
+export function isWithin(folder: string, path: string, paths: PlatformPath = nodePath): boolean {
+  const way = paths.relative(folder, path);
+  // On Windows, there is no relative path to another drive or to a network share.
+  return !paths.isAbsolute(way) && way.split(paths.sep)[0] !== '..';
 }

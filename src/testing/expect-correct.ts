@@ -20,6 +20,7 @@ import { type Repetition, repetitionOf, runCommand } from '../present/refute/aga
 import { renderDecisions } from '../present/refute/decisions.js';
 import { faultDiagnostic, renderJudgement } from '../present/refute/judgement.js';
 import { PLAIN } from '../present/style.js';
+import { shellOf } from '../words/shell.js';
 import { performInThisThread } from './in-this-thread.js';
 
 /** What is expected of an algorithm. Only `n` and `f` must be given. */
@@ -65,7 +66,7 @@ export async function expectCorrect<State>(
   if (result.kind === 'not-found' && acceptUnproven && unreached(result).length === 0) return;
   const error = errorFor(result, (it) =>
     typeof subject === 'string' && !checks
-      ? `npx ${runCommand(nameInShell(subject), it)}`
+      ? `npx ${runCommand(nameInShell(subject), it, shellOf(process.env))}`
       : optionsFor(it),
   );
   Error.captureStackTrace(error, expectCorrect);

@@ -53,9 +53,14 @@ function slice<T>(work: Work<T>): T | undefined {
   return undefined;
 }
 
-function nextTurn(): Promise<void> {
-  const { port1 } = new MessageChannel();
-  return new Promise((resolve) => port1.once('close', resolve).close());
+/** Waits for a message, not for a port to close: on Windows, closing would never let timers run. */
+async function nextTurn(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+  await new Promise((resolve) => {
+    port1.once('message', resolve);
+    port2.postMessage(undefined);
+  });
+  port1.close();
 }
 
 class TimedRecorder extends Recorder {

@@ -54,10 +54,10 @@ test('where there is no place for temporary files, the answer names it', async (
 });
 
 test('without Chromium, the answer says what to install', async () => {
-  const world = { env: { PATH: folder } };
+  const world = { env: { CHROMIUM: join(folder, 'missing') } };
   const { exit, stderr } = await sameview(`draw 000 -o ${join(folder, 'b.png')}`, world);
   expect(exit).toBe(2);
-  expect(stderr).toContain('made with the browser Chromium, which was not found');
+  expect(stderr).toContain('needs Chrome, Edge or Chromium, and none was found');
   expect(stderr).toContain('apt-get install chromium');
 });
 

@@ -1,8 +1,7 @@
 import { rmSync } from 'node:fs';
 
 /*
- * The build: `main.ts STEP…` runs the named steps in order. The scripts in package.json bundle this
- * file with esbuild and run the result, which is much faster than loading TypeScript on demand.
+ * The build: `node tools/build/run.js STEP…` runs the named steps in order.
  */
 
 const STEPS = {

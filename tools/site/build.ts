@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, execSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,10 +9,10 @@ const SITE = join(ROOT, 'tools/site');
 const DIST = join(SITE, 'dist');
 
 if (!existsSync(join(SITE, 'node_modules')))
-  run('npm', 'ci', '--prefix', SITE, '--no-audit', '--no-fund');
-run(join(SITE, 'node_modules/.bin/vitepress'), 'build', SITE);
+  execSync('npm ci --no-audit --no-fund', { cwd: SITE, stdio: 'inherit' });
+run(join(SITE, 'node_modules/vitepress/bin/vitepress.js'), 'build', SITE);
 run(
-  join(ROOT, 'tools/node_modules/.bin/typedoc'),
+  join(ROOT, 'tools/node_modules/typedoc/bin/typedoc'),
   ...['--options', join(ROOT, 'tools/build'), '--out', join(DIST, 'api'), '--logLevel', 'Warn'],
 );
 const playground = readFileSync(join(ROOT, 'dist/playground.html'), 'utf8');
@@ -20,14 +20,15 @@ writeFileSync(
   join(DIST, 'playground.html'),
   playground.replace('</title>', '</title><link rel="help" href="docs/">'),
 );
-run(process.execPath, 'bin/sameview.js', 'explore', '-o', join(DIST, 'lesson.html'));
+run('bin/sameview.js', 'explore', '-o', join(DIST, 'lesson.html'));
 for (const path of linkedSources()) {
   mkdirSync(join(DIST, 'source', dirname(path)), { recursive: true });
   writeFileSync(join(DIST, 'source', `${path}.txt`), textOf(path));
 }
 
-function run(program: string, ...words: readonly string[]): void {
-  execFileSync(program, words, { cwd: ROOT, stdio: 'inherit' });
+/** Runs a script with Node. The programs in node_modules/.bin need a shell on Windows. */
+function run(...words: readonly string[]): void {
+  execFileSync(process.execPath, words, { cwd: ROOT, stdio: 'inherit' });
 }
 
 /** The files and folders of the repository to which pages lead. */

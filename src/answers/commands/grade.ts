@@ -109,7 +109,7 @@ async function grade(
   if (output !== '-') await files.assertWritable(output);
   if (output !== '-' && tableFormat(options) !== 'json' && !keepsOutput(files, options)) {
     const table = tableFormat(options) === 'excel' ? gradebookSpreadsheet : gradebookCsv;
-    book = warned(book, ...(await backUp(files, output, table(book))));
+    book = warned(book, ...(await backUp(context, output, table(book))));
   }
   if (feedback !== undefined) await writeFeedback(files, feedback, book);
   if (moodle) {

@@ -6,6 +6,7 @@ import { formatRanges, type Range } from '../../lower-bound/chain/shard/shard.js
 import type { Answer, Pieces } from '../../present/answer.js';
 import { faultAnswer, provenAnswer } from '../../present/chain/check-answer.js';
 import { renderDiagnostic } from '../../present/diagnostic.js';
+import { shellWord, type UserShell } from '../../words/shell.js';
 import type { AsyncWork } from '../../work.js';
 import type { Context } from '../context.js';
 import { type Files, reasonOf, unreadable } from '../files.js';
@@ -41,23 +42,23 @@ export const declare: Declare = (command, context, answering) => {
         const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();
         const task = { doing: 'read', unit: 'results', total: files.length };
         const merged = await perform(context, task, mergeFiles(context, files, claim, missing));
-        if (!missing) return answerOf(merged, paths);
-        return { ...missingAnswer(merged, paths), form: {} };
+        if (!missing) return answerOf(merged, paths, context.shell);
+        return { ...missingAnswer(merged, paths, context.shell), form: {} };
       }),
     );
 };
 
 /** A program reads the numbers of missing shards, so anything else is an error message. */
-function missingAnswer(merged: MergeResult, paths: readonly string[]): Answer {
+function missingAnswer(merged: MergeResult, paths: readonly string[], shell?: UserShell): Answer {
   if (merged.kind === 'accepted') return { outcome: 'holds' };
   if (merged.kind === 'incomplete') return { outcome: 'holds', document: missingList(merged) };
-  const { text, ...answer } = answerOf(merged, paths);
+  const { text, ...answer } = answerOf(merged, paths, shell);
   return { ...answer, error: text! };
 }
 
 const EMPTY_HINT = '"sameview check --shard I/K --result FILE" writes a result';
 
-function answerOf(merged: MergeResult, paths: readonly string[]): Answer {
+function answerOf(merged: MergeResult, paths: readonly string[], shell?: UserShell): Answer {
   const place = paths.length === 1 ? paths[0]! : dirname(paths[0]!);
   if (merged.kind === 'accepted') return provenAnswer(place, merged);
   const { kind, file = place, diagnostic } = merged;
@@ -68,7 +69,7 @@ function answerOf(merged: MergeResult, paths: readonly string[]): Answer {
       return faultAnswer({ kind, file, diagnostic: { ...diagnostic, ...hint }, expected });
     }
     case 'incomplete': {
-      const hint = missingHint(merged, paths);
+      const hint = missingHint(merged, paths, shell);
       return faultAnswer({ kind, file, diagnostic: { ...diagnostic, hint } });
     }
     case 'rejected':
@@ -122,9 +123,13 @@ function* linesOf(ranges: readonly Range[]): Generator<string> {
 const MOST_RANGES = 20;
 
 /** How to check the missing shards: one by one, or as a job array. */
-function missingHint({ missing, like }: Incomplete, paths: readonly string[]): string {
+function missingHint(
+  { missing, like }: Incomplete,
+  paths: readonly string[],
+  shell?: UserShell,
+): string {
   const [path, ...others] = paths;
-  const list = `sameview merge --missing ${others.length === 0 ? path : '…'}`;
+  const list = `sameview merge --missing ${others.length === 0 ? shellWord(path!, shell) : '…'}`;
   return (
     `${checkWords(like)}; "${list}" lists them, and a job array takes ` +
     `--array=${formatRanges(missing, MOST_RANGES)}`

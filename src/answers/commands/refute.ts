@@ -137,7 +137,7 @@ async function refute(context: Context, reference: string, options: RefuteOption
   const source = sourceOf(reference, context.files.directory);
   if (judgement.kind === 'faulty') throw refusedAlgorithm(context, reference, judgement, options);
   if (judgement.kind === 'too-slow')
-    throw new Refusal(withoutChain(reference, judgement, options), source);
+    throw new Refusal(withoutChain(context, reference, judgement, options), source);
   return reply(context, reference, judgement, options);
 }
 
@@ -154,7 +154,8 @@ async function reply(
       throw usageError('the algorithm got no coin', TAKES_NO_COIN.trim());
     await context.note(TAKES_NO_COIN);
   }
-  const again = (refuted: Refuted) => runCommand(reference, repetitionOf(refuted), options);
+  const again = (refuted: Refuted) =>
+    runCommand(reference, repetitionOf(refuted), context.shell, options);
   const remarks = {
     source: sourceOf(reference, context.files.directory),
     notes: notesOn(judgement, options),
@@ -165,7 +166,7 @@ async function reply(
   if (judgement.kind !== 'refuted' || !judgement.trials) return judgementAnswer(judgement, remarks);
   const { algorithm, trials } = judgement;
   const worst = { ...repetitionOf(judgement), execution: trials.worst.execution, coin: undefined };
-  const command = runCommand(reference, worst, options);
+  const command = runCommand(reference, worst, context.shell, options);
   const notes = [`Count again: ${command} --trials ${trials.count} --seed ${trials.seed}`];
   const answer = judgementAnswer(judgement, { ...remarks, notes });
   if (options.plot === undefined) return answer;
@@ -216,18 +217,23 @@ function methodOf(options: MethodOptions): Method | undefined {
 
 /** Why `--trials` has no chain to follow, and what to do instead. */
 function withoutChain(
+  { shell }: Context,
   reference: string,
   { because, model, problem }: TooSlow,
   { trials }: MethodOptions,
 ): Diagnostic {
   const most = provableRounds(model);
   const cut = most > 0 && most < model.rounds && problem.agreement === 1;
-  const run = runCommand(reference, {
-    ...problem,
-    properties: [],
-    model,
-    execution: ordinaryExecution(model),
-  });
+  const run = runCommand(
+    reference,
+    {
+      ...problem,
+      properties: [],
+      model,
+      execution: ordinaryExecution(model),
+    },
+    shell,
+  );
   return diagnosticOf(
     'bound.not-provable',
     undefined,

@@ -50,6 +50,6 @@ function resultOf(finding: Finding): object {
  * that mean something in an address, and Windows has another slash.
  */
 function addressOf(file: string): string {
-  const path = file.split(sep).map(encodeURIComponent).join('/');
+  const path = file.replaceAll(sep, '/').split('/').map(encodeURIComponent).join('/');
   return /^(\/|[a-z]%3A\/)/i.test(path) ? new URL(path, 'file:///').href : path;
 }

@@ -136,7 +136,11 @@ export class AlgorithmPage {
     document.title = this.#title.textContent = coin === undefined ? name : `${name}, coin ${coin}`;
     set(this.#verdict, 'data-holds', holds);
     fill(this.#verdict, each('p', sentences));
-    this.#command.textContent = runCommand(reference, { ...demands, ...this.place, model, coin });
+    this.#command.textContent = runCommand(
+      reference,
+      { ...demands, ...this.place, model, coin },
+      'posix',
+    );
   }
 
   #drawRound({ decisions, sent, trace }: ShownRun): void {

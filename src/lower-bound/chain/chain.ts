@@ -28,7 +28,7 @@ export interface Chain {
    * The same name as an entry in an outline, so that a file can state each lemma once.
    * @internal
    */
-  readonly outline?: ChainOutline | undefined;
+  readonly outline?: HeadingOf | undefined;
   /** How to write an execution in a model that forbids some notations. */
   readonly spelling?: ((execution: Execution) => Execution) | undefined;
 }
@@ -57,7 +57,7 @@ export interface Place {
  * Gives an execution its heading. `link` is the link at the end of the path, or undefined for the
  * first execution.
  */
-export type ChainOutline = (path: readonly WalkLevel[], link: Link | undefined) => ChainHeading;
+export type HeadingOf = (path: readonly WalkLevel[], link: Link | undefined) => ChainHeading;
 
 /** A place that caches its derivation's parts and heading while a walk is inside it. */
 export class WalkLevel implements Place {

@@ -1,4 +1,4 @@
-import { type Chain, type ChainOutline, levelOf, type Place, type WalkLevel } from './chain.js';
+import { type Chain, type HeadingOf, levelOf, type Place, type WalkLevel } from './chain.js';
 import { type Link, title } from './derivation.js';
 import { type ChainHeading, fullName, heading } from './heading.js';
 
@@ -56,7 +56,7 @@ export const CHANGE_NAMES: ChainNaming = namedBy((path, link) => {
 
 /** The first execution is always α^0. `headingOf` names the others. */
 function namedBy(headingOf: (path: readonly WalkLevel[], link: Link) => ChainHeading): ChainNaming {
-  const outline: ChainOutline = (path, link) => (link ? headingOf(path, link) : heading('α^0'));
+  const outline: HeadingOf = (path, link) => (link ? headingOf(path, link) : heading('α^0'));
   const name = (places: readonly Place[]): string => {
     const path = places.map(levelOf);
     const last = path.at(-1);

@@ -85,7 +85,7 @@ function plain(frame: string): string {
   return frame
     .replace(/^(Object|Module)\./, '')
     .replace(/(\d+):(\d+)(?=\)?$)/, (_, line, column) => `${lineOf(+line, +column)}`)
-    .replace(/file:\/\/(\S+)/, (_, path: string) => decodeURIComponent(path));
+    .replace(/file:\/\/(?:\/(?=[A-Z]:))?(\S+)/i, (_, path: string) => decodeURIComponent(path));
 }
 
 /** The most characters of a user's text that are shown. */

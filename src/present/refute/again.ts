@@ -4,7 +4,7 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import type { Demands } from '../../lower-bound/refute/problem.js';
 import { CONSENSUS, nameOfProperty } from '../../lower-bound/refute/property.js';
 import type { Refuted } from '../../lower-bound/refute/refutation.js';
-import { shellWord } from '../../words/escape.js';
+import { shellWord, type UserShell } from '../../words/shell.js';
 
 /** All that it takes to run an algorithm in an execution again. */
 export interface Repetition extends Demands {
@@ -25,6 +25,7 @@ export function repetitionOf({ model, problem, shrunk, coin }: Refuted): Repetit
 export function runCommand(
   reference: string,
   repetition: Repetition,
+  shell: UserShell | undefined,
   { timeout = 10, memory = 1024 } = {},
 ): string {
   const { execution, model, coin } = repetition;
@@ -33,10 +34,10 @@ export function runCommand(
   // What begins with a hyphen looks like an option.
   const algorithm = reference.replace(/^-/, './-');
   return [
-    `sameview run ${shellWord(algorithm)} ${shellWord(formatExecution(execution))}`,
+    `sameview run ${shellWord(algorithm, shell)} ${shellWord(formatExecution(execution), shell)}`,
     `-f ${model.f} -r ${model.rounds}`,
     model.failures !== undefined && `--failures ${model.failures}`,
-    ...properties.map((name) => `--property ${shellWord(name)}`),
+    ...properties.map((name) => `--property ${shellWord(name, shell)}`),
     agreement !== 1 && `--agreement ${agreement}`,
     values !== agreement + 1 && `--values ${values}`,
     validity !== CONSENSUS.validity && `--validity ${validity}`,

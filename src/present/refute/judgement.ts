@@ -220,7 +220,11 @@ export function faultDiagnostic(
 ): Diagnostic {
   if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnose(fault);
   const { execution, model, coin, stack = [] } = fault;
-  const frames = stack.map((it) => `    at ${it.replace(`${directory}/`, '')}\n`).join('');
+  // On Windows, a frame has backslashes or slashes, depending on how its module was loaded.
+  const prefixes = [`${directory}\\`, `${directory.replaceAll('\\', '/')}/`] as const;
+  const relative = (frame: string): string =>
+    frame.replace(prefixes[0], '').replace(prefixes[1], '');
+  const frames = stack.map((it) => `    at ${relative(it)}\n`).join('');
   const head = frames === '' ? 'what it throws has no stack' : 'it was thrown';
   return {
     ...diagnose(fault),

@@ -8,9 +8,9 @@ jobs:
   grade:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - name: Get sameview
-        uses: actions/checkout@v4
+        uses: actions/checkout@v6
         with:
           repository: your-course/sameview
           path: .sameview

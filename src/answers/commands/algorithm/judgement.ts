@@ -51,13 +51,13 @@ export function refusedSetting({ fault }: NoModel, setting: Setting): Refusal {
 
 /** Refuses an algorithm that does not keep the rules of the model. */
 export function refusedAlgorithm(
-  { files }: Context,
+  { files, shell }: Context,
   reference: string,
   { fault }: Unjudged,
   limits: LimitOptions,
 ): Refusal {
   const diagnostic = faultDiagnostic(fault, files.directory, (it) =>
-    runCommand(reference, it, limits),
+    runCommand(reference, it, shell, limits),
   );
   return new Refusal(diagnostic, sourceOf(reference, files.directory));
 }

@@ -93,7 +93,7 @@ const MOST_LINKS = 19_999n;
 /** The chain that a proof stands for, as a file would have it. @throws Refusal */
 async function expandedProof(
   context: Context,
-  { name, input }: InputFile,
+  { name, quoted, input }: InputFile,
   options: ProofModelOptions,
 ): Promise<Iterable<Uint8Array>> {
   const read = await readProof(input);
@@ -101,15 +101,15 @@ async function expandedProof(
   const result = await checkProof(context, name, read, proofModel(read.model, options, name));
   if (result.kind !== 'accepted') throw new Refusal(result.diagnostic, name);
   const { links } = result.verdict;
-  if (links > MOST_LINKS) throw tooLong(links, name);
+  if (links > MOST_LINKS) throw tooLong(links, name, quoted);
   return written(expand(read.proof, result.verdict));
 }
 
-function tooLong(links: bigint, source: string): Refusal {
+function tooLong(links: bigint, source: string, quoted: string): Refusal {
   const message = `this proof stands for ${groupedCount(links, 'link')}, too many for a page`;
   const hint =
     'choose fewer processes, as in -n 5 -f 3; or take a part of the chain: ' +
-    `sameview expand ${source} --count 1000 | sameview explore - -o part.html`;
+    `sameview expand ${quoted} --count 1000 | sameview explore - -o part.html`;
   return new Refusal({ code: 'proof.too-large', at: undefined, message, hint }, source);
 }
 

@@ -3,7 +3,8 @@ import { fileNames } from '../../../exercises/class/student.js';
 import { feedbackMarkdown, feedbackPage } from '../../../exercises/gradebook/feedback.js';
 import type { Gradebook } from '../../../exercises/grading/grade.js';
 import { bytesOf, readableText } from '../../../input/bytes.js';
-import { shellWord } from '../../../words/escape.js';
+import { shellWord } from '../../../words/shell.js';
+import type { Context } from '../../context.js';
 import { exists, type Files, reasonOf, unreadable } from '../../files.js';
 import { pathsIn } from './student-files.js';
 
@@ -28,7 +29,11 @@ export async function writeFeedback(
  * Copies the table of grades at `path` if `next`, which will replace it, lacks one of its rows: a
  * plain table does not show which cells a person has changed. Returns a warning about it.
  */
-export async function backUp(files: Files, path: string, next: string): Promise<readonly string[]> {
+export async function backUp(
+  { files, shell }: Context,
+  path: string,
+  next: string,
+): Promise<readonly string[]> {
   const found = await files.status(path).catch(() => undefined);
   if (found?.kind !== 'file') return [];
   const bytes = await files.readWhole(path).catch((error: unknown) => {
@@ -41,7 +46,7 @@ export async function backUp(files: Files, path: string, next: string): Promise<
   await files.write(copy, (sink) => sink.write(bytes));
   return [
     `${path} had other entries, which are saved in ${copy}. If you made them by hand, grade ` +
-      `again with --overrides ${shellWord(copy)}`,
+      `again with --overrides ${shellWord(copy, shell)}`,
   ];
 }
 

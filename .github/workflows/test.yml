@@ -1,0 +1,32 @@
+# Runs the README's two commands on every supported system. `.ci/run` has the full checks.
+name: Test
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions:
+  contents: read
+jobs:
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+        node: [22, 24]
+        include:
+          # The oldest version that package.json allows.
+          - os: ubuntu-latest
+            node: "20.19"
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm run quickstart
+      - run: npm test
+      - run: npm run build
+      - run: node bin/sameview.js scenarios
+      - name: Draw a PNG with the installed browser
+        run: node bin/sameview.js draw -n 3 -f 1 --link 1 -o link.png
