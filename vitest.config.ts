@@ -1,18 +1,23 @@
-import { defineConfig } from 'vitest/config';
+import { configDefaults, defineConfig } from 'vitest/config';
 import { SkippedTests } from './test/skipped-tests.js';
+import { SLOW_FILES } from './test/slow-files.js';
 import { SlowFilesFirst } from './test/slow-files-first.js';
 
 const HOOKS = JSON.stringify(new URL('test/typescript-hooks.mjs', import.meta.url));
 const REGISTER = encodeURIComponent(`import { register } from 'node:module'; register(${HOOKS});`);
 
 /*
- * With `--mode native`, as in `npm test`, Node itself imports the code. That is faster: Vite turns
- * each use of an import into a call. Watching, coverage and mutants need Vite.
+ * In these modes Node itself imports the code. That is faster, because Vite turns each use of an
+ * import into a call. Watching, coverage and mutants need Vite. `quick` is `npm test`, `native` is
+ * `npm run test:all`, and `docs` rewrites the transcripts in the documentation.
  */
+const NATIVE = ['quick', 'native', 'docs'];
+
 export default defineConfig(({ mode }) => ({
   test: {
-    experimental: { viteModuleRunner: mode !== 'native', nodeLoader: false },
+    experimental: { viteModuleRunner: !NATIVE.includes(mode), nodeLoader: false },
     include: ['test/**/*.test.ts'],
+    exclude: [...configDefaults.exclude, ...(mode === 'quick' ? SLOW_FILES : [])],
     setupFiles: 'test/seed.ts',
     testTimeout: 60_000,
     hookTimeout: 60_000,
@@ -24,15 +29,15 @@ export default defineConfig(({ mode }) => ({
     // are collected less often.
     execArgv: [
       '--max-semi-space-size=64',
-      ...(mode === 'native'
+      ...(NATIVE.includes(mode)
         ? [`--import=data:text/javascript,${REGISTER}`, '--enable-source-maps']
         : []),
     ],
     // Tests start Node hundreds of times and open no TLS connection. Where this is set, each start
     // parses all certificates, which triples its time.
-    env: { NODE_EXTRA_CA_CERTS: '' },
+    env: { NODE_EXTRA_CA_CERTS: '', SUITE: mode, ...(mode === 'docs' && { UPDATE_DOCS: '1' }) },
     sequence: { sequencer: SlowFilesFirst },
-    reporters: ['default', new SkippedTests()],
+    reporters: ['minimal', new SkippedTests()],
     coverage: {
       reporter: 'text',
       include: ['src/kernel/**/*.ts'],

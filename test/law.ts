@@ -4,11 +4,20 @@ import { test } from 'vitest';
 /** Draws of a law, where nothing else is said. */
 const USUAL = 100;
 
-/** CI tries everything, and draws as often as a law says. */
-export const IN_CI = process.env['CI'] === 'true';
+/** Whether this is `npm test`, the quick suite. It behaves the same in CI. */
+export const IS_QUICK = process.env['SUITE'] === 'quick';
 
-/** Outside CI one case in this many is tried, each time others. */
-const ONE_IN = IN_CI ? 1 : 4;
+/** In CI, the full suite tries every case and draws as often as a law says. */
+export const IN_CI = process.env['CI'] === 'true' && !IS_QUICK;
+
+/** Otherwise, one case in this many is tried, and other ones each time. */
+const ONE_IN = IN_CI ? 1 : IS_QUICK ? 16 : 4;
+
+/** A test that takes about a second or more, which the quick suite skips. */
+export const slowTest = test.skipIf(IS_QUICK);
+
+/** A test that needs a POSIX system: its shell, its signals, special files or file names. */
+export const posixTest = test.skipIf(process.platform === 'win32');
 
 /** Tests of mutants need every case, too, but not more draws. */
 const TRIES_ALL = IN_CI || process.env['ALL_CASES'] === 'true';
@@ -16,7 +25,8 @@ const TRIES_ALL = IN_CI || process.env['ALL_CASES'] === 'true';
 /** The cases that are tried, spread evenly over all that there are. */
 export function tried<Case>(cases: readonly Case[]): readonly Case[] {
   if (TRIES_ALL) return cases;
-  const first = Number(process.env['SEED'] ?? Math.floor(Math.random() * ONE_IN)) % ONE_IN;
+  const seed = Number(process.env['SEED'] ?? Math.floor(Math.random() * ONE_IN));
+  const first = seed % Math.min(ONE_IN, cases.length);
   return cases.filter((_, i) => i % ONE_IN === first);
 }
 

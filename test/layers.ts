@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { sep } from 'node:path';
+import { dirname, join } from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 
@@ -33,6 +34,7 @@ export interface Import {
 export const sources: ReadonlyMap<string, ts.SourceFile> = new Map(
   readdirSync(SRC, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
+    .map((file) => file.replaceAll(sep, '/'))
     .map((file) => [file, parse(file, readFileSync(join(SRC, file), 'utf8'))]),
 );
 
@@ -76,5 +78,5 @@ function literal(node: ts.Node | undefined): string | undefined {
 /** The source file that a specifier means, from `src` on; a package keeps its name. */
 function targetOf(file: string, specifier: string): string {
   if (!specifier.startsWith('.')) return specifier;
-  return relative('/', join('/', dirname(file), specifier)).replace(/\.js$/, '.ts');
+  return join(dirname(file), specifier).replace(/\.js$/, '.ts');
 }

@@ -36,7 +36,9 @@ test('the root exports at most 45 names, and each stands in an example', () => {
 
 test('a class is the same, whichever entry it comes from', async () => {
   const [root, kernel] = await Promise.all(
-    ['index', 'kernel/index'].map((entry) => import(`${ROOT}dist/${entry}.js`)),
+    ['index', 'kernel/index'].map(
+      (entry) => import(new URL(`../dist/${entry}.js`, import.meta.url).href),
+    ),
   );
   expect(root.Checker).toBeTypeOf('function');
   expect(root.Checker).toBe(kernel.Checker);

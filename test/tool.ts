@@ -2,6 +2,7 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { TestContext } from 'vitest';
+import { IS_QUICK } from './law.js';
 
 /** Programs of the system that a test needs, and the Debian packages that have them. */
 const TOOLS = {
@@ -18,9 +19,10 @@ const TOOLS = {
 
 /**
  * The path of a tool. Without the tool the test is skipped, and the end of the report says how to
- * get it; in CI the test fails.
+ * get it; in CI the test fails. The quick suite needs only Node, so it always skips the test.
  */
 export function tool(name: keyof typeof TOOLS, context: TestContext): string {
+  if (IS_QUICK) return context.skip();
   const { commands, packages } = TOOLS[name];
   const path = commands.flatMap(pathsOf).find(isExecutable);
   if (path !== undefined) return path;

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkPool } from '../../src/cli/check-pool.js';
 import { sharedFolder } from '../folder.js';
+import { slowTest } from '../law.js';
 import { sameview } from './sameview.js';
 
 const folder = sharedFolder();
@@ -25,7 +26,7 @@ test.each([
   expect(results).toMatchObject(sizes.map((links) => ({ kind: 'complete', links })));
 });
 
-test('a large file gets the same answers with two jobs as with one', async () => {
+slowTest('a large file gets the same answers with two jobs as with one', async () => {
   const file = join(folder, 'large.chain');
   await sameview(['generate', '-n', '7', '-f', '5', '-o', file]);
   const answers = async () => {
@@ -46,7 +47,7 @@ test('a large file gets the same answers with two jobs as with one', async () =>
   expect(stdout + stderr).toContain(`large.chain:${lines[0]}:2: link.witness-range`);
 });
 
-test('a long generated chain gets the same answer with two jobs as with one', async () => {
+slowTest('a long generated chain gets the same answer with two jobs as with one', async () => {
   const line = 'check -n 8 -f 6 --shard 2/8 --jobs';
   const split = await sameview(`${line} 2`);
   expect(split.stdout).toContain('1044205 links');

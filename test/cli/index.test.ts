@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
+import { slowTest } from '../law.js';
 import { sameview as inShell } from './sameview.js';
 
 test.each([
@@ -48,7 +49,7 @@ test('findings and notes have their places', async () => {
   });
 });
 
-test('an output that does not fit into memory ends the pipeline', async () => {
+slowTest('an output that does not fit into memory ends the pipeline', async () => {
   const { exit, stderr } = await sameview('generate -n 9 -f 7 --format ndjson | check -');
   expect([exit, stderr]).toEqual([2, expect.stringContaining('at most 256 MiB')]);
 });

@@ -5,6 +5,7 @@ import { ClosedPipe, Interrupted } from '../../src/cli/io.js';
 import { run } from '../../src/cli/run.js';
 import { PROGRAM } from '../folder.js';
 import { testIo, type World } from '../io.js';
+import { posixTest } from '../law.js';
 import { sameview } from './sameview.js';
 
 /** The exit code of the last command but one of a pipeline. */
@@ -86,7 +87,7 @@ test('Ctrl-C ends with 130, a closed pipe quietly with 0', async () => {
   expect(await sameview('generate -n 7 -f 5', { closed })).toMatchObject({ exit: 0, stderr: '' });
 });
 
-test('the exit code gives the verdict even if standard output is closed', async () => {
+posixTest('the exit code gives the verdict even if standard output is closed', async () => {
   const closed = AbortSignal.abort(new ClosedPipe());
   const wrong = `${CHAIN}~p2 111\n`;
   expect((await sameview('check -', { stdin: wrong, closed })).exit).toBe(1);
@@ -95,13 +96,16 @@ test('the exit code gives the verdict even if standard output is closed', async 
   ).toBe(1);
 });
 
-test('a full disk is told as such, and not taken for a bug', () => {
-  const result = spawnSync('bash', ['-c', `node '${PROGRAM}' generate -n 4 -f 2 > /dev/full`]);
-  expect([result.status, String(result.stderr)]).toEqual([
-    2,
-    'sameview: file.unwritable: cannot write standard output: no space is left\n',
-  ]);
-});
+test.runIf(process.platform === 'linux')(
+  'a full disk is told as such, and not taken for a bug',
+  () => {
+    const result = spawnSync('bash', ['-c', `node '${PROGRAM}' generate -n 4 -f 2 > /dev/full`]);
+    expect([result.status, String(result.stderr)]).toEqual([
+      2,
+      'sameview: file.unwritable: cannot write standard output: no space is left\n',
+    ]);
+  },
+);
 
 test('input that cannot be read is refused, with the reason', async () => {
   const stdin = (async function* (): AsyncGenerator<Uint8Array> {

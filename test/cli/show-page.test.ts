@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { openerOf } from '../../src/cli/show-page.js';
 import { testIo } from '../io.js';
+import { posixTest } from '../law.js';
 import { sameview } from './sameview.js';
 
 beforeEach(() => {
@@ -25,7 +26,7 @@ test('explore alone writes the lesson and names the file, also if no browser sta
   expect(readFileSync(path, 'utf8')).toContain('"n":4,"f":2');
 });
 
-test('the browser gets the path of the page', async () => {
+posixTest('the browser gets the path of the page', async () => {
   writeFileSync('browser', '#!/bin/sh\nprintf %s "$1" > opened\n', { mode: 0o755 });
   await sameview('explore', { stdoutIsTerminal: true, env: { BROWSER: './browser' } });
   await vi.waitFor(

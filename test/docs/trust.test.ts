@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from 'node:path/posix';
 import { expect, test } from 'vitest';
 import { importsOf, sources } from '../layers.js';
 
@@ -8,7 +8,10 @@ const PAGE = new URL('../../docs/explanation/trust.md', import.meta.url);
 /** The modules that come to each verdict, in the order of the table. */
 const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`Checker` in a program': ['kernel/chain/checker.ts'],
-  '`check` of a chain': ['lower-bound/chain/chain-judge.ts'],
+  '`check` of a chain': [
+    'lower-bound/chain/parallel/judge-in-blocks.ts',
+    'lower-bound/chain/parallel/check-block.ts',
+  ],
   '`check` of a proof': ['kernel/proof/checker.ts', 'lower-bound/proof/format/read.ts'],
   '`check` of simplices': [
     'kernel/set-agreement/checker.ts',

@@ -11,7 +11,7 @@ import { link, single, strip } from '../../src/draw/picture.js';
 import { svg } from '../../src/draw/svg.js';
 import { text } from '../../src/draw/text.js';
 import { view } from '../../src/run/view.js';
-import { largest, law } from '../law.js';
+import { largest, law, slowTest } from '../law.js';
 import { anyRun } from '../run/any-run.js';
 import { run, stretch } from './examples.js';
 
@@ -227,7 +227,7 @@ test('a run of a thousand steps is drawn in panels, with all of its messages', (
   expect(text(picture).match(/[▼▲]/g)?.length).toBe(500);
 });
 
-test.each([{ count: 200, bytes: 270_000 }, ...largest({ count: 1806, bytes: 1_500_000 })])(
+slowTest.each([{ count: 200, bytes: 270_000 }, ...largest({ count: 1806, bytes: 1_500_000 })])(
   '$count executions for (5,3) take less than $bytes bytes, because equal parts are shared',
   ({ count, bytes }) => {
     expect(svg(layOutPicture(strip(stretch(5, 3, count)))).length).toBeLessThan(bytes);

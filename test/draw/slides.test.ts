@@ -7,6 +7,7 @@ import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { chainPicture } from '../../src/present/pictures/chain-picture.js';
 import { runToEnd } from '../../src/work.js';
 import { sameview } from '../cli/sameview.js';
+import { slowTest } from '../law.js';
 import { PICTURES } from './examples.js';
 
 const stripOf = (n: number, f: number) =>
@@ -14,7 +15,7 @@ const stripOf = (n: number, f: number) =>
 
 const flat = (it: Item): SimpleItem[] => (it.kind === 'group' ? it.items.flatMap(flat) : [it]);
 
-test.each([409, 530])(
+slowTest.each([409, 530])(
   'on a slide of %d units, pictures fit with text of 11 units or more',
   (width) => {
     const strips = [stripOf(3, 1), stripOf(5, 3), stripOf(10, 7), stripOf(20, 9)];

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readableText } from '../../src/input/bytes.js';
 import { LINE_FEED, LineCutter, LONGEST } from '../../src/input/lines.js';
-import { law } from '../law.js';
+import { law, slowTest } from '../law.js';
 
 /** The lines of the chunks, up to one that is `stop`, each with its number, and the result. */
 function cut(chunks: readonly Buffer[], { stop, first }: { stop?: string; first?: number } = {}) {
@@ -74,7 +74,7 @@ const pieces = (length: number) => [
   ),
 ];
 
-test('the longest line is equally long in whatever chunks it arrives', () => {
+slowTest('the longest line is equally long in whatever chunks it arrives', () => {
   const end = Buffer.from('\n');
   for (const longest of pieces(LONGEST)) {
     const whole = [Buffer.from('x\n'), ...longest, end];

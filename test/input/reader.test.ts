@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { invalid } from '../../src/input/diagnostic.js';
 import { type Reader, read, WholeReader } from '../../src/input/reader.js';
+import { slowTest } from '../law.js';
 import { found, type Refusal, refusals } from '../refusals.js';
 
 /** The whole text, if it has no more than 9 bytes. */
@@ -46,7 +47,7 @@ test('an input is read to its end, or up to where its reader has a result', asyn
   expect(await read(chunks('p0:\n', 'stop', 'b\n'), reader)).toBe('p0:,stop');
 });
 
-test('what cannot be read is closed', async () => {
+slowTest('what cannot be read is closed', async () => {
   let isOpen = true;
   async function* source() {
     try {

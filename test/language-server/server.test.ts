@@ -13,6 +13,7 @@ import { formatWindows } from '../../src/lower-bound/lying/format.js';
 import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
 import { sameview } from '../cli/sameview.js';
 import { PROGRAM, ROOT, sharedFolder } from '../folder.js';
+import { slowTest } from '../law.js';
 import { Editor, type RunningServer } from './editor.js';
 
 const JITI = join(ROOT, 'node_modules/jiti/lib/jiti-cli.mjs');
@@ -77,7 +78,7 @@ test.each([
 
 const codeOf = ({ code }: { readonly code: number }): number => code;
 
-test.concurrent.each([
+slowTest.concurrent.each([
   ['initialize names', (id: number) => ({ words: [], processId: id })],
   [
     'its command line names',

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import { PackedExecution } from '../../src/kernel/model/packed-execution.js';
 import { executions } from '../../src/testing/executions.js';
-import { law } from '../law.js';
+import { law, slowTest } from '../law.js';
 import { PROCESS_FAILURES } from '../process-failures.js';
 
 const aModel = fc.record({
@@ -35,7 +35,7 @@ test('an execution shrinks to what is needed', () => {
   ]);
 });
 
-test('without fast-check, expectCorrect works, and executions says what it needs', () => {
+slowTest('without fast-check, expectCorrect works, and executions says what it needs', () => {
   const folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const part of ['package.json', 'dist/testing', 'dist/shared', 'dist/lower-bound'])

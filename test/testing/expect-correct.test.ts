@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { eig } from '../../src/lower-bound/refute/algorithms/eig.js';
 import { floodset } from '../../src/lower-bound/refute/algorithms/floodset.js';
 import { always, expectCorrect, NotCorrect, sometimes } from '../../src/testing/index.js';
+import { shellOf, shellWord } from '../../src/words/shell.js';
 
 test('an algorithm that is correct passes, also from its file', async () => {
   await expectCorrect(floodset, { n: 4, f: 2 });
@@ -39,7 +40,9 @@ test('the error has the execution, and that alone fails in the same way', async 
   const asked = { n: 3, f: 1, rounds: 1 };
   const failure = await expectCorrect('floodset', asked).catch((it) => it);
   const { counterexample: execution, picture } = failure;
-  expect(failure.again).toBe(`npx sameview run floodset '${execution}' -f 1 -r 1`);
+  expect(failure.again).toBe(
+    `npx sameview run floodset ${shellWord(execution, shellOf(process.env))} -f 1 -r 1`,
+  );
   await expect(expectCorrect(floodset, { ...asked, execution })).rejects.toThrow(picture);
   await expectCorrect(floodset, { ...asked, execution: '011' });
 });

@@ -23,6 +23,7 @@ import { invalid } from '../../../src/input/diagnostic.js';
 import { Reading } from '../../../src/input/reading.js';
 import { PLAIN } from '../../../src/present/style.js';
 import { emptyFolder, sharedFolder, writerIn } from '../../folder.js';
+import { posixTest } from '../../law.js';
 import { sameview } from '../sameview.js';
 
 const CLASS = fileURLToPath(new URL('../../../scenarios/grade-a-class', import.meta.url));
@@ -109,7 +110,7 @@ function elements({ children }: XmlElement): readonly XmlElement[] {
   return children.filter((it): it is XmlElement => it.type === 'element');
 }
 
-test('a submission that cannot be graded gets a row with the reason', async () => {
+posixTest('a submission that cannot be graded gets a row with the reason', async () => {
   handIn({
     'ada/answer1.chain': RIGHT,
     'ada/answer2 (1).chain': RIGHT,
@@ -143,7 +144,7 @@ test('a submission that cannot be graded gets a row with the reason', async () =
   ]);
 });
 
-test('a folder with answers, but without students, is of one student', async () => {
+posixTest('a folder with answers, but without students, is of one student', async () => {
   handIn({ 'answer1.chain': RIGHT, 'README.md': '# Homework', 'homework.json': '{}' });
   const { stdout } = await sameview(['grade', SHEET, folder, '--reporter', 'github']);
   expect(stdout.match(/^::\w+ file=.*?,/gm)).toEqual([
@@ -179,7 +180,7 @@ test('a folder that cannot be opened leaves the grades of its student open', asy
   expect(text).toMatch(/ada +answer1 +open +\?\/0\.1 +it cannot be read/);
 });
 
-test('no byte from the name of a folder reaches a terminal as a command', async () => {
+posixTest('no byte from the name of a folder reaches a terminal as a command', async () => {
   handIn({ '\u001b[2Jada/\u001b[31m.chain': RIGHT, 'bob/answer1.chain': RIGHT });
   for (const options of [['--format', 'csv'], ['--format', 'json'], [], ['--reporter', 'github']])
     expect((await sameview(['grade', SHEET, folder, ...options])).stdout).not.toContain('\u001b');
@@ -250,7 +251,7 @@ describe('feedback', () => {
     expect(names(out)).toEqual(['ETC.md', 'a.md', 'class.md', 'etc (2).md']);
   });
 
-  test('does not follow a symbolic link that stands in its place', async () => {
+  posixTest('does not follow a symbolic link that stands in its place', async () => {
     handIn({ 'ada/answer1.chain': RIGHT });
     const [out, victim] = [join(root, 'linked'), join(root, 'victim')];
     mkdirSync(out);

@@ -8,7 +8,7 @@ import { evaluate, holds, type Proof } from '../../../src/kernel/proof/proof.js'
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { textbookProof } from '../../../src/lower-bound/proof/textbook.js';
-import { largest, law } from '../../law.js';
+import { largest, law, slowTest } from '../../law.js';
 import { provable } from '../../lower-bound/chain/sizes.js';
 import { mutants } from '../../lower-bound/proof/mutants.js';
 import { check, proofOf, resolvedOf, shipped } from '../../lower-bound/proof/read.js';
@@ -108,7 +108,7 @@ describe(
   'accepted if and only if the chain is one when every lemma is written out, link by link ' +
     'by the definition of a view',
   () => {
-    test.each(MODELS)(
+    slowTest.each(MODELS)(
       'for every proof that is one slip away from those that come along: n=$n f=$f rounds=$rounds',
       (model) => {
         const seen = new Set([...written, ...slipped].map((proof) => agree(proof, model)));

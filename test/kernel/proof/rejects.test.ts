@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { writeProofJson } from '../../../src/lower-bound/proof/format/write.js';
 import { sameview } from '../../cli/sameview.js';
+import { slowTest } from '../../law.js';
 import { proofOf } from '../../lower-bound/proof/read.js';
 import { type ByCode, codesWithoutRow, rowsOf } from '../../refusals.js';
 import { judged } from '../../rejects/judged.js';
@@ -345,7 +346,7 @@ test.each([
   ]);
 });
 
-test('the check gives up on a case of five million steps', async () => {
+slowTest('the check gives up on a case of five million steps', async () => {
   const page =
     'sameview/proof 1\ntheorem:\n  for each other a, lowest first:\n    for each other ' +
     `b, lowest first:\n${'      if 1 = 1:\n        do nothing\n'.repeat(5)}`;

@@ -8,7 +8,7 @@ import { short } from '../../../src/lower-bound/chain/short/short.js';
 import { bestSplit } from '../../../src/lower-bound/chain/short/split.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { expectLinksFrom } from '../../kernel/chain/judged.js';
-import { law } from '../../law.js';
+import { law, slowTest } from '../../law.js';
 import { x } from '../../notation.js';
 import { sizes } from './sizes.js';
 
@@ -92,7 +92,7 @@ describe('for n = 100 and f = 98', () => {
   const chain = short(model);
   const links = length(chain.derivation);
 
-  test('the length has 186 digits, and the end is α^n', () => {
+  slowTest('the length has 186 digits, and the end is α^n', () => {
     expect(links.toString()).toHaveLength(186);
     const walk = new Walk(chain, links);
     expect([walk.current.execution, walk.name]).toEqual([x('1'.repeat(100)), 'α^n']);

@@ -3,9 +3,10 @@ import type { SetAgreementModel } from '../../../src/kernel/set-agreement/model.
 import { notProvable } from '../../../src/lower-bound/set-agreement/provable.js';
 import { hasNoDecision } from '../../kernel/set-agreement/no-decision.js';
 import { simplicesOf, verdictOn } from '../../kernel/set-agreement/simplices.js';
+import { slowTest } from '../../law.js';
 
 describe('what is generated is accepted', () => {
-  test.each<[number, number, number, number]>([
+  slowTest.each<[number, number, number, number]>([
     [3, 0, 0, 2],
     [5, 1, 0, 4],
     [3, 1, 1, 1],

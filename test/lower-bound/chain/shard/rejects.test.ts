@@ -3,6 +3,7 @@ import { formatResult } from '../../../../src/lower-bound/chain/shard/format-res
 import { merge } from '../../../../src/lower-bound/chain/shard/merge.js';
 import { readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
 import type { ShardResult } from '../../../../src/lower-bound/chain/shard/shard.js';
+import { slowTest } from '../../../law.js';
 import {
   type ByCode,
   byCode,
@@ -97,7 +98,7 @@ refusals('a result is refused because', ALONE, async (text) => {
   return read.kind === 'invalid' ? found(read.diagnostic) : undefined;
 });
 
-test('a result that is far too long is refused before it is parsed', async () => {
+slowTest('a result that is far too long is refused before it is parsed', async () => {
   const read = await readShardResult([Buffer.alloc(17 * 1024 * 1024, ' ')], TOOL);
   expect(read.kind === 'invalid' && read.diagnostic.code).toBe('format.too-long');
 });

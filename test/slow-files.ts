@@ -1,0 +1,36 @@
+/**
+ * The test files that `npm test` leaves to `npm run test:all`. In a file that is otherwise quick,
+ * mark a slow test with `slowTest` from `law.ts`.
+ */
+export const SLOW_FILES: readonly string[] = [
+  // These need a browser, TeX, Coq, a SAT solver or a POSIX shell.
+  'test/docs/{action,diagnostics,examples,limits,pages,pictures,site}.test.ts',
+  'test/draw/{browser,tex}.test.ts',
+  'test/explorer/browser/**',
+  'test/formal/**',
+  'test/playground/{page,scenarios}.test.ts',
+  'test/present/replication/labels.test.ts',
+  'test/lower-bound/similarity-graph/solvers.test.ts',
+  'test/cli/{cluster,completion,man,write-picture}.test.ts',
+  // These start many processes, or send them signals.
+  'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
+  'test/cli/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
+  'test/cli/commands/shard/result-file.test.ts',
+  'test/lower-bound/refute/{isolate,misbehaving}.test.ts',
+  // These try every command or every format with many inputs.
+  'test/cli/{formats,help,hostile-text,line-ends,refusals}.test.ts',
+  'test/cli/reporters/commands.test.ts',
+  'test/earlier/command-lines.test.ts',
+  'test/fuzz/**',
+  'test/rejects/generated.test.ts',
+  // These compare long searches with slow oracles, or measure memory.
+  'test/lower-bound/chain/format/memory.test.ts',
+  'test/lower-bound/refute/exhaustive/{histories,rare-states}.test.ts',
+  'test/lower-bound/refute/{bundled,check,literature,message-loss,table-runner}.test.ts',
+  'test/lower-bound/similarity-graph/{exports,failures,pseudospheres,survey,table}.test.ts',
+  'test/lower-bound/failures/message-loss.test.ts',
+  'test/oracle/**',
+  'test/replication/protocol/rule.test.ts',
+  'test/replication/story/possible-start.test.ts',
+  'test/run/format/time-limit.test.ts',
+];
