@@ -1,6 +1,3 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -13,7 +10,7 @@ import { fullTree, search } from './spin.js';
  *
  * Runs sameview and its peers in turn, so that all meet the same load, and prints medians of
  * processor time, peak memory, and the ratio within a turn. FOLDER is another built checkout, which
- * is one more peer. It needs Linux, gcc, spin, and 2 GB in the temporary folder.
+ * is one more peer. It needs Linux, gcc and spin.
  */
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -22,7 +19,6 @@ const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: { runs: { type: 'string', default: '3' }, before: { type: 'string' } },
 });
-const folder = mkdtempSync(join(tmpdir(), 'sameview-bench-'));
 
 /** A program, and what it prints if it has done the work. */
 type Runner = readonly [title: string, says: string, run: () => Promise<Measured> | Measured];
@@ -32,31 +28,18 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
   'eig-3': () => eigWith(3),
   floodset: () => sameview('refute floodset -n 100 -f 98 -r 98'.split(' '), 'refuted'),
   graph: () => sameview('graph -n 7 -f 4 -r 4 --json'.split(' '), '"shortest": 6831'),
-  check() {
-    const [file, peer] = [join(folder, 'chain.ndjson'), join(folder, 'check')];
-    execFileSync('gcc', ['-O2', '-o', peer, join(ROOT, 'tools/bench/check.c')]);
-    execFileSync(process.execPath, [programIn(ROOT), 'generate', '-n', '8', '-f', '6', '-o', file]);
-    return [
-      ...sameview(['check', file], 'accepted'),
-      ['C', 'accepted', () => measure(peer, [file], ROOT, SECONDS)],
-    ];
-  },
   start: () => [
     ...sameview(['check', 'scenarios/slides-n3-by-hand/homework.chain'], 'accepted', measureBrief),
     ['node -e 0', '', () => measureBrief(process.execPath, ['-e', '0'], ROOT)],
   ],
 };
 
-try {
-  for (const name of positionals.length > 0 ? positionals : Object.keys(ROWS)) {
-    const row = ROWS[name];
-    if (row) await compare(name, row());
-    else if (name === 'calls')
-      console.log(name, (await import('./own-calls.js')).ownCalls(eig, 5, 2));
-    else throw new Error(`the rows are ${Object.keys(ROWS).join(', ')} and calls`);
-  }
-} finally {
-  rmSync(folder, { recursive: true });
+for (const name of positionals.length > 0 ? positionals : Object.keys(ROWS)) {
+  const row = ROWS[name];
+  if (row) await compare(name, row());
+  else if (name === 'calls')
+    console.log(name, (await import('./own-calls.js')).ownCalls(eig, 5, 2));
+  else throw new Error(`the rows are ${Object.keys(ROWS).join(', ')} and calls`);
 }
 
 function programIn(root: string): string {
