@@ -12,6 +12,9 @@ export const SLOW_FILES: readonly string[] = [
   'test/present/replication/labels.test.ts',
   'test/lower-bound/similarity-graph/solvers.test.ts',
   'test/cli/{cluster,completion,man,write-picture}.test.ts',
+  // These parse the whole source tree with the TypeScript compiler.
+  'test/{architecture,library}.test.ts',
+  'test/docs/{architecture,trust}.test.ts',
   // These start many processes, or send them signals.
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
   'test/cli/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
@@ -24,13 +27,16 @@ export const SLOW_FILES: readonly string[] = [
   'test/fuzz/**',
   'test/rejects/generated.test.ts',
   // These compare long searches with slow oracles, or measure memory.
-  'test/lower-bound/chain/format/memory.test.ts',
-  'test/lower-bound/refute/exhaustive/{histories,rare-states}.test.ts',
-  'test/lower-bound/refute/{bundled,check,literature,message-loss,table-runner}.test.ts',
+  'test/lower-bound/chain/format/{fuzz,memory,ndjson}.test.ts',
+  'test/lower-bound/refute/exhaustive/{histories,merging,rare-states}.test.ts',
+  'test/lower-bound/refute/{bundled,check,coin,literature,message-loss,table-runner}.test.ts',
   'test/lower-bound/similarity-graph/{exports,failures,pseudospheres,survey,table}.test.ts',
-  'test/lower-bound/failures/message-loss.test.ts',
+  'test/lower-bound/failures/{failure-kinds,message-loss}.test.ts',
+  'test/kernel/proof/any-round.test.ts',
+  'test/kernel/set-agreement/decisions.test.ts',
   'test/oracle/**',
   'test/replication/protocol/rule.test.ts',
+  'test/replication/search/explore.test.ts',
   'test/replication/story/possible-start.test.ts',
   'test/run/format/time-limit.test.ts',
 ];

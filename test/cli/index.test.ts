@@ -17,19 +17,24 @@ test.each([
   expect(await sameview(plain)).toMatchObject({ ...(await inShell(plain)), data });
 });
 
-test('with files in memory, the disk is neither read nor written, and no module runs', async () => {
-  const made = await sameview('generate -n 3 -f 1 -o in-memory.chain', { files: {} });
-  expect(existsSync('in-memory.chain')).toBe(false);
-  const files = made.written;
-  expect((await sameview('check ./in-memory.chain', { files })).exit).toBe(0);
-  for (const [line, code] of [
-    ['check examples/first-steps/hurry.chain', 'file.unreadable'],
-    ['refute ./examples/consensus/consensus.ts -n 3 -f 1 -r 1', 'usage'],
-  ] as const) {
-    expect((await sameview(line)).exit).toBe(1);
-    expect(await sameview(line, { files })).toMatchObject({ findings: [{ diagnostic: { code } }] });
-  }
-});
+slowTest(
+  'with files in memory, the disk is neither read nor written, and no module runs',
+  async () => {
+    const made = await sameview('generate -n 3 -f 1 -o in-memory.chain', { files: {} });
+    expect(existsSync('in-memory.chain')).toBe(false);
+    const files = made.written;
+    expect((await sameview('check ./in-memory.chain', { files })).exit).toBe(0);
+    for (const [line, code] of [
+      ['check examples/first-steps/hurry.chain', 'file.unreadable'],
+      ['refute ./examples/consensus/consensus.ts -n 3 -f 1 -r 1', 'usage'],
+    ] as const) {
+      expect((await sameview(line)).exit).toBe(1);
+      expect(await sameview(line, { files })).toMatchObject({
+        findings: [{ diagnostic: { code } }],
+      });
+    }
+  },
+);
 
 test('shards are kept, resumed and merged in memory', async () => {
   const shard = (i: number) => `check -n 3 -f 1 --shard ${i}/2 --resume --result out/${i}.json`;

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { readableText } from '../../src/input/bytes.js';
 import { LINE_FEED, LineCutter, LONGEST } from '../../src/input/lines.js';
 import { law, slowTest } from '../law.js';
@@ -93,7 +93,7 @@ slowTest('the longest line is equally long in whatever chunks it arrives', () =>
     }
 });
 
-test('a long line may arrive byte by byte', () => {
+slowTest('a long line may arrive byte by byte', () => {
   const bytes = Array.from({ length: 1 << 18 }, () => Buffer.from('a'));
   expect(cut([...bytes, Buffer.from('\n')]).lines[0]?.[1].length).toBe(1 << 18);
 });

@@ -40,7 +40,7 @@ function packedServer(): RunningServer {
 }
 
 // `npx vitest run test/language-server -u` records the exchange again. Then read it.
-test.each([
+slowTest.each([
   ['the command lsp', () => startServer(PROGRAM, 'lsp', '--stdio')],
   ['the extension for VS Code', packedServer],
 ])('%s answers an editor as recorded', async (_, start) => {

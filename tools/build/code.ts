@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
 import { commonChunk } from './common-chunk.js';
 import { licensesIn } from './licenses.js';
+import { origin } from './origin.js';
 import { buildScript, cacheBytecode, SCRIPTED } from './scripts.js';
 
 /*
@@ -65,22 +65,4 @@ export async function buildCode(): Promise<void> {
   writeFileSync('dist/licenses.txt', licensesIn([library.metafile, program.metafile, ...scripts]));
   writeFileSync('dist/build.json', JSON.stringify(origin()));
   cacheBytecode();
-}
-
-/** The commit that is built, for `--version`; nothing where these files are not in git. */
-function origin(): { readonly commit?: string; readonly isClean?: boolean } {
-  try {
-    // Without this, a copy inside of another repository would name the commit of that one.
-    git('ls-files', '--error-unmatch', 'tools/build/code.ts');
-    return { commit: git('rev-parse', '--short=10', 'HEAD'), isClean: git('status', '-s') === '' };
-  } catch {
-    return {};
-  }
-}
-
-function git(...words: readonly string[]): string {
-  return execFileSync('git', words, {
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'ignore'],
-  }).trim();
 }

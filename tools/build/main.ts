@@ -1,7 +1,8 @@
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 
 /*
- * The build: `node tools/build/run.js STEP…` runs the named steps in order.
+ * The build: `node tools/build/run.js STEP…` runs the named steps, `clean` first and the
+ * others concurrently.
  */
 
 const STEPS = {
@@ -25,5 +26,7 @@ function stepsOfInstall(): readonly Step[] {
 }
 
 const given = process.argv.slice(2);
-for (const step of given[0] === 'install' ? stepsOfInstall() : (given as Step[]))
-  await STEPS[step]();
+const steps = given[0] === 'install' ? stepsOfInstall() : (given as Step[]);
+if (steps.includes('clean')) await STEPS.clean();
+mkdirSync('dist', { recursive: true });
+await Promise.all(steps.filter((step) => step !== 'clean').map((step) => STEPS[step]()));

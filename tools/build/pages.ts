@@ -6,6 +6,7 @@ import { playgroundPage } from '../../src/playground/html.js';
 import type { Example } from '../../src/playground/session.js';
 import { CHOSEN, STARTS } from '../../src/playground/starts.js';
 import { licensesIn } from './licenses.js';
+import { origin } from './origin.js';
 
 /*
  * Writes the scripts and the style sheet of the explorer's page, and the playground: one page in
@@ -129,7 +130,7 @@ async function playground(explorer: Assets): Promise<string> {
         'process.versions.node': '"not used"',
         PACKAGE: JSON.stringify({
           'sameview/package.json': { version },
-          '#build': JSON.parse(readFileSync('dist/build.json', 'utf8')),
+          '#build': origin(),
         }),
         PAGE_ASSETS: JSON.stringify({ ...explorer, editor: undefined }),
       },
