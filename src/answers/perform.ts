@@ -76,7 +76,8 @@ export async function* performOn(
 /** Supervises one task: shows its progress, and lets signals in. */
 export class Supervisor {
   readonly #progress: Progress;
-  #last = performance.now();
+  /** From `Date`, because loading `performance` would slow down every start. */
+  #last = Date.now();
 
   constructor(
     readonly system: System,
@@ -87,13 +88,13 @@ export class Supervisor {
 
   /** Is it time to look again? */
   get isDue(): boolean {
-    return performance.now() - this.#last >= STRETCH;
+    return Math.abs(Date.now() - this.#last) >= STRETCH;
   }
 
   /** Shows how much is done, and lets signals in. */
   async look(done: number, unit?: string): Promise<void> {
     await this.#progress.at(done, unit);
-    this.#last = performance.now();
+    this.#last = Date.now();
   }
 
   /** @throws the reason of an interrupt that came at the very end */

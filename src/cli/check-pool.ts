@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { availableParallelism } from 'node:os';
-import { Worker } from 'node:worker_threads';
+import { Worker, type WorkerOptions } from 'node:worker_threads';
 import {
   type CheckPool,
   type CheckTask,
@@ -10,6 +10,13 @@ import {
 
 /** Each thread needs its own heap, and one reader cannot keep more of them busy. */
 const MAX_DEFAULT_JOBS = 8;
+
+const WORKER_OPTIONS: WorkerOptions = {
+  // Options of the parent, such as --input-type, can keep a worker from starting.
+  execArgv: [],
+  // Every link makes short-lived objects. A small young generation keeps them in the CPU's cache.
+  resourceLimits: { maxYoungGenerationSizeMb: 3 },
+};
 
 /** Worker threads for `check`, by default one per core. Undefined if there would be only one. */
 export function checkPool(
@@ -47,8 +54,7 @@ class Thread {
     readonly fallback: TaskRunner,
   ) {
     try {
-      // Options of the parent, such as --input-type, can keep a worker from starting.
-      this.#worker = new Worker(script, { execArgv: [] })
+      this.#worker = new Worker(script, WORKER_OPTIONS)
         .on('message', (result) => this.#pending.shift()?.resolve(result as never))
         .on('error', () => this.#takeOver());
     } catch {

@@ -58,7 +58,7 @@ export function nodeIo(): Io {
     // Still open after Ctrl-C, to say how far the command came.
     stderr: output(stderr),
     env,
-    began: performance.timeOrigin,
+    began: Date.now() - 1000 * process.uptime(),
     signal: abort.signal,
     closed: closed.signal,
     holdInterrupts: interruptsOf(abort),

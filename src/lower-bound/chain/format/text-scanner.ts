@@ -46,7 +46,9 @@ export class TextScanner {
   readonly #crashes: Crash[];
   readonly #offsets: Int32Array;
   readonly #lengths: Int32Array;
+  /** Scratch space for the processes of a list, and for the crashes of a line. */
   readonly #named: Int32Array;
+  readonly #found: Crash[];
 
   /** @param first the number that the first process has in the text */
   constructor(
@@ -58,6 +60,7 @@ export class TextScanner {
     this.#offsets = new Int32Array(n);
     this.#lengths = new Int32Array(n);
     this.#named = new Int32Array(n);
+    this.#found = [...this.#crashes, this.#crashes[0]!];
   }
 
   /** Call this when the memory that was scanned may hold other bytes. */
@@ -110,22 +113,26 @@ export class TextScanner {
   }
 
   #failures(bytes: Uint8Array, start: number): number {
-    const crashes: Crash[] = [];
+    const found = this.#found;
     let omissions: Omission[] | undefined;
+    let count = 0;
     let at = start;
     while (bytes[at] === SPACE && bytes[at + 1] === P) {
       const sign = this.#process(bytes, at + 1);
-      if (sign < 0) return -1;
+      if (sign < 0 || count === found.length) return -1;
       const process = this.#number;
       if (bytes[sign] === AT) {
         at = this.#crash(bytes, at, sign, process);
-        crashes.push(this.#crashes[process]!);
+        found[count++] = this.#crashes[process]!;
       } else {
         omissions ??= [];
         at = this.#omission(bytes, sign, process, omissions);
       }
       if (at < 0) return -1;
     }
+    // An array that grows by `push` would take several times the memory.
+    const crashes = new Array<Crash>(count);
+    for (let i = 0; i < count; i++) crashes[i] = found[i]!;
     const inputs = this.#inputs;
     this.execution = omissions ? { inputs, crashes, omissions } : { inputs, crashes };
     return at;
@@ -208,33 +215,51 @@ export class TextScanner {
 
   /** Reads `p3` into `#number`, counted from 0, if the model has that process. */
   #process(bytes: Uint8Array, start: number): number {
-    const end = bytes[start] === P ? this.#readNumber(bytes, start + 1) : -1;
-    this.#number -= this.first;
-    return this.#number >= 0 && this.#number < this.n ? end : -1;
+    if (bytes[start] !== P) return -1;
+    const end = this.#readNumber(bytes, start + 1);
+    const process = this.#number - this.first;
+    this.#number = process;
+    return process >= 0 && process < this.n ? end : -1;
   }
 
-  /** Reads up to four digits into `#number`. */
+  /** Reads up to four digits into `#number`. Most numbers have one, so that case has no loop. */
   #readNumber(bytes: Uint8Array, start: number): number {
-    let at = start;
-    let value = 0;
-    for (let digit = bytes[at]! - ZERO; digit >= 0 && digit <= 9; digit = bytes[++at]! - ZERO) {
-      if (at - start === 4) return -1;
-      value = 10 * value + digit;
-    }
-    this.#number = value;
-    return at === start ? -1 : at;
+    const digit = bytes[start]! - ZERO;
+    if (digit >>> 0 > 9) return -1;
+    this.#number = digit;
+    return (bytes[start + 1]! - ZERO) >>> 0 > 9 ? start + 1 : this.#moreDigits(bytes, start + 1);
   }
 
-  /** Skips a comment, four bytes at a time. Its bytes may be in any encoding. */
+  #moreDigits(bytes: Uint8Array, start: number): number {
+    for (let at = start; at <= start + 3; at++) {
+      const digit = bytes[at]! - ZERO;
+      if (digit >>> 0 > 9) return at;
+      this.#number = 10 * this.#number + digit;
+    }
+    return -1;
+  }
+
+  /** Skips a comment, eight bytes at a time. Its bytes may be in any encoding. */
   #endOfLine(bytes: Uint8Array, start: number): number {
     const view = this.#view;
     let at = start;
-    for (const last = this.#limit - 4; at <= last; at += 4) {
-      // The usual test for a zero byte, after turning line feeds into zeros.
-      const word = view.getInt32(at, true) ^ 0x0a0a0a0a;
-      if (((word - 0x01010101) & ~word & 0x80808080) !== 0) break;
+    for (const last = this.#limit - 8; at <= last; at += 8) {
+      const low = lineFeedsIn(view.getInt32(at, true));
+      const high = lineFeedsIn(view.getInt32(at + 4, true));
+      if ((low | high) !== 0) return low !== 0 ? at + firstOf(low) : at + 4 + firstOf(high);
     }
     while (bytes[at] !== LINE_FEED) at++;
     return at;
   }
+}
+
+/** Zero if none of four bytes is a line feed. Otherwise the lowest set bit is in the first one. */
+function lineFeedsIn(word: number): number {
+  const zeros = word ^ 0x0a0a0a0a;
+  return (zeros - 0x01010101) & ~zeros & 0x80808080;
+}
+
+/** The index of the byte with the lowest set bit. */
+function firstOf(bits: number): number {
+  return (31 - Math.clz32(bits & -bits)) >> 3;
 }

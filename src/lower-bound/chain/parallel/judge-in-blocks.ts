@@ -19,7 +19,7 @@ export async function judgeInBlocks(
   demands: ChainDemands,
   all: boolean,
   pool: CheckPool,
-  blockSize = 1 << 21,
+  blockSize = 1 << 19,
 ): Promise<ChainJudgement> {
   if (input.fault) return judgeChain(input, demands, all);
   const judge = new ChainJudge(demands, all);
