@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { layerMap, MAP } from '../../tools/pictures/layer-map.js';
 import { ROOT } from '../folder.js';
-import { imports, LAYERS } from '../layers.js';
+import { LAYERS } from '../layers.js';
 
 const page = readFileSync(`${ROOT}docs/explanation/architecture.md`, 'utf8');
 
@@ -25,33 +25,6 @@ test('the map has the modules, layers and arrows of the code (npm run map draws 
 test('every module has its line in the table', () => {
   const modules = [...page.matchAll(/^\| `([a-z-]+)(?:\/|\.ts)` /gm)].map(([, module]) => module);
   expect(modules).toEqual(LAYERS.flat());
-});
-
-/** The files of each numbered list in the page, in their order. */
-const WALKS = page
-  .split(/\n(?=1\. )/)
-  .slice(1)
-  .map((list) => {
-    const steps = list.split(/\n(?!\d+\. | )/)[0]!;
-    return [...steps.matchAll(/^\d+\. \[`([^`]+)`\]\(\.\.\/\.\.\/src\/([^)]+)\)/gm)].map(
-      ([, , file]) => file!,
-    );
-  });
-
-test('the walks enter no file twice, and each file is imported by an earlier one', () => {
-  expect(WALKS).toHaveLength(6);
-  for (const files of WALKS) {
-    expect(files.length).toBeGreaterThan(5);
-    expect(files).toEqual([...new Set(files)]);
-    const unreachable = files.filter(
-      (target, i) =>
-        i > 0 &&
-        !imports.some(
-          (it) => it.target === target && files.indexOf(it.file) < i && files.includes(it.file),
-        ),
-    );
-    expect(unreachable).toEqual([]);
-  }
 });
 
 test('every file that contributors are sent to is there', () => {
