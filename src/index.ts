@@ -9,6 +9,10 @@
  * @module sameview
  */
 
+// What only the first release had here. An editor strikes these names out.
+export * from './compat/functions.js';
+export { checkTrace, readStory, refute, similarity } from './compat/functions.js';
+export * from './compat/names.js';
 export { layOutPicture } from './draw/lay-out-picture.js';
 export {
   link as linkPicture,
@@ -19,10 +23,9 @@ export {
 export { svg as toSvg } from './draw/svg.js';
 export { text as toText } from './draw/text.js';
 export { tikz as toTikz } from './draw/tikz.js';
-// What only the first release had here. An editor strikes these names out.
-export * from './earlier/functions.js';
-export { checkTrace, readStory, refute, similarity } from './earlier/functions.js';
-export * from './earlier/names.js';
+export { readRun } from './events/format/read.js';
+export type { Run } from './events/run.js';
+export { unfold } from './events/unfold.js';
 export type { Diagnostic } from './input/diagnostic.js';
 export { Checker } from './kernel/chain/checker.js';
 export type { Similarity } from './kernel/chain/similarity.js';
@@ -42,6 +45,3 @@ export type { Refutation } from './lower-bound/refute/refutation.js';
 export { playStory } from './replication/story/play-story.js';
 export type { Story } from './replication/story/story.js';
 export { type Recovery, recover } from './rollback-recovery/recovery.js';
-export { readRun } from './run/format/read.js';
-export type { Run } from './run/run.js';
-export { unfold } from './run/unfold.js';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { type Import, imports, importsOf, LAYERS, moduleOf, parse, sources } from './layers.js';
 
 /** Modules that use no package and nothing of Node. */
-const WITHOUT_PACKAGES: readonly string[] = ['kernel', 'collections', 'words', 'work'];
+const WITHOUT_PACKAGES: readonly string[] = ['kernel', 'collections', 'text', 'work'];
 
 /** What the word "accepted" rests on: the most lines of code, types included. */
 const BUDGETS = [
@@ -84,11 +84,11 @@ test.each(BUDGETS)('the kernel for $what has at most $most lines of code', ({ fo
 
 describe('these checks see', () => {
   const seen = (text: string) =>
-    importsOf('run/a.ts', parse('run/a.ts', text)).map(({ target }) => target);
+    importsOf('events/a.ts', parse('events/a.ts', text)).map(({ target }) => target);
 
   test('imports of every form', () => {
     expect(seen("import { a } from '../kernel/model.js';")).toEqual(['kernel/model.ts']);
-    expect(seen("export * from './b.js';")).toEqual(['run/b.ts']);
+    expect(seen("export * from './b.js';")).toEqual(['events/b.ts']);
     expect(seen("import type { A } from '../draw/a.js';")).toEqual(['draw/a.ts']);
     expect(seen("const a = await import('node:fs');")).toEqual(['node:fs']);
     expect(seen("type A = import('../draw/a.js').A;")).toEqual(['draw/a.ts']);
@@ -99,7 +99,7 @@ describe('these checks see', () => {
     ['lower-bound/a.ts', 'kernel/a.ts', true],
     ['kernel/a.ts', 'lower-bound/a.ts', false],
     ['kernel/a.ts', 'kernel/b.ts', true],
-    ['kernel/a.ts', 'words/a.ts', false],
+    ['kernel/a.ts', 'text/a.ts', false],
     ['kernel/a.ts', 'node:fs', false],
     ['input/a.ts', 'node:buffer', true],
     ['lower-bound/a.ts', 'replication/a.ts', false],

@@ -11,15 +11,15 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
  * lower layers only. `docs/explanation/architecture.md` says what is in each.
  */
 export const LAYERS: readonly (readonly string[])[] = [
-  ['kernel', 'collections', 'words', 'random', 'work'],
+  ['kernel', 'collections', 'text', 'random', 'work'],
   ['input'],
-  ['run'],
+  ['events'],
   ['lower-bound', 'rollback-recovery', 'replication'],
   ['draw', 'editor'],
-  ['present'],
+  ['report'],
   ['explorer', 'language-server'],
   ['exercises'],
-  ['scenario', 'earlier'],
+  ['scenario', 'compat'],
   ['answers'],
   ['cli', 'playground', 'testing', 'index'],
 ];

@@ -9,7 +9,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/explorer/browser/**',
   'test/formal/**',
   'test/playground/{page,scenarios}.test.ts',
-  'test/present/replication/labels.test.ts',
+  'test/report/replication/labels.test.ts',
   'test/lower-bound/similarity-graph/solvers.test.ts',
   'test/cli/{cluster,completion,man,write-picture}.test.ts',
   // These parse the whole source tree with the TypeScript compiler.
@@ -23,7 +23,7 @@ export const SLOW_FILES: readonly string[] = [
   // These try every command or every format with many inputs.
   'test/cli/{formats,help,hostile-text,line-ends,refusals}.test.ts',
   'test/cli/reporters/commands.test.ts',
-  'test/earlier/command-lines.test.ts',
+  'test/compat/command-lines.test.ts',
   'test/fuzz/**',
   'test/rejects/generated.test.ts',
   // These compare long searches with slow oracles, or measure memory.
@@ -38,5 +38,5 @@ export const SLOW_FILES: readonly string[] = [
   'test/replication/protocol/rule.test.ts',
   'test/replication/search/explore.test.ts',
   'test/replication/story/possible-start.test.ts',
-  'test/run/format/time-limit.test.ts',
+  'test/events/format/time-limit.test.ts',
 ];

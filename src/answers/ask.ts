@@ -1,7 +1,7 @@
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
-import type { Answer } from '../present/answer.js';
-import { closest } from '../words/closest.js';
-import { quote } from '../words/json.js';
+import type { Answer } from '../report/answer.js';
+import { closest } from '../text/closest.js';
+import { quote } from '../text/json.js';
 import { COMMANDS } from './command-list.js';
 import type { Context } from './context.js';
 import { exists } from './files.js';

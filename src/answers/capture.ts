@@ -1,8 +1,8 @@
 import { once } from '../collections/lazy.js';
 import { readableText } from '../input/bytes.js';
 import type { Chunks } from '../input/input.js';
-import type { Answer, Finding } from '../present/answer.js';
-import { jsonDocument } from '../words/json.js';
+import type { Answer, Finding } from '../report/answer.js';
+import { jsonDocument } from '../text/json.js';
 import type { System } from './context.js';
 import { type CommandHost, EXIT, type Stream } from './host.js';
 import { MemorySink } from './memory-files.js';

@@ -1,8 +1,8 @@
 import type { PageAssets } from '../explorer/html.js';
 import type { Reading } from '../input/reading.js';
 import type { CheckPool } from '../lower-bound/chain/parallel/task.js';
-import type { Style } from '../present/style.js';
-import type { UserShell } from '../words/shell.js';
+import type { Style } from '../report/style.js';
+import type { UserShell } from '../text/shell.js';
 import type { TaskDescription } from '../work.js';
 import type { DeveloperTools } from './commands/algorithm/developer-tools.js';
 import type { Files } from './files.js';

@@ -1,6 +1,6 @@
+import type { Run } from '../events/run.js';
 import type { Model } from '../kernel/model/model.js';
-import type { Run } from '../run/run.js';
-import { grouped, groupedCount } from '../words/count.js';
+import { grouped, groupedCount } from '../text/count.js';
 import { Refusal } from './refusal.js';
 
 /** With more messages, or more pictures of a run, than this, a drawing is unreadable. */

@@ -1,5 +1,5 @@
 import type { Chunks } from '../input/input.js';
-import type { Screen } from '../present/answer.js';
+import type { Screen } from '../report/answer.js';
 import type { System } from './context.js';
 import type { Sink } from './files.js';
 import type { Declare } from './question.js';

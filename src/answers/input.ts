@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import { FORMATS, type Format } from '../input/format.js';
 import { type Chunks, type Input, openInput } from '../input/input.js';
-import { visible } from '../words/escape.js';
-import { shellWord } from '../words/shell.js';
+import { visible } from '../text/escape.js';
+import { shellWord } from '../text/shell.js';
 import type { Context } from './context.js';
 import { reasonOf, unreadable } from './files.js';
 import { performOn } from './perform.js';

@@ -1,5 +1,5 @@
 import type { Command } from '@commander-js/extra-typings';
-import type { Answer } from '../present/answer.js';
+import type { Answer } from '../report/answer.js';
 import type { Context } from './context.js';
 import type { PictureSize } from './options/picture.js';
 import type { Reporter } from './reporters/report.js';

@@ -1,6 +1,6 @@
 import { Reading, type ReadingNote } from '../input/reading.js';
-import type { Answer } from '../present/answer.js';
-import { visible } from '../words/escape.js';
+import type { Answer } from '../report/answer.js';
+import { visible } from '../text/escape.js';
 import { ask } from './ask.js';
 import type { Context } from './context.js';
 import { todaysArguments } from './earlier-arguments.js';

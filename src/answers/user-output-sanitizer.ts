@@ -1,4 +1,4 @@
-import { visibleLines } from '../words/escape.js';
+import { visibleLines } from '../text/escape.js';
 
 /** A line that is longer is cut here. */
 const LONGEST = 1 << 16;

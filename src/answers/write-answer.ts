@@ -1,8 +1,8 @@
-import type { Answer, Content, Pieces, Screen } from '../present/answer.js';
-import { colourText } from '../present/pictures/colour-text.js';
-import type { Drawable, PictureFormat } from '../present/pictures/render.js';
-import { PLAIN } from '../present/style.js';
-import { jsonDocument } from '../words/json.js';
+import type { Answer, Content, Pieces, Screen } from '../report/answer.js';
+import { colourText } from '../report/pictures/colour-text.js';
+import type { Drawable, PictureFormat } from '../report/pictures/render.js';
+import { PLAIN } from '../report/style.js';
+import { jsonDocument } from '../text/json.js';
 import type { AsyncWork } from '../work.js';
 import type { Sink } from './files.js';
 import { type CommandHost, needsShell, type Stream } from './host.js';
@@ -75,7 +75,7 @@ function wordsOf(answer: Answer, format: string, screen: Screen): Content | unde
 }
 
 async function rendered(picture: Drawable, form: Form, screen: Screen): Promise<string> {
-  const { render } = await import('../present/pictures/render.js');
+  const { render } = await import('../report/pictures/render.js');
   const format = form.format as PictureFormat;
   const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
   const how = { ...form, format, width, naming: namingOf(form) };

@@ -13,7 +13,7 @@ import { nodeHost } from './node-host.js';
 
 export type { Captured } from '../answers/capture.js';
 export type { FileNote } from '../answers/respond.js';
-export type { Finding } from '../present/answer.js';
+export type { Finding } from '../report/answer.js';
 
 /** What a command line finds around it. */
 export interface CommandOptions {

@@ -1,5 +1,5 @@
 import type { Progress } from '../answers/context.js';
-import { grouped } from '../words/count.js';
+import { grouped } from '../text/count.js';
 import type { TaskDescription } from '../work.js';
 import { yieldToEventLoop } from './interrupts.js';
 import type { Io } from './io.js';

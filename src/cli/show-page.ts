@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { resolve } from 'node:path';
-import { visible } from '../words/escape.js';
+import { visible } from '../text/escape.js';
 import type { Io } from './io.js';
 
 /**

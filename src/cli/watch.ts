@@ -7,7 +7,7 @@ import { respond } from '../answers/respond.js';
 import { isFile } from '../lower-bound/refute/import-module.js';
 import { moduleGraph } from '../lower-bound/refute/module-graph.js';
 import { sourceOf } from '../lower-bound/refute/reference.js';
-import { visible } from '../words/escape.js';
+import { visible } from '../text/escape.js';
 import type { Io } from './io.js';
 
 /** Polling also sees files that an editor replaces, and those on mounted disks. */

@@ -1,5 +1,5 @@
-import { crashRounds, fateIfLost, fates } from '../run/fates.js';
-import type { Message, Run } from '../run/run.js';
+import { crashRounds, fateIfLost, fates } from '../events/fates.js';
+import type { Message, Run } from '../events/run.js';
 
 /** What is different in a run from another one: processes, and messages by their numbers. */
 export interface Changes {

@@ -1,10 +1,10 @@
 import { groupBy } from '../collections/groups.js';
+import { fates } from '../events/fates.js';
+import type { Event, Message, Run } from '../events/run.js';
 import type { OmissionKind } from '../kernel/model/model.js';
 import { isFault, OMISSION_KINDS, OMISSION_SIGNS } from '../lower-bound/failures/omissions.js';
-import { fates } from '../run/fates.js';
-import type { Event, Message, Run } from '../run/run.js';
-import { count } from '../words/count.js';
-import { list } from '../words/list.js';
+import { count } from '../text/count.js';
+import { list } from '../text/list.js';
 
 /** More processes than this are counted, not listed. */
 const MOST_LISTED = 6;

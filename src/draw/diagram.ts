@@ -1,8 +1,8 @@
+import { causalPast, type Prefix } from '../events/causal.js';
+import { crashRounds, type Fate, fates } from '../events/fates.js';
+import type { Event, Run } from '../events/run.js';
 import type { OmissionKind } from '../kernel/model/model.js';
 import { OMISSION_SIGNS } from '../lower-bound/failures/omissions.js';
-import { causalPast, type Prefix } from '../run/causal.js';
-import { crashRounds, type Fate, fates } from '../run/fates.js';
-import type { Event, Run } from '../run/run.js';
 import type { Changes } from './changes.js';
 import type { ShownOmissions } from './describe.js';
 import { type Column, type Grid, grid, type Spot } from './grid.js';

@@ -2,7 +2,7 @@ import type { Model } from '../kernel/model/model.js';
 import type { CausalPast } from '../lower-bound/link/causal-past.js';
 import type { ComparedExecution, Comparison } from '../lower-bound/link/comparison.js';
 import { type LinkMarks, messageNumber } from '../lower-bound/link/link-marks.js';
-import { count } from '../words/count.js';
+import { count } from '../text/count.js';
 import type { Arrow, Diagram, Emphasis, Mark, Row } from './diagram.js';
 import type { Column, Spot } from './grid.js';
 import type { Viewport } from './viewport.js';

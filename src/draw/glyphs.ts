@@ -1,4 +1,4 @@
-import { visible } from '../words/escape.js';
+import { visible } from '../text/escape.js';
 import { codePoint } from './label.js';
 
 /** The characters of a text picture. Each of them is one cell wide. */

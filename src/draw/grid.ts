@@ -1,5 +1,5 @@
-import { columns as causalColumns } from '../run/causal.js';
-import type { Event, Run } from '../run/run.js';
+import { columns as causalColumns } from '../events/causal.js';
+import type { Event, Run } from '../events/run.js';
 
 /**
  * A stretch of time: a round, a single step of a run without rounds, or the rounds `from` to `to`,

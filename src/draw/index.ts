@@ -4,8 +4,8 @@
  * @module sameview/draw
  */
 
-export type { Event, EventPosition, Message, Run } from '../run/run.js';
-export { unfold } from '../run/unfold.js';
+export type { Event, EventPosition, Message, Run } from '../events/run.js';
+export { unfold } from '../events/unfold.js';
 export type { ShownOmissions } from './describe.js';
 export type { Arrow, Diagram, Emphasis, Mark, Row } from './diagram.js';
 export type {

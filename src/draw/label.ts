@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import { visible } from '../words/escape.js';
+import { visible } from '../text/escape.js';
 
 /** A part of a label: plain text, or a mathematical symbol with its index and its exponent. */
 export type LabelPart =

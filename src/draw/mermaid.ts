@@ -1,5 +1,5 @@
 import { isFault } from '../lower-bound/failures/omissions.js';
-import { visible } from '../words/escape.js';
+import { visible } from '../text/escape.js';
 import { omissionWords } from './describe.js';
 import type { Arrow, Diagram, Mark, Row } from './diagram.js';
 import type { Column } from './grid.js';

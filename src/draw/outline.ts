@@ -1,4 +1,4 @@
-import { groupedCount } from '../words/count.js';
+import { groupedCount } from '../text/count.js';
 
 /**
  * A part of a chain, with the title of its lemma, so that a chain can be shown without listing it.

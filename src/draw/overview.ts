@@ -1,4 +1,4 @@
-import { abbreviated } from '../words/count.js';
+import { abbreviated } from '../text/count.js';
 import { padded, stack } from './arrange.js';
 import type { Block, Figure, Item, Point } from './figure.js';
 import { box, line, text } from './items.js';

@@ -1,5 +1,5 @@
-import type { Run } from '../run/run.js';
-import { count, plural } from '../words/count.js';
+import type { Run } from '../events/run.js';
+import { count, plural } from '../text/count.js';
 import { changes } from './changes.js';
 import { describe, processWords } from './describe.js';
 import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';

@@ -1,5 +1,5 @@
-import type { Prefix } from '../run/causal.js';
-import type { Run } from '../run/run.js';
+import type { Prefix } from '../events/causal.js';
+import type { Run } from '../events/run.js';
 import { describe } from './describe.js';
 import { diagram } from './diagram.js';
 import { type Picture, type PictureOptions, picture } from './picture.js';

@@ -1,4 +1,4 @@
-import { escapeXml } from '../words/escape.js';
+import { escapeXml } from '../text/escape.js';
 import type { BoxItem, Figure, Item, LineItem, Point, SimpleItem, TextItem } from './figure.js';
 import { box } from './items.js';
 import { labelParts, scriptWidth } from './label.js';

@@ -1,6 +1,6 @@
 import stringWidth from 'fast-string-width';
 import { isFault } from '../lower-bound/failures/omissions.js';
-import { abbreviated } from '../words/count.js';
+import { abbreviated } from '../text/count.js';
 import { flow } from './arrange.js';
 import { Canvas } from './canvas.js';
 import { omissionLegend } from './describe.js';

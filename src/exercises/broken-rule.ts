@@ -1,9 +1,9 @@
 import { once } from '../collections/lazy.js';
 import { single } from '../draw/picture.js';
-import { counterexampleRun, isViolated } from '../present/replication/exploration.js';
 import { usualInstance } from '../replication/protocol/instance.js';
 import type { BreakableRule } from '../replication/protocol/rule.js';
 import { explore } from '../replication/search/explore.js';
+import { counterexampleRun, isViolated } from '../report/replication/exploration.js';
 import { runToEnd } from '../work.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 

@@ -8,7 +8,7 @@ import { length } from '../lower-bound/chain/derivation.js';
 import { excerpt } from '../lower-bound/chain/excerpt.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import { modelText } from '../lower-bound/chain/variant.js';
-import { shownSteps } from '../present/pictures/chain-picture.js';
+import { shownSteps } from '../report/pictures/chain-picture.js';
 import type { ExerciseSource, ExerciseSteps } from './exercise.js';
 import { processChoices, type Question } from './exercise.js';
 

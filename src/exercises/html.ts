@@ -1,6 +1,6 @@
 import { labelParts } from '../draw/label.js';
-import { renderPicture } from '../present/pictures/render.js';
-import { escapeXml } from '../words/escape.js';
+import { renderPicture } from '../report/pictures/render.js';
+import { escapeXml } from '../text/escape.js';
 import {
   frameOf,
   type PictureWords,

@@ -1,5 +1,5 @@
 import { tex } from '../draw/tex.js';
-import { renderPicture } from '../present/pictures/render.js';
+import { renderPicture } from '../report/pictures/render.js';
 import {
   frameOf,
   type PictureWords,

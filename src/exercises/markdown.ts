@@ -1,6 +1,6 @@
 import type { Picture } from '../draw/picture.js';
-import type { Naming } from '../present/pictures/naming.js';
-import { escapeMarkdown } from '../words/escape.js';
+import type { Naming } from '../report/pictures/naming.js';
+import { escapeMarkdown } from '../text/escape.js';
 import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 

@@ -1,6 +1,6 @@
 import { bytesOf } from '../input/bytes.js';
-import { renderPicture } from '../present/pictures/render.js';
-import { escapeXml } from '../words/escape.js';
+import { renderPicture } from '../report/pictures/render.js';
+import { escapeXml } from '../text/escape.js';
 import { answersOf, choiceWord, type Question } from './exercise.js';
 import { label, paragraph, preformatted, tableText } from './html.js';
 import { checkDigits } from './salted-seed.js';

@@ -1,7 +1,7 @@
+import { unfold } from '../events/unfold.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
-import { unfold } from '../run/unfold.js';
 import {
   anyStretch,
   askedSteps,

@@ -1,14 +1,14 @@
 import { single } from '../draw/picture.js';
 import { rollback } from '../draw/rollback.js';
-import { recoveryPicture } from '../present/rollback-recovery/picture.js';
+import type { Event, Run } from '../events/run.js';
 import type { Random } from '../random.js';
+import { recoveryPicture } from '../report/rollback-recovery/picture.js';
 import { crossing, keptBy } from '../rollback-recovery/cut.js';
 import { uselessCheckpoints } from '../rollback-recovery/garbage.js';
 import { type CheckpointPattern, patternOf, withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
 import { simulate } from '../rollback-recovery/simulate.js';
 import { workload } from '../rollback-recovery/workload.js';
-import type { Event, Run } from '../run/run.js';
 import {
   type Difficulty,
   type Exercise,

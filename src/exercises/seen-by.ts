@@ -1,6 +1,6 @@
 import { single } from '../draw/picture.js';
-import type { Run } from '../run/run.js';
-import { unfold } from '../run/unfold.js';
+import type { Run } from '../events/run.js';
+import { unfold } from '../events/unfold.js';
 import { anyStretch, executionsOf } from './chain-steps.js';
 import { listQuestion, type MakeExercise, processChoices, sizeFor } from './exercise.js';
 

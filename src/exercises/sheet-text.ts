@@ -1,8 +1,8 @@
 import type { Picture } from '../draw/picture.js';
-import { type Naming, processName, renameProcesses } from '../present/pictures/naming.js';
-import type { Rendering } from '../present/pictures/render.js';
-import { visible } from '../words/escape.js';
-import { countedFrom } from '../words/list.js';
+import { type Naming, processName, renameProcesses } from '../report/pictures/naming.js';
+import type { Rendering } from '../report/pictures/render.js';
+import { visible } from '../text/escape.js';
+import { countedFrom } from '../text/list.js';
 import {
   answersOf,
   choiceWord,

@@ -1,7 +1,7 @@
 import { strip } from '../draw/picture.js';
+import type { Run } from '../events/run.js';
+import { unfold } from '../events/unfold.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
-import type { Run } from '../run/run.js';
-import { unfold } from '../run/unfold.js';
 import { comparisons, executionsOf, renamed, shown } from './chain-steps.js';
 import { type MakeExercise, processChoices, sizeFor } from './exercise.js';
 import { bridge } from './missing-execution.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { properties } from '../draw/svg-style.js';
-import { visible } from '../words/escape.js';
+import { visible } from '../text/escape.js';
 import { isEditable } from './editable-text.js';
 import type { PageSubject } from './subject/subject.js';
 

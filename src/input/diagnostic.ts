@@ -1,4 +1,4 @@
-import { countedFrom } from '../words/list.js';
+import { countedFrom } from '../text/list.js';
 import type { Code } from './codes.js';
 
 /**

@@ -1,4 +1,4 @@
-import { quote } from '../words/json.js';
+import { quote } from '../text/json.js';
 import { type Diagnostic, diagnosticOf, type Position } from './diagnostic.js';
 
 /** A format of files: what people call it, and which commands read it. */

@@ -1,6 +1,6 @@
-import { quote } from '../words/json.js';
-import { list } from '../words/list.js';
-import { lookalikeIn } from '../words/lookalike.js';
+import { quote } from '../text/json.js';
+import { list } from '../text/list.js';
+import { lookalikeIn } from '../text/lookalike.js';
 import { type Diagnostic, type Invalid, invalid, type Position, refused } from './diagnostic.js';
 import {
   FORMATS,

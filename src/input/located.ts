@@ -7,7 +7,7 @@ import {
   type ValueNode,
 } from '@humanwhocodes/momoa';
 import type { Path } from '../kernel/model/model.js';
-import { quote } from '../words/json.js';
+import { quote } from '../text/json.js';
 import { type Diagnostic, type Invalid, type Position, refused } from './diagnostic.js';
 import { decode, positionOf } from './encoding.js';
 

@@ -1,4 +1,4 @@
-import { asMeant } from '../words/lookalike.js';
+import { asMeant } from '../text/lookalike.js';
 import { type Diagnostic, type Invalid, invalid, type Position, refused } from './diagnostic.js';
 import { type Decoded, decode } from './encoding.js';
 import { FORMATS, type FormatName, firstLine } from './format.js';

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import type { ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
-import { quote } from '../words/json.js';
-import { list } from '../words/list.js';
+import { quote } from '../text/json.js';
+import { list } from '../text/list.js';
 import type { Diagnostic } from './diagnostic.js';
 import type { Located } from './located.js';
 

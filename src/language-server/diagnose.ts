@@ -1,5 +1,6 @@
 import { DiagnosticSeverity, type Diagnostic as EditorDiagnostic } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
+import { readRun } from '../events/format/read.js';
 import type { Diagnostic } from '../input/diagnostic.js';
 import { type Input, openInput } from '../input/input.js';
 import { Reading } from '../input/reading.js';
@@ -9,8 +10,7 @@ import { linkName } from '../lower-bound/chain/explain-rejection.js';
 import { checkWindows } from '../lower-bound/lying/format.js';
 import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
-import { readRun } from '../run/format/read.js';
-import { countedFrom } from '../words/list.js';
+import { countedFrom } from '../text/list.js';
 import { lineOf } from './chain-text.js';
 import { inSteps, pieces } from './in-steps.js';
 

@@ -1,15 +1,15 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
+import { readRun } from '../events/format/read.js';
 import { liarWords } from '../lower-bound/lying/explain.js';
 import { checkWindows } from '../lower-bound/lying/format.js';
-import { knownInputs, processView, renderProcessView } from '../present/chain/process-view.js';
-import { renderStandings, similarityWords } from '../present/chain/similarity.js';
-import { EXTENT_WORDS, rollbackWords, verdictWords } from '../present/rollback-recovery/words.js';
-import { PLAIN } from '../present/style.js';
+import { knownInputs, processView, renderProcessView } from '../report/chain/process-view.js';
+import { renderStandings, similarityWords } from '../report/chain/similarity.js';
+import { EXTENT_WORDS, rollbackWords, verdictWords } from '../report/rollback-recovery/words.js';
+import { PLAIN } from '../report/style.js';
 import { withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
-import { readRun } from '../run/format/read.js';
-import { countedFrom } from '../words/list.js';
+import { countedFrom } from '../text/list.js';
 import {
   type ExecutionLine,
   executionIn,

@@ -1,6 +1,6 @@
 import { bisect } from '../collections/bisect.js';
+import type { Run } from '../events/run.js';
 import { Random } from '../random.js';
-import type { Run } from '../run/run.js';
 import type { Work } from '../work.js';
 import { uselessCheckpoints } from './garbage.js';
 import { patternOf, withCrashes } from './pattern.js';

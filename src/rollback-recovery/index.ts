@@ -5,15 +5,15 @@
  * @module sameview/recovery
  */
 
-export { type RunFault, runFault } from '../run/fault.js';
-export type { LogOptions } from '../run/format/log/read-log.js';
-export { readRun } from '../run/format/read.js';
-export type { ReadRun, RunResult } from '../run/format/result.js';
-export { runSchema } from '../run/format/schema.js';
-export { formatRun, runToJson } from '../run/format/write.js';
-export type { Event, EventPosition, Message, Omitter, Run } from '../run/run.js';
-export { unfold } from '../run/unfold.js';
-export { sameView, view } from '../run/view.js';
+export { type RunFault, runFault } from '../events/fault.js';
+export type { LogOptions } from '../events/format/log/read-log.js';
+export { readRun } from '../events/format/read.js';
+export type { ReadRun, RunResult } from '../events/format/result.js';
+export { runSchema } from '../events/format/schema.js';
+export { formatRun, runToJson } from '../events/format/write.js';
+export type { Event, EventPosition, Message, Omitter, Run } from '../events/run.js';
+export { unfold } from '../events/unfold.js';
+export { sameView, view } from '../events/view.js';
 export {
   type ComparisonOptions,
   type CrashCost as CrashOutcome,

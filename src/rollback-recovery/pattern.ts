@@ -1,4 +1,4 @@
-import type { Event, Run } from '../run/run.js';
+import type { Event, Run } from '../events/run.js';
 
 /**
  * A state that a process can have after a recovery: its initial state, a checkpoint, a state that

@@ -1,4 +1,4 @@
-import type { Event, Run } from '../run/run.js';
+import type { Event, Run } from '../events/run.js';
 import { type Cut, crossing, presentCut } from './cut.js';
 import { type CheckpointPattern, patternOf } from './pattern.js';
 

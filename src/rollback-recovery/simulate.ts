@@ -1,4 +1,4 @@
-import type { Event, Message, Run } from '../run/run.js';
+import type { Event, Message, Run } from '../events/run.js';
 import { coordinated } from './policy/coordinated.js';
 import { fixedDependency } from './policy/fixed-dependency.js';
 import { indexBased } from './policy/index-based.js';

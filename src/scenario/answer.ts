@@ -1,8 +1,8 @@
-import type { Answer, Finding } from '../present/answer.js';
-import { renderDiagnostic } from '../present/diagnostic.js';
-import type { Style } from '../present/style.js';
-import { count } from '../words/count.js';
-import { visible } from '../words/escape.js';
+import type { Answer, Finding } from '../report/answer.js';
+import { renderDiagnostic } from '../report/diagnostic.js';
+import type { Style } from '../report/style.js';
+import { count } from '../text/count.js';
+import { visible } from '../text/escape.js';
 import type { BrokenScenario, FoundScenario, ScenarioOutcome } from './replay.js';
 
 /** A scenario that was replayed. */

@@ -15,12 +15,12 @@ import type { Refutation, Refuted } from '../lower-bound/refute/refutation.js';
 import type { Method, Request } from '../lower-bound/refute/refute.js';
 import type { Replay, Replayed } from '../lower-bound/refute/replay.js';
 import { largestModel, type Task } from '../lower-bound/refute/task.js';
-import { renderDiagnostic } from '../present/diagnostic.js';
-import { type Repetition, repetitionOf, runCommand } from '../present/refute/again.js';
-import { renderDecisions } from '../present/refute/decisions.js';
-import { faultDiagnostic, renderJudgement } from '../present/refute/judgement.js';
-import { PLAIN } from '../present/style.js';
-import { shellOf } from '../words/shell.js';
+import { renderDiagnostic } from '../report/diagnostic.js';
+import { type Repetition, repetitionOf, runCommand } from '../report/refute/again.js';
+import { renderDecisions } from '../report/refute/decisions.js';
+import { faultDiagnostic, renderJudgement } from '../report/refute/judgement.js';
+import { PLAIN } from '../report/style.js';
+import { shellOf } from '../text/shell.js';
 import { performInThisThread } from './in-this-thread.js';
 
 /** What is expected of an algorithm. Only `n` and `f` must be given. */

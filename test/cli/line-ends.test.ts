@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { FORMATS } from '../../src/input/format.js';
 import { openInput } from '../../src/input/input.js';
+import { SAMPLES } from '../events/format/log/samples.js';
 import { ROOT } from '../folder.js';
 import { tried } from '../law.js';
 import { CASES } from '../rejects/cases.js';
-import { SAMPLES } from '../run/format/log/samples.js';
 import { sameview } from './sameview.js';
 
 const INPUT = /\.(chain|proof|simplices|windows|run|json|ndjson|log)$/;

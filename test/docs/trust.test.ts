@@ -20,7 +20,7 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`check` of windows': ['lower-bound/lying/format.ts'],
   '`merge`': ['lower-bound/chain/shard/merge.ts', 'lower-bound/chain/shard/read.ts'],
   '`graph`': ['lower-bound/similarity-graph/survey.ts'],
-  '`recover`': ['rollback-recovery/recovery.ts', 'run/format/read.ts'],
+  '`recover`': ['rollback-recovery/recovery.ts', 'events/format/read.ts'],
   '`replicate trace`': ['replication/trace/check.ts'],
   '`replicate explore`': ['replication/search/explore.ts'],
   '`refute`, `run`': ['lower-bound/refute/judge.ts', 'lower-bound/refute/isolate.ts'],

@@ -10,9 +10,9 @@ import { slice, withLetters } from '../../src/draw/panels.js';
 import { link, single, strip } from '../../src/draw/picture.js';
 import { svg } from '../../src/draw/svg.js';
 import { text } from '../../src/draw/text.js';
-import { view } from '../../src/run/view.js';
+import { view } from '../../src/events/view.js';
+import { anyRun } from '../events/any-run.js';
 import { largest, law, slowTest } from '../law.js';
-import { anyRun } from '../run/any-run.js';
 import { run, stretch } from './examples.js';
 
 law([anyRun])('every message of a run is drawn once, from its sender to its receiver', (any) => {

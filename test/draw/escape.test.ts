@@ -9,7 +9,7 @@ import { single } from '../../src/draw/picture.js';
 import { svg } from '../../src/draw/svg.js';
 import { tex } from '../../src/draw/tex.js';
 import { text } from '../../src/draw/text.js';
-import { visible } from '../../src/words/escape.js';
+import { visible } from '../../src/text/escape.js';
 import { unicodeText } from '../any-text.js';
 import { law } from '../law.js';
 

@@ -1,11 +1,11 @@
 import type { ChainOutline } from '../../src/draw/outline.js';
 import { type DrawnStep, link, type Picture, single, strip } from '../../src/draw/picture.js';
 import { rollback } from '../../src/draw/rollback.js';
+import type { Event, Run } from '../../src/events/run.js';
+import { unfold } from '../../src/events/unfold.js';
 import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
-import { lemmasOf, shownSteps } from '../../src/present/pictures/chain-picture.js';
-import type { Event, Run } from '../../src/run/run.js';
-import { unfold } from '../../src/run/unfold.js';
+import { lemmasOf, shownSteps } from '../../src/report/pictures/chain-picture.js';
 import { x } from '../notation.js';
 
 export const run = (execution: string, rounds: number): Run => unfold(x(execution), rounds);

@@ -4,14 +4,14 @@ import { changes } from '../../src/draw/changes.js';
 import { type Diagram, diagram } from '../../src/draw/diagram.js';
 import { executionDiagram } from '../../src/draw/execution-diagram.js';
 import { defaultZoom, viewportOf } from '../../src/draw/viewport.js';
+import { causalPast } from '../../src/events/causal.js';
+import { unfold } from '../../src/events/unfold.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { CausalPast } from '../../src/lower-bound/link/causal-past.js';
 import { compare } from '../../src/lower-bound/link/comparison.js';
 import { linkMarks } from '../../src/lower-bound/link/link-marks.js';
 import { linkReason } from '../../src/lower-bound/link/link-reason.js';
-import { causalPast } from '../../src/run/causal.js';
-import { unfold } from '../../src/run/unfold.js';
 import { type Pair, pairs, smallVariant } from '../arbitraries.js';
 import { law } from '../law.js';
 

@@ -5,7 +5,7 @@ import type { ChainOutline } from '../../src/draw/outline.js';
 import { overview } from '../../src/draw/overview.js';
 import type { Picture } from '../../src/draw/picture.js';
 import { tikz } from '../../src/draw/tikz.js';
-import { render } from '../../src/present/pictures/render.js';
+import { render } from '../../src/report/pictures/render.js';
 import { OUTLINES, PICTURES } from './examples.js';
 
 // `npx vitest run test/draw/golden.test.ts -u` writes the files again. Then open those that have

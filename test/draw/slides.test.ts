@@ -4,7 +4,7 @@ import { frames, pictureSlides } from '../../src/draw/slides.js';
 import { tex } from '../../src/draw/tex.js';
 import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
-import { chainPicture } from '../../src/present/pictures/chain-picture.js';
+import { chainPicture } from '../../src/report/pictures/chain-picture.js';
 import { runToEnd } from '../../src/work.js';
 import { sameview } from '../cli/sameview.js';
 import { slowTest } from '../law.js';

@@ -4,7 +4,7 @@ import { recover } from '../../src/rollback-recovery/recovery.js';
 import { POLICIES, type PolicyName, simulate } from '../../src/rollback-recovery/simulate.js';
 import { workload } from '../../src/rollback-recovery/workload.js';
 import { runToEnd } from '../../src/work.js';
-import { runIn } from '../run/format/run-in.js';
+import { runIn } from '../events/format/run-in.js';
 
 const OPTIONS = {
   processes: 4,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Run } from '../../src/events/run.js';
 import { eachUndoing, garbage } from '../../src/rollback-recovery/garbage.js';
 import { reach } from '../../src/rollback-recovery/graph.js';
 import {
@@ -10,7 +11,6 @@ import { recover } from '../../src/rollback-recovery/recovery.js';
 import { lastInterval, rollbackGraph } from '../../src/rollback-recovery/rollback-graph.js';
 import { simulate } from '../../src/rollback-recovery/simulate.js';
 import { workload } from '../../src/rollback-recovery/workload.js';
-import type { Run } from '../../src/run/run.js';
 import { law } from '../law.js';
 import { aCase, always } from './runs.js';
 

@@ -1,4 +1,4 @@
-import type { Run } from '../../src/run/run.js';
+import type { Run } from '../../src/events/run.js';
 
 /** A cut as the slides draw it: of each process how many of its events are on the left of it. */
 type Kept = readonly number[];

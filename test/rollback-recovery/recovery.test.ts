@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runFault } from '../../src/events/fault.js';
+import type { Event, Run } from '../../src/events/run.js';
 import { type Cut, keptBy } from '../../src/rollback-recovery/cut.js';
 import { garbage, uselessCheckpoints } from '../../src/rollback-recovery/garbage.js';
 import { patternOf, withCrashes } from '../../src/rollback-recovery/pattern.js';
@@ -8,9 +10,7 @@ import {
   lineByCheckpointGraph,
   lineByRollbackGraph,
 } from '../../src/rollback-recovery/rollback-graph.js';
-import { runFault } from '../../src/run/fault.js';
-import type { Event, Run } from '../../src/run/run.js';
-import { runIn } from '../run/format/run-in.js';
+import { runIn } from '../events/format/run-in.js';
 import { checkpoints, maximum } from './oracle.js';
 import { aCase, always, type Case } from './runs.js';
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Event, Message, Run } from '../../src/run/run.js';
+import type { Event, Message, Run } from '../../src/events/run.js';
 import { law } from '../law.js';
 
 /**

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { groupBy } from '../../src/collections/groups.js';
+import { runFault } from '../../src/events/fault.js';
+import type { Event, Run } from '../../src/events/run.js';
 import { Random } from '../../src/random.js';
 import { crashedAt } from '../../src/rollback-recovery/compare.js';
 import { uselessCheckpoints } from '../../src/rollback-recovery/garbage.js';
@@ -12,8 +14,6 @@ import {
   simulate,
 } from '../../src/rollback-recovery/simulate.js';
 import { type Workload, workload } from '../../src/rollback-recovery/workload.js';
-import { runFault } from '../../src/run/fault.js';
-import type { Event, Run } from '../../src/run/run.js';
 import { IN_CI, seeds } from '../law.js';
 import { received } from './oracle.js';
 

@@ -1,12 +1,12 @@
 import { deepEqual } from 'node:assert/strict';
 import { expect, test } from 'vitest';
+import type { Run } from '../../src/events/run.js';
 import { uselessCheckpoints } from '../../src/rollback-recovery/garbage.js';
 import { type Checkpoint, patternOf } from '../../src/rollback-recovery/pattern.js';
 import { findZigzagPaths, zigzagPaths } from '../../src/rollback-recovery/zigzag.js';
-import type { Run } from '../../src/run/run.js';
 import { runToEnd } from '../../src/work.js';
+import { runIn } from '../events/format/run-in.js';
 import { law } from '../law.js';
-import { runIn } from '../run/format/run-in.js';
 import { consistentCuts, received } from './oracle.js';
 import { aCase, always } from './runs.js';
 

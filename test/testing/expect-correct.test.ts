@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { eig } from '../../src/lower-bound/refute/algorithms/eig.js';
 import { floodset } from '../../src/lower-bound/refute/algorithms/floodset.js';
 import { always, expectCorrect, NotCorrect, sometimes } from '../../src/testing/index.js';
-import { shellOf, shellWord } from '../../src/words/shell.js';
+import { shellOf, shellWord } from '../../src/text/shell.js';
 
 test('an algorithm that is correct passes, also from its file', async () => {
   await expectCorrect(floodset, { n: 4, f: 2 });

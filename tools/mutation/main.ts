@@ -22,7 +22,7 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
     'test/rejects',
   ],
   'src/lower-bound/proof/format': ['test/lower-bound/proof/format', 'test/kernel/proof/rejects'],
-  'src/run/format': ['test/run'],
+  'src/events/format': ['test/events'],
   'src/rollback-recovery': ['test/rollback-recovery', 'test/cli/commands/recover'],
 };
 

@@ -1,4 +1,4 @@
-import { grouped } from '../../src/words/count.js';
+import { grouped } from '../../src/text/count.js';
 import { imports, LAYERS, moduleOf, sources } from '../../test/layers.js';
 
 /**

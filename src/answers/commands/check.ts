@@ -1,7 +1,7 @@
 import { type Command, Option } from '@commander-js/extra-typings';
 import type { FormatName } from '../../input/format.js';
-import { type Answer, answerToAll } from '../../present/answer.js';
-import { faultAnswer } from '../../present/chain/check-answer.js';
+import { type Answer, answerToAll } from '../../report/answer.js';
+import { faultAnswer } from '../../report/chain/check-answer.js';
 import type { Context } from '../context.js';
 import { openFile, otherCommand, readFrom } from '../input.js';
 import { strategyOption } from '../options/chain.js';

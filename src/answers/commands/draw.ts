@@ -1,16 +1,16 @@
 import { Option } from '@commander-js/extra-typings';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
-import { renderDiagnostic } from '../../present/diagnostic.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
 import {
   type Arrangement,
   brokenLink,
   chainPicture,
   endsPicture,
   lemmasOf,
-} from '../../present/pictures/chain-picture.js';
-import { type Drawable, PICTURE_FORMATS } from '../../present/pictures/render.js';
-import { range } from '../../words/count.js';
+} from '../../report/pictures/chain-picture.js';
+import { type Drawable, PICTURE_FORMATS } from '../../report/pictures/render.js';
+import { range } from '../../text/count.js';
 import type { Context } from '../context.js';
 import { type InputFile, openFor } from '../input.js';
 import { chainFor, strategyOption } from '../options/chain.js';

@@ -1,8 +1,8 @@
 import type { Model } from '../../kernel/model/model.js';
 import { expand } from '../../lower-bound/proof/expand.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
-import type { Answer } from '../../present/answer.js';
-import { renderDiagnostic } from '../../present/diagnostic.js';
+import type { Answer } from '../../report/answer.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
 import type { Context } from '../context.js';
 import { openFor } from '../input.js';
 import { type ExecutionOptions, withExecutions } from '../options/chain.js';

@@ -15,8 +15,8 @@ import {
   MOST_PROCESSES,
   shortest,
 } from '../../lower-bound/similarity-graph/survey.js';
-import type { Content } from '../../present/answer.js';
-import { grouped } from '../../words/count.js';
+import type { Content } from '../../report/answer.js';
+import { grouped } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
 import type { Context } from '../context.js';
 import { assertBuilt, withExecutions } from '../options/chain.js';

@@ -12,7 +12,7 @@ import { FEEDBACK_HINTS, type FeedbackHints } from '../../exercises/grading/assi
 import type { Gradebook } from '../../exercises/grading/grade.js';
 import { gradeClass } from '../../exercises/grading/grade-class.js';
 import { Reading } from '../../input/reading.js';
-import { visible } from '../../words/escape.js';
+import { visible } from '../../text/escape.js';
 import type { Context } from '../context.js';
 import { exists, type Files } from '../files.js';
 import { strategyOption } from '../options/chain.js';

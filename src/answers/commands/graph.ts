@@ -10,10 +10,10 @@ import {
   sizesOf,
   survey,
 } from '../../lower-bound/similarity-graph/survey.js';
-import type { Answer } from '../../present/answer.js';
-import { graphJson, graphText, sizesJson, sizesText } from '../../present/similarity-graph.js';
-import type { Style } from '../../present/style.js';
-import { grouped } from '../../words/count.js';
+import type { Answer } from '../../report/answer.js';
+import { graphJson, graphText, sizesJson, sizesText } from '../../report/similarity-graph.js';
+import type { Style } from '../../report/style.js';
+import { grouped } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
 import type { Context } from '../context.js';
 import { type ModelOptions, modelArguments, modelOf, withModel } from '../options/model.js';

@@ -13,9 +13,9 @@ import {
   checkWindows,
   formatWindows,
 } from '../../lower-bound/lying/format.js';
-import type { Answer } from '../../present/answer.js';
-import { acceptedAnswer, faultAnswer } from '../../present/chain/check-answer.js';
-import { MOST_ON_RING, windowsPicture } from '../../present/pictures/windows-picture.js';
+import type { Answer } from '../../report/answer.js';
+import { acceptedAnswer, faultAnswer } from '../../report/chain/check-answer.js';
+import { MOST_ON_RING, windowsPicture } from '../../report/pictures/windows-picture.js';
 import type { InputFile } from '../input.js';
 import { modelOf } from '../options/model.js';
 import { formatOf } from '../options/output.js';

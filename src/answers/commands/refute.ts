@@ -6,10 +6,10 @@ import { ordinaryExecution } from '../../lower-bound/refute/overview.js';
 import { sourceOf } from '../../lower-bound/refute/reference.js';
 import type { Judgement, Refuted, TooSlow } from '../../lower-bound/refute/refutation.js';
 import type { Method } from '../../lower-bound/refute/refute.js';
-import { repetitionOf, runCommand } from '../../present/refute/again.js';
-import { judgementAnswer } from '../../present/refute/answer.js';
-import { isVacuous } from '../../present/refute/judgement.js';
-import { trialsPlot } from '../../present/refute/trials.js';
+import { repetitionOf, runCommand } from '../../report/refute/again.js';
+import { judgementAnswer } from '../../report/refute/answer.js';
+import { isVacuous } from '../../report/refute/judgement.js';
+import { trialsPlot } from '../../report/refute/trials.js';
 import type { Context } from '../context.js';
 import { needsShell } from '../host.js';
 import {

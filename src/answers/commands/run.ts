@@ -4,11 +4,11 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { replayIsolated } from '../../lower-bound/refute/isolate.js';
 import { sourceOf } from '../../lower-bound/refute/reference.js';
 import type { Replayed } from '../../lower-bound/refute/replay.js';
-import { outcomePicture } from '../../present/pictures/outcome-picture.js';
-import { PICTURE_FORMATS } from '../../present/pictures/render.js';
-import { replayAnswer } from '../../present/refute/answer.js';
-import { sentRun } from '../../present/refute/decisions.js';
-import { coinWords } from '../../present/refute/judgement.js';
+import { outcomePicture } from '../../report/pictures/outcome-picture.js';
+import { PICTURE_FORMATS } from '../../report/pictures/render.js';
+import { replayAnswer } from '../../report/refute/answer.js';
+import { sentRun } from '../../report/refute/decisions.js';
+import { coinWords } from '../../report/refute/judgement.js';
 import type { Context } from '../context.js';
 import { needsShell } from '../host.js';
 import {

@@ -1,14 +1,14 @@
 import { Argument } from '@commander-js/extra-typings';
+import { runSchema } from '../../events/format/schema.js';
 import { assignmentSchema } from '../../exercises/grading/assignment-schema.js';
 import { chainSchema } from '../../lower-bound/chain/format/schema.js';
 import { shardSchema } from '../../lower-bound/chain/shard/schema.js';
 import { proofSchema } from '../../lower-bound/proof/format/schema.js';
-import { refutationSchema, runResultSchema } from '../../present/refute/refutation-schema.js';
 import { replicationSchema } from '../../replication/story/story-schema.js';
 import { replicationTraceSchema } from '../../replication/trace/schema.js';
-import { runSchema } from '../../run/format/schema.js';
+import { refutationSchema, runResultSchema } from '../../report/refute/refutation-schema.js';
 import { scenarioSchema } from '../../scenario/scenario.js';
-import { jsonDocument } from '../../words/json.js';
+import { jsonDocument } from '../../text/json.js';
 import type { Declare } from '../question.js';
 
 const SCHEMAS = {

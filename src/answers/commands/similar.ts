@@ -1,9 +1,9 @@
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../../kernel/chain/standing.js';
-import type { Answer } from '../../present/answer.js';
-import { renderStandings, similarityWords } from '../../present/chain/similarity.js';
-import { count } from '../../words/count.js';
-import { countedFrom } from '../../words/list.js';
+import type { Answer } from '../../report/answer.js';
+import { renderStandings, similarityWords } from '../../report/chain/similarity.js';
+import { count } from '../../text/count.js';
+import { countedFrom } from '../../text/list.js';
 import { executionArgument } from '../options/execution.js';
 import { type ModelOptions, withExecutionModel } from '../options/model.js';
 import { firstOption } from '../options/naming.js';

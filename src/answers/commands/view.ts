@@ -1,14 +1,14 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { Answer } from '../../present/answer.js';
+import type { Answer } from '../../report/answer.js';
 import {
   knownInputs,
   type ProcessView,
   processView,
   renderProcessView,
-} from '../../present/chain/process-view.js';
-import { grouped, groupedCount, range } from '../../words/count.js';
-import { jsonPieces } from '../../words/json.js';
-import { countedFrom } from '../../words/list.js';
+} from '../../report/chain/process-view.js';
+import { grouped, groupedCount, range } from '../../text/count.js';
+import { jsonPieces } from '../../text/json.js';
+import { countedFrom } from '../../text/list.js';
 import type { Context } from '../context.js';
 import { executionArgument } from '../options/execution.js';
 import { type ModelOptions, withExecutionModel } from '../options/model.js';

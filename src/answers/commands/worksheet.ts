@@ -11,8 +11,8 @@ import {
   FIRST_EDITION,
   type Worksheet,
 } from '../../exercises/worksheet.js';
-import { visible } from '../../words/escape.js';
-import { list } from '../../words/list.js';
+import { visible } from '../../text/escape.js';
+import { list } from '../../text/list.js';
 import type { Context } from '../context.js';
 import { strategyOption } from '../options/chain.js';
 import { faultyOption, modelOf, processesOption, roundsOption } from '../options/model.js';

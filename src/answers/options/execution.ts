@@ -5,7 +5,7 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import { type Notation, parseExecution } from '../../lower-bound/chain/notation.js';
-import { asMeant } from '../../words/lookalike.js';
+import { asMeant } from '../../text/lookalike.js';
 import { Refusal } from '../refusal.js';
 import { type ModelOptions, modelOf } from './model.js';
 

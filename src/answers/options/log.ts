@@ -4,7 +4,7 @@ import {
   Option,
   type OptionValues,
 } from '@commander-js/extra-typings';
-import type { LogOptions } from '../../run/format/log/read-log.js';
+import type { LogOptions } from '../../events/format/log/read-log.js';
 
 /** Parses an option that is a regular expression. */
 function regularExpression(text: string): RegExp {

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import type { Naming } from '../../present/pictures/naming.js';
+import type { Naming } from '../../report/pictures/naming.js';
 import { numberBetween } from './number.js';
 
 /** How the options say that processes and values are called. */

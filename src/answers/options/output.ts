@@ -1,6 +1,6 @@
 import { extname } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { visible } from '../../words/escape.js';
+import { visible } from '../../text/escape.js';
 import type { Context } from '../context.js';
 
 /** The formats that the ending of a file's name stands for; a command writes one of them. */

@@ -5,7 +5,7 @@ import {
   type OptionValues,
 } from '@commander-js/extra-typings';
 import type { PictureTheme } from '../../draw/svg-style.js';
-import { type PictureWidth, parseWidth } from '../../present/pictures/width.js';
+import { type PictureWidth, parseWidth } from '../../report/pictures/width.js';
 import {
   firstProcessOption,
   type NamingOptions,

@@ -1,5 +1,5 @@
-import type { Finding, Report } from '../../present/answer.js';
-import { visibleLines } from '../../words/escape.js';
+import type { Finding, Report } from '../../report/answer.js';
+import { visibleLines } from '../../text/escape.js';
 
 /** Of each step GitHub shows so many errors, and so many notices. The rest is only in its log. */
 const SHOWN = 10;

@@ -1,5 +1,5 @@
-import type { Finding, Report } from '../../present/answer.js';
-import { escapeXml } from '../../words/escape.js';
+import type { Finding, Report } from '../../report/answer.js';
+import { escapeXml } from '../../text/escape.js';
 
 /** The findings as a JUnit test suite, a test case each. */
 export function junit({ command, findings }: Report): string {

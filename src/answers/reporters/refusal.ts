@@ -1,6 +1,6 @@
-import type { Answer } from '../../present/answer.js';
-import { renderDiagnostic } from '../../present/diagnostic.js';
-import { REFUTATION, RUN_RESULT } from '../../present/refute/formats.js';
+import type { Answer } from '../../report/answer.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
+import { REFUTATION, RUN_RESULT } from '../../report/refute/formats.js';
 import type { Answered } from '../question.js';
 import type { Refusal } from '../refusal.js';
 import { isReporter, type Reporter } from './report.js';

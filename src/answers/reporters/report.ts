@@ -1,8 +1,8 @@
 import { Option } from '@commander-js/extra-typings';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { EARLIER_CODES } from '../../input/earlier-codes.js';
-import type { Report } from '../../present/answer.js';
-import { jsonDocument } from '../../words/json.js';
+import type { Report } from '../../report/answer.js';
+import { jsonDocument } from '../../text/json.js';
 import { github } from './github.js';
 import { junit } from './junit.js';
 import { sarif } from './sarif.js';

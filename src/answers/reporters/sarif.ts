@@ -1,8 +1,8 @@
 import { sep } from 'node:path';
 import { CODES } from '../../input/codes.js';
 import { EARLIER_CODES } from '../../input/earlier-codes.js';
-import type { Finding, Report } from '../../present/answer.js';
-import { jsonDocument } from '../../words/json.js';
+import type { Finding, Report } from '../../report/answer.js';
+import { jsonDocument } from '../../text/json.js';
 import { STDIN } from '../input.js';
 import { version } from '../version.js';
 

@@ -1,4 +1,4 @@
-import { count } from '../../words/count.js';
+import { count } from '../../text/count.js';
 import type { Arrow, Diagram, Mark, Row } from '../diagram.js';
 import { comparedRows } from '../execution-diagram.js';
 import { text } from '../items.js';

@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { escapeXml } from '../../words/escape.js';
+import { escapeXml } from '../../text/escape.js';
 import { disc as discItems } from '../signs.js';
 import { elements } from '../svg.js';
 import { properties } from '../svg-style.js';

@@ -1,4 +1,4 @@
-import { list } from '../../words/list.js';
+import { list } from '../../text/list.js';
 
 /**
  * Replicated logs as tables of servers by slots, one table for each moment. All have the same rows

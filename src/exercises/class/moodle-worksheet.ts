@@ -1,5 +1,5 @@
 import type { Invalid } from '../../input/diagnostic.js';
-import { visible } from '../../words/escape.js';
+import { visible } from '../../text/escape.js';
 import { pointsIn } from '../points.js';
 import type { Student } from './student.js';
 import { cellOf, rowFault, type SavedTable } from './table.js';

@@ -1,6 +1,6 @@
 import type { Invalid } from '../../input/diagnostic.js';
-import { visible } from '../../words/escape.js';
-import { quote } from '../../words/json.js';
+import { visible } from '../../text/escape.js';
+import { quote } from '../../text/json.js';
 import type { SheetTexts } from '../texts/en.js';
 import { LANGUAGES } from '../texts/languages.js';
 import { moodleWorksheet } from './moodle-worksheet.js';

@@ -1,7 +1,7 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { withoutFrame } from '../../input/frame.js';
 import { Reading } from '../../input/reading.js';
-import { visibleLines } from '../../words/escape.js';
+import { visibleLines } from '../../text/escape.js';
 import { notText, savedText } from './saved-text.js';
 
 /** A CSV file, without its empty rows. */

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { escapeMarkdown, escapeXml } from '../../words/escape.js';
+import { escapeMarkdown, escapeXml } from '../../text/escape.js';
 import type { Assignment } from '../grading/assignment.js';
 import {
   diagnosticsFor,

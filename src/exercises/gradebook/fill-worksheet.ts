@@ -1,5 +1,5 @@
-import { count } from '../../words/count.js';
-import { list } from '../../words/list.js';
+import { count } from '../../text/count.js';
+import { list } from '../../text/list.js';
 import type { MoodleWorksheet } from '../class/moodle-worksheet.js';
 import { finderOf, type Student } from '../class/student.js';
 import { tableFile } from '../class/table.js';

@@ -1,6 +1,6 @@
 import type { Invalid } from '../../input/diagnostic.js';
-import { csvRow, visibleLines } from '../../words/escape.js';
-import { quote } from '../../words/json.js';
+import { csvRow, visibleLines } from '../../text/escape.js';
+import { quote } from '../../text/json.js';
 import type { Student } from '../class/student.js';
 import { cellOf, rowFault, type SavedRow, type SavedTable, spreadsheet } from '../class/table.js';
 import type { Assignment } from '../grading/assignment.js';

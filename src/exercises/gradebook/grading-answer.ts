@@ -1,10 +1,10 @@
 import { join } from 'node:path/posix';
-import type { Answer, Finding } from '../../present/answer.js';
-import type { Style } from '../../present/style.js';
-import { type Cell, columns } from '../../present/table.js';
-import { count, plural } from '../../words/count.js';
-import { visible } from '../../words/escape.js';
-import { list } from '../../words/list.js';
+import type { Answer, Finding } from '../../report/answer.js';
+import type { Style } from '../../report/style.js';
+import { type Cell, columns } from '../../report/table.js';
+import { count, plural } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
+import { list } from '../../text/list.js';
 import type { Student } from '../class/student.js';
 import type { FeedbackHints } from '../grading/assignment.js';
 import {

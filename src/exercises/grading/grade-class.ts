@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Reading } from '../../input/reading.js';
-import { list } from '../../words/list.js';
+import { list } from '../../text/list.js';
 import type { AsyncWork } from '../../work.js';
 import type { Roster } from '../class/roster.js';
 import { finderOf } from '../class/student.js';

@@ -1,6 +1,6 @@
 import type { Reading } from '../../input/reading.js';
-import { quote } from '../../words/json.js';
-import { list } from '../../words/list.js';
+import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
 import { type Attempt, attemptsIn, isNewer, newest } from '../handed-in/attempt.js';
 import { ALL_ANSWERS, type PartNames } from '../handed-in/sections.js';
 import type { NamedFile } from '../handed-in/submission.js';

@@ -1,4 +1,4 @@
-import { list } from '../../words/list.js';
+import { list } from '../../text/list.js';
 import { formCode, isDivisible } from '../exercise.js';
 import type { Worksheet } from '../worksheet.js';
 import type { Assignment, Part } from './assignment.js';

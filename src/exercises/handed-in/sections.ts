@@ -1,4 +1,4 @@
-import { asMeant } from '../../words/lookalike.js';
+import { asMeant } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
 
 /** The lines of a text that are one answer, and the part that its heading or its labels name. */

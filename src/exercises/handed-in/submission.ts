@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Invalid } from '../../input/diagnostic.js';
-import { visible } from '../../words/escape.js';
+import { visible } from '../../text/escape.js';
 import type { Student } from '../class/student.js';
 import type { PartNames } from './sections.js';
 

@@ -1,5 +1,5 @@
 import type { ProcessComparison } from '../../kernel/chain/standing.js';
-import { count, plural } from '../../words/count.js';
+import { count, plural } from '../../text/count.js';
 import type { SheetTexts } from './en.js';
 
 export const de: SheetTexts = {

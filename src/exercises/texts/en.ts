@@ -3,8 +3,8 @@ import type { Code } from '../../input/codes.js';
 import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Model } from '../../kernel/model/model.js';
 import { explainStanding, standingWords } from '../../lower-bound/chain/explain-standing.js';
-import { count, plural } from '../../words/count.js';
-import { list } from '../../words/list.js';
+import { count, plural } from '../../text/count.js';
+import { list } from '../../text/list.js';
 
 /** All that students read, in one language. */
 export type SheetTexts = typeof en;

@@ -16,8 +16,8 @@ import {
   lookedWords,
   missingWords,
   propertyNames,
-} from '../../present/refute/judgement.js';
-import { grouped } from '../../words/count.js';
+} from '../../report/refute/judgement.js';
+import { grouped } from '../../text/count.js';
 import type { Work } from '../../work.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
 

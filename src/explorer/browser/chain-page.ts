@@ -1,5 +1,5 @@
 import { linkCount } from '../../draw/outline.js';
-import { count } from '../../words/count.js';
+import { count } from '../../text/count.js';
 import { formatAddress, type PageAddress, parseAddress } from '../address.js';
 import { embeddedChain, refutedIn, rejectionOf } from '../embedded-chain.js';
 import { type ComparedLink, ComparedLinks, type IndexedChain } from '../indexed-chain.js';

@@ -1,4 +1,4 @@
-import { abbreviated } from '../../words/count.js';
+import { abbreviated } from '../../text/count.js';
 import type { ChainPart } from '../chain-part.js';
 import { type LemmaLine, type TreeLine, treeLines } from '../lemma-tree.js';
 import { sidePane } from './controls.js';

@@ -1,4 +1,4 @@
-import { abbreviated } from '../../words/count.js';
+import { abbreviated } from '../../text/count.js';
 import { clamp, type Milestone, parsePosition } from '../position.js';
 import type { Movement } from './address-bar.js';
 import { button, icon, menu, textButton } from './controls.js';

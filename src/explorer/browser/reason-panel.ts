@@ -1,5 +1,5 @@
 import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
-import { processNames } from '../../words/list.js';
+import { processNames } from '../../text/list.js';
 import type { ChainPart } from '../chain-part.js';
 import { positionWords } from '../position.js';
 import { type ProcessGroup, processGroups } from '../process-groups.js';

@@ -1,4 +1,4 @@
-import { abbreviated } from '../../words/count.js';
+import { abbreviated } from '../../text/count.js';
 import type { Milestone, PositionRange } from '../position.js';
 import { clamp, positionAt, positionWords, shareBefore } from '../position.js';
 import type { DecisionSample } from '../subject/subject.js';

@@ -3,7 +3,7 @@ import type { Figure } from '../../draw/figure.js';
 import { layOutPicture } from '../../draw/lay-out-picture.js';
 import { picture } from '../../draw/picture.js';
 import { nodeName, ringDrawing, ringFigure } from '../../draw/ring.js';
-import { list } from '../../words/list.js';
+import { list } from '../../text/list.js';
 import type { AnnotatedRun, RingSubject } from '../subject/subject.js';
 import { stepDiagram } from '../views/step-diagram.js';
 import { type Child, each, fill, h, label } from './dom.js';

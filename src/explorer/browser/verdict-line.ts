@@ -1,4 +1,4 @@
-import { abbreviated } from '../../words/count.js';
+import { abbreviated } from '../../text/count.js';
 import type { CheckProgress } from '../chain-check.js';
 import { checkEmbedded, rejectionOf } from '../embedded-chain.js';
 import type { ChainSubject, GivenChain, VerdictWords } from '../subject/subject.js';

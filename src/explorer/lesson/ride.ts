@@ -2,7 +2,7 @@ import type { Board } from '../../draw/board/board.js';
 import type { ChainStrip } from '../../draw/board/strip-svg.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { compare } from '../../lower-bound/link/comparison.js';
-import { count, grouped } from '../../words/count.js';
+import { count, grouped } from '../../text/count.js';
 import { type IndexedChain, indexChain } from '../indexed-chain.js';
 import { purposeOf } from '../purpose.js';
 import { firstToNotice, newsOf, stillZero } from './step-words.js';

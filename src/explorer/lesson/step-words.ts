@@ -1,6 +1,6 @@
 import type { Comparison } from '../../lower-bound/link/comparison.js';
-import { plural } from '../../words/count.js';
-import { list } from '../../words/list.js';
+import { plural } from '../../text/count.js';
+import { list } from '../../text/list.js';
 
 /* Sentences about a step. They come from the kernel's comparison, as the picture does. */
 

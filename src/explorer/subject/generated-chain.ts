@@ -20,8 +20,8 @@ import {
   shortestPath,
   similarityGraph,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
-import { impossibility } from '../../present/chain/conclusion.js';
-import { sentence } from '../../words/sentence.js';
+import { impossibility } from '../../report/chain/conclusion.js';
+import { sentence } from '../../text/sentence.js';
 import { LimitReached, runToEnd } from '../../work.js';
 import type { ExecutionGraph, GeneratedChain, RefutedAlgorithm } from './subject.js';
 

@@ -8,7 +8,7 @@ import { explainRejection } from '../../lower-bound/chain/explain-rejection.js';
 import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink, ReadResult } from '../../lower-bound/chain/format/result.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { conclusion } from '../../present/chain/conclusion.js';
+import { conclusion } from '../../report/chain/conclusion.js';
 import { refused, type SubjectResult, type VerdictWords } from './subject.js';
 
 /** A page holds at most this many executions, and this many characters of them. */

@@ -1,11 +1,11 @@
 import { MOST_MESSAGES as MOST_DRAWN_MESSAGES } from '../../draw/diagram.js';
-import { labelled, nameRemarks, recoveryStages } from '../../present/rollback-recovery/picture.js';
-import { EXTENT_WORDS, shortList, verdictWords } from '../../present/rollback-recovery/words.js';
+import { type NamedRun, nameOf } from '../../events/named-run.js';
+import { labelled, nameRemarks, recoveryStages } from '../../report/rollback-recovery/picture.js';
+import { EXTENT_WORDS, shortList, verdictWords } from '../../report/rollback-recovery/words.js';
 import { uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { type Recovery, recover } from '../../rollback-recovery/recovery.js';
-import { type NamedRun, nameOf } from '../../run/named-run.js';
-import { grouped, groupedCount } from '../../words/count.js';
-import { sentence } from '../../words/sentence.js';
+import { grouped, groupedCount } from '../../text/count.js';
+import { sentence } from '../../text/sentence.js';
 import { type RunStep, runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
 /**

@@ -1,10 +1,10 @@
 import type { Decisions } from '../../draw/execution-diagram.js';
 import type { Ring } from '../../draw/ring.js';
+import type { Run } from '../../events/run.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import type { SlotHistory, SlotStep } from '../../present/replication/slot-grid.js';
-import type { Run } from '../../run/run.js';
+import type { SlotHistory, SlotStep } from '../../report/replication/slot-grid.js';
 
 /**
  * What a page is about. The page holds it as plain JSON, so long numbers are their decimal digits,

@@ -1,14 +1,14 @@
-import type { SlotStep } from '../../present/replication/slot-grid.js';
-import { slotsByEvent } from '../../present/replication/story-slots.js';
-import { traceConclusion } from '../../present/replication/trace-answer.js';
-import { traceSlots } from '../../present/replication/trace-slots.js';
-import { SAFETY_WORDS, violationWords } from '../../present/replication/words.js';
+import type { Prefix } from '../../events/causal.js';
 import { recordStory, runOf } from '../../replication/story/run-of.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
-import type { Prefix } from '../../run/causal.js';
-import { count, grouped, plural } from '../../words/count.js';
-import { sentence } from '../../words/sentence.js';
+import type { SlotStep } from '../../report/replication/slot-grid.js';
+import { slotsByEvent } from '../../report/replication/story-slots.js';
+import { traceConclusion } from '../../report/replication/trace-answer.js';
+import { traceSlots } from '../../report/replication/trace-slots.js';
+import { SAFETY_WORDS, violationWords } from '../../report/replication/words.js';
+import { count, grouped, plural } from '../../text/count.js';
+import { sentence } from '../../text/sentence.js';
 import type { AnnotatedRun, RunStep } from './subject.js';
 import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 

@@ -3,8 +3,8 @@ import type { Board, WrongDecisions } from '../../draw/board/board.js';
 import type { Decisions } from '../../draw/execution-diagram.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
-import { plural } from '../../words/count.js';
-import { processNames } from '../../words/list.js';
+import { plural } from '../../text/count.js';
+import { processNames } from '../../text/list.js';
 import type { RefutedAlgorithm } from '../subject/subject.js';
 
 /** What the processes decide in an execution, and which decisions break a rule. */

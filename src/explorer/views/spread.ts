@@ -8,8 +8,8 @@ import { standingWords } from '../../lower-bound/chain/explain-standing.js';
 import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
 import { marksOf } from '../../lower-bound/link/link-marks.js';
 import { silenceAfter } from '../../lower-bound/link/link-reason.js';
-import { plural } from '../../words/count.js';
-import { processNames } from '../../words/list.js';
+import { plural } from '../../text/count.js';
+import { processNames } from '../../text/list.js';
 
 /** The most reasons that are given for one round. */
 const MOST_REASONS = 3;

@@ -1,9 +1,9 @@
 import type { Diagram } from '../../draw/diagram.js';
 import type { Spot } from '../../draw/grid.js';
 import { stageDiagram } from '../../draw/rollback.js';
-import { withNames } from '../../present/rollback-recovery/row-names.js';
-import type { Prefix } from '../../run/causal.js';
-import type { Event, Run } from '../../run/run.js';
+import type { Prefix } from '../../events/causal.js';
+import type { Event, Run } from '../../events/run.js';
+import { withNames } from '../../report/rollback-recovery/row-names.js';
 import type { AnnotatedRun, RunStep } from '../subject/subject.js';
 
 /**

@@ -1,7 +1,7 @@
 import type { Claim } from '../../kernel/chain/verdict.js';
 import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
-import { count, plural } from '../../words/count.js';
+import { count, plural } from '../../text/count.js';
 import type { Explanation } from './explain-execution.js';
 import { briefExecution } from './notation.js';
 import { normalizeModel } from './variant.js';

@@ -10,8 +10,8 @@ import {
   modelFault,
   type OmissionKind,
 } from '../../kernel/model/model.js';
-import { count, ordinal, range } from '../../words/count.js';
-import { list } from '../../words/list.js';
+import { count, ordinal, range } from '../../text/count.js';
+import { list } from '../../text/list.js';
 import { crashesAtMost } from '../failures/bounds.js';
 import { FAILURES, failuresOf } from '../failures/failure-kinds.js';
 import { isFault } from '../failures/omissions.js';

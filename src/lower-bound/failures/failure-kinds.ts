@@ -1,6 +1,6 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import type { Failures, Model, OmissionKind } from '../../kernel/model/model.js';
-import { count } from '../../words/count.js';
+import { count } from '../../text/count.js';
 import { crashChain, onePerRound } from '../chain/crash-chain.js';
 import {
   CRASHES,

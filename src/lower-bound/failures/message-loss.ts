@@ -2,7 +2,7 @@ import { binomial } from '../../collections/binomial.js';
 import { fullSet } from '../../collections/bits.js';
 import type { Execution, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { count } from '../../words/count.js';
+import { count } from '../../text/count.js';
 import { lossChain } from '../chain/loss-chain.js';
 import { setAgreement } from './bounds.js';
 import type { FailedSoFar, FailureKind, History, RoundOutcome } from './failure-kind.js';

@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { plural } from '../../words/count.js';
-import { processNames } from '../../words/list.js';
+import { plural } from '../../text/count.js';
+import { processNames } from '../../text/list.js';
 import { formatExecution } from '../chain/notation.js';
 import { faultyIn } from '../failures/omissions.js';
 

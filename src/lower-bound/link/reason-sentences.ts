@@ -1,6 +1,6 @@
 import type { Crash } from '../../kernel/model/execution.js';
-import { plural } from '../../words/count.js';
-import { processNames } from '../../words/list.js';
+import { plural } from '../../text/count.js';
+import { processNames } from '../../text/list.js';
 import type { MessageSlot } from '../failures/delivery.js';
 import { isFault } from '../failures/omissions.js';
 import type { Informed, LinkChange, LinkReason } from './link-reason.js';

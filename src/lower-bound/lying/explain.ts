@@ -1,6 +1,6 @@
 import type { WindowFault, WindowProof } from '../../kernel/lying/checker.js';
-import { count, plural, range } from '../../words/count.js';
-import { processNames } from '../../words/list.js';
+import { count, plural, range } from '../../text/count.js';
+import { processNames } from '../../text/list.js';
 import type { NamedWindows } from './construction.js';
 
 /** As in "p0 lies": the processes that have no double in a window. */

@@ -9,7 +9,7 @@ import type {
   Statement,
   Sum,
 } from '../../kernel/proof/proof.js';
-import { count } from '../../words/count.js';
+import { count } from '../../text/count.js';
 
 /**
  * The numbers that every proof can speak of; in a lemma its round and its own numbers come after

@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { list } from '../../words/list.js';
+import { list } from '../../text/list.js';
 import { crashRound, delivering, lossAt, type MessageSlot } from '../failures/delivery.js';
 import { faultyIn, isFault } from '../failures/omissions.js';
 import { NoAnswer } from './fault.js';

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
-import { quote } from '../../words/json.js';
-import { list } from '../../words/list.js';
+import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
 import { type Algorithm, FUNCTIONS, shapeFault } from './algorithm.js';
 import type { Exports } from './import-module.js';
 import { isCheck } from './invariant.js';

@@ -1,5 +1,5 @@
 import { type InspectOptions, inspect } from 'node:util';
-import { visible } from '../../words/escape.js';
+import { visible } from '../../text/escape.js';
 
 /** What a function of the algorithm threw; the message describes it. */
 export class ThrownByAlgorithm extends Error {

@@ -1,9 +1,9 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { closest } from '../../words/closest.js';
-import { visible } from '../../words/escape.js';
-import { quote } from '../../words/json.js';
-import { list } from '../../words/list.js';
+import { closest } from '../../text/closest.js';
+import { visible } from '../../text/escape.js';
+import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
 import { formatExecution } from '../chain/notation.js';
 import type { AlgorithmFault, Call, NotDeterministicFault, StoppedFault } from './fault.js';
 import { DEMANDS } from './property.js';

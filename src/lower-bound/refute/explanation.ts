@@ -1,8 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { abbreviated, grouped, groupedCount } from '../../words/count.js';
-import { quote } from '../../words/json.js';
-import { list } from '../../words/list.js';
+import { abbreviated, grouped, groupedCount } from '../../text/count.js';
+import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
 import { omittingWords } from '../chain/explain-standing.js';
 import { formatExecution } from '../chain/notation.js';
 import { failuresOf } from '../failures/failure-kinds.js';

@@ -1,6 +1,6 @@
 import { types } from 'node:util';
-import { closest } from '../../words/closest.js';
-import { quote } from '../../words/json.js';
+import { closest } from '../../text/closest.js';
+import { quote } from '../../text/json.js';
 import type { Algorithm } from './algorithm.js';
 import { bundled } from './bundled.js';
 import { chooseAlgorithm } from './choose-algorithm.js';

@@ -2,7 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
-import { count } from '../../words/count.js';
+import { count } from '../../text/count.js';
 import { LimitReached, runToEnd } from '../../work.js';
 import { provableRounds } from '../chain/provable.js';
 import { textbook } from '../chain/textbook.js';

@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { Random } from '../../random.js';
-import { abbreviated, grouped } from '../../words/count.js';
+import { abbreviated, grouped } from '../../text/count.js';
 import { at } from '../chain/chain.js';
 import { length } from '../chain/derivation.js';
 import { textbook } from '../chain/textbook.js';

@@ -6,8 +6,8 @@ import {
   type SetAgreementModelFault,
 } from '../../kernel/set-agreement/model.js';
 import type { SimplexFault, SimplicesFault, Vertex } from '../../kernel/set-agreement/verdict.js';
-import { count, grouped, plural, range } from '../../words/count.js';
-import { list } from '../../words/list.js';
+import { count, grouped, plural, range } from '../../text/count.js';
+import { list } from '../../text/list.js';
 import {
   type Explanation,
   explainExecutionFault,

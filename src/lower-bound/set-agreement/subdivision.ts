@@ -4,7 +4,7 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { executionModel, type SetAgreementModel } from '../../kernel/set-agreement/model.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
 import { Views } from '../../kernel/set-agreement/views.js';
-import { grouped } from '../../words/count.js';
+import { grouped } from '../../text/count.js';
 import { LimitReached, type Work } from '../../work.js';
 import { length } from '../chain/derivation.js';
 import { textbook } from '../chain/textbook.js';

@@ -1,5 +1,5 @@
 import { addToGroup } from '../../collections/groups.js';
-import type { Message as Arrow, Event, Run } from '../../run/run.js';
+import type { Message as Arrow, Event, Run } from '../../events/run.js';
 import type { TraceEvent } from '../trace/event.js';
 import { shortName, traceEventOf } from '../trace/trace-of.js';
 import type { Cluster } from './cluster.js';

@@ -1,5 +1,5 @@
+import type { Run } from '../../events/run.js';
 import { Random } from '../../random.js';
-import type { Run } from '../../run/run.js';
 import type { Work } from '../../work.js';
 import type { Cluster } from '../protocol/cluster.js';
 import { formatValue } from '../protocol/command.js';

@@ -3,8 +3,8 @@ import { type Diagnostic, diagnosticOf, type Invalid, refused } from '../../inpu
 import { documentReader } from '../../input/document.js';
 import type { Located } from '../../input/located.js';
 import type { Path } from '../../kernel/model/model.js';
-import { grouped, range } from '../../words/count.js';
-import { quote } from '../../words/json.js';
+import { grouped, range } from '../../text/count.js';
+import { quote } from '../../text/json.js';
 import { type Ballot, type Cluster, ownerOf } from '../protocol/cluster.js';
 import {
   type Command,

@@ -1,6 +1,6 @@
 import { bisect } from '../../collections/bisect.js';
 import type { Code } from '../../input/codes.js';
-import { list } from '../../words/list.js';
+import { list } from '../../text/list.js';
 import { type Ballot, ownerOf } from '../protocol/cluster.js';
 import { sameValue, shortValue } from '../protocol/command.js';
 import type { Vote } from '../protocol/message.js';

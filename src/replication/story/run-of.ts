@@ -1,4 +1,4 @@
-import type { Run } from '../../run/run.js';
+import type { Run } from '../../events/run.js';
 import { RunRecorder } from '../protocol/run-recorder.js';
 import type { Story, StoryOutcome } from './story.js';
 

@@ -3,7 +3,7 @@ import { type Invalid, invalid, refused } from '../../input/diagnostic.js';
 import { locateJson } from '../../input/located.js';
 import { type Validate, validator } from '../../input/validate.js';
 import type { Path } from '../../kernel/model/model.js';
-import { quote } from '../../words/json.js';
+import { quote } from '../../text/json.js';
 import { etcdEventIn, etcdSchema } from './etcd/event.js';
 import type { TraceHeader } from './event.js';
 import { type EventShapes, isEventOf } from './fields.js';

@@ -1,4 +1,4 @@
-import { quote } from '../../words/json.js';
+import { quote } from '../../text/json.js';
 
 /** A ballot as a trace writes it: `7`, or `5.p1` for round 5 of server p1. */
 export type BallotName = string | number;

@@ -1,4 +1,4 @@
-import { quote } from '../../words/json.js';
+import { quote } from '../../text/json.js';
 import type { TraceHeader, TraceVoting } from './event.js';
 import { BallotTable } from './paxos/ballot.js';
 import { doMeet, type Voters, votersOf, weightOf } from './paxos/quorum.js';

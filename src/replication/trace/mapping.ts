@@ -1,5 +1,5 @@
 import type { Path } from '../../kernel/model/model.js';
-import { sortedJson } from '../../words/json.js';
+import { sortedJson } from '../../text/json.js';
 import type { TraceMapping } from './event.js';
 import { type EventShapes, isEventOf, isRequest } from './fields.js';
 import { commandIn, fieldIn, listIn, reportsIn, scalarIn } from './text-values.js';

@@ -1,4 +1,4 @@
-import { grouped } from '../../words/count.js';
+import { grouped } from '../../text/count.js';
 import type { LogRecord } from './record-cutter.js';
 import { fault, type TraceFault, unknownServer } from './rule.js';
 

@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
-import { groupedCount } from '../../words/count.js';
-import { quote } from '../../words/json.js';
-import { list } from '../../words/list.js';
+import { groupedCount } from '../../text/count.js';
+import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
 import type { TraceMapping } from './event.js';
 
 /** How many names are kept, to be named in a message. */

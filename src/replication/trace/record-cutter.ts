@@ -1,3 +1,4 @@
+import { type CleanLine, cleanLine } from '../../events/format/clean-line.js';
 import { bytesOf, readableText } from '../../input/bytes.js';
 import { type Invalid, invalid, type Position, refused } from '../../input/diagnostic.js';
 import { decode } from '../../input/encoding.js';
@@ -5,7 +6,6 @@ import { LONGEST, tooLong } from '../../input/lines.js';
 import { locateJson } from '../../input/located.js';
 import { parseQuickly } from '../../input/quick-json.js';
 import type { Path } from '../../kernel/model/model.js';
-import { type CleanLine, cleanLine } from '../../run/format/clean-line.js';
 import type { TraceMapping } from './event.js';
 import type { PassedLines } from './passed-lines.js';
 

@@ -1,6 +1,6 @@
+import type { NamedRun } from '../../events/named-run.js';
 import { type Invalid, refused } from '../../input/diagnostic.js';
 import type { TextSource } from '../../input/input.js';
-import type { NamedRun } from '../../run/named-run.js';
 import { RunRecorder } from '../protocol/run-recorder.js';
 import { newReader, type TraceVerdict, verdictOf } from './check.js';
 import type { TraceEvent } from './event.js';

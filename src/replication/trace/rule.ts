@@ -1,6 +1,6 @@
 import type { Code } from '../../input/codes.js';
 import type { Path } from '../../kernel/model/model.js';
-import { quote } from '../../words/json.js';
+import { quote } from '../../text/json.js';
 import { TRACE_RULES } from './paxos/reasons.js';
 import { RAFT_RULES } from './raft/reasons.js';
 

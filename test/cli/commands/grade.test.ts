@@ -21,7 +21,7 @@ import { en } from '../../../src/exercises/texts/en.js';
 import { bytesOf } from '../../../src/input/bytes.js';
 import { invalid } from '../../../src/input/diagnostic.js';
 import { Reading } from '../../../src/input/reading.js';
-import { PLAIN } from '../../../src/present/style.js';
+import { PLAIN } from '../../../src/report/style.js';
 import { emptyFolder, sharedFolder, writerIn } from '../../folder.js';
 import { posixTest } from '../../law.js';
 import { sameview } from '../sameview.js';

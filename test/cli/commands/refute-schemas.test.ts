@@ -2,10 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import {
-  refutationSchema,
-  runResultSchema,
-} from '../../../src/present/refute/refutation-schema.js';
+import { refutationSchema, runResultSchema } from '../../../src/report/refute/refutation-schema.js';
 import { sharedFolder } from '../../folder.js';
 import { sameview } from '../sameview.js';
 import { algorithmFile } from './algorithm-files.js';

@@ -2,7 +2,7 @@ import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
 import { formatReport } from '../../../src/answers/reporters/report.js';
 import { CODES } from '../../../src/input/codes.js';
-import type { Report } from '../../../src/present/answer.js';
+import type { Report } from '../../../src/report/answer.js';
 import { sameview } from '../sameview.js';
 
 const HOSTILE = 'a<b>&"%,:\u001b[31m';

@@ -19,7 +19,7 @@ import { LARGER, SCENES } from '../../../src/explorer/lesson/scenes.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { sameview } from '../../cli/sameview.js';
 import { IN_CI, law } from '../../law.js';
-import { disagreements } from '../../words/agreement.js';
+import { disagreements } from '../../text/agreement.js';
 
 const PUZZLES = SCENES.filter((scene) => 'model' in scene);
 const touches = fc.array(fc.nat(100), { maxLength: 25, size: 'max' });

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { readRun } from '../../../src/events/format/read.js';
+import type { Event } from '../../../src/events/run.js';
 import { recoverySubject } from '../../../src/explorer/subject/recovery.js';
 import { replicationSubject } from '../../../src/explorer/subject/trace.js';
 import {
@@ -11,8 +13,6 @@ import {
 } from '../../../src/explorer/views/step-diagram.js';
 import { playStory } from '../../../src/replication/story/play-story.js';
 import { readStory } from '../../../src/replication/story/read-story.js';
-import { readRun } from '../../../src/run/format/read.js';
-import type { Event } from '../../../src/run/run.js';
 import { law } from '../../law.js';
 
 const DOMINO = 'scenarios/recover-domino/domino.run';

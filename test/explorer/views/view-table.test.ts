@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
+import { unfold } from '../../../src/events/unfold.js';
+import { sameView } from '../../../src/events/view.js';
 import { viewRows } from '../../../src/explorer/views/view-table.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
-import { unfold } from '../../../src/run/unfold.js';
-import { sameView } from '../../../src/run/view.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 

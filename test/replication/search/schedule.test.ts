@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runFault } from '../../../src/events/fault.js';
 import type { BreakableRule } from '../../../src/replication/protocol/rule.js';
 import {
   EVERY_FAULT,
@@ -7,7 +8,6 @@ import {
   runSchedules,
 } from '../../../src/replication/search/schedule.js';
 import { formatTrace, traceOf } from '../../../src/replication/trace/trace-of.js';
-import { runFault } from '../../../src/run/fault.js';
 import { runToEnd } from '../../../src/work.js';
 import { law } from '../../law.js';
 import { anyCluster, CLUSTER } from '../setup.js';

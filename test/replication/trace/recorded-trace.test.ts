@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runFault } from '../../../src/events/fault.js';
 import { traceSubject } from '../../../src/explorer/subject/trace.js';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
 import { traceOf } from '../../../src/replication/trace/trace-of.js';
-import { runFault } from '../../../src/run/fault.js';
 import { law } from '../../law.js';
 import { CLUSTER } from '../setup.js';
 import { paxos, recording } from './log.js';

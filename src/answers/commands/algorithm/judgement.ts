@@ -5,9 +5,9 @@ import type { Limits, SearchProgress } from '../../../lower-bound/refute/limits.
 import { sourceOf } from '../../../lower-bound/refute/reference.js';
 import type { Judgement, TooSlow } from '../../../lower-bound/refute/refutation.js';
 import type { Request } from '../../../lower-bound/refute/refute.js';
-import { runCommand } from '../../../present/refute/again.js';
-import { faultDiagnostic } from '../../../present/refute/judgement.js';
-import { groupedCount } from '../../../words/count.js';
+import { runCommand } from '../../../report/refute/again.js';
+import { faultDiagnostic } from '../../../report/refute/judgement.js';
+import { groupedCount } from '../../../text/count.js';
 import { type Context, Interrupted } from '../../context.js';
 import { ALGORITHMS, type LimitOptions } from '../../options/algorithm.js';
 import { refusedModel } from '../../options/model.js';

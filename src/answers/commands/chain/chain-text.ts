@@ -4,7 +4,7 @@ import { length } from '../../../lower-bound/chain/derivation.js';
 import { TextWriter } from '../../../lower-bound/chain/format/text-writer.js';
 import { type ChainFormat, chainWriter } from '../../../lower-bound/chain/format/write.js';
 import { type Shard, type Stretch, stretchOf } from '../../../lower-bound/chain/shard/shard.js';
-import type { Pieces } from '../../../present/answer.js';
+import type { Pieces } from '../../../report/answer.js';
 import type { ExecutionOptions } from '../../options/chain.js';
 import { usageError } from '../../refusal.js';
 

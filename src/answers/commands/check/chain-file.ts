@@ -6,7 +6,7 @@ import {
   faultAnswer,
   firstFaultAnswer,
   provenAnswer,
-} from '../../../present/chain/check-answer.js';
+} from '../../../report/chain/check-answer.js';
 import type { Context } from '../../context.js';
 import type { InputFile } from '../../input.js';
 import { demandsFrom } from '../../options/demands.js';

@@ -15,11 +15,11 @@ import {
   titleOf,
   WHOLE,
 } from '../../../lower-bound/chain/shard/shard.js';
-import type { Answer } from '../../../present/answer.js';
-import { firstFaultAnswer, provenAnswer } from '../../../present/chain/check-answer.js';
-import type { ProvenChain } from '../../../present/chain/conclusion.js';
-import { renderDiagnostic } from '../../../present/diagnostic.js';
-import { PLAIN } from '../../../present/style.js';
+import type { Answer } from '../../../report/answer.js';
+import { firstFaultAnswer, provenAnswer } from '../../../report/chain/check-answer.js';
+import type { ProvenChain } from '../../../report/chain/conclusion.js';
+import { renderDiagnostic } from '../../../report/diagnostic.js';
+import { PLAIN } from '../../../report/style.js';
 import type { AsyncWork } from '../../../work.js';
 import type { Context } from '../../context.js';
 import type { ResultFile } from '../../files.js';

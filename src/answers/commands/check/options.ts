@@ -3,7 +3,7 @@ import type { Hints } from '../../../lower-bound/chain/explain-fault.js';
 import type { CheckPool } from '../../../lower-bound/chain/parallel/task.js';
 import type { Shard } from '../../../lower-bound/chain/shard/shard.js';
 import type { Strategy } from '../../../lower-bound/chain/strategy.js';
-import type { Answer } from '../../../present/answer.js';
+import type { Answer } from '../../../report/answer.js';
 import type { Context } from '../../context.js';
 import type { InputFile } from '../../input.js';
 import type { DemandOptions } from '../../options/demands.js';

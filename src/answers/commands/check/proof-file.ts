@@ -1,5 +1,5 @@
 import { readProof } from '../../../lower-bound/proof/format/read.js';
-import { faultAnswer, provenAnswer } from '../../../present/chain/check-answer.js';
+import { faultAnswer, provenAnswer } from '../../../report/chain/check-answer.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 import { type CheckFile, refuseDemands } from './options.js';
 import { keepResult } from './result-file.js';

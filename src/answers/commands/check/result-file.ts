@@ -2,7 +2,7 @@ import { type Diagnostic, refused } from '../../../input/diagnostic.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { ReadShardResult } from '../../../lower-bound/chain/shard/read.js';
 import { type ShardOutcome, WHOLE } from '../../../lower-bound/chain/shard/shard.js';
-import type { ProvenChain } from '../../../present/chain/conclusion.js';
+import type { ProvenChain } from '../../../report/chain/conclusion.js';
 import type { Context } from '../../context.js';
 import { type InputFile, otherCommand } from '../../input.js';
 import { version } from '../../version.js';

@@ -4,9 +4,9 @@ import { SimplicesChecker } from '../../../kernel/set-agreement/checker.js';
 import type { Simplex } from '../../../kernel/set-agreement/verdict.js';
 import { explainSimplicesFault } from '../../../lower-bound/set-agreement/explain.js';
 import { readSimplices, type SimplexSink } from '../../../lower-bound/set-agreement/format.js';
-import { faultAnswer } from '../../../present/chain/check-answer.js';
-import { simplicesAnswer } from '../../../present/set-agreement/conclusion.js';
-import { grouped } from '../../../words/count.js';
+import { faultAnswer } from '../../../report/chain/check-answer.js';
+import { simplicesAnswer } from '../../../report/set-agreement/conclusion.js';
+import { grouped } from '../../../text/count.js';
 import { usageError } from '../../refusal.js';
 import { type CheckFile, type CheckOptions, refuseDemands } from './options.js';
 

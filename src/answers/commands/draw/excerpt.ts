@@ -12,7 +12,7 @@ import {
   OMISSION_KINDS,
   OMISSION_SIGNS,
 } from '../../../lower-bound/failures/omissions.js';
-import { renameProcesses } from '../../../present/pictures/naming.js';
+import { renameProcesses } from '../../../report/pictures/naming.js';
 import { assertChainDrawable, MOST_EXECUTIONS, tooManyExecutions } from '../../drawable.js';
 import type { InputFile } from '../../input.js';
 import { executionArgument } from '../../options/execution.js';

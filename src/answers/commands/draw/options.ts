@@ -1,6 +1,6 @@
 import type { Strategy } from '../../../lower-bound/chain/strategy.js';
-import type { Arrangement, ChainPictureOptions } from '../../../present/pictures/chain-picture.js';
-import type { PictureFormat } from '../../../present/pictures/render.js';
+import type { Arrangement, ChainPictureOptions } from '../../../report/pictures/chain-picture.js';
+import type { PictureFormat } from '../../../report/pictures/render.js';
 import type { ModelOptions } from '../../options/model.js';
 import type { PictureSize } from '../../options/picture.js';
 import { usageError } from '../../refusal.js';

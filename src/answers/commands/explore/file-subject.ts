@@ -9,7 +9,7 @@ import { chainWriter } from '../../../lower-bound/chain/format/write.js';
 import { expand } from '../../../lower-bound/proof/expand.js';
 import { readProof } from '../../../lower-bound/proof/format/read.js';
 import { recordTrace } from '../../../replication/trace/recorded-trace.js';
-import { groupedCount } from '../../../words/count.js';
+import { groupedCount } from '../../../text/count.js';
 import type { Context } from '../../context.js';
 import { type InputFile, openFile, openFor } from '../../input.js';
 import { logOptions } from '../../options/log.js';

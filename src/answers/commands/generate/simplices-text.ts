@@ -7,7 +7,7 @@ import { explainSetAgreementModelFault } from '../../../lower-bound/set-agreemen
 import { simplexLine, simplicesHead } from '../../../lower-bound/set-agreement/format.js';
 import { notProvable } from '../../../lower-bound/set-agreement/provable.js';
 import { subdivision } from '../../../lower-bound/set-agreement/subdivision.js';
-import type { Pieces } from '../../../present/answer.js';
+import type { Pieces } from '../../../report/answer.js';
 import { LimitReached } from '../../../work.js';
 import type { Context } from '../../context.js';
 import { performWithin } from '../../perform.js';

@@ -3,7 +3,7 @@ import { fileNames } from '../../../exercises/class/student.js';
 import { feedbackMarkdown, feedbackPage } from '../../../exercises/gradebook/feedback.js';
 import type { Gradebook } from '../../../exercises/grading/grade.js';
 import { bytesOf, readableText } from '../../../input/bytes.js';
-import { shellWord } from '../../../words/shell.js';
+import { shellWord } from '../../../text/shell.js';
 import type { Context } from '../../context.js';
 import { exists, type Files, reasonOf, unreadable } from '../../files.js';
 import { pathsIn } from './student-files.js';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { SubmittedBytes, SubmittedFile } from '../../../exercises/handed-in/submission.js';
 import { GrowingBuffer } from '../../../input/bytes.js';
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
-import { grouped } from '../../../words/count.js';
+import { grouped } from '../../../text/count.js';
 import { type Files, type FolderEntry, reasonOf, unreadable } from '../../files.js';
 import { Refusal } from '../../refusal.js';
 import { type ZipEntry, zipEntries } from './zip.js';

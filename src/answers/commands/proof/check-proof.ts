@@ -3,7 +3,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import type { ProofAccepted } from '../../../kernel/proof/verdict.js';
 import { checkingProof, explainVerdict } from '../../../lower-bound/proof/check.js';
 import type { ReadProof } from '../../../lower-bound/proof/format/result.js';
-import type { NotAccepted } from '../../../present/chain/check-answer.js';
+import type { NotAccepted } from '../../../report/chain/check-answer.js';
 import type { Context } from '../../context.js';
 import { modelOf } from '../../options/model.js';
 import { perform } from '../../perform.js';

@@ -1,7 +1,7 @@
-import { cutAnswer, zigzagAnswer } from '../../../present/rollback-recovery/consistency.js';
+import { cutAnswer, zigzagAnswer } from '../../../report/rollback-recovery/consistency.js';
 import { type Checkpoint, patternOf } from '../../../rollback-recovery/pattern.js';
 import { findZigzagPaths } from '../../../rollback-recovery/zigzag.js';
-import { quote } from '../../../words/json.js';
+import { quote } from '../../../text/json.js';
 import { sourceName } from '../../input.js';
 import { numberBetween } from '../../options/number.js';
 import { formatOption, outputOption } from '../../options/output.js';

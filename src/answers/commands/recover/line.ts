@@ -1,19 +1,19 @@
 import type { Picture } from '../../../draw/picture.js';
-import type { Answer, Screen } from '../../../present/answer.js';
-import { FIGURE_FORMATS, renderPicture } from '../../../present/pictures/render.js';
-import { recoveryDot } from '../../../present/rollback-recovery/dot.js';
+import { formatRun } from '../../../events/format/write.js';
+import type { NamedRun } from '../../../events/named-run.js';
+import type { Answer, Screen } from '../../../report/answer.js';
+import { FIGURE_FORMATS, renderPicture } from '../../../report/pictures/render.js';
+import { recoveryDot } from '../../../report/rollback-recovery/dot.js';
 import {
   type Findings,
   recoveryData,
   recoveryFinding,
   recoveryText,
-} from '../../../present/rollback-recovery/findings.js';
-import { fitsText, recoveryPicture } from '../../../present/rollback-recovery/picture.js';
+} from '../../../report/rollback-recovery/findings.js';
+import { fitsText, recoveryPicture } from '../../../report/rollback-recovery/picture.js';
 import { garbage, uselessCheckpoints } from '../../../rollback-recovery/garbage.js';
 import { patternOf } from '../../../rollback-recovery/pattern.js';
 import { recover } from '../../../rollback-recovery/recovery.js';
-import { formatRun } from '../../../run/format/write.js';
-import type { NamedRun } from '../../../run/named-run.js';
 import { assertDrawable } from '../../drawable.js';
 import { sourceName } from '../../input.js';
 import { namingOf } from '../../options/naming.js';

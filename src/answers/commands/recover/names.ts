@@ -1,9 +1,9 @@
 import { groupBy } from '../../../collections/groups.js';
+import { type NamedRun, nameOf } from '../../../events/named-run.js';
 import { type Checkpoint, withCrashes } from '../../../rollback-recovery/pattern.js';
-import { type NamedRun, nameOf } from '../../../run/named-run.js';
-import { count } from '../../../words/count.js';
-import { quote } from '../../../words/json.js';
-import { list } from '../../../words/list.js';
+import { count } from '../../../text/count.js';
+import { quote } from '../../../text/json.js';
+import { list } from '../../../text/list.js';
 import { usageError } from '../../refusal.js';
 
 /** The run in which these processes, listed as in `p1,p2`, crash at the end, and no others. */

@@ -1,9 +1,9 @@
 import type { Command } from '@commander-js/extra-typings';
+import { readRun } from '../../../events/format/read.js';
+import type { NamedRun } from '../../../events/named-run.js';
 import type { Code } from '../../../input/codes.js';
 import type { Diagnostic } from '../../../input/diagnostic.js';
-import { readRun } from '../../../run/format/read.js';
-import type { NamedRun } from '../../../run/named-run.js';
-import { visible } from '../../../words/escape.js';
+import { visible } from '../../../text/escape.js';
 import type { Context } from '../../context.js';
 import { type InputFile, openFor } from '../../input.js';
 import { type LogFileOptions, logOptions, withLogOptions } from '../../options/log.js';

@@ -1,15 +1,15 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { type SvgOptions, svg } from '../../../draw/svg.js';
-import type { Answer } from '../../../present/answer.js';
+import { formatRun } from '../../../events/format/write.js';
+import type { Answer } from '../../../report/answer.js';
 import {
   comparisonJson,
   comparisonPlot,
   comparisonText,
-} from '../../../present/rollback-recovery/comparison.js';
+} from '../../../report/rollback-recovery/comparison.js';
 import { type ComparisonOptions, compare } from '../../../rollback-recovery/compare.js';
 import { POLICIES, type PolicyName, simulate } from '../../../rollback-recovery/simulate.js';
 import { workload } from '../../../rollback-recovery/workload.js';
-import { formatRun } from '../../../run/format/write.js';
 import type { Context } from '../../context.js';
 import { numberBetween, wholeNumber } from '../../options/number.js';
 import { offering } from '../../options/offered.js';

@@ -1,7 +1,7 @@
-import type { Answer } from '../../../present/answer.js';
-import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
-import { duelPicture, duelRun, duelText } from '../../../present/replication/duel.js';
 import { duel, type Lasso, LONGEST } from '../../../replication/search/duel.js';
+import type { Answer } from '../../../report/answer.js';
+import { FIGURE_FORMATS } from '../../../report/pictures/render.js';
+import { duelPicture, duelRun, duelText } from '../../../report/replication/duel.js';
 import { assertDrawable } from '../../drawable.js';
 import { numberBetween } from '../../options/number.js';
 import { withPicture } from '../../options/picture.js';

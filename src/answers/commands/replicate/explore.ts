@@ -1,21 +1,21 @@
-import type { Answer } from '../../../present/answer.js';
-import { FIGURE_FORMATS } from '../../../present/pictures/render.js';
+import { startOf } from '../../../replication/protocol/instance.js';
+import { replay } from '../../../replication/protocol/run-recorder.js';
+import { type Exploration, explore } from '../../../replication/search/explore.js';
+import { storyOf } from '../../../replication/story/story-of.js';
+import { formatTrace, traceOf } from '../../../replication/trace/trace-of.js';
+import type { Answer } from '../../../report/answer.js';
+import { FIGURE_FORMATS } from '../../../report/pictures/render.js';
 import {
   counterexampleName,
   counterexampleRun,
   explorationText,
   isViolated,
   type Violated,
-} from '../../../present/replication/exploration.js';
-import { explorationFinding } from '../../../present/replication/findings.js';
-import { runPicture } from '../../../present/replication/picture.js';
-import { violationWords } from '../../../present/replication/words.js';
-import { startOf } from '../../../replication/protocol/instance.js';
-import { replay } from '../../../replication/protocol/run-recorder.js';
-import { type Exploration, explore } from '../../../replication/search/explore.js';
-import { storyOf } from '../../../replication/story/story-of.js';
-import { formatTrace, traceOf } from '../../../replication/trace/trace-of.js';
-import { jsonDocument } from '../../../words/json.js';
+} from '../../../report/replication/exploration.js';
+import { explorationFinding } from '../../../report/replication/findings.js';
+import { runPicture } from '../../../report/replication/picture.js';
+import { violationWords } from '../../../report/replication/words.js';
+import { jsonDocument } from '../../../text/json.js';
 import { assertDrawable } from '../../drawable.js';
 import { formatOf } from '../../options/output.js';
 import { withPicture } from '../../options/picture.js';

@@ -1,6 +1,6 @@
-import { livenessText } from '../../../present/replication/exploration.js';
-import { livenessFinding } from '../../../present/replication/findings.js';
 import { stableLeader } from '../../../replication/search/stable-leader.js';
+import { livenessText } from '../../../report/replication/exploration.js';
+import { livenessFinding } from '../../../report/replication/findings.js';
 import { formatOption, outputOption } from '../../options/output.js';
 import { perform } from '../../perform.js';
 import type { Declare } from '../../question.js';

@@ -1,7 +1,7 @@
-import { schedulesText } from '../../../present/replication/exploration.js';
-import { schedulesFinding } from '../../../present/replication/findings.js';
 import { runSchedules } from '../../../replication/search/schedule.js';
 import { formatTrace, traceOf } from '../../../replication/trace/trace-of.js';
+import { schedulesText } from '../../../report/replication/exploration.js';
+import { schedulesFinding } from '../../../report/replication/findings.js';
 import { numberBetween, wholeNumber } from '../../options/number.js';
 import { formatOption, outputOption } from '../../options/output.js';
 import { perform } from '../../perform.js';

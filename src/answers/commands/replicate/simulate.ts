@@ -1,6 +1,6 @@
 import { svg } from '../../../draw/svg.js';
-import { contestPlot, contestsText } from '../../../present/replication/contests.js';
 import { BACK_OFFS, holdContests } from '../../../replication/search/backoff.js';
+import { contestPlot, contestsText } from '../../../report/replication/contests.js';
 import { numberBetween, wholeNumber } from '../../options/number.js';
 import { formatOption, outputOption } from '../../options/output.js';
 import { themeOption } from '../../options/picture.js';

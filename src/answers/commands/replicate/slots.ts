@@ -1,15 +1,15 @@
 import { Option } from '@commander-js/extra-typings';
 import { renameServers } from '../../../draw/slots/slot-tables.js';
 import { slotText } from '../../../draw/slots/slot-text.js';
-import type { Answer } from '../../../present/answer.js';
-import { renameProcesses } from '../../../present/pictures/naming.js';
+import type { Answer } from '../../../report/answer.js';
+import { renameProcesses } from '../../../report/pictures/naming.js';
 import {
   MOST_TABLES,
   type SlotHistory,
   slotTables,
-} from '../../../present/replication/slot-grid.js';
-import { slotColours } from '../../../present/replication/story.js';
-import { groupedCount, plural } from '../../../words/count.js';
+} from '../../../report/replication/slot-grid.js';
+import { slotColours } from '../../../report/replication/story.js';
+import { groupedCount, plural } from '../../../text/count.js';
 import { namingOf } from '../../options/naming.js';
 import { wholeNumber } from '../../options/number.js';
 import type { Form } from '../../question.js';

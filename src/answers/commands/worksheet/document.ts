@@ -5,7 +5,7 @@ import { fenced, markdown } from '../../../exercises/markdown.js';
 import { moodle } from '../../../exercises/moodle.js';
 import { pictureWords, type SheetStyle, wholeForm } from '../../../exercises/sheet-text.js';
 import type { Worksheet } from '../../../exercises/worksheet.js';
-import { renderPicture } from '../../../present/pictures/render.js';
+import { renderPicture } from '../../../report/pictures/render.js';
 import type { Files } from '../../files.js';
 import type { Reply } from '../../question.js';
 

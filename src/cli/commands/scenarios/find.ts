@@ -9,7 +9,7 @@ import { Refusal } from '../../../answers/refusal.js';
 import { diagnosticOf } from '../../../input/diagnostic.js';
 import type { BrokenScenario, FoundScenario } from '../../../scenario/replay.js';
 import { readScenario } from '../../../scenario/scenario.js';
-import { closest } from '../../../words/closest.js';
+import { closest } from '../../../text/closest.js';
 
 const PACKAGE = createRequire(import.meta.url).resolve('sameview/package.json');
 const BUNDLED = join(dirname(PACKAGE), 'scenarios');

@@ -1,4 +1,4 @@
-import { grouped } from '../../../words/count.js';
+import { grouped } from '../../../text/count.js';
 import type { ChainRide } from '../../lesson/ride.js';
 import { BoardView } from '../board-view.js';
 import { button, textButton } from '../controls.js';

@@ -4,7 +4,7 @@ import { linkCount } from '../../../draw/outline.js';
 import { distance, moved } from '../../../draw/plane.js';
 import { disc } from '../../../draw/signs.js';
 import { elements } from '../../../draw/svg.js';
-import { grouped } from '../../../words/count.js';
+import { grouped } from '../../../text/count.js';
 import type { ExecutionGraph } from '../../subject/subject.js';
 import { fill, h, label, path, pointIn, set, svgElement } from '../dom.js';
 import { pathLegend } from '../drawing.js';

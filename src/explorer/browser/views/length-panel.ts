@@ -1,6 +1,6 @@
 import { linkCount } from '../../../draw/outline.js';
 import { title } from '../../../lower-bound/chain/derivation.js';
-import { abbreviated, count, grouped } from '../../../words/count.js';
+import { abbreviated, count, grouped } from '../../../text/count.js';
 import type { ChainPart } from '../../chain-part.js';
 import { shareBefore } from '../../position.js';
 import { textButton } from '../controls.js';

@@ -1,7 +1,7 @@
 import type { Figure } from '../../../draw/figure.js';
 import { slotFigure } from '../../../draw/slots/slot-figure.js';
 import { cellWords, type SlotTables } from '../../../draw/slots/slot-tables.js';
-import { PAXOS_WORDS, slotTables } from '../../../present/replication/slot-grid.js';
+import { PAXOS_WORDS, slotTables } from '../../../report/replication/slot-grid.js';
 import type { AnnotatedRun } from '../../subject/subject.js';
 import { logPart } from '../../views/step-diagram.js';
 import { each, fill, h, headRow } from '../dom.js';

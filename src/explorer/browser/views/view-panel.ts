@@ -1,6 +1,6 @@
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
-import { count } from '../../../words/count.js';
-import { processNames } from '../../../words/list.js';
+import { count } from '../../../text/count.js';
+import { processNames } from '../../../text/list.js';
 import {
   type HeardProcess,
   proposesDifferently,

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnosticOf, type Position } from '../../../input/diagnostic.js';
-import { quote } from '../../../words/json.js';
-import { lookalikeIn, withoutLookalikes } from '../../../words/lookalike.js';
+import { quote } from '../../../text/json.js';
+import { lookalikeIn, withoutLookalikes } from '../../../text/lookalike.js';
 import { FAILURE_SIGN as SIGN } from '../../failures/omissions.js';
 import { type NotationFault, parseExecution } from '../notation.js';
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { jsonDocument } from '../../../words/json.js';
+import { jsonDocument } from '../../../text/json.js';
 import { formatExecution } from '../notation.js';
 import { normalizeModel } from '../variant.js';
 import { formatShard, type ShardOutcome, type ShardResult } from './shard.js';

@@ -1,6 +1,6 @@
 import { LazyList, once } from '../../../collections/lazy.js';
 import type { Crash } from '../../../kernel/model/execution.js';
-import { plural } from '../../../words/count.js';
+import { plural } from '../../../text/count.js';
 import { crashesBetween } from '../changes-between.js';
 import {
   type Change,

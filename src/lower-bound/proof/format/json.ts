@@ -3,7 +3,7 @@ import { documentReader } from '../../../input/document.js';
 import type { Located } from '../../../input/located.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
 import type { Proof, Sum } from '../../../kernel/proof/proof.js';
-import { quote } from '../../../words/json.js';
+import { quote } from '../../../text/json.js';
 import { modelDiagnostic } from '../../chain/explain-execution.js';
 import { parseSum } from './parse.js';
 import { type ProofResult, resolved } from './result.js';

@@ -7,7 +7,7 @@ import {
   refused,
 } from '../../../input/diagnostic.js';
 import type { TextLine } from '../../../input/lines.js';
-import { quote } from '../../../words/json.js';
+import { quote } from '../../../text/json.js';
 
 /** A line of a proof, in words and signs. */
 export interface Line {

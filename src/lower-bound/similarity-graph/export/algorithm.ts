@@ -1,4 +1,4 @@
-import { count } from '../../../words/count.js';
+import { count } from '../../../text/count.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { NONE } from '../execution-tree.js';
 import type { SimilarityGraph } from '../similarity-graph.js';

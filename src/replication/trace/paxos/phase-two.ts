@@ -1,4 +1,4 @@
-import { plural } from '../../../words/count.js';
+import { plural } from '../../../text/count.js';
 import { type AcceptEvent, type ProposeEvent, sameTraceValue, showValue } from '../event.js';
 import { early, fault, type TraceFault, unknownServer } from '../rule.js';
 import type { BallotRecord } from './ballot.js';

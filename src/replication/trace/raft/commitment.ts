@@ -1,5 +1,5 @@
-import { plural } from '../../../words/count.js';
-import { list } from '../../../words/list.js';
+import { plural } from '../../../text/count.js';
+import { list } from '../../../text/list.js';
 import { early, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
 import { type RaftEntry, showEntry } from './entry.js';

@@ -1,4 +1,4 @@
-import { list } from '../../../words/list.js';
+import { list } from '../../../text/list.js';
 import type { RaftEventOf } from '../event.js';
 import { serverIn } from '../rank.js';
 import { early, fault, type TraceFault } from '../rule.js';

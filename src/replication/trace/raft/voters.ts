@@ -1,4 +1,4 @@
-import { list } from '../../../words/list.js';
+import { list } from '../../../text/list.js';
 import type { RaftVoters } from '../event.js';
 
 /** One set of voters, or two during joint consensus. A quorum is a majority of each. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { raftSlots } from '../../../../src/present/replication/raft-slots.js';
 import type { RaftEvent } from '../../../../src/replication/trace/event.js';
 import { RaftChecker } from '../../../../src/replication/trace/raft/checker.js';
+import { raftSlots } from '../../../../src/report/replication/raft-slots.js';
 import { law } from '../../../law.js';
 import { firstBrokenRule } from '../../../oracle/raft.js';
 import { firstFault, merged, outcome, recording } from '../log.js';

@@ -1,0 +1,167 @@
+import { type Invalid, invalid } from '../../../input/diagnostic.js';
+import { quote } from '../../../text/json.js';
+import { cleanLine } from '../clean-line.js';
+import { withinTime } from '../time-limit.js';
+import { hostIn, isClockOf, parseClock } from './clock.js';
+import { LAYOUTS, LOOSE_LAYOUTS, TEXT_ABOVE, TEXT_BELOW } from './known-layouts.js';
+import { type Layout, layoutOf, placeIn, type Span, withoutPrefixes } from './layout.js';
+
+/** A longer log is judged by its beginning and its end, each of this many characters. */
+const ENOUGH = 1 << 16;
+
+/**
+ * The layout that explains the most lines of a log; that of ShiViz if none explains anything.
+ * Refuses a log that two layouts explain equally well, unless a line more or less is the reason.
+ */
+export function chooseLayout(whole: string, span: Span): Layout | Invalid {
+  const sample = sampleOf(whole, span);
+  const { found, best } = bestLayouts(sample);
+  const [layout, other] = [found[0]!, found[1]];
+  if (other === undefined || best === 0) return layout;
+  if (found.length === 2 && layout.title === TEXT_ABOVE && other.title === TEXT_BELOW)
+    return chooseSide(sample, layout, other);
+  return invalid(
+    'log.layout',
+    placeIn(whole, span.start),
+    `two layouts explain the log equally well: ${layout.title}; or ${other.title}`,
+    'say how an event is written',
+  );
+}
+
+/** Loose layouts count only if they explain more than the others. */
+function bestLayouts(sample: string, groups = [LAYOUTS, LOOSE_LAYOUTS]) {
+  const results = groups.map((layouts) => {
+    const scores = layouts.map((layout) => explainedLines(sample, layout));
+    const best = Math.max(...scores);
+    return { best, found: layouts.filter((_, i) => scores[i] === best) };
+  });
+  return results.reduce((first, next) => (next.best > first.best ? next : first));
+}
+
+/** Whether more of a log is explained without what looks like the prefixes of containers. */
+export function hasPrefixes(whole: string, parser: RegExp | undefined): boolean {
+  const sample = sampleOf(whole, { start: 0, end: whole.length });
+  if (sample.split('\n').every((line) => cleanLine(line).text === line)) return false;
+  const head = uploadForm(whole);
+  const given = parser ? layoutOf(parser, '') : head && 'layout' in head ? head.layout : undefined;
+  const score = (text: string) => bestLayouts(text, given && [[given]]).best;
+  return score(withoutPrefixes(sample, true).text) > score(sample);
+}
+
+export function noEvent(whole: string, { start }: Span): Invalid {
+  return invalid(
+    'log.no-event',
+    placeIn(whole, start),
+    'from here on, there is no event with a host and a vector clock',
+    'a regular expression with the groups event, host and clock can say what an event looks like',
+  );
+}
+
+function sampleOf(whole: string, { start, end }: Span): string {
+  const middle = Math.min(start + ENOUGH, end);
+  return whole.slice(start, middle) + whole.slice(Math.max(middle, end - ENOUGH), end);
+}
+
+/**
+ * How many lines with text belong to events. An event without a text explains nothing. One with a
+ * wrong clock counts half, so that a single slip does not hide the layout.
+ */
+function explainedLines(text: string, layout: Layout): number {
+  let lines = 0;
+  for (const event of layout.events(text, { start: 0, end: text.length })) {
+    if (event.text.trim() === '') continue;
+    const count = text.slice(event.start, event.end).match(/\S.*/g)?.length ?? 0;
+    lines += isClockOf(event.clock, event.host) ? count : count / 2;
+  }
+  return lines;
+}
+
+/**
+ * The head of a log in the form that ShiViz uploads, and that GoVector writes when it combines the
+ * logs of several hosts: the expression for events, and on the next line the one for what separates
+ * two executions, which is mostly empty.
+ */
+interface UploadForm {
+  readonly layout: Layout;
+  readonly separator: RegExp | undefined;
+  /** The offset of the log itself. */
+  readonly start: number;
+}
+
+/** The head of a log in this form; undefined if it is not in this form. */
+export function uploadForm(whole: string): UploadForm | Invalid | undefined {
+  const [first = '', second = ''] = whole.split('\n', 2);
+  if (!/\(\?<(?:host|clock|event)>/.test(first)) return undefined;
+  const missing = ['event', 'host', 'clock'].find((group) => !first.includes(`(?<${group}>`));
+  if (missing !== undefined) return wrong(1, `the expression lacks the group (?<${missing}>…)`);
+  const parser = wholeLines(first);
+  if (parser === undefined) return wrong(1, `${quote(first)} is not a regular expression`);
+  const layout = layoutOf(parser, 'the expression in the first line');
+  const start = first.length + 1;
+  if (beginsWithEvent(parser, whole.slice(start))) return { layout, separator: undefined, start };
+  const separator = second.trim() === '' ? undefined : wholeLines(second.trim());
+  if (second.trim() !== '' && separator === undefined)
+    return wrong(2, `${quote(second)} is not a regular expression`);
+  return { layout, separator, start: start + second.length + 1 };
+}
+
+/** ShiViz lets both expressions match whole lines. Blanks at their end are ignored. */
+function wholeLines(source: string): RegExp | undefined {
+  try {
+    return new RegExp(`^(?:${source})[ \\t]*$`);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Some files have no second line for the separator: the log begins there. */
+function beginsWithEvent(parser: RegExp, log: string): boolean {
+  return !log.startsWith('\n') && withinTime(log.length, () => new RegExp(parser, 'my').test(log));
+}
+
+function wrong(line: number, message: string): Invalid {
+  return invalid(
+    'log.expression',
+    { line, column: 1 },
+    message,
+    'the first line says how an event is written, the second one what separates two executions',
+  );
+}
+
+/**
+ * Decides whether texts stand above their clocks or below them, where one line more or less lets
+ * both explain a log. The texts decide if they can, and else the first line: unless it looks like a
+ * banner, it begins an event, and a crash has cut off the end.
+ */
+function chooseSide(log: string, above: Layout, below: Layout): Layout {
+  const [ofAbove, ofBelow] = [evidence(log, above), evidence(log, below)];
+  const lead = ofAbove.agreement - ofBelow.agreement;
+  const isAbove = lead === 0 ? ofAbove.start < ofBelow.start && !BANNER.test(log) : lead > 0;
+  const [taken, other] = isAbove ? ['above', 'below'] : ['below', 'above'];
+  const why = lead === 0 ? 'going by the first line' : 'going by their words';
+  const doubt = `the texts could also stand ${other} their clocks: ${taken} is assumed, ${why}`;
+  return { ...(isAbove ? above : below), doubt };
+}
+
+const BANNER = /^\s*(?:[=*#>$]|--|.*\b(?:v\d+\.\d|version|welcome|listening|attaching)\b)/i;
+const RECEIPT = /\b(?:rece?iv|re?cv|got\b|deliver)/i;
+
+/** GoVector begins each log with this. */
+const FIRST = 'Initialization Complete';
+
+/** Where the first event begins, and how many texts say what their clocks say. */
+function evidence(log: string, layout: Layout) {
+  const sums = new Map<string, number>();
+  let [start, agreement] = [log.length, 0];
+  for (const event of layout.events(log, { start: 0, end: log.length })) {
+    const clock = parseClock(event.clock);
+    if (clock === undefined) continue;
+    if (event.text.trim() !== '') start = Math.min(start, event.start);
+    const host = hostIn(clock, event.host);
+    const sum = [...clock.values()].reduce((a, b) => a + b, 0);
+    const hasReceived = sum > (sums.get(host) ?? 0) + 1;
+    if (hasReceived ? RECEIPT.test(event.text) : sum === 1 && event.text === FIRST) agreement++;
+    sums.set(host, sum);
+  }
+  return { start, agreement };
+}

@@ -1,0 +1,217 @@
+import { bisect } from '../../../collections/bisect.js';
+import { addToGroup } from '../../../collections/groups.js';
+import { type Invalid, invalid } from '../../../input/diagnostic.js';
+import { count } from '../../../text/count.js';
+import { quote } from '../../../text/json.js';
+import { list } from '../../../text/list.js';
+import { noEvent } from './choose-layout.js';
+import {
+  type Clock,
+  type ClockOfPlaces,
+  hostIn,
+  isSameClock,
+  parseClock,
+  type Source,
+} from './clock.js';
+import { type Layout, placeIn, type Span, type WrittenEvent } from './layout.js';
+
+/** One event of a log. `start` is the offset of its clock in the text. */
+export interface Entry<C = Clock> {
+  readonly host: string;
+  readonly clock: C;
+  readonly text: string;
+  readonly start: number;
+  /** The next lines of its host, if they have the same clock. They neither send nor receive. */
+  followers?: Pick<Entry, 'text' | 'start'>[];
+}
+
+/** The events of a host, each line with a clock as one of its own. */
+export function withFollowers(entries: readonly Entry[]): readonly Entry[] {
+  return entries.flatMap((entry) => {
+    const { host, clock, followers } = entry;
+    return followers ? [entry, ...followers.map((it) => ({ ...it, host, clock }))] : entry;
+  });
+}
+
+/** The events of a log by host, in their order. */
+export type Hosts = ReadonlyMap<string, readonly Entry[]>;
+
+/** Which of its host's events an entry is, from 1. */
+export function countOf({ host, clock }: Entry): number {
+  return clock.get(host) ?? 0;
+}
+
+/** An event of a host by its count. */
+export function entryOf(hosts: Hosts, { host, count }: Source): Entry | undefined {
+  const entries = hosts.get(host) ?? [];
+  const entry = entries[indexFrom(entries, count)];
+  return entry !== undefined && countOf(entry) === count ? entry : undefined;
+}
+
+/** The index of the first event of a host that has at least this count. */
+export function indexFrom(entries: readonly Entry[], count: number): number {
+  const usual = entries[count - 1];
+  if (usual !== undefined && countOf(usual) === count) return count - 1;
+  return bisect(0, entries.length, (i) => countOf(entries[i]!) >= count);
+}
+
+export interface Entries {
+  readonly kind: 'entries';
+  readonly hosts: Hosts;
+  /** The parts of the log between events. */
+  readonly ignored: readonly Span[];
+}
+
+/** Finds the events in a part of a log. Lines that belong to no event are ignored. */
+export function entriesOf(
+  whole: string,
+  span: Span,
+  layout: Layout,
+  isIncomplete: boolean,
+): Entries | Invalid {
+  const hosts = new Map<string, Entry<Clock | ClockOfPlaces>[]>();
+  const ignored: Span[] = [];
+  let at = span.start;
+  for (const event of layout.events(whole, span)) {
+    ignored.push({ start: at, end: event.start });
+    at = event.end;
+    const entry = parseEntry(event, whole);
+    if ('kind' in entry) return entry;
+    const before = hosts.get(entry.host)?.at(-1);
+    if (before && isSameClock(before.clock, entry.clock)) {
+      before.followers ??= [];
+      before.followers.push(entry);
+    } else addToGroup(hosts, entry.host, entry);
+  }
+  ignored.push({ start: at, end: span.end });
+  if (hosts.size === 0) return noEvent(whole, span);
+  const named = namePlaces(hosts, whole);
+  if ('kind' in named) return named;
+  return inOrder(named, whole, isIncomplete) ?? { kind: 'entries', hosts: named, ignored };
+}
+
+function parseEntry(
+  { host: name, clock: written, text, clockStart: start }: WrittenEvent,
+  whole: string,
+): Entry<Clock | ClockOfPlaces> | Invalid {
+  const clock = parseClock(written);
+  const refuse = (message: string) => invalid('log.clock', placeIn(whole, start), message);
+  if (clock === undefined)
+    return refuse(`expected a vector clock, as in {"a":1,"b":2}, found ${quote(written)}`);
+  const host = hostIn(clock, name);
+  if (clock instanceof Map && !clock.has(host))
+    return refuse(`the clock of an event of ${host} has no entry for ${host}`);
+  return { host, clock, text, start };
+}
+
+/**
+ * Puts the events of each host in order, and checks that its clock counts them and never goes back.
+ * If events may be missing, it may leave numbers out.
+ */
+function inOrder(hosts: Named, whole: string, isIncomplete: boolean): Invalid | undefined {
+  for (const entries of hosts.values()) {
+    entries.sort((a, b) => countOf(a) - countOf(b));
+    for (const [i, entry] of entries.entries()) {
+      const before = entries[i - 1];
+      const message =
+        (isIncomplete ? repeated(entry, before) : skipped(entry, i + 1)) ??
+        forgotten(entry, before);
+      if (message !== undefined)
+        return invalid('log.clock-gap', placeIn(whole, entry.start), message, HINT);
+    }
+  }
+  return undefined;
+}
+
+const HINT =
+  'each host counts its own events 1, 2, 3 …, and no clock goes back; the log may lack events, ' +
+  'or have several executions';
+
+function skipped(entry: Entry, count: number): string | undefined {
+  return countOf(entry) === count
+    ? undefined
+    : `event ${count} of ${entry.host} has the count ${countOf(entry)}`;
+}
+
+function repeated(entry: Entry, before: Entry | undefined): string | undefined {
+  return before === undefined || countOf(before) < countOf(entry)
+    ? undefined
+    : `two events of ${entry.host} have the count ${countOf(entry)}`;
+}
+
+function forgotten({ host, clock }: Entry, before: Entry | undefined): string | undefined {
+  for (const [other, had] of before?.clock ?? []) {
+    const now = clock.get(other) ?? 0;
+    if (now < had)
+      return `the clock of ${host} knew ${count(had, 'event')} of ${other} before, and now ${now}`;
+  }
+  return undefined;
+}
+
+type Written = ReadonlyMap<string, Entry<Clock | ClockOfPlaces>[]>;
+type Placed = ReadonlyMap<string, Entry<ClockOfPlaces>[]>;
+type Named = ReadonlyMap<string, Entry[]>;
+
+/**
+ * Gives names to the places in clocks that are only numbers. The place of a host is the one that
+ * counts its events.
+ */
+function namePlaces(written: Written, whole: string): Named | Invalid {
+  const entries = [...written.values()].flat();
+  const named = entries.find(({ clock }) => clock instanceof Map);
+  const placed = entries.find(({ clock }) => !(clock instanceof Map));
+  if (placed === undefined) return written as Named;
+  const at = placeIn(whole, placed.start);
+  if (named !== undefined)
+    return invalid('log.clock', at, 'this clock has no names, but other clocks have them');
+  const places = placesOf(written as Placed);
+  const all = [...places.values()].flat();
+  const isClear = (found: readonly number[]) =>
+    found.length === 1 && all.indexOf(found[0]!) === all.lastIndexOf(found[0]!);
+  const unclear = [...places].filter(([, found]) => !isClear(found)).map(([host]) => host);
+  if (unclear.length > 0)
+    return invalid(
+      'log.clock',
+      at,
+      `the clocks do not show which of their numbers counts the events of ${list(unclear, 'or')}`,
+      'write the clocks with names, as in {"a":1,"b":2}',
+    );
+  return withNames(written as Placed, places);
+}
+
+/** The places that may belong to each host. One that belongs to another host is left out. */
+function placesOf(hosts: Placed): ReadonlyMap<string, readonly number[]> {
+  let places = new Map([...hosts].map(([host, entries]) => [host, countingPlaces(entries)]));
+  for (let i = 0; i < hosts.size; i++) {
+    const taken = new Set([...places.values()].filter((found) => found.length === 1).flat());
+    const free = (found: readonly number[]) => found.filter((place) => !taken.has(place));
+    places = new Map(
+      [...places].map(([host, found]) => [host, found.length > 1 ? free(found) : found]),
+    );
+  }
+  return places;
+}
+
+/** The places whose numbers count these events: 1, 2, 3 … */
+function countingPlaces(entries: readonly Entry<ClockOfPlaces>[]): readonly number[] {
+  return [...entries[0]!.clock.keys()].filter((place) => {
+    const counts = new Set(entries.map(({ clock }) => clock[place]));
+    return counts.size === entries.length && entries.every((_, i) => counts.has(i + 1));
+  });
+}
+
+function withNames(hosts: Placed, places: ReadonlyMap<string, readonly number[]>): Named {
+  const names = new Map([...places].map(([host, [place]]) => [place, host]));
+  const clockOf = (counts: ClockOfPlaces): Clock =>
+    new Map(
+      counts.flatMap((count, place) =>
+        count > 0 ? [[names.get(place) ?? `host ${place + 1}`, count] as const] : [],
+      ),
+    );
+  return new Map(
+    [...hosts].map(([host, entries]) => [
+      host,
+      entries.map((entry) => ({ ...entry, clock: clockOf(entry.clock) })),
+    ]),
+  );
+}

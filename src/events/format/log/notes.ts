@@ -1,0 +1,90 @@
+import { count, plural } from '../../../text/count.js';
+import { quote } from '../../../text/json.js';
+import { list } from '../../../text/list.js';
+import { checkpointNote, firstOf, MANY } from '../notes.js';
+import { type Entry, type Hosts, withFollowers } from './entries.js';
+import { type Layout, type LogText, placeIn, type Span } from './layout.js';
+import { type EventKinds, type EventOptions, type LogMessages, missingOf } from './messages.js';
+
+/** How many events a log has, and how they are written. */
+export function layoutNotes(hosts: Hosts, { title, doubt }: Layout): readonly string[] {
+  const entries = [...hosts.values()].flat();
+  const followers = entries.reduce((sum, it) => sum + (it.followers?.length ?? 0), 0);
+  const repeat = `${count(followers, 'event')} ${plural(followers, 'repeats', 'repeat')}`;
+  return [
+    `layout: ${title} (${count(entries.length + followers, 'event')})`,
+    ...(doubt === undefined ? [] : [doubt]),
+    ...(followers === 0 ? [] : [`${repeat} a clock: only the first with it sends or receives`]),
+  ];
+}
+
+/** Which events are checkpoints, and what happens where they also send. */
+export function checkpointNotes(
+  checkpoints: readonly Entry[],
+  { sent }: LogMessages,
+  { isSendFirst = false }: EventOptions,
+): readonly string[] {
+  const sending = checkpoints.filter((entry) => sent.has(entry)).length;
+  const order = isSendFirst ? 'the message is sent first' : 'the checkpoint comes first';
+  return [
+    checkpointNote(checkpoints.map(({ text }) => text)),
+    ...(sending === 0
+      ? []
+      : [`${count(sending, 'checkpoint')} also ${plural(sending, 'sends', 'send')}: ${order}`]),
+  ];
+}
+
+/** The hosts that have gone on after a crash. */
+export function recoveryNotes(hosts: Hosts, { isCrash }: EventKinds): readonly string[] {
+  if (isCrash === undefined) return [];
+  const recovered = [...hosts].filter(([, entries]) =>
+    withFollowers(entries)
+      .slice(0, -1)
+      .some(({ text }) => isCrash(text)),
+  );
+  return recovered.length === 0
+    ? []
+    : [`events follow a crash of ${list(recovered.map(([host]) => host))}: it has recovered`];
+}
+
+/** What is missing in a log, as far as its clocks tell. */
+export function missingNotes(hosts: Hosts, { fromOutside }: LogMessages): readonly string[] {
+  const missing = [...missingOf(hosts)].map(([host, events]) => `${events} of ${host}`);
+  const come = plural(fromOutside.length, 'comes', 'come');
+  const messages = `${count(fromOutside.length, 'message')} ${come} from outside`;
+  return [
+    ...(missing.length === 0 ? [] : [`events are missing: ${list(missing)}`]),
+    ...(fromOutside.length === 0 ? [] : [`${messages}: the log has no event of the sender`]),
+  ];
+}
+
+/** The lines that belong to no event. */
+export function ignoredNotes(
+  ignored: readonly Span[],
+  { text: whole, inFile }: LogText,
+): readonly string[] {
+  // The signs of a list in JSON are not worth a note.
+  const lines = ignored
+    .flatMap((span) => linesIn(whole, span))
+    .filter(({ start, end }) => !/^[[\],]$/.test(whole.slice(start, end)));
+  if (lines.length === 0) return [];
+  const texts = lines
+    .slice(0, MANY + 1)
+    .map(
+      ({ start, end }) =>
+        `line ${inFile(placeIn(whole, start)).line} ${quote(whole.slice(start, end))}`,
+    );
+  const more = lines.length - texts.length;
+  return [
+    `${count(lines.length, 'line')} ${plural(lines.length, 'belongs', 'belong')} to no event ` +
+      `and ${plural(lines.length, 'was', 'were')} ignored: ${firstOf(texts, more)}`,
+  ];
+}
+
+/** The lines with text in a part of a log, without the blanks around them. */
+function linesIn(whole: string, { start, end }: Span): readonly Span[] {
+  return Array.from(whole.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ 0: line, index }) => ({
+    start: start + index,
+    end: start + index + line.length,
+  }));
+}

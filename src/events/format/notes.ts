@@ -1,0 +1,23 @@
+import { count, plural } from '../../text/count.js';
+import { quote } from '../../text/json.js';
+
+/** The word "checkpoint" or "checkpointed", but not "checkpointer" or "checkpoint-interval". */
+export const CHECKPOINT = /(?<![\w-])checkpoint(?:ed)?(?!\w|-[a-z])/i;
+
+/** Which events are checkpoints: how many, and their texts, each once. */
+export function checkpointNote(texts: readonly string[]): string {
+  if (texts.length === 0) return 'no event is a checkpoint';
+  const are = plural(texts.length, 'is a checkpoint', 'are checkpoints');
+  const different = new Set(texts.map((text) => quote(text.trim())));
+  return `${count(texts.length, 'event')} ${are}: ${firstOf([...different])}`;
+}
+
+/** The most lines or texts that a note shows; the others are counted. */
+export const MANY = 3;
+
+/** The first of some texts, and how many more there are. */
+export function firstOf(texts: readonly string[], more = 0): string {
+  const rest = Math.max(0, texts.length - MANY) + more;
+  const first = texts.slice(0, MANY).join(', ');
+  return rest === 0 ? first : `${first} and ${rest} more`;
+}

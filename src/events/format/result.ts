@@ -1,0 +1,87 @@
+import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
+import { plural, range } from '../../text/count.js';
+import { type RunFault, runFault } from '../fault.js';
+import { type NamedRun, nameOf } from '../named-run.js';
+import type { Run } from '../run.js';
+
+/** The run in a file. */
+export interface ReadRun extends NamedRun {
+  readonly kind: 'run';
+  /** What the reader ignored, in sentences. */
+  readonly notes: readonly string[];
+}
+
+export type RunResult = ReadRun | Invalid;
+
+/** A run of which everything was understood. Processes without a name are called p0, p1 … */
+export function complete(run: Run, names?: readonly string[]): ReadRun {
+  return { kind: 'run', run, names: names ?? run.events.map((_, p) => `p${p}`), notes: [] };
+}
+
+/**
+ * Refuses events and messages that are not a run, at the place that their file has for the fault.
+ * `first` is the number of the first process.
+ */
+export function refuseRun(
+  run: Run,
+  placeOf: (fault: RunFault) => Position,
+  first = 0,
+): Invalid | undefined {
+  const fault = runFault(run);
+  return fault && invalid(fault.code, placeOf(fault), ...explain(fault, run, first));
+}
+
+/** Where a reader makes the messages itself, as for logs and spans, only an event can be wrong. */
+export function blamedEvent<T>(fault: RunFault, events: readonly (readonly T[])[]): T | undefined {
+  if (fault.code === 'run.empty' || fault.at === 'message')
+    throw new Error(`no event is to blame for ${fault.code}`);
+  return events[fault.at.process]?.[fault.at.index];
+}
+
+const OWN_NAME = 'give every message a name of its own';
+
+function explain(fault: RunFault, run: Run, first: number): [message: string, hint?: string] {
+  if (fault.code === 'run.empty')
+    return ['there is no process', 'a run has one line per process, as in "p0: [] a! x"'];
+  const { messages, events } = run;
+  const p = (process: number) => `p${process + first}`;
+  const who = p(fault.at === 'message' ? messages[fault.message]!.from : fault.at.process);
+  const name = 'message' in fault ? nameOf(run, fault.message) : '';
+  switch (fault.code) {
+    case 'run.initial-state':
+      return [`the initial state of ${who} comes after an event`, 'it stands before all events'];
+    case 'run.after-crash':
+      return [`${who} goes on after its crash`, 'a crash is the last event of its process'];
+    case 'run.message-range': {
+      const all = `there ${plural(messages.length, 'is', 'are')} ${messages.length}`;
+      return [`there is no message ${fault.message}`, `messages are numbered from 0; ${all}`];
+    }
+    case 'run.process-range': {
+      const all = range('process', first, events.length - 1 + first);
+      return [`${name} goes to or comes from a process that does not exist: ${all}`];
+    }
+    case 'run.to-itself':
+      return [`${who} sends ${name} to itself`, 'a message goes to another process'];
+    case 'run.never-sent':
+      return [`${name} is never sent`];
+    case 'run.received-unsent':
+      return [`${who} receives ${name}, which no process sends`];
+    case 'run.wrong-sender':
+      return [`${who} sends ${name}, which comes from ${p(messages[fault.message]!.from)}`];
+    case 'run.wrong-receiver':
+      return [`${who} receives ${name}, which goes to ${p(messages[fault.message]!.to)}`];
+    case 'run.received-though-lost':
+      return [`${who} receives ${name}, which is lost`];
+    case 'run.sent-twice':
+      return [`${name} is sent twice: first by ${p(fault.first.process)}`, OWN_NAME];
+    case 'run.received-twice':
+      return [`${name} is received twice: first by ${p(fault.first.process)}`, OWN_NAME];
+    case 'run.cycle':
+      return [`${who} cannot receive ${name} yet: ${circle(fault.cycle.map(p))}`];
+  }
+}
+
+function circle(cycle: readonly string[]): string {
+  const [first, ...others] = cycle.length > 6 ? [...cycle.slice(0, 5), '…'] : cycle;
+  return `${first} waits for ${[...others, first].join(', which waits for ')}`;
+}

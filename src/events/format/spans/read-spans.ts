@@ -1,0 +1,212 @@
+import { bytesOf, GrowingBuffer, readableText } from '../../../input/bytes.js';
+import { type Invalid, invalid, type Position, refused } from '../../../input/diagnostic.js';
+import { LINE_FEED, LONGEST } from '../../../input/lines.js';
+import { type Located, locateJson, pointerOf } from '../../../input/located.js';
+import { parseQuickly } from '../../../input/quick-json.js';
+import type { Reader } from '../../../input/reader.js';
+import { count, groupedCount, plural } from '../../../text/count.js';
+import { quote } from '../../../text/json.js';
+import { CHECKPOINT, checkpointNote, firstOf, MANY } from '../notes.js';
+import { blamedEvent, type RunResult, refuseRun } from '../result.js';
+import { unlessHanging } from '../time-limit.js';
+import { printedAsJson } from './console.js';
+import { ESCAPE, ExportCutter, type ExportPart } from './documents.js';
+import { exportsIn, unknownExport } from './exporters.js';
+import { type RunOfSpans, runOfSpans, type StoredSpan, StoredSpans } from './run-of-spans.js';
+import type { PlaceInList, TracedSpan } from './traced-span.js';
+
+/** More would not fit into the memory that a program of Node has. */
+const [MOST_SPANS, MOST_MEGABYTES] = [2_000_000, 128];
+
+/**
+ * Reads a run from exported spans: one document or many, also among the other output of programs.
+ * Only documents that have not ended yet are in memory.
+ */
+export class SpansReader implements Reader<RunResult> {
+  readonly limit = Number.POSITIVE_INFINITY;
+  readonly #spans: StoredSpans;
+  /** What has arrived of a line. */
+  readonly #text = new GrowingBuffer();
+  readonly #cutter = new ExportCutter();
+  /** The first parts that were passed over, and how many there are. */
+  readonly #passed = { first: [] as string[], count: 0 };
+  /** Why the first document was passed over: the answer if no other has a span. */
+  #doubt: Invalid | undefined;
+  #untimed = 0;
+  /** The first document, to find places in it. */
+  #first: { readonly text: Uint8Array; readonly line: number } | undefined;
+
+  constructor(
+    checkpoint = CHECKPOINT,
+    readonly mostSpans = MOST_SPANS,
+  ) {
+    this.#spans = new StoredSpans(checkpoint);
+  }
+
+  write(chunk: Uint8Array): Invalid | undefined {
+    const isPlain = !chunk.includes(ESCAPE);
+    for (let start = 0; start < chunk.length; ) {
+      if (isPlain && this.#text.length === 0) start += this.#cutter.takeIndented(chunk, start);
+      const end = chunk.indexOf(LINE_FEED, start) + 1;
+      const piece = chunk.subarray(start, end || chunk.length);
+      if (this.#cutter.size + this.#text.length + piece.length > MOST_MEGABYTES * 1e6)
+        return this.#refuseLength();
+      start += piece.length;
+      if (end === 0) this.#text.add(piece);
+      const fault = end === 0 ? undefined : this.#read(this.#cutter.take(this.#text.take(piece)));
+      if (fault) return fault;
+    }
+    return undefined;
+  }
+
+  end(): RunResult {
+    const fault = this.#read(this.#cutter.end());
+    if (fault) return fault;
+    if (this.#spans.all.length === 0) {
+      const message = `the export has no span${this.#untimed > 0 ? ' with a time' : ''}`;
+      return this.#doubt ?? invalid('spans.empty', { line: 1, column: 1 }, message);
+    }
+    return unlessHanging(startOf, () => {
+      this.#spans.close();
+      return this.#resultOf(runOfSpans(this.#spans));
+    });
+  }
+
+  #read(parts: Iterable<ExportPart>): Invalid | undefined {
+    for (const part of parts) {
+      const fault = part.kind === 'text' ? this.#pass(part) : this.#readDocument(part);
+      if (fault) return fault;
+      if (this.#spans.all.length > this.mostSpans) return this.#refuseNumber(part.line);
+    }
+    return undefined;
+  }
+
+  /** Programs print other things in braces, too. Only spans that are damaged are refused. */
+  #readDocument(part: ExportPart): Invalid | undefined {
+    const text = asJson(part.text);
+    const value = parseQuickly(text, text.length, text === part.text ? part.colons : undefined);
+    if (value !== undefined)
+      return unlessHanging(startOf, () => this.#readSpans(value, { ...part, text }));
+    if (part.kind === 'document' && SPAN_ID.test(readableText(text)))
+      return refusedJson(text, part.line);
+    this.#doubt ??= refusedJson(text, part.line);
+    return this.#pass(part);
+  }
+
+  #readSpans(document: unknown, part: ExportPart): Invalid | undefined {
+    const { text, line, source } = part;
+    for (const { value, path, exporter } of exportsIn(document)) {
+      const at: Located['at'] = (inner) => placeIn(text, line, [...path, ...inner]);
+      if (exporter === undefined) {
+        this.#doubt ??= unknownExport(readableText(text.subarray(0, 1 << 16)), at([]));
+        this.#pass(part, pointerOf(path));
+        continue;
+      }
+      const fault = exporter.validate({ kind: 'value', value, at });
+      if (fault) return refused(fault);
+      for (const span of exporter.spans(value as never, source))
+        if (span) this.#spans.add(span, placeBelow(path, span), line);
+        else this.#untimed++;
+      this.#first ??= { text: text.slice(0, LONGEST), line };
+    }
+    return undefined;
+  }
+
+  #pass({ kind, line, text }: ExportPart, pointer = ''): undefined {
+    if (this.#passed.count++ >= MANY) return;
+    const what = pointer || quote(readableText(text.subarray(0, 200)).trim().replace(/\s+/g, ' '));
+    this.#passed.first.push(`line ${line} ${kind === 'cut-off' ? '(cut off)' : what}`);
+  }
+
+  #passedNotes(): readonly string[] {
+    const { first, count: all } = this.#passed;
+    return [
+      ...(all === 0 ? [] : [`passed over: ${firstOf(first, all - first.length)}`]),
+      ...(this.#untimed === 0
+        ? []
+        : [`passed over: ${count(this.#untimed, 'span')} without a time`]),
+    ];
+  }
+
+  #refuseLength(): Invalid {
+    return invalid(
+      'spans.too-large',
+      { line: this.#cutter.line, column: 1 },
+      `this document has more than ${MOST_MEGABYTES} MB`,
+      'write a document for each trace, on a line of its own',
+    );
+  }
+
+  #refuseNumber(line: number): Invalid {
+    return invalid(
+      'spans.too-large',
+      { line, column: 1 },
+      `there are more than ${groupedCount(this.mostSpans, 'span')} up to here`,
+      'export a shorter time',
+    );
+  }
+
+  #resultOf(found: RunOfSpans): RunResult {
+    const { run, names, events } = found;
+    const notes = [...notesOn(found), ...this.#passedNotes()];
+    const refusal = refuseRun(run, (fault) => this.#placeOf(blamedEvent(fault, events)!.span));
+    return refusal ?? { kind: 'run', run, names, notes };
+  }
+
+  /** The place of a span. Of most documents only the line is known still. */
+  #placeOf({ line, list, index }: StoredSpan): Position {
+    const path = [...list.split('/').slice(1), ...(index < 0 ? [] : [index])];
+    return placeIn(this.#first?.line === line ? this.#first.text : undefined, line, path);
+  }
+}
+
+const startOf = (line: number): Position => ({ line, column: 1 });
+
+const SPAN_ID = /"(?:span_?id|traceId|resourceSpans)"/i;
+
+/** Node prints its spans with keys that have no quotes. */
+function asJson(text: Uint8Array): Uint8Array {
+  const start = text.indexOf(0x7b);
+  const first = text.find((byte, i) => i > start && byte > 0x20);
+  const isPrinted = first !== 0x22 && /\straceId: '/.test(readableText(text));
+  return isPrinted ? bytesOf(printedAsJson(readableText(text))) : text;
+}
+
+type Path = readonly (string | number)[];
+
+/** Without its text, or in a large document, a value has only a pointer. */
+function placeIn(text: Uint8Array | undefined, line: number, path: Path): Position {
+  const json = text && locateJson(text, { line, column: 1 });
+  return json?.kind === 'value' ? json.at(path) : { line, column: 1, pointer: pointerOf(path) };
+}
+
+function placeBelow(path: Path, { place }: TracedSpan): PlaceInList {
+  if (place) return { list: pointerOf(path) + place.list, index: place.index };
+  const index = path.at(-1);
+  return typeof index === 'number'
+    ? { list: pointerOf(path.slice(0, -1)), index }
+    : { list: pointerOf(path), index: -1 };
+}
+
+function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[] {
+  const checkpoints = events.flatMap((log) =>
+    log.flatMap(({ text }) => (text === undefined ? [] : [text])),
+  );
+  return [
+    `spans of ${count(names.length, 'process')}, with ${count(run.messages.length, 'message')}`,
+    checkpointNote(checkpoints),
+    ...(missing === 0
+      ? []
+      : [`${count(missing, 'cause')} of spans ${plural(missing, 'is', 'are')} not in the export`]),
+  ];
+}
+
+/** Finds the place of what is wrong, for which large documents have too many values. */
+function refusedJson(text: Uint8Array, line: number): Invalid {
+  const start: Position = { line, column: 1 };
+  const json = locateJson(text, start);
+  if (json.kind === 'value') throw new Error('the quick parser refuses JSON that is right');
+  if (json.diagnostic.code !== 'format.too-long') return json;
+  const hint = 'the document is too large to say where';
+  return invalid('format.syntax', start, 'not JSON, or a key is given twice', hint);
+}

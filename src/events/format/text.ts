@@ -1,0 +1,232 @@
+import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
+import type { TextLine } from '../../input/lines.js';
+import type { Meant, TextGrammar } from '../../input/text-reader.js';
+import { quote } from '../../text/json.js';
+import { hasOtherSigns } from '../../text/lookalike.js';
+import type { RunFault } from '../fault.js';
+import type { Event, EventPosition, Message, Run } from '../run.js';
+import { complete, type RunResult, refuseRun } from './result.js';
+import { type EventToken, tokens } from './token.js';
+
+/** The most processes of a run. A larger number in a file is a slip. */
+export const MAX_PROCESSES = 10_000;
+
+interface Line {
+  readonly text: string;
+  readonly line: number;
+  /** The offset of the events in the text. */
+  readonly start: number;
+}
+
+type Draft = { -readonly [Key in keyof Message]: Message[Key] };
+
+/**
+ * The text format of runs, with one line per process: `p0: [] a! b? [] c! x`. `a!` sends a, `a?`
+ * receives it, `[]` is a checkpoint, `x` a crash. If no process receives a message, its sender says
+ * where it goes, `a!p2`, and if it is lost, `a!-p2`. A process may have a name: `p0 bank: []`.
+ * Without a line for p0, the processes count from 1.
+ */
+export class RunGrammar implements TextGrammar<RunResult> {
+  readonly format = 'run';
+  readonly isFirstLineOptional = true;
+  readonly #lines: Line[] = [];
+  /** Where the events of a process stand in its line; filled on first use. */
+  readonly #columns: number[][] = [];
+  readonly #names: string[] = [];
+  readonly #taken = new Set<string>();
+  readonly #events: Event[][] = [];
+  readonly #messages: Draft[] = [];
+  readonly #numbers = new Map<string, number>();
+
+  /** Names may have any signs in them, so a line that can be read stays as it is. */
+  line(line: TextLine, meant: Meant): Invalid | undefined {
+    const isMeant = !hasOtherSigns(line.text) || isReadable(line.text);
+    return this.#take((isMeant ? undefined : meant(line)) ?? line);
+  }
+
+  #take({ text, indent, number: line }: TextLine): Invalid | undefined {
+    const at = { line, column: indent + 1 };
+    const head = headOf(text);
+    if (head === undefined) return notAProcess(text.slice(indent), at);
+    const { process, name } = head;
+    if (process >= MAX_PROCESSES)
+      return invalid(
+        'run.processes',
+        at,
+        `p${process}: a run has at most ${MAX_PROCESSES} processes`,
+      );
+    if (this.#lines[process] !== undefined)
+      return invalid(
+        'run.process-twice',
+        at,
+        `p${process} has a line already: line ${this.#lines[process].line}`,
+      );
+    if (this.#taken.has(name))
+      return invalid('run.name-twice', at, `another process is called ${quote(name)}, too`);
+    this.#taken.add(name);
+    this.#names[process] = name;
+    this.#lines[process] = { text, line, start: head.length };
+    return this.#read(process);
+  }
+
+  end(end: Position): RunResult {
+    const first = this.#lines[0] === undefined && this.#lines[1] !== undefined ? 1 : 0;
+    const missing = this.#lines.findIndex((line, p) => !line && p >= first);
+    if (missing >= 0) {
+      const last = this.#lines.length - 1;
+      const { text, line } = this.#lines[last]!;
+      return invalid(
+        'run.process-range',
+        { line, column: text.indexOf('p') + 1 },
+        `there is no process p${last}: p${missing} has no line, and processes are numbered ` +
+          'from 0 or 1 without gaps',
+      );
+    }
+    if (first === 1) this.#countFromZero();
+    const run: Run = { events: this.#events, messages: this.#messages };
+    const refusal = refuseRun(run, (it) => this.#place(it) ?? end, first) ?? this.#unaddressed();
+    const placeOf = (event: EventPosition): Position => this.#placeOf(event);
+    const counting = first === 1 && { first, notes: ['there is no p0: processes count from 1'] };
+    return refusal ?? { ...complete(run, this.#names), placeOf, ...counting };
+  }
+
+  /** A message to p0 then goes to a process that does not exist. */
+  #countFromZero(): void {
+    for (const all of [this.#lines, this.#names, this.#events]) all.shift();
+    for (const message of this.#messages) {
+      if (message.from > 0) message.from--;
+      if (message.to >= 0) message.to = message.to === 0 ? MAX_PROCESSES : message.to - 1;
+    }
+  }
+
+  #read(process: number): Invalid | undefined {
+    const { text, line, start } = this.#lines[process] as Line;
+    const log: Event[] = [];
+    this.#events[process] = log;
+    for (const { token, column } of tokens(text, start)) {
+      if (token === undefined) return notAnEvent(text.slice(column - 1), { line, column });
+      if ('round' in token && token.round === 0)
+        return invalid('format.syntax', { line, column }, 'rounds count from 1');
+      log.push(
+        'name' in token ? { kind: token.kind, message: this.#message(token, process) } : token,
+      );
+    }
+    return undefined;
+  }
+
+  /**
+   * The number of the message of an event. Notes what the event says about it; a sender or receiver
+   * that is not known yet is −1.
+   */
+  #message(token: Extract<EventToken, { name: string }>, process: number): number {
+    const number = this.#numbers.get(token.name) ?? this.#begin(token.name);
+    const message = this.#messages[number] as Draft;
+    if (token.kind === 'receive' && message.to < 0) message.to = process;
+    if (token.kind !== 'send' || message.from >= 0) return number;
+    message.from = process;
+    message.lost = token.lost;
+    if (token.to !== undefined) message.to = token.to;
+    if (token.round !== undefined) message.round = token.round;
+    return number;
+  }
+
+  #begin(name: string): number {
+    const isControl = name.startsWith('*');
+    const message: Draft = {
+      from: -1,
+      to: -1,
+      lost: false,
+      label: isControl ? name.slice(1) : name,
+    };
+    if (isControl) message.control = true;
+    const number = this.#messages.push(message) - 1;
+    this.#numbers.set(name, number);
+    return number;
+  }
+
+  #unaddressed(): Invalid | undefined {
+    const number = this.#messages.findIndex((message) => message.to < 0);
+    if (number < 0) return undefined;
+    const name = [...this.#numbers.keys()][number];
+    return invalid(
+      'run.no-receiver',
+      this.#placeOfMessage(number),
+      `no process receives ${name}`,
+      `write where it goes: ${name}!p1, or ${name}!-p1 if it is lost`,
+    );
+  }
+
+  #place(fault: RunFault): Position | undefined {
+    if (fault.code === 'run.empty') return undefined;
+    if (fault.at !== 'message') return this.#placeOf(fault.at);
+    const at = this.#placeOfMessage(fault.message);
+    if (fault.code !== 'run.process-range') return at;
+    const { from, lost } = this.#messages[fault.message]!;
+    const { text } = this.#lines[from]!;
+    return { ...at, column: text.indexOf('!', at.column) + (lost ? 3 : 2) };
+  }
+
+  #placeOfMessage(message: number): Position {
+    const process = this.#messages[message]!.from;
+    const isSent = (event: Event) => event.kind === 'send' && event.message === message;
+    return this.#placeOf({ process, index: this.#events[process]!.findIndex(isSent) });
+  }
+
+  /** Reads the line again: places are needed only where something is wrong. */
+  #placeOf({ process, index }: EventPosition): Position {
+    const { text, line, start } = this.#lines[process] as Line;
+    this.#columns[process] ??= Array.from(tokens(text, start), ({ column }) => column);
+    return { line, column: this.#columns[process][index] ?? 1 };
+  }
+}
+
+interface Head {
+  readonly process: number;
+  readonly name: string;
+  readonly length: number;
+}
+
+/**
+ * The beginning of a line, as in `p0:` or `p0 bank:`. After a name, a blank follows the colon, so
+ * that a name may be an address with a port.
+ */
+function headOf(text: string): Head | undefined {
+  const match = /^\s*p(\d{1,15})[ \t]*(:?)/.exec(text);
+  if (match === null) return undefined;
+  const [start, digits, colon] = match;
+  const process = Number(digits);
+  if (colon !== '') return { process, name: `p${process}`, length: start.length };
+  const end = text.slice(start.length).search(/:(?:\s|$)/);
+  if (end < 0 || !/[ \t]$/.test(start)) return undefined;
+  const name = text.slice(start.length, start.length + end).trimEnd();
+  return { process, name, length: start.length + end + 1 };
+}
+
+function isReadable(text: string): boolean {
+  const head = headOf(text);
+  if (head === undefined) return false;
+  for (const { token } of tokens(text, head.length)) if (token === undefined) return false;
+  return true;
+}
+
+function notAProcess(text: string, at: Position): Invalid {
+  const hint = 'a line is written as in "p0: [] a! b? x" or "p0 bank: [] a! b? x"';
+  return invalid(
+    'format.syntax',
+    at,
+    `expected a process and its events, found ${quote(text)}`,
+    hint,
+  );
+}
+
+function notAnEvent(text: string, at: Position): Invalid {
+  const hint =
+    'events are a! (send), a? (receive), [] (checkpoint), x (crash), =0 (initial state), ' +
+    '(0) (decision), . (computation)';
+  return invalid(
+    'format.syntax',
+    at,
+    `expected ${/^\s/.test(text) ? 'an event' : 'a blank or an event'}, ` + `found ${quote(text)}`,
+    hint,
+  );
+}

@@ -1,0 +1,44 @@
+import type { Position } from '../input/diagnostic.js';
+import { visible } from '../text/escape.js';
+import type { Event, EventPosition, Message, Run } from './run.js';
+
+/**
+ * A run and the names of its processes. The names of its messages are their labels, as `nameOf`
+ * reads them.
+ */
+export interface NamedRun {
+  readonly run: Run;
+  /** One name per process, p0 first. */
+  readonly names: readonly string[];
+  /** 1 if the file calls its processes p1 … pn. */
+  readonly first?: number;
+  /** Where an event stands in the file. Left out where the file does not list events. */
+  readonly placeOf?: (event: EventPosition) => Position;
+}
+
+/**
+ * The same run with names, labels and values that can be shown everywhere: they are untrusted, and
+ * may try to control a terminal or to write lines of their own.
+ */
+export function withVisibleNames({ run, names, ...rest }: NamedRun): NamedRun {
+  const events = run.events.map((events) => events.map(visibleEvent));
+  const messages = run.messages.map(visibleMessage);
+  return { ...rest, run: { ...run, events, messages }, names: names.map(visible) };
+}
+
+function visibleMessage(message: Message): Message {
+  const { label } = message;
+  return label === undefined ? message : { ...message, label: visible(label) };
+}
+
+function visibleEvent(event: Event): Event {
+  if ('value' in event) return { ...event, value: visible(event.value) };
+  return 'label' in event && event.label !== undefined
+    ? { ...event, label: visible(event.label) }
+    : event;
+}
+
+/** The name of a message: its label, or m1, m2 … by its number in the run. */
+export function nameOf(run: Run, message: number): string {
+  return run.messages[message]?.label ?? `m${message + 1}`;
+}

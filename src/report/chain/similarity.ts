@@ -1,0 +1,54 @@
+import type { Similarity } from '../../kernel/chain/similarity.js';
+import type { ProcessComparison } from '../../kernel/chain/standing.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { explainStanding, faultyWords } from '../../lower-bound/chain/explain-standing.js';
+import { briefExecution } from '../../lower-bound/chain/notation.js';
+import { count } from '../../text/count.js';
+import { list } from '../../text/list.js';
+import type { Style } from '../style.js';
+import { type Cell, columns } from '../table.js';
+import { consensus, crashes } from './conclusion.js';
+
+/** Whether two executions of a model are similar, and what follows for algorithms. */
+export function similarityWords(
+  model: Model,
+  { witnesses }: Extract<Similarity, { kind: 'compared' }>,
+  style: Style,
+): string {
+  if (witnesses.length === 0)
+    return (
+      `${style.bad('not similar')}: no process that is correct in both executions sees the same ` +
+      'in both.'
+    );
+  const names = list(witnesses.map((p) => `p${p}`));
+  return (
+    `${style.good('similar')}: ${names} cannot tell the executions apart, so every ` +
+    `algorithm that solves ${consensus(model)}\nin ${count(model.rounds, 'round')} if ` +
+    `${crashes(model)} decides the same in both.`
+  );
+}
+
+/**
+ * Two executions compared, a line per process: whether it is a witness or faulty, and otherwise
+ * where its view begins to differ.
+ */
+export function renderStandings(
+  first: Execution,
+  second: Execution,
+  standings: readonly ProcessComparison[],
+  style: Style,
+): string {
+  const rows = standings.map((it) => [
+    `p${it.process}`,
+    judgement(it),
+    it.faulty ? faultyWords(it.process, first, second) : explainStanding(it.process, standings),
+  ]);
+  const head = `  first   ${briefExecution(first)}\n  second  ${briefExecution(second)}`;
+  return `${head}\n\n${columns(rows, style)}`;
+}
+
+function judgement({ witness, faulty }: ProcessComparison): Cell {
+  if (witness) return { words: 'witness', meaning: 'good' };
+  return faulty ? { words: 'faulty', meaning: 'faint' } : { words: 'differs', meaning: 'warning' };
+}

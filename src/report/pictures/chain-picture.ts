@@ -1,0 +1,232 @@
+import { describe } from '../../draw/describe.js';
+import type { Diagram } from '../../draw/diagram.js';
+import { defaultMessages, linkDiagrams } from '../../draw/link-diagrams.js';
+import type { ChainOutline } from '../../draw/outline.js';
+import {
+  type DrawnLink,
+  type DrawnStep,
+  link,
+  type Picture,
+  type PictureCell,
+  type PictureOptions,
+  picture,
+  signOf,
+  single,
+  strip,
+  stripCell,
+  stripOf,
+} from '../../draw/picture.js';
+import { defaultZoom, viewportOf } from '../../draw/viewport.js';
+import { unfold } from '../../events/unfold.js';
+import { similarity } from '../../kernel/chain/similarity.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { children, type Derivation, length, title } from '../../lower-bound/chain/derivation.js';
+import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
+import { compare } from '../../lower-bound/link/comparison.js';
+import { executionSummary } from '../../lower-bound/link/execution-summary.js';
+import { linkReason } from '../../lower-bound/link/link-reason.js';
+import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
+import type { Work } from '../../work.js';
+
+/** How executions of a chain are arranged: one alone, two that are compared, or a row of them. */
+export type Arrangement = 'single' | 'link' | 'strip';
+
+/** `blank` draws only the lines, so that the executions can be filled in by hand. */
+export interface ChainPictureOptions extends PictureOptions {
+  readonly blank?: boolean | undefined;
+}
+
+/**
+ * Longer names, such as paths through the lemmas, stand below the picture. The number of the
+ * execution takes their place.
+ */
+const LONGEST_NAME = 20;
+
+/** The picture of an excerpt; tells how many of its executions are drawn. */
+export function* chainPicture(
+  excerpt: Excerpt,
+  arrangement: Arrangement,
+  { blank, ...options }: ChainPictureOptions = {},
+): Work<Picture> {
+  const remarks = arrangement === 'strip' ? [] : excerpt.steps.flatMap(longName);
+  const links = () => linksOf(excerpt, options);
+  if (arrangement === 'link' && !blank)
+    return { ...linkOf(excerpt, { ...options, remarks }), links };
+  const stepAt = (i: number): DrawnStep => ({ ...shownStep(excerpt, i, arrangement), blank });
+  if (arrangement === 'single') return single(stepAt(0), { ...options, remarks });
+  if (arrangement === 'link')
+    return link(
+      { first: stepAt(0), second: stepAt(1), ...linkTo(excerpt, 1) },
+      { ...options, remarks },
+    );
+  const shown: DrawnStep[] = [];
+  const cells: PictureCell[] = [];
+  for (const i of excerpt.steps.keys()) {
+    shown.push(stepAt(i));
+    cells.push(stripCell(shown[i]!, shown[i - 1], options));
+    yield shown.length;
+  }
+  return { ...stripOf(shown, cells, options), links: blank ? undefined : links };
+}
+
+/** The first link of an excerpt that does not hold, by the number of its second execution. */
+export function brokenLink(excerpt: Excerpt): bigint | undefined {
+  return excerpt.steps.find((_, i) => i > 0 && linkTo(excerpt, i).relation.kind !== 'similar')
+    ?.index;
+}
+
+/** The first and the last execution with ≈ between them. The excerpt has no `brokenLink`. */
+export function endsPicture(
+  { model, steps }: Excerpt,
+  { blank, ...options }: ChainPictureOptions,
+): Picture {
+  const ends = [steps[0]!, steps.at(-1)!];
+  const shown = ends.map(
+    (step, i): DrawnStep => ({
+      run: unfold(step.execution, model.rounds),
+      name: nameOf(step, 'link'),
+      relation: i === 0 ? undefined : { kind: 'connected', witness: undefined },
+      blank,
+    }),
+  );
+  const title = shown.map(({ name }) => name).join(' ≈ ');
+  const caption = 'A chain of similar executions leads from one to the other.';
+  return { ...strip(shown, { ...options, remarks: ends.flatMap(longName) }), title, caption };
+}
+
+/** The captions do not repeat the names, which stand above the diagrams. */
+function linksOf({ model, steps }: Excerpt, options: PictureOptions): readonly Picture[] {
+  return steps.slice(1).map((step, i) => {
+    const it = linkOf({ model, steps: [steps[i]!, step] }, options);
+    return { ...it, caption: it.caption?.slice(`${it.title}: `.length) };
+  });
+}
+
+/** The picture of the two executions of an excerpt. */
+function linkOf(excerpt: Excerpt, options: PictureOptions): Picture {
+  const { model, steps } = excerpt;
+  const [first, second] = steps;
+  if (first === undefined || second === undefined) throw new Error('a link has two executions');
+  return linkPicture(
+    {
+      model,
+      executions: [first.execution, second.execution],
+      names: [nameOf(first, 'link'), nameOf(second, 'link')],
+      relation: linkTo(excerpt, 1).relation,
+    },
+    options,
+  );
+}
+
+/** The executions of an excerpt as runs with names. */
+export function shownSteps(excerpt: Excerpt, arrangement: Arrangement): readonly DrawnStep[] {
+  return excerpt.steps.map((_, i) => shownStep(excerpt, i, arrangement));
+}
+
+/**
+ * Execution `i` as a run with a name. The kernel judges how it relates to the one before; what a
+ * file claims is not believed.
+ */
+function shownStep(excerpt: Excerpt, i: number, arrangement: Arrangement): DrawnStep {
+  const step = excerpt.steps[i]!;
+  return {
+    run: unfold(step.execution, excerpt.model.rounds),
+    name: nameOf(step, arrangement),
+    relation: i === 0 ? undefined : linkTo(excerpt, i).relation,
+  };
+}
+
+function nameOf({ name, index }: NumberedStep, arrangement: Arrangement): string {
+  if (name !== undefined && name.length <= LONGEST_NAME) return name;
+  return arrangement === 'strip' ? String(index) : `execution ${index}`;
+}
+
+function longName({ name, index }: NumberedStep): readonly string[] {
+  return name === undefined || name.length <= LONGEST_NAME ? [] : [`execution ${index}: ${name}`];
+}
+
+/** How step `i` relates to the one before, and which processes can tell them apart. */
+function linkTo({ model, steps }: Excerpt, i: number): Pick<DrawnLink, 'relation' | 'differ'> {
+  const [before, step] = [steps[i - 1], steps[i]];
+  const result = before && step && similarity(model, before.execution, step.execution);
+  if (result?.kind !== 'compared') throw new Error('an excerpt has an execution that is not valid');
+  const witness = step?.witness ?? result.witnesses[0];
+  const isSimilar = witness !== undefined && result.witnesses.includes(witness);
+  const differ = result.standings
+    .filter((it) => it.faulty === undefined && it.difference !== undefined)
+    .map((it) => it.process);
+  return { relation: { kind: isSimilar ? 'similar' : 'different', witness }, differ };
+}
+
+/** Two executions of a model with their names, and how the second one relates to the first. */
+export interface PicturedLink {
+  readonly model: Model;
+  readonly executions: readonly [Execution, Execution];
+  readonly names: readonly [string, string];
+  readonly relation: DrawnLink['relation'];
+}
+
+/** The run of more processes has too many messages to be told. */
+const MOST_TOLD = 10;
+
+/**
+ * Both executions of a link, as the page shows them: with what changes, which processes notice it,
+ * and the view of the witness. Of many processes and rounds only those are drawn that matter.
+ */
+export function linkPicture(
+  { model, executions, names, relation }: PicturedLink,
+  options: PictureOptions = {},
+): Picture {
+  const comparison = compare(model, ...executions);
+  const reason = linkReason(comparison);
+  const viewer = options.highlight ?? relation.witness;
+  const pinned = viewer === undefined ? [] : [viewer];
+  const [first, second] = linkDiagrams({
+    comparison,
+    reason: options.marks === false ? undefined : reason,
+    viewer,
+    viewport: viewportOf(comparison, { ...defaultZoom(model), pinned }),
+    messages: defaultMessages(model.n),
+  }).map((diagram) => adapted(diagram, options));
+  const { sign, witness } = signOf(relation);
+  const title = `${names[0]} ${sign}${witness} ${names[1]}`;
+  const sentences = [...changeSentences(reason), ...newsSentences(reason)];
+  const caption = `${title}: ${[...sentences, judgement(relation)].join(' ')}`;
+  const [one, two] = executions.map((execution) => description(execution, model));
+  const cells = [
+    { diagram: first!, name: names[0], relation: undefined },
+    { diagram: second!, name: names[1], relation },
+  ];
+  return picture(title, `First: ${one} Second: ${two}`, cells, caption, options);
+}
+
+function judgement({ kind, witness }: PicturedLink['relation']): string {
+  if (witness === undefined) return 'No process that is correct in both sees the same.';
+  return kind === 'similar' ? `p${witness} sees the same.` : `p${witness} sees a difference.`;
+}
+
+function description(execution: Execution, { n, rounds }: Model): string {
+  return n > MOST_TOLD ? `${executionSummary(execution)}.` : describe(unfold(execution, rounds));
+}
+
+function adapted(diagram: Diagram, { labels = true, values, lost }: PictureOptions): Diagram {
+  return {
+    ...diagram,
+    labels,
+    rows:
+      values === false
+        ? diagram.rows.map((row) => ({ ...row, value: undefined, changed: false }))
+        : diagram.rows,
+    arrows: diagram.arrows.filter(({ fate }) => lost !== 'hide' || fate === 'received'),
+  };
+}
+
+/** A derivation as the outline of its lemmas. */
+export function lemmasOf(derivation: Derivation): ChainOutline {
+  return {
+    title: title(derivation),
+    length: length(derivation),
+    parts: () => children(derivation).map(lemmasOf),
+  };
+}

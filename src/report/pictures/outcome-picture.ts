@@ -1,0 +1,80 @@
+import { type Picture, single } from '../../draw/picture.js';
+import type { Message, Run } from '../../events/run.js';
+import { unfold } from '../../events/unfold.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Outcome } from '../../lower-bound/refute/outcome.js';
+import type { TracedRound } from '../../lower-bound/refute/trace.js';
+
+/** With more processes, or longer texts, there is no room for messages beside their arrows. */
+const [MOST_LABELLED, LONGEST_LABEL] = [5, 12];
+
+/** With longer lines, or more of them, the states are a table and not part of a picture. */
+const [LONGEST_LINE, MOST_LINES] = [160, 10];
+
+/**
+ * What an algorithm did in an execution: its messages, and what each process decides at the end of
+ * which round. With a trace also what the messages say, and below it the states.
+ */
+export function outcomePicture(
+  outcome: Outcome,
+  { rounds }: Model,
+  { name, trace, run: sent }: OutcomeDetails = {},
+): Picture {
+  const run = decided(sent ?? unfold(outcome.execution, rounds), outcome);
+  return trace === undefined
+    ? single({ run, name })
+    : single({ run: labelled(run, trace), name }, { remarks: statesOf(trace) });
+}
+
+interface OutcomeDetails {
+  readonly name?: string;
+  readonly trace?: Trace | undefined;
+  /** The messages that were sent; left out: every process sends to all others. */
+  readonly run?: Run | undefined;
+}
+
+type Trace = readonly TracedRound[];
+
+/**
+ * The run with the decisions of the outcome, each after the computation of its round (round 0:
+ * after the input).
+ */
+function decided(run: Run, { decisions }: Outcome): Run {
+  const events = run.events.map((log, p) => {
+    const decision = decisions[p];
+    if (decision === undefined) return log;
+    const { round, value } = decision;
+    const after = log.findIndex((event) =>
+      round === 0 ? event.kind === 'init' : event.kind === 'compute' && event.round === round,
+    );
+    return log.toSpliced(after + 1, 0, { kind: 'decide', value: String(value) });
+  });
+  return { ...run, events };
+}
+
+/** The run with what its messages say. */
+function labelled(run: Run, trace: Trace): Run {
+  if (run.events.length > MOST_LABELLED) return run;
+  const messages = run.messages.map((message) => {
+    const label = textOf(message, trace);
+    return label === undefined || label.length > LONGEST_LABEL ? message : { ...message, label };
+  });
+  return { ...run, messages };
+}
+
+function textOf({ from, to, round = 0 }: Message, trace: Trace): string | undefined {
+  const step = trace[round]?.steps.find(({ process }) => process === from);
+  return step?.sends.find(({ peers }) => peers.includes(to))?.message;
+}
+
+/** The states of each round on one line; none where there is no room. */
+function statesOf(trace: Trace): readonly string[] {
+  const lines = trace.map(({ round, steps }) => {
+    const states = steps.flatMap(({ process, state }) =>
+      state === undefined ? [] : [`p${process} ${state}`],
+    );
+    return `after round ${round}: ${states.join(' · ')}`;
+  });
+  const fits = lines.length <= MOST_LINES && lines.every((line) => line.length <= LONGEST_LINE);
+  return fits ? lines : [];
+}

@@ -1,0 +1,81 @@
+import type { Ring } from '../../draw/ring.js';
+import type { WindowProof } from '../../kernel/lying/checker.js';
+import type { NamedWindows } from '../../lower-bound/lying/construction.js';
+import { liarWords } from '../../lower-bound/lying/explain.js';
+import { plural } from '../../text/count.js';
+import { processNames } from '../../text/list.js';
+
+/**
+ * A proof about liars as a ring. Doubles that hear the same and are in the same windows are one
+ * node, so the textbook's proof is a hexagon for any n. Undefined if it is too large to draw.
+ * @param isAccepted only then the notes say what is decided
+ */
+export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring | undefined {
+  const { n, f, doubles, windows } = proof;
+  const alike = windows.length > MOST_ON_RING ? undefined : alikeDoubles(proof);
+  if (alike === undefined || alike.length > MOST_ON_RING) return undefined;
+  const groups = aroundRing(proof, alike);
+  const nodeOf = new Map(groups.flatMap((group, node) => group.map((it) => [it, node] as const)));
+  const nodesOf = (all: readonly number[]) => [...new Set(all.map((it) => nodeOf.get(it)!))];
+  return {
+    title: `Consensus among n=${n} processes of which f=${f} may lie`,
+    nodes: groups.map((group, node) => ({
+      name: processesIn(proof, group).replace(/, | and /g, ','),
+      value: valueIn(proof, group[0]!),
+      isOne: doubles[group[0]!]!.input === 1,
+      hears: nodesOf(doubles[group[0]!]!.hears).filter((it) => it !== node),
+    })),
+    windows: windows.map((members, i) => ({
+      title: `Window ${i + 1}: ${liarWords(proof, members)}`,
+      note: isAccepted ? reasonOf(proof, i) : '',
+      members: nodesOf(members),
+    })),
+  };
+}
+
+/** The most nodes, and the most windows, of a picture. */
+export const MOST_ON_RING = 48;
+
+type Doubles = readonly number[];
+
+function alikeDoubles(proof: NamedWindows): readonly Doubles[] {
+  const windows = proof.windows.map((it) => new Set(it));
+  const groups = new Map<string, number[]>();
+  for (const [i, { hears }] of proof.doubles.entries()) {
+    const heard = Int32Array.from([i, ...hears]).sort();
+    const key = `${valueIn(proof, i)} ${heard} ${windows.map((it) => Number(it.has(i)))}`;
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(i);
+  }
+  return [...groups.values()];
+}
+
+/** Puts groups that hear each other side by side, in whatever order a file declares them. */
+function aroundRing({ doubles }: WindowProof, groups: readonly Doubles[]): readonly Doubles[] {
+  const hears = ([one]: Doubles, [other]: Doubles) => doubles[one!]!.hears.includes(other!);
+  const [placed, rest] = [groups.slice(0, 1), groups.slice(1)];
+  while (rest.length > 0) {
+    const last = placed.at(-1)!;
+    const next = rest.findIndex((it) => hears(it, last) && hears(last, it));
+    placed.push(...rest.splice(Math.max(0, next), 1));
+  }
+  return placed;
+}
+
+function reasonOf(proof: WindowProof, index: number): string {
+  const { windows } = proof;
+  if (index === 0) return 'All correct processes propose 0, so they decide 0.';
+  const shared = windows[index]!.filter((it) => windows[index - 1]!.includes(it));
+  const sees = `${processesIn(proof, shared)} ${plural(shared.length, 'sees', 'see')}`;
+  const end = index === windows.length - 1 ? ' But they all propose 1.' : '';
+  return `${sees} the same as in window ${index}, so the correct processes decide 0.${end}`;
+}
+
+function processesIn({ doubles }: WindowProof, group: Doubles): string {
+  return processNames(group.map((it) => doubles[it]!.process));
+}
+
+/** The input, with the letter that the double may have. */
+function valueIn({ names }: NamedWindows, double: number): string {
+  return names[double]!.split('=')[1]!;
+}

@@ -1,0 +1,69 @@
+import type { Model } from '../../kernel/model/model.js';
+import { briefExecution } from '../../lower-bound/chain/notation.js';
+import type { Reachability } from '../../lower-bound/refute/algorithm.js';
+import { propertyName } from '../../lower-bound/refute/explanation.js';
+import type { DecisionRounds, ProvenOverview } from '../../lower-bound/refute/overview.js';
+import type { Judgement } from '../../lower-bound/refute/refutation.js';
+import { grouped, groupedCount } from '../../text/count.js';
+import type { Style } from '../style.js';
+import { columns } from '../table.js';
+import { renderDecisions } from './decisions.js';
+import { percent } from './trials.js';
+
+/** A paragraph on the `sometimes` of an algorithm; nothing if it has none. */
+export function renderSometimes({ sometimes }: Judgement): string {
+  if (sometimes === undefined) return '';
+  const lines = sometimes.map((it) => `  sometimes ${propertyName(it.name)}: ${reachWords(it)}\n`);
+  return `\n${lines.join('')}`;
+}
+
+function reachWords(it: Reachability): string {
+  if (it.status !== 'reached')
+    return it.status === 'never' ? 'in no execution' : 'in none of the executions that were tried';
+  const coin = it.coin === undefined ? '' : ` with coin ${it.coin}`;
+  return `reached in ${briefExecution(it.execution)}${coin}`;
+}
+
+/** Paragraphs on how early a proven algorithm decides, and on one of its runs. */
+export function renderOverview(
+  { example, sent, decisionRounds }: ProvenOverview,
+  model: Model,
+  style: Style,
+): string {
+  const run = renderDecisions(example, { model, sent }, undefined, style);
+  return `${decisionRounds ? renderRounds(decisionRounds) : ''}\nA run without failures:\n\n${run}`;
+}
+
+function renderRounds({ isSample, executions, byRound }: DecisionRounds): string {
+  const never = executions - byRound.reduce((sum, it) => sum + it, 0);
+  const rows = [...byRound, never].flatMap((count, round) => {
+    const when = round < byRound.length ? `after round ${round}` : 'never';
+    return count === 0 ? [] : [[when, grouped(count), percent(count / executions)]];
+  });
+  const counted = isSample
+    ? `a sample of ${groupedCount(executions, 'random execution')}`
+    : `all ${groupedCount(executions, 'execution')}`;
+  return `\nWhen the last correct process decides, in ${counted}:\n${columns(rows)}`;
+}
+
+/**
+ * How early an algorithm can have decided if only f′ processes fail: min(f′ + 2, f + 1), also
+ * with uniform agreement (Charron-Bost and Schiper 2004).
+ */
+export function earliestGoal(faulty: number, { f }: Model): number {
+  return Math.min(faulty + 2, f + 1);
+}
+
+/**
+ * Of an algorithm that may decide early: after which round the last correct process has decided,
+ * for each number of processes that fail.
+ */
+export function renderLastDecisions(lastDecisions: readonly number[], model: Model): string {
+  const rows = lastDecisions.map((round, faulty) => [
+    `${faulty}`,
+    `round ${round}`,
+    `round ${earliestGoal(faulty, model)}`,
+  ]);
+  const heads = ["f' faulty", 'last decision after', "goal: min(f'+2, f+1)"];
+  return columns([heads, ...rows]);
+}

@@ -1,0 +1,206 @@
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { explainRefutation, explainViolation } from '../../lower-bound/refute/explanation.js';
+import type { Outcome } from '../../lower-bound/refute/outcome.js';
+import type { ProvenOverview } from '../../lower-bound/refute/overview.js';
+import {
+  type Counterexample,
+  nameOfProperty,
+  type Violation,
+} from '../../lower-bound/refute/property.js';
+import type {
+  Judgement,
+  NotFound,
+  Refuted,
+  SearchExtent,
+} from '../../lower-bound/refute/refutation.js';
+import type { Replayed } from '../../lower-bound/refute/replay.js';
+import type { Trials } from '../../lower-bound/refute/trials.js';
+import { exactNumber } from '../../text/json.js';
+import { earliestGoal } from './coverage.js';
+import { REFUTATION, RUN_RESULT } from './formats.js';
+import { scopeOf } from './judgement.js';
+
+/*
+ * What the formats `sameview/refutation` and `sameview/run-result` hold. Executions are in
+ * notation, and every count of executions, links or states is a string, however small it is.
+ */
+
+/** @param again the command that runs a counterexample again */
+export function judgementData(
+  judgement: Judgement,
+  notes: readonly string[],
+  again: (refuted: Refuted) => string,
+): object {
+  const { kind: verdict, algorithm, model, problem } = judgement;
+  const judged = { ...REFUTATION, verdict, algorithm, model, problem, notes };
+  if (judgement.kind === 'refuted') return { ...judged, ...refutedData(judgement, again) };
+  const { executions } = judgement;
+  const sometimes = judgement.sometimes?.map((it) =>
+    it.status === 'reached' ? { ...it, execution: formatExecution(it.execution) } : it,
+  );
+  const searched = { ...judged, executions, sometimes, ...earlierSearch(judgement) };
+  if (judgement.kind === 'not-found')
+    return { ...searched, coverage: coverageData(judgement.looked), coins: judgement.coins };
+  const lastDecisions = judgement.lastDecisions?.map((round, faulty) => ({
+    faulty,
+    round,
+    goal: earliestGoal(faulty, model),
+  }));
+  return {
+    ...searched,
+    coverage: coverageData(judgement.coverage),
+    lastDecisions,
+    scope: scopeOf(model),
+    ...(judgement.overview && overviewData(judgement.overview)),
+  };
+}
+
+function overviewData({ example, decisionRounds: rounds }: ProvenOverview): object {
+  return {
+    example: outcomeData(example),
+    decisionRounds: rounds && {
+      ...rounds,
+      executions: String(rounds.executions),
+      byRound: rounds.byRound.map(String),
+    },
+  };
+}
+
+export function replayData(replayed: Replayed, notes: readonly string[]): object {
+  const { algorithm, model, problem, outcome, violations, trace } = replayed;
+  const verdict = violations.length === 0 ? 'holds' : 'violated';
+  return {
+    ...RUN_RESULT,
+    verdict,
+    algorithm,
+    model,
+    problem,
+    notes,
+    ...outcomeData(outcome),
+    violations: violations.map((violation) => violationData({ ...outcome, violation })),
+    causes: replayed.causes,
+    trace,
+    coin: replayed.coin,
+    trials: replayed.trials && trialsData(replayed.trials),
+  };
+}
+
+function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): object {
+  const { algorithm, found, runs, counterexample, shrunk, smallest, coin, trials } = refuted;
+  const tipping = found.method === 'proof' ? found.tipping : undefined;
+  return {
+    property: nameOfProperty(counterexample.violation),
+    explanation: explainRefutation(refuted),
+    found: {
+      method: found.method,
+      runs: String(runs),
+      coverage: foundAfter(found),
+      ...earlierFound(found),
+    },
+    tipping: tipping && {
+      ...tipping,
+      before: outcomeData(tipping.before),
+      after: outcomeData(tipping.after),
+    },
+    counterexample: counterexampleData(counterexample),
+    shrunk: {
+      ...counterexampleData(shrunk.counterexample),
+      runs: String(shrunk.runs),
+      minimal: shrunk.minimal,
+    },
+    causes: refuted.causes,
+    unsettled: refuted.unsettled,
+    again: again(refuted),
+    coin,
+    trials: trials && {
+      ...trialsData(trials),
+      along: trials.along.map(String),
+      worst: {
+        index: String(trials.worst.index),
+        execution: formatExecution(trials.worst.execution),
+      },
+    },
+    smallest:
+      typeof smallest === 'string'
+        ? undefined
+        : { algorithm, model: smallest.model, ...refutedData(smallest, again) },
+  };
+}
+
+function trialsData({ count, seed, failures }: Trials): object {
+  return { count: String(count), seed, failures: String(failures) };
+}
+
+function foundAfter(found: Refuted['found']): object | undefined {
+  if (found.method === 'proof') return undefined;
+  return coverageData(found.method === 'random' ? { ...found, kind: 'random' } : found.coverage);
+}
+
+function coverageData(coverage: NotFound['looked']): object {
+  switch (coverage.kind) {
+    case 'merged': {
+      const { kind, states, transitions } = coverage;
+      return { kind, states: String(states), transitions: String(transitions) };
+    }
+    case 'each':
+      return { ...coverage, executions: String(coverage.executions) };
+    case 'random': {
+      const { kind, tried, seed } = coverage;
+      return { kind, executions: String(tried), seed };
+    }
+  }
+}
+
+function counterexampleData(counterexample: Counterexample): object {
+  const explanation = explainViolation(counterexample);
+  return { ...outcomeData(counterexample), violation: violationData(counterexample), explanation };
+}
+
+function violationData(counterexample: Counterexample): object {
+  const { violation } = counterexample;
+  const explanation = explainViolation(counterexample);
+  return { ...violation, ...earlierViolation(violation), explanation };
+}
+
+/** Null where a process decides nothing. */
+function outcomeData({ execution, decisions }: Outcome): object {
+  return { execution: formatExecution(execution), decisions: decisions.map((it) => it ?? null) };
+}
+
+/*
+ * Fields of the first release, for programs that were written for it. They stand beside those of
+ * today, which say the same and more.
+ */
+
+/** What was tried, and for what: `executions` is how many there are. */
+function earlierSearch(judgement: Exclude<Judgement, Refuted>): object {
+  const { problem, executions } = judgement;
+  const { properties } = problem;
+  if (judgement.kind === 'not-found')
+    return { properties, ...triedIn(judgement.looked), total: executions };
+  return { properties, tried: exactNumber(executions ?? searched(judgement.coverage)) };
+}
+
+function earlierFound(found: Refuted['found']): object {
+  if (found.method === 'proof') return {};
+  if (found.method === 'random') return { tried: found.tried, seed: found.seed };
+  return { ...triedIn(found.coverage), total: found.executions };
+}
+
+/** Two of the processes that decide differently. */
+function earlierViolation(violation: Violation): object {
+  if (!('processes' in violation)) return {};
+  const [first, second] = violation.processes;
+  return { first, second };
+}
+
+function triedIn(looked: NotFound['looked']): object {
+  return looked.kind === 'random'
+    ? { tried: looked.tried, seed: looked.seed }
+    : { tried: searched(looked) };
+}
+
+/** Executions that were merged are tried as one. */
+function searched(extent: SearchExtent): number {
+  return extent.kind === 'merged' ? extent.states : extent.executions;
+}

@@ -1,0 +1,69 @@
+import type { TracedMessage, TracedRound, TracedStep } from '../../lower-bound/refute/trace.js';
+import { count } from '../../text/count.js';
+import { columns } from '../table.js';
+
+/** This many processes are shown in a round. */
+const MOST_ROWS = 20;
+
+const WIDTH = 100;
+
+/** Up to 80 characters that end before a space, or else any 80. */
+const LINE = /\S.{0,79}(?= |$)|\S{80}/gu;
+
+/** What each process sent, received and then knew in each round: a table for each. */
+export function renderTrace(rounds: readonly TracedRound[]): string {
+  const n = rounds[0]?.steps.length ?? 0;
+  return rounds.map((it) => roundText(it, n)).join('\n');
+}
+
+function roundText({ round, steps }: TracedRound, n: number): string {
+  const shown = steps.slice(0, MOST_ROWS);
+  const table = asTable(shown, n);
+  const fits = table.split('\n').every((line) => line.length <= WIDTH);
+  const rest = steps.length - MOST_ROWS;
+  return (
+    `${round === 0 ? 'At the beginning' : `Round ${round}`}\n${fits ? table : asList(shown, n)}` +
+    (rest > 0 ? `  and ${count(rest, 'more process', 'more processes')}\n` : '')
+  );
+}
+
+/** A column in which nothing stands is left out. */
+function asTable(steps: readonly TracedStep[], n: number): string {
+  const shown = PARTS.filter(([, textsOf]) => steps.some((step) => textsOf(step, n).length > 0));
+  const rows = steps.map((step) => [
+    `p${step.process}`,
+    ...shown.map(([, textsOf]) => textsOf(step, n).join('; ')),
+  ]);
+  return columns([['', ...shown.map(([head]) => head)], ...rows]);
+}
+
+/** Each message and state on lines of its own. */
+function asList(steps: readonly TracedStep[], n: number): string {
+  const wrapped = (text: string) =>
+    (text.match(LINE) ?? []).map((line, i) => (i === 0 ? line : `  ${line}`));
+  const rowsOf = (step: TracedStep) =>
+    PARTS.flatMap(([head, textsOf]) =>
+      textsOf(step, n)
+        .flatMap(wrapped)
+        .map((line, i) => [i === 0 ? head : '', line]),
+    ).map((row, i) => [i === 0 ? `p${step.process}` : '', ...row]);
+  return columns(steps.flatMap(rowsOf));
+}
+
+const PARTS: readonly (readonly [
+  head: string,
+  textsOf: (step: TracedStep, n: number) => readonly string[],
+])[] = [
+  ['sends', ({ sends }, n) => messageTexts(sends, n)],
+  ['receives', ({ receives }, n) => messageTexts(receives, n)],
+  ['decides', ({ decides }) => (decides === undefined ? [] : [decides])],
+  ['state', ({ state = 'crashes' }) => [state]],
+];
+
+/** As in "p0: [ 0 ]" and "p2 p3: [ 1 ]", or "all: [ 1 ]" for all others. */
+export function messageTexts(messages: readonly TracedMessage[], n: number): readonly string[] {
+  return messages.map(({ message, peers }) => {
+    const isAll = peers.length === n - 1 && n > 2;
+    return `${isAll ? 'all' : peers.map((p) => `p${p}`).join(' ')}: ${message}`;
+  });
+}

@@ -1,0 +1,82 @@
+import type { Figure, Item } from '../../draw/figure.js';
+import { line, text } from '../../draw/items.js';
+import { briefExecution } from '../../lower-bound/chain/notation.js';
+import type { ChainTrials, Trials } from '../../lower-bound/refute/trials.js';
+import { grouped, groupedCount } from '../../text/count.js';
+
+/** How often an execution failed, as a clause. */
+export function trialsWords({ count, seed, failures }: Trials): string {
+  return (
+    `${grouped(failures)} of ${groupedCount(count, 'trial')} with seed ${seed} broke a ` +
+    `property (${percent(failures / count)})`
+  );
+}
+
+/** The worst execution of the chain beside the bound, one sentence a line. */
+export function chainTrialsWords(trials: ChainTrials): readonly string[] {
+  const { along, worst } = trials;
+  const bound = `1/(L+1) = 1/${along.length} (${percent(1 / along.length)})`;
+  return [
+    `Of the chain's ${grouped(along.length)} executions the worst is ` +
+      `${briefExecution(worst.execution)}.`,
+    `There ${trialsWords(trials)}.`,
+    `Every algorithm fails in one of these executions with probability at least ${bound}.`,
+  ];
+}
+
+export function percent(share: number): string {
+  return `${Number((100 * share).toPrecision(3))} %`;
+}
+
+const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [720, 380, 72, 660, 56, 280];
+
+/** The share of trials that fail in each execution of the chain, and the bound as a line. */
+export function trialsPlot(algorithm: string, trials: ChainTrials): Figure {
+  const { along, count, failures, worst } = trials;
+  const bound = 1 / along.length;
+  const most = Math.max(bound, failures / count);
+  const unit = 10 ** Math.floor(Math.log10(most));
+  const top = Math.min(1, unit * Math.ceil((1.1 * most) / unit));
+  const x = (index: number) => LEFT + ((index + 0.5) / along.length) * (RIGHT - LEFT);
+  const y = (share: number) => BOTTOM - (share / top) * (BOTTOM - TOP);
+  const across = (share: number) =>
+    [
+      { x: LEFT, y: y(share) },
+      { x: RIGHT, y: y(share) },
+    ] as const;
+  const label = (i: number, y: number, it: string) =>
+    text({ x: x(i), y }, 'middle', it, 13, 'label');
+  const title = `How often ${algorithm} fails along the chain`;
+  const words = chainTrialsWords(trials);
+  const stems = along.flatMap((failed, i): Item[] => {
+    const at = { x: x(i), y: y(failed / count) };
+    const emphasis = i === worst.index ? 'lit' : 'muted';
+    return [
+      line({ ...at, y: BOTTOM }, at, 'process', emphasis),
+      { kind: 'dot', at, radius: 3, role: 'compute', emphasis },
+    ];
+  });
+  return {
+    title,
+    description: words.join(' '),
+    stroke: 1,
+    width: WIDTH,
+    height: HEIGHT,
+    items: [
+      text({ x: WIDTH / 2, y: 20 }, 'middle', title, 16, 'name'),
+      ...[0, top / 2, top].flatMap((share) => [
+        line(...across(share), 'boundary'),
+        text({ x: LEFT - 8, y: y(share) }, 'end', percent(share), 12, 'round'),
+      ]),
+      ...stems,
+      line(...across(bound), 'process'),
+      text({ x: RIGHT + 6, y: y(bound) }, 'start', `1/${along.length}`, 12, 'label'),
+      label(worst.index, y(failures / count) - 12, 'worst'),
+      label(0, BOTTOM + 18, 'α^0'),
+      label(along.length - 1, BOTTOM + 18, `α^${worst.execution.inputs.length}`),
+      ...words.map((it, i) =>
+        text({ x: WIDTH / 2, y: BOTTOM + 46 + 18 * i }, 'middle', it, 12, 'note'),
+      ),
+    ],
+  };
+}

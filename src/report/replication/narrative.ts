@@ -1,0 +1,141 @@
+import { addToGroup } from '../../collections/groups.js';
+import { shortValue } from '../../replication/protocol/command.js';
+import type { MessageOf, PaxosMessage, Vote } from '../../replication/protocol/message.js';
+import type { PaxosEvent } from '../../replication/protocol/reaction.js';
+import type { Server } from '../../replication/protocol/server.js';
+import type { Transition } from '../../replication/protocol/step.js';
+import type { Story, StoryEvent, StoryOutcome } from '../../replication/story/story.js';
+import { plural } from '../../text/count.js';
+import { list } from '../../text/list.js';
+import { ranges, reasonWords, slotsWords, storyEventWords, votesWords } from './words.js';
+
+/**
+ * Tells a story as the slides do: who wants to lead and what it knows, what is promised and
+ * reported, what is proposed and why, and what is chosen.
+ */
+export function narrative(story: Story, { events }: StoryOutcome): string {
+  return new Narrator(story).tell(events);
+}
+
+type ActionEvent = Extract<StoryEvent, { readonly kind: 'action' }>;
+type Proposing = Extract<PaxosEvent, { readonly kind: 'propose' }>;
+
+interface Report extends Vote {
+  readonly server: number;
+}
+
+class Narrator {
+  #servers: readonly Server[];
+  /** The promises that each leader has received: from whom, and what they reported. */
+  readonly #reports = new Map<number, { readonly by: number[]; readonly votes: Report[] }>();
+  readonly #lines: string[] = [];
+  /** Slots that a server has executed since the last line. */
+  readonly #executed = new Map<number, number[]>();
+
+  constructor(story: Story) {
+    this.#servers = story.start;
+  }
+
+  tell(events: readonly StoryEvent[]): string {
+    for (const event of events) {
+      const lines = event.kind === 'loss' ? [`${storyEventWords(event)}.`] : this.#linesOf(event);
+      if (lines.length > 0) this.#flush();
+      this.#lines.push(...lines);
+      if (event.kind === 'action') this.#goOn(event);
+    }
+    this.#flush();
+    return this.#lines.map((line) => `${line}\n`).join('');
+  }
+
+  #goOn({ transition: after }: ActionEvent): void {
+    for (const it of after.events)
+      if (it.kind === 'execute') addToGroup(this.#executed, it.server, it.slot);
+    this.#servers = after.servers;
+  }
+
+  #flush(): void {
+    for (const [server, slots] of this.#executed)
+      this.#lines.push(`p${server} executes ${plural(slots.length, 'slot')} ${ranges(slots)}.`);
+    this.#executed.clear();
+  }
+
+  #linesOf(event: ActionEvent): readonly string[] {
+    const { action, transition } = event;
+    const { events } = transition;
+    const news =
+      action.kind === 'deliver' ? this.#answer(action.message, transition) : this.#begin(event);
+    const proposals = this.#proposed(events.filter((it) => it.kind === 'propose'));
+    return [...news, ...proposals, ...events.flatMap(choiceWords)];
+  }
+
+  /** What a server does without a message: it campaigns, crashes, recovers or takes a request. */
+  #begin(event: ActionEvent): readonly string[] {
+    const campaign = event.transition.events.find((it) => it.kind === 'campaign');
+    if (campaign === undefined) return [`${storyEventWords(event)}.`];
+    const server = this.#servers[campaign.server]!;
+    const { id, chosen, machine } = server;
+    const own = server.votes.filter(({ slot }) => !chosen.some((it) => it.slot === slot));
+    this.#reports.set(id, { by: [id], votes: own.map((vote) => ({ ...vote, server: id })) });
+    const known =
+      chosen.length === 0
+        ? 'It knows no chosen value'
+        : `It knows what is chosen for ${ranges(chosen.map(({ slot }) => slot))}`;
+    const done =
+      machine.executed === 0
+        ? 'has executed nothing'
+        : `has executed ${machine.executed === 1 ? '1' : `1–${machine.executed}`}`;
+    return [
+      `p${id} wants to lead. ${known}, and ${done}.`,
+      `Phase 1 with ballot ${campaign.ballot}, in one message: ${slotsWords(campaign.slots)}.`,
+      `  p${id} itself ${votesWords(own)}.`,
+    ];
+  }
+
+  #answer(message: PaxosMessage, { events, sent }: Transition): readonly string[] {
+    const { to, from } = message;
+    const promise = sent.find((it) => it.kind === 'promise');
+    if (promise) return [`  p${to} promises, and ${votesWords(promise.votes)}.`];
+    if (message.kind === 'prepare' || (message.kind === 'accept' && events.length === 0))
+      return [
+        `  p${to} does not answer p${from}: it has promised ballot ${this.#servers[to]?.promised}.`,
+      ];
+    if (message.kind === 'promise') this.#note(message);
+    return [];
+  }
+
+  #note({ to, from, votes }: MessageOf<'promise'>): void {
+    const reports = this.#reports.get(to);
+    if (reports === undefined || this.#servers[to]?.leading?.phase !== 1) return;
+    reports.by.push(from);
+    reports.votes.push(...votes.map((vote) => ({ ...vote, server: from })));
+  }
+
+  #proposed(proposals: readonly Proposing[]): readonly string[] {
+    const [first] = proposals;
+    if (first === undefined) return [];
+    const by = this.#reports.get(first.server)?.by ?? [];
+    const isNew = this.#servers[first.server]?.leading?.phase !== 2;
+    const promisers = list(by.map((p) => `p${p}`));
+    const head = `Phase 2: p${first.server} has the promises of ${promisers}, and proposes`;
+    return [
+      ...(isNew ? [head] : []),
+      ...proposals.map((it) => `  slot ${it.slot}: ${shortValue(it.value)}, ${this.#why(it)}`),
+    ];
+  }
+
+  /** The reported value with the highest ballot counts (slides); the others are named. */
+  #why({ server, slot, why }: Proposing): string {
+    if (why.kind !== 'reported') return reasonWords(why);
+    const reported = (this.#reports.get(server)?.votes ?? []).filter((vote) => vote.slot === slot);
+    const others = reported.filter((vote) => vote.ballot !== why.ballot);
+    if (others.length === 0) return reasonWords(why);
+    const less = list(others.map((vote) => `${shortValue(vote.value)} with ballot ${vote.ballot}`));
+    return `${reasonWords(why)}; also reported: ${less}`;
+  }
+}
+
+function choiceWords(it: PaxosEvent): readonly string[] {
+  if (it.kind !== 'chosen' || it.ballot === undefined) return [];
+  const accepted = `Slot ${it.slot}: a quorum has accepted ${shortValue(it.value)}`;
+  return [`${accepted}; p${it.server} knows that it is chosen, and tells the others.`];
+}

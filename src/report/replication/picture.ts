@@ -1,0 +1,38 @@
+import { type Picture, single } from '../../draw/picture.js';
+import type { Event, Run } from '../../events/run.js';
+import type { Cluster } from '../../replication/protocol/cluster.js';
+import { replay } from '../../replication/protocol/run-recorder.js';
+import type { Server } from '../../replication/protocol/server.js';
+import type { Action } from '../../replication/protocol/step.js';
+import { renderPicture } from '../pictures/render.js';
+import { transitionWords } from './words.js';
+
+/** With more messages than this, a picture in characters is not worth its lines. */
+const MAX_IN_TEXT = 24;
+
+/** A picture in characters to put below a text, if the run is small enough. */
+export function smallPicture(run: Run, name: string): string {
+  if (run.messages.length === 0 || run.messages.length > MAX_IN_TEXT) return '';
+  return `\n${renderPicture(runPicture(run, name), { format: 'text' })}`;
+}
+
+/** The messages between servers. A decision is drawn where a server learns a chosen value. */
+export function runPicture(run: Run, name: string): Picture {
+  return single({ run, name }, { remarks: [LEGEND] });
+}
+
+const LEGEND =
+  '1a, 1b: phase 1 and its answer; @2: ballot 2; 2a: phase 2, with slot and value; a box: ' +
+  'the server knows that it is chosen';
+
+/** Actions as a run, without the messages that are never received, and each action in a line. */
+export function replayed(cluster: Cluster, start: readonly Server[], actions: readonly Action[]) {
+  const { steps, run } = replay(cluster, start, actions);
+  const received = new Set(run.events.flat().map((it) => it.kind === 'receive' && it.message));
+  const isShown = (it: Event) => it.kind !== 'send' || received.has(it.message);
+  return {
+    run: { ...run, events: run.events.map((log) => log.filter(isShown)) },
+    lines: (width: number) =>
+      steps.map((it, i) => `${`${i + 1}`.padStart(width)}  ${transitionWords(actions[i]!, it)}\n`),
+  };
+}

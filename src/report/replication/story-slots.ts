@@ -1,0 +1,178 @@
+import { shortValue } from '../../replication/protocol/command.js';
+import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reaction.js';
+import { atSlot, type Server } from '../../replication/protocol/server.js';
+import type { SafetyViolation } from '../../replication/protocol/violation.js';
+import type { Story, StoryOutcome } from '../../replication/story/story.js';
+import { plural } from '../../text/count.js';
+import { list } from '../../text/list.js';
+import {
+  type Learned,
+  PAXOS_WORDS,
+  type SlotHistory,
+  type SlotState,
+  type SlotStep,
+} from './slot-grid.js';
+import { ranges, slotsWords, storyEventWords, violationWords } from './words.js';
+
+/** The slots of a story after each of its events. */
+export function slotsByEvent(story: Story, { events, violation }: StoryOutcome): SlotHistory {
+  const steps = events.map((event): SlotStep => {
+    const words = storyEventWords(event);
+    if (event.kind === 'loss') return { words };
+    const { servers, events: done } = event.transition;
+    return {
+      words,
+      learned: done.flatMap((it) => learnedIn(it, servers[it.server]!)),
+      standings: servers.map(standingWords),
+      asked: done.find((it) => it.kind === 'campaign')?.slots,
+    };
+  });
+  return storyHistory(story, steps, violation);
+}
+
+/** The start of a story and these steps. The last one shows the violation, if there is one. */
+export function storyHistory(
+  { title, start }: Pick<Story, 'title' | 'start'>,
+  later: readonly SlotStep[] = [],
+  violation?: SafetyViolation,
+): SlotHistory {
+  const learned = start.flatMap(knownTo);
+  const steps = [{ words: 'Before', learned, standings: start.map(standingWords) }, ...later];
+  if (violation) {
+    const last = steps.pop()!;
+    const words = `${last.words}. This violates ${violationWords(violation)}`;
+    steps.push({ ...last, words, broken: cellsOf(violation) });
+  }
+  const names = start.map(({ id }) => `p${id}`);
+  return { title: storyName({ title }), names, words: PAXOS_WORDS, steps };
+}
+
+export function storyName({ title }: Pick<Story, 'title'>): string {
+  return title ?? 'State machine replication';
+}
+
+/** A log begins with slot 1, even if nothing is known of it. */
+function knownTo(server: Server): readonly Learned[] {
+  const slots = new Set([{ slot: 1 }, ...server.chosen, ...server.votes].map(({ slot }) => slot));
+  return [...slots].map((slot) => ({ server: server.id, slot, state: slotState(server, slot) }));
+}
+
+function cellsOf(it: SafetyViolation): SlotStep['broken'] {
+  if (it.kind === 'agreement') return it.servers.map((server) => ({ server, slot: it.slot }));
+  return [{ server: it.server, slot: it.kind === 'order' ? it.executed : it.slot }];
+}
+
+export function standingWords({ isUp, promised, leading }: Server): string {
+  const promise = `promised ${promised || 'nothing'}`;
+  if (!isUp) return `down, ${promise}`;
+  return leading === undefined ? promise : `leads with ${leading.ballot}`;
+}
+
+/** A server that has learned what is chosen does not need its own vote any more. */
+export function slotState({ chosen, votes, machine }: Server, slot: number): SlotState {
+  const known = atSlot(chosen, slot);
+  if (known !== undefined) {
+    const kind = slot <= machine.executed ? 'executed' : 'chosen';
+    return { kind, value: shortValue(known.value) };
+  }
+  const vote = atSlot(votes, slot);
+  if (vote === undefined) return { kind: 'unknown' };
+  return { kind: 'accepted', value: shortValue(vote.value), ballot: String(vote.ballot) };
+}
+
+/** What an event changes in the slots of its server, which is `after` afterwards. */
+function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
+  if (!('slot' in event) || event.kind === 'propose') return [];
+  const { server, slot, value } = event;
+  if (event.kind === 'accept') {
+    const state = slotState(after, slot);
+    return state.kind === 'accepted' ? [{ server, slot, state }] : [];
+  }
+  const kind = event.kind === 'chosen' ? 'chosen' : 'executed';
+  return [{ server, slot, state: { kind, value: shortValue(value) } }];
+}
+
+/**
+ * The slots of a story in the stages of the slides: phase 1, phase 2 for what was reported, no-ops,
+ * new commands, execution. A leader works on all its slots at once. They are independent, so their
+ * events can be sorted into these stages, but never past another ballot, a crash or a recovery.
+ */
+export function slotsByStage(story: Story, found: StoryOutcome): SlotHistory {
+  const standings = story.start.map(standingWords);
+  const stages = stretchesOf(found)
+    .flatMap((stretch) => STAGES.map((stage) => stretch.filter((it) => it.stage === stage)))
+    .filter((stage) => stage.length > 0);
+  const steps = stages.map((stage): SlotStep => {
+    for (const { event, after } of stage)
+      if (stretchOf(event) !== undefined) standings[after.id] = standingWords(after);
+    const events = stage.map(({ event }) => event);
+    return {
+      words: caption(stage[0]!.stage, events),
+      learned: stage.flatMap(({ event, after }) => learnedIn(event, after)),
+      standings: [...standings],
+      asked: events.find((it) => 'slots' in it)?.slots,
+    };
+  });
+  return storyHistory(story, steps, found.violation);
+}
+
+const STAGES = ['failure', 'phase 1', 'reported', 'gap', 'command', 'news', 'execute'] as const;
+type Stage = (typeof STAGES)[number];
+
+interface StagedEvent {
+  readonly event: PaxosEvent;
+  readonly after: Server;
+  readonly stage: Stage;
+}
+
+/** The events, cut wherever the ballot changes, and at crashes and recoveries. */
+function stretchesOf({ events }: StoryOutcome): readonly (readonly StagedEvent[])[] {
+  const stretches: StagedEvent[][] = [[]];
+  const reasons = new Map<string, ProposalReason['kind']>();
+  let current: ReturnType<typeof stretchOf>;
+  for (const { transition } of events.filter((it) => it.kind === 'action'))
+    for (const event of transition.events) {
+      const next = stretchOf(event) ?? current;
+      if (next !== current) stretches.push([]);
+      current = next;
+      const proposal = 'slot' in event ? `${current} ${event.slot} ${shortValue(event.value)}` : '';
+      if (event.kind === 'propose') reasons.set(proposal, event.why.kind);
+      const stage = stageOf(event) ?? reasons.get(proposal) ?? 'news';
+      stretches.at(-1)!.push({ event, after: transition.servers[event.server]!, stage });
+    }
+  return stretches;
+}
+
+/** What the events of one stretch have in common; undefined for one that fits into any. */
+function stretchOf(event: PaxosEvent): number | string | undefined {
+  if ('ballot' in event) return event.ballot;
+  return event.kind === 'execute' ? undefined : event.kind;
+}
+
+/** Undefined for the events of phase 2, which go by the reason for the proposal. */
+function stageOf(event: PaxosEvent): Stage | undefined {
+  if ('slot' in event) return event.kind === 'execute' ? 'execute' : undefined;
+  return 'slots' in event ? 'phase 1' : 'failure';
+}
+
+function caption(stage: Stage, events: readonly PaxosEvent[]): string {
+  const first = events[0]!;
+  const servers = sorted(events.map((it) => it.server)).map((id) => `p${id}`);
+  const they = (one: string, more: string) =>
+    `${list(servers)} ${plural(servers.length, one, more)}`;
+  if (first.kind === 'crash') return they('crashes', 'crash');
+  if (first.kind === 'recover') return they('recovers', 'recover');
+  if (first.kind === 'promise')
+    return `Phase 1: ${they('promises', 'promise')} ballot ${first.ballot}`;
+  if (first.kind === 'campaign') return `Phase 1 for ${slotsWords(first.slots)}`;
+  const numbers = sorted(events.flatMap((it) => ('slot' in it ? [it.slot] : [])));
+  const slots = `${plural(numbers.length, 'slot')} ${ranges(numbers)}`;
+  if (stage === 'reported') return `Phase 2 for ${slots}: what was reported`;
+  if (stage === 'gap') return `Phase 2 for ${slots}: no-ops fill the gaps`;
+  if (stage === 'command') return `Phase 2 for ${slots}: commands of clients`;
+  return `${stage === 'news' ? 'Learned' : 'Executed'}: ${slots}`;
+}
+
+function sorted(numbers: readonly number[]): readonly number[] {
+  return [...new Set(numbers)].sort((a, b) => a - b);
+}

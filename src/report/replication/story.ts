@@ -1,0 +1,123 @@
+import { addToGroup } from '../../collections/groups.js';
+import { type SlotTextOptions, tableText } from '../../draw/slots/slot-text.js';
+import { shortValue } from '../../replication/protocol/command.js';
+import type { Server } from '../../replication/protocol/server.js';
+import { outcomesOf } from '../../replication/story/outcomes.js';
+import { runOf } from '../../replication/story/run-of.js';
+import type { Story, StoryOutcome } from '../../replication/story/story.js';
+import { count, plural } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
+import { list } from '../../text/list.js';
+import { PLAIN, type Style } from '../style.js';
+import { narrative } from './narrative.js';
+import { smallPicture } from './picture.js';
+import { slotTables } from './slot-grid.js';
+import { storyHistory, storyName } from './story-slots.js';
+import { SAFETY_WORDS, storyEventWords, violationWords } from './words.js';
+
+/**
+ * A story in words, between the slots before and after it, with a picture if it is small. With
+ * `steps`, every step and the slots that it changes; with `outcomes`, what can still be chosen
+ * before them.
+ */
+export function storyText(
+  story: Story,
+  found: StoryOutcome,
+  { steps, outcomes, style }: StoryStyle,
+): string {
+  const words = steps ? stepByStep(story, found, style) : narrative(story, found);
+  const title = story.title === undefined ? '' : `${visible(story.title)}\n\n`;
+  return (
+    `${title}Before:\n${slotTable(story.start, style)}` +
+    `${outcomes ? outcomeWords(story.start) : ''}\n${words}\n` +
+    `After:\n${slotTable(found.servers, style)}${machineWords(found)}\n` +
+    `${verdict(found, style)}${smallPicture(runOf(story, found), storyName(story))}`
+  );
+}
+
+interface StoryStyle {
+  readonly steps: boolean;
+  readonly outcomes: boolean;
+  readonly style: Style;
+}
+
+function outcomeWords(servers: readonly Server[]): string {
+  const lines = outcomesOf(servers).map(({ slot, values }) => {
+    const words = values === 'any' ? 'any value' : list(values.map(shortValue), 'or');
+    return `    slot ${slot}: ${values.length === 1 ? 'only ' : ''}${words}\n`;
+  });
+  return `  What can still be chosen:\n${lines.join('')}    later slots: any value\n`;
+}
+
+function stepByStep(story: Story, { events }: StoryOutcome, style: Style): string {
+  let table = slotTable(story.start, style);
+  const lines = events.map((event, i) => {
+    const before = table;
+    if (event.kind === 'action' && event.transition.events.length > 0)
+      table = slotTable(event.transition.servers, style);
+    return `${i + 1}. ${storyEventWords(event)}\n${table === before ? '' : table}`;
+  });
+  return lines.join('');
+}
+
+function verdict({ violation, underway }: StoryOutcome, style: Style): string {
+  if (violation !== undefined) return `${style.bad('violated')}: ${violationWords(violation)}.\n`;
+  const messages = `${count(underway.length, 'message')} ${plural(underway.length, 'is', 'are')}`;
+  const rest = underway.length === 0 ? '' : ` ${messages} still underway.`;
+  return `${style.good('safe')} so far: ${SAFETY_WORDS}.${rest}\n`;
+}
+
+/** The state machine of each server. */
+function machineWords({ servers }: StoryOutcome): string {
+  const groups = new Map<string, number[]>();
+  for (const { id, machine } of servers) {
+    const state = Object.entries(machine.store).map(([key, value]) => `${key}=${value}`);
+    const words =
+      `${count(machine.executed, 'slot')} executed; ` +
+      `${state.length === 0 ? 'nothing is stored' : `stored: ${state.join(' ')}`}`;
+    addToGroup(groups, words, id);
+  }
+  return [...groups]
+    .map(([words, ids]) => `  ${list(ids.map((id) => `p${id}`))}: ${words}\n`)
+    .join('');
+}
+
+/** A story and its outcome for programs. */
+export function storyData({ title, start: before }: Story, found: StoryOutcome): object {
+  const { events, servers, underway, violation } = found;
+  const happened = events.map((event) =>
+    event.kind === 'loss'
+      ? { step: event.step, lost: event.message }
+      : {
+          step: event.step,
+          action: event.action,
+          happened: event.transition.events,
+          sent: event.transition.sent,
+        },
+  );
+  const after = servers.map(({ id, machine, chosen }) => ({
+    server: id,
+    executed: machine.executed,
+    store: machine.store,
+    answers: machine.answers,
+    log: chosen.map(({ slot, value }) => ({ slot, value: shortValue(value) })),
+  }));
+  const verdict = violation === undefined ? 'safe' : 'violated';
+  return { title, verdict, violation, before, happened, after, underway };
+}
+
+/** How many slots are shown. The last ones are shown. */
+const MANY = 40;
+
+/** What each server knows of each slot. Slots that all servers have executed share a column. */
+export function slotTable(servers: readonly Server[], style: Style = PLAIN): string {
+  const all = slotTables(storyHistory({ title: undefined, start: servers }), [0], MANY);
+  return tableText(all, all.tables[0]!, { paint: slotColours(style) });
+}
+
+/** The colours of cells in a terminal. */
+export function slotColours(style: Style): SlotTextOptions['paint'] {
+  const { faint, warning, hint, good, bad } = style;
+  const looks = { unknown: faint, omitted: faint, accepted: warning, chosen: hint, executed: good };
+  return (text, { kind, mark }) => (mark === 'broken' ? bad : looks[kind])(text);
+}

@@ -1,0 +1,119 @@
+import type { TraceVerdict } from '../../replication/trace/check.js';
+import type { TraceSummary } from '../../replication/trace/judge.js';
+import { grouped, groupedCount, plural } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
+import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
+import type { Answer, Finding } from '../answer.js';
+import { renderDiagnostic } from '../diagnostic.js';
+import type { Style } from '../style.js';
+
+/** The verdict on a recorded trace; `file` is where the trace stands. */
+export function traceAnswer(file: string, verdict: TraceVerdict): Answer {
+  return {
+    outcome: OUTCOMES[verdict.kind],
+    text: ({ style }) => textOf(file, verdict, style),
+    data: dataOf(file, verdict),
+    findings: [findingOf(file, verdict)],
+  };
+}
+
+const OUTCOMES = {
+  accepted: 'holds',
+  rejected: 'fails',
+  invalid: 'invalid',
+  incomplete: 'incomplete',
+} as const;
+
+function textOf(file: string, verdict: TraceVerdict, style: Style): string {
+  if (verdict.kind === 'accepted')
+    return `${style.good('accepted')}: ${traceConclusion(verdict).join('\n')}\n`;
+  const diagnostic = renderDiagnostic(verdict.diagnostic, file, style);
+  if (verdict.kind === 'incomplete')
+    return `${diagnostic}\n${style.warning('incomplete')}: nothing was checked.\n`;
+  if (verdict.kind === 'invalid')
+    return `${diagnostic}\n${style.bad('not a trace')}: nothing was judged.\n`;
+  const { summary, remarks = [] } = verdict;
+  return [diagnostic, `${style.bad('rejected')}: ${before(summary)}.`, ...remarks, ''].join('\n');
+}
+
+function before(summary: TraceSummary | undefined): string {
+  if (summary === undefined) return 'no event was judged';
+  const { events } = summary;
+  if (events === 0) return 'this is the first event';
+  return events === 1
+    ? 'the one event before it keeps the rules'
+    : `the ${grouped(events)} events before it keep the rules`;
+}
+
+function findingOf(source: string, verdict: TraceVerdict): Finding {
+  return verdict.kind === 'accepted'
+    ? { source, conclusion: traceConclusion(verdict).join(' ') }
+    : { source, diagnostic: verdict.diagnostic };
+}
+
+function dataOf(file: string, verdict: TraceVerdict): object {
+  return {
+    verdict: verdict.kind,
+    file,
+    ...('summary' in verdict && verdict.summary),
+    ...(verdict.kind === 'accepted' && { conclusion: traceConclusion(verdict).join(' ') }),
+    diagnostics: 'diagnostic' in verdict ? [verdict.diagnostic] : [],
+    ...('remarks' in verdict && { remarks: verdict.remarks }),
+  };
+}
+
+/** The most servers that are listed one by one. */
+const MANY = 9;
+
+/** What an accepted trace shows, one sentence per line. */
+export function traceConclusion(verdict: TraceVerdict & { kind: 'accepted' }): readonly string[] {
+  const { summary, passedOver, passedNames, remarks = [] } = verdict;
+  const shown = [...conclusion(summary), ...remarks];
+  if (passedOver === 0) return shown;
+  const lines = groupedCount(passedOver, 'line');
+  const such = passedNames.length === 0 ? '' : `, such as ${list(passedNames.map(quote))}`;
+  return [...shown, `Passed over: ${lines} with names that are not in the mapping${such}.`];
+}
+
+const WORDS = {
+  paxos: {
+    protocol: 'Multi-Paxos',
+    ballot: 'ballot',
+    slot: 'slot',
+    chosen: ['slot has a chosen value', 'slots have a chosen value'],
+    safety: 'no slot of this trace has two chosen, learned or executed values',
+  },
+  raft: {
+    protocol: 'Raft',
+    ballot: 'term',
+    slot: 'index',
+    chosen: ['entry is committed', 'entries are committed'],
+    safety: 'no index of this trace has two committed entries or two executed commands',
+  },
+} as const;
+
+function conclusion(summary: TraceSummary): readonly string[] {
+  const { servers, events, ballots, protocol: key = 'paxos' } = summary;
+  const { protocol, ballot, slot, chosen, safety } = WORDS[key];
+  return [
+    `${groupedCount(events, 'event')} of ${groupedCount(servers, 'server')} in ` +
+      `${groupedCount(ballots, ballot)} ${plural(events, 'keeps', 'keep')} ` +
+      `the rules of ${protocol}.`,
+    `${groupedCount(summary.chosen, chosen[0], chosen[1])}; ${execution(summary, slot)}.`,
+    `So ${safety}. This says nothing about other runs of the same system.`,
+  ];
+}
+
+function execution({ executed, firstSlot, protocol }: TraceSummary, word: string): string {
+  const busy = executed.filter(({ slot }) => slot >= firstSlot);
+  if (busy.length === 0) return protocol ? 'the log tells no execution' : 'no server executes one';
+  const furthest = Math.max(...busy.map(({ slot }) => slot));
+  if (executed.length > 1 && executed.every(({ slot }) => slot === furthest))
+    return `all servers execute through ${word} ${furthest}`;
+  if (busy.length > MANY)
+    return `${busy.length} servers execute, the furthest through ${word} ${furthest}`;
+  return list(
+    busy.map(({ server, slot }) => `${visible(server)} executes through ${word} ${slot}`),
+  );
+}

@@ -1,0 +1,171 @@
+import { formatValue, shortValue } from '../../replication/protocol/command.js';
+import type { Instance } from '../../replication/protocol/instance.js';
+import { messageLabel, type Slots, type Vote } from '../../replication/protocol/message.js';
+import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reaction.js';
+import { type Action, serverOf, type Transition } from '../../replication/protocol/step.js';
+import type { SafetyViolation } from '../../replication/protocol/violation.js';
+import type { StoryEvent } from '../../replication/story/story.js';
+import { showValue, type TraceEvent, type TraceValue } from '../../replication/trace/event.js';
+import { shortName, traceEventOf } from '../../replication/trace/trace-of.js';
+import { count, plural } from '../../text/count.js';
+import { list } from '../../text/list.js';
+
+/** Slots in increasing order, as in `1–10, 13 and 15`. */
+export function ranges(slots: readonly number[]): string {
+  const found: { from: number; to: number }[] = [];
+  for (const slot of slots) {
+    const last = found.at(-1);
+    if (last?.to === slot - 1) last.to = slot;
+    else found.push({ from: slot, to: slot });
+  }
+  return list(found.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`)));
+}
+
+/** The slots of a phase-1 message. */
+export function slotsWords({ listed, onward }: Slots): string {
+  if (listed.length === 0) return `all slots from ${onward} on`;
+  return `${plural(listed.length, 'slot')} ${listed.join(', ')} and all from ${onward} on`;
+}
+
+/** What an acceptor has accepted in the slots of a promise. */
+export function votesWords(votes: readonly Vote[]): string {
+  if (votes.length === 0) return 'has accepted nothing there';
+  const words = votes.map(
+    ({ slot, ballot, value }) => `${shortValue(value)} for slot ${slot} (ballot ${ballot})`,
+  );
+  return `has accepted ${list(words)}`;
+}
+
+export function reasonWords(why: ProposalReason): string {
+  if (why.kind === 'reported') return `accepted before with ballot ${why.ballot}`;
+  return why.kind === 'gap' ? 'to fill the gap' : 'the next command of a client';
+}
+
+/** An event of a story in one line. */
+export function storyEventWords(event: StoryEvent): string {
+  if (event.kind === 'action') return transitionWords(event.action, event.transition);
+  const { from, to } = event.message;
+  return `"${messageLabel(event.message)}" from p${from} to p${to} is lost`;
+}
+
+/** An action and its effects in one line. */
+export function transitionWords(action: Action, { events, sent }: Transition): string {
+  const effects = events.filter((it) => !isImplied(it, events)).map(effectWords);
+  const reports = sent.flatMap((it) => (it.kind === 'promise' ? [votesWords(it.votes)] : []));
+  const cause = `p${serverOf(action)} ${actionWords(action)}`;
+  const effect = [...effects, ...reports];
+  if (action.kind === 'crash' || action.kind === 'recover') return cause;
+  if (effect.length === 0) return `${cause}${action.kind === 'deliver' ? ': nothing follows' : ''}`;
+  return `${cause}: ${effect.join('; ')}`;
+}
+
+/** A leader always promises its own ballot and accepts its own proposals: this is not said. */
+function isImplied(it: PaxosEvent, all: readonly PaxosEvent[]): boolean {
+  if (it.kind === 'promise') return all.some(({ kind }) => kind === 'campaign');
+  return (
+    it.kind === 'accept' && all.some((other) => other.kind === 'propose' && other.slot === it.slot)
+  );
+}
+
+function actionWords(action: Action): string {
+  switch (action.kind) {
+    case 'deliver':
+      return `receives "${messageLabel(action.message)}" from p${action.message.from}`;
+    case 'campaign':
+      return 'wants to lead';
+    case 'request':
+      return `receives the request ${formatValue(action.command)}`;
+    case 'resend':
+      return 'repeats unanswered messages and chosen values';
+    case 'stop-waiting':
+      return 'stops waiting for promises';
+    case 'crash':
+      return 'crashes';
+    case 'recover':
+      return 'recovers from its stable storage';
+  }
+}
+
+/** The words of a log, with what only a simulation knows. */
+function effectWords(it: PaxosEvent): string {
+  if (it.kind === 'chosen')
+    return it.ballot === undefined
+      ? `learns slot ${it.slot}`
+      : `has a quorum: ${shortValue(it.value)} is chosen for slot ${it.slot}`;
+  const words = eventWords(traceEventOf(it), shortName);
+  if (it.kind === 'campaign') return `${words} for ${slotsWords(it.slots)}`;
+  return it.kind === 'propose' ? `${words}, ${reasonWords(it.why)}` : words;
+}
+
+export function violationWords(violation: SafetyViolation): string {
+  switch (violation.kind) {
+    case 'agreement': {
+      const [[p, q], [a, b]] = [violation.servers, violation.values.map(shortValue)];
+      return `agreement: for slot ${violation.slot}, p${p} takes ${a} as chosen, and p${q} ${b}`;
+    }
+    case 'validity':
+      return (
+        `validity: p${violation.server} takes ${shortValue(violation.value)} as chosen for slot ` +
+        `${violation.slot}, which no client has asked for`
+      );
+    case 'order':
+      return (
+        `execution in order: p${violation.server} has executed slot ${violation.executed}, ` +
+        `and does not know what is chosen for slot ${violation.missing}`
+      );
+  }
+}
+
+/** What holds in a state that violates nothing. */
+export const SAFETY_WORDS =
+  'servers agree on every slot, every chosen command is a request of a client, and commands are ' +
+  'executed in order';
+
+/** The size of an instance, and what the network may do. */
+export function instanceWords({ cluster, ballots, crashes, commands }: Instance): string {
+  const { servers, leaders, slots, fill } = cluster;
+  const parts = [
+    count(servers, 'server'),
+    `${leaders} of them may lead, with ${count(commands, 'command')} each`,
+    `${count(slots, 'slot')}, gaps filled by ${fill === 'no-op' ? 'no-ops' : 'commands'}`,
+    count(ballots, 'ballot'),
+    crashes === 0 ? 'no server crashes' : `at most ${count(crashes, 'restart')} after a crash`,
+  ];
+  return `${parts.join('; ')}; messages may be late, lost, duplicated and reordered`;
+}
+
+/** An event of a trace in a few words. */
+export function traceEventWords(event: TraceEvent): string {
+  return ('server' in event ? `${event.server} ` : '') + eventWords(event, showValue);
+}
+
+/** The same without its server. */
+function eventWords(event: TraceEvent, name: (value: TraceValue) => string): string {
+  const slot = 'slot' in event ? ` slot ${event.slot}` : '';
+  switch (event.event) {
+    case 'prepare':
+      return `begins ballot ${event.ballot}`;
+    case 'promise':
+      return `promises ballot ${event.ballot}`;
+    case 'propose':
+      return `proposes ${name(event.value)} for${slot}`;
+    case 'accept':
+      return `accepts ${name(event.value)} for${slot}`;
+    case 'chosen':
+      return `learns that ${name(event.value)} is chosen for${slot}`;
+    case 'execute':
+      return `executes${slot}`;
+    case 'crash':
+      return 'crashes';
+    case 'recover':
+      return 'recovers';
+    case 'install':
+      return `installs a snapshot up to${slot}`;
+    case 'snapshot':
+      return `keeps a snapshot up to${slot}`;
+    case 'reconfigure':
+      return `other servers vote from${slot} on`;
+    case 'truncate':
+      return `the trace says no more about slots up to ${event.slot}`;
+  }
+}

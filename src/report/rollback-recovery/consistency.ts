@@ -1,0 +1,96 @@
+import { type NamedRun, nameOf } from '../../events/named-run.js';
+import { diagnosticOf } from '../../input/diagnostic.js';
+import { consistencyOf, crossing, presentCut } from '../../rollback-recovery/cut.js';
+import {
+  type Checkpoint,
+  type CheckpointPattern,
+  patternOf,
+} from '../../rollback-recovery/pattern.js';
+import type { ZigzagPaths } from '../../rollback-recovery/zigzag.js';
+import { count } from '../../text/count.js';
+import type { Answer, Finding } from '../answer.js';
+import { PLAIN, type Style } from '../style.js';
+import { shortList, stateWords } from './words.js';
+
+/** Whether a cut is consistent, where it lies, and which messages cross it. Orphans are faults. */
+export function cutAnswer(source: string, named: NamedRun, through: readonly Checkpoint[]): Answer {
+  const { run, names } = named;
+  const pattern = patternOf(run);
+  // Without logged messages, state number x of a process is its checkpoint x.
+  const cut = [...presentCut(pattern)];
+  for (const it of through) cut[it.process] = it.checkpoint;
+  const crossed = crossing(pattern, cut);
+  const verdict = consistencyOf(crossed);
+  const holds = verdict !== 'inconsistent';
+  const inTransit = crossed.inTransit.map((m) => nameOf(run, m));
+  const faults = crossed.orphans.map((m) => orphanFault(named, pattern, m));
+  return {
+    outcome: holds ? 'holds' : 'fails',
+    text: ({ style }) => {
+      const states = cut.map(
+        (state, p) => `${names[p]} in ${stateWords(named, pattern, p, state)}`,
+      );
+      return [
+        `${(holds ? style.good : style.bad)(verdict)}: ${shortList(states)}\n`,
+        ...faults.map((it) => `  ${it.message}\n`),
+        inTransit.length === 0 ? '' : `  in transit: ${shortList(inTransit)}\n`,
+      ].join('');
+    },
+    data: { consistency: verdict, orphans: crossed.orphans.map((m) => nameOf(run, m)), inTransit },
+    findings: holds
+      ? [{ source, verdict, conclusion: `the cut is ${verdict}` }]
+      : faults.map((diagnostic) => ({ source, diagnostic })),
+  };
+}
+
+function orphanFault({ run, names, placeOf }: NamedRun, pattern: CheckpointPattern, m: number) {
+  const { from, to } = run.messages[m]!;
+  const why = `${names[to]} has received it, but ${names[from]} has not sent it`;
+  const at = placeOf?.({ process: to, index: pattern.receivedAt[m]! });
+  return diagnosticOf('recovery.orphan', at, `${nameOf(run, m)} is an orphan: ${why}`);
+}
+
+/** The zigzag paths that were found, and what follows for the checkpoints at their ends. */
+export function zigzagAnswer(source: string, named: NamedRun, found: ZigzagPaths): Answer {
+  const paths = found.paths.map((path) => path.map((m) => nameOf(named.run, m)));
+  const lines = () => paths.map((path) => `  ${path.join(' ')}\n`).join('');
+  const rest = found.complete ? '' : '  …\n';
+  return {
+    outcome: paths.length === 0 ? 'holds' : 'fails',
+    text: ({ style }) => `${zigzagWords(named, found, style)}\n${lines()}${rest}`,
+    data: { paths, complete: found.complete },
+    findings: [zigzagFinding(source, named, found)],
+  };
+}
+
+/** How many paths there are, and what follows. */
+function zigzagWords(named: NamedRun, found: ZigzagPaths, style: Style): string {
+  const { from, to, paths, complete } = found;
+  const isCycle = from.process === to.process && from.checkpoint === to.checkpoint;
+  const [start, end] = [from, to].map((it) => `${named.names[it.process]}.${it.checkpoint}`);
+  const noun = isCycle ? 'zigzag cycle' : 'zigzag path';
+  const between = isCycle ? `of ${start}` : `from ${start} to ${end}`;
+  if (paths.length === 0)
+    return (
+      `${style.good(`no ${noun}`)} ${between}` +
+      `${isCycle ? ', so it is useful: some consistent cut contains it' : ''}`
+    );
+  const number = `${complete ? '' : 'more than '}${count(paths.length, noun)}`;
+  const meaning = isCycle
+    ? 'it is useless: no consistent cut contains it'
+    : 'no consistent cut contains both';
+  return `${style.bad(number)} ${between}, so ${meaning}`;
+}
+
+/** A zigzag path is a fault: no consistent cut has the checkpoints at its ends. */
+function zigzagFinding(source: string, named: NamedRun, found: ZigzagPaths): Finding {
+  const words = zigzagWords(named, found, PLAIN);
+  if (found.paths.length === 0) return { source, verdict: 'no zigzag path', conclusion: words };
+  const { process, checkpoint } = found.from;
+  const checkpoints = named.run.events[process]!.flatMap(({ kind }, index) =>
+    kind === 'checkpoint' ? [index] : [],
+  );
+  const index = checkpoints[checkpoint - 1];
+  const at = index === undefined ? undefined : named.placeOf?.({ process, index });
+  return { source, diagnostic: diagnosticOf('recovery.zigzag', at, words) };
+}

@@ -1,0 +1,54 @@
+import { groupBy } from '../../collections/groups.js';
+import { nameOf } from '../../events/named-run.js';
+import { delivered, intervals, type RestorableState } from '../../rollback-recovery/pattern.js';
+import type { Findings } from './findings.js';
+
+/**
+ * The rollback-dependency graph for Graphviz. A node is an interval, named after the state before
+ * it, and filled if it is undone. An edge has the names of its messages.
+ */
+export function recoveryDot({ subject, recovery: { pattern, line } }: Findings): string {
+  const { run, names } = subject;
+  const nodes = pattern.states.flatMap((states, p) => [
+    `  subgraph "cluster p${p}" {`,
+    `    label=${quoted(names[p] ?? '')};`,
+    '    color=none;',
+    ...states.slice(0, -1).map((it, x) => `    ${node(p, x)} [${looks(it, x >= line[p]!)}];`),
+    '  }',
+  ]);
+  const [sent, received] = intervals(pattern);
+  const parallel = groupBy(delivered(pattern), (m) => {
+    const { from, to } = run.messages[m]!;
+    return `${node(from, sent[m]!)} -> ${node(to, received[m]!)}`;
+  });
+  const edges = [...parallel].map(
+    ([edge, all]) => `  ${edge} [label=${quoted(all.map((m) => nameOf(run, m)).join(', '))}];`,
+  );
+  const next = pattern.states.flatMap((states, p) =>
+    states.slice(2).map((_, x) => `  ${node(p, x)} -> ${node(p, x + 1)} [style=bold];`),
+  );
+  return [
+    'digraph "rollback dependencies" {',
+    '  rankdir=LR;',
+    '  node [shape=box];',
+    ...nodes,
+    ...next,
+    ...edges,
+    '}',
+    '',
+  ].join('\n');
+}
+
+function looks({ kind, checkpoint }: RestorableState, isUndone: boolean): string {
+  const label =
+    kind === 'initial' ? 'initial' : `${kind === 'replayed' ? 'replayed from ' : ''}${checkpoint}`;
+  return `label=${quoted(label)}${isUndone ? ' style=filled fillcolor=gray80' : ''}`;
+}
+
+function node(process: number, interval: number): string {
+  return `"p${process}.${interval}"`;
+}
+
+function quoted(text: string): string {
+  return `"${text.replace(/[\\"]/gu, '\\$&')}"`;
+}

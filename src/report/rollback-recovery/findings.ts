@@ -1,0 +1,151 @@
+import { type NamedRun, nameOf } from '../../events/named-run.js';
+import type { EventPosition } from '../../events/run.js';
+import { diagnosticOf } from '../../input/diagnostic.js';
+import type { Garbage } from '../../rollback-recovery/garbage.js';
+import type { Checkpoint } from '../../rollback-recovery/pattern.js';
+import type { Recovery } from '../../rollback-recovery/recovery.js';
+import { count, plural } from '../../text/count.js';
+import type { Finding } from '../answer.js';
+import type { Style } from '../style.js';
+import { columns } from '../table.js';
+import { EXTENT_WORDS, rollbackWords, shortList, stateWords, verdictWords } from './words.js';
+
+/** The recovery of a run, its useless checkpoints, and what can be deleted. */
+export interface Findings {
+  readonly subject: NamedRun;
+  readonly recovery: Recovery;
+  readonly useless: readonly Checkpoint[];
+  readonly garbage: Garbage;
+}
+
+/** The most rollbacks and processes that are listed; the others are counted. */
+const MANY = 40;
+
+/** The recovery in words: the rollbacks, the recovery line, the verdict, and what follows. */
+export function recoveryText(findings: Findings, style: Style): string {
+  const { subject, recovery } = findings;
+  const { extent } = recovery;
+  const colour = {
+    none: style.good,
+    contained: style.good,
+    propagated: style.warning,
+    domino: style.bad,
+  }[extent];
+  const verdict = `${colour(EXTENT_WORDS[extent])}: ${verdictWords(subject, recovery)}\n`;
+  const parts = [
+    stepsText(subject, recovery),
+    lineText(subject, recovery),
+    verdict,
+    remarks(findings),
+  ];
+  return parts.filter((part) => part !== '').join('\n');
+}
+
+function stepsText(subject: NamedRun, { steps, pattern }: Recovery): string {
+  const width = String(Math.min(steps.length, MANY)).length;
+  const lines = steps
+    .slice(0, MANY)
+    .map(
+      (step, i) => `  ${String(i + 1).padStart(width)}  ${rollbackWords(subject, pattern, step)}\n`,
+    );
+  return lines.join('') + more(steps.length, 'step');
+}
+
+function lineText(subject: NamedRun, { line, pattern, losses }: Recovery): string {
+  const rows = line.slice(0, MANY).map((state, p) => {
+    const { events = 0, of = 0, checkpoints = 0 } = losses[p] ?? {};
+    const past = checkpoints === 0 ? '' : `goes back past ${count(checkpoints, 'checkpoint')}`;
+    const undone = events === 0 ? 'undoes nothing' : `undoes ${events} of ${count(of, 'event')}`;
+    return [subject.names[p] ?? '', stateWords(subject, pattern, p, state), undone, past];
+  });
+  return `Recovery line:\n${columns(rows)}${more(line.length, 'process')}`;
+}
+
+function more(length: number, noun: string): string {
+  if (length <= MANY) return '';
+  return `  … and ${count(length - MANY, `more ${noun}`)}\n`;
+}
+
+function remarks({ subject, recovery, useless, garbage }: Findings): string {
+  const { lost, replayed, underway } = recovery.inTransit;
+  const names = (messages: readonly number[]) =>
+    shortList(messages.map((m) => nameOf(subject.run, m)));
+  const checkpoints = (states: readonly Checkpoint[]) =>
+    shortList(states.map(({ process, checkpoint }) => `${subject.names[process]}.${checkpoint}`));
+  const entries: readonly (readonly [readonly unknown[], string])[] = [
+    [
+      lost,
+      `Lost: ${names(lost)}. The receipt is undone, but not the send, and no process logged ` +
+        `the ${plural(lost.length, 'message')}.`,
+    ],
+    [replayed, `Received again from the log: ${names(replayed)}.`],
+    [underway, `Still underway: ${names(underway)}.`],
+    [useless, `Useless checkpoints, which no consistent cut contains: ${checkpoints(useless)}.`],
+    [
+      garbage.checkpoints,
+      `Checkpoints that no later crash can need: ${checkpoints(garbage.checkpoints)}.`,
+    ],
+    [garbage.messages, `Logged messages that no later crash can need: ${names(garbage.messages)}.`],
+  ];
+  return entries.flatMap(([found, words]) => (found.length > 0 ? [`${words}\n`] : [])).join('');
+}
+
+/**
+ * The recovery for programs. Checkpoints of a process count from 1; 0 is the initial state.
+ * Messages are given by name.
+ */
+export function recoveryData({ subject, recovery, useless, garbage }: Findings): object {
+  const { pattern, steps, line, losses, inTransit, extent } = recovery;
+  const name = (process: number) => subject.names[process];
+  const messages = (numbers: readonly number[]) => numbers.map((m) => nameOf(subject.run, m));
+  const state = (process: number, index: number) => {
+    const { kind, checkpoint, kept } = pattern.states[process]?.[index] ?? {};
+    return { state: kind, checkpoint, eventsKept: kept };
+  };
+  const checkpoints = (all: readonly Checkpoint[]) =>
+    all.map((it) => ({ ...it, process: name(it.process) }));
+  return {
+    verdict: extent,
+    crashed: pattern.crashed.map(name),
+    line: line.map((index, p) => ({ process: name(p), ...state(p, index), undone: losses[p] })),
+    steps: steps.map(({ process, to, reason }) => ({
+      process: name(process),
+      ...state(process, to),
+      reason:
+        reason.kind === 'crash'
+          ? reason
+          : {
+              kind: 'orphan',
+              message: nameOf(subject.run, reason.message),
+              sender: name(reason.sender),
+            },
+    })),
+    inTransit: {
+      lost: messages(inTransit.lost),
+      replayed: messages(inTransit.replayed),
+      underway: messages(inTransit.underway),
+    },
+    useless: checkpoints(useless),
+    garbage: {
+      checkpoints: checkpoints(garbage.checkpoints),
+      messages: messages(garbage.messages),
+    },
+  };
+}
+
+/** How far a crash spreads; a domino effect is a fault of the run, whose file is `source`. */
+export function recoveryFinding(source: string, named: NamedRun, recovery: Recovery): Finding {
+  const { extent } = recovery;
+  const words = verdictWords(named, recovery);
+  if (extent !== 'domino') return { source, verdict: EXTENT_WORDS[extent], conclusion: words };
+  const at = named.placeOf?.(lastDomino(recovery));
+  return { source, diagnostic: diagnosticOf('recovery.domino', at, words) };
+}
+
+/** The receipt that drives a process back to its initial state. */
+function lastDomino({ steps, pattern }: Recovery): EventPosition {
+  for (const { process, to, reason } of steps)
+    if (reason.kind === 'orphan' && pattern.states[process]![to]!.kind === 'initial')
+      return { process, index: pattern.receivedAt[reason.message]! };
+  throw new Error('there is no domino effect');
+}

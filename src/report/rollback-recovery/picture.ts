@@ -1,0 +1,68 @@
+import type { Picture } from '../../draw/picture.js';
+import { type RollbackStage, rollback } from '../../draw/rollback.js';
+import { type NamedRun, nameOf } from '../../events/named-run.js';
+import type { Run } from '../../events/run.js';
+import { keptBy } from '../../rollback-recovery/cut.js';
+import type { Recovery } from '../../rollback-recovery/recovery.js';
+import { withNames } from './row-names.js';
+import { EXTENT_WORDS, rollbackWords } from './words.js';
+
+/** With more of these than that, a picture in characters is not worth its lines. */
+const [MOST_PROCESSES, MOST_EVENTS] = [60, 180];
+
+/** Whether a run is small enough for a picture below the text. */
+export function fitsText({ events }: Run): boolean {
+  const all = events.reduce((sum, log) => sum + log.length, 0);
+  return events.length <= MOST_PROCESSES && all <= MOST_EVENTS;
+}
+
+/**
+ * The run, with the part that the recovery keeps. With `steps`, one picture of the whole run and
+ * one for each domino.
+ */
+export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
+  const { pattern, line, extent } = recovery;
+  const picture = rollback(
+    labelled(subject.run),
+    steps ? recoveryStages(subject, recovery) : [{ kept: keptBy(pattern, line) }],
+    `Recovery: ${EXTENT_WORDS[extent]}`,
+    { remarks: nameRemarks(subject) },
+  );
+  if (!subject.first) return picture;
+  const cells = picture.cells.map((it) => ({
+    ...it,
+    diagram: withNames(it.diagram, subject.names),
+  }));
+  return { ...picture, cells };
+}
+
+/** The run with names for all messages, so that they are drawn. */
+export function labelled(run: Run): Run {
+  const messages = run.messages.map((message, m) => ({
+    ...message,
+    label: `${message.control ? '*' : ''}${nameOf(run, m)}`,
+  }));
+  return { events: run.events, messages };
+}
+
+/** The whole run, and then one domino after the other. */
+export function recoveryStages(
+  subject: NamedRun,
+  { pattern, steps }: Recovery,
+): readonly RollbackStage[] {
+  let kept: readonly number[] = subject.run.events.map((log) => log.length);
+  const stages: RollbackStage[] = [{ kept, name: 'What happened' }];
+  for (const [i, step] of steps.entries()) {
+    kept = kept.with(step.process, pattern.states[step.process]![step.to]!.kept);
+    const orphan = step.reason.kind === 'orphan' ? step.reason.message : undefined;
+    stages.push({ kept, orphan, name: `${i + 1}. ${rollbackWords(subject, pattern, step)}` });
+  }
+  return stages;
+}
+
+/** Pictures number the processes from 0, and say their names below. Those from 1 have names. */
+export function nameRemarks({ names, first }: NamedRun): readonly string[] {
+  return first || names.every((name, p) => name === `p${p}`)
+    ? []
+    : [names.map((name, p) => `p${p} is ${name}`).join(', ')];
+}

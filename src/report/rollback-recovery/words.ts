@@ -1,0 +1,90 @@
+import { type NamedRun, nameOf } from '../../events/named-run.js';
+import type { CheckpointPattern } from '../../rollback-recovery/pattern.js';
+import { type Recovery, type Rollback, totalLoss } from '../../rollback-recovery/recovery.js';
+import { count, plural } from '../../text/count.js';
+import { list } from '../../text/list.js';
+
+/** The most names that are listed. */
+const MANY = 12;
+
+/** `a, b and c`; of many names only the first ones, and how many more there are. */
+export function shortList(names: readonly string[]): string {
+  return names.length <= MANY
+    ? list(names)
+    : `${names.slice(0, MANY - 2).join(', ')} and ${names.length - MANY + 2} more`;
+}
+
+/** A state of a process, as in `its checkpoint 2`. */
+export function stateWords(
+  subject: NamedRun,
+  pattern: CheckpointPattern,
+  process: number,
+  state: number,
+): string {
+  const { kind, kept, checkpoint } = pattern.states[process]![state]!;
+  const stored =
+    checkpoint === 0
+      ? 'its initial state'
+      : `its checkpoint ${checkpoint}${labelOf(subject, process, checkpoint)}`;
+  if (kind === 'present') return 'its present state';
+  if (kind !== 'replayed') return stored;
+  const next = subject.run.events[process]?.[kept];
+  return next?.kind === 'receive'
+    ? `${stored} and replays until it would receive ${nameOf(subject.run, next.message)}`
+    : `${stored} and replays all it did`;
+}
+
+function labelOf({ run }: NamedRun, process: number, checkpoint: number): string {
+  const events = (run.events[process] ?? []).filter((event) => event.kind === 'checkpoint');
+  const event = events[checkpoint - 1];
+  return event?.label === undefined ? '' : ` (${event.label})`;
+}
+
+/** One domino: how far a process goes back, and why. */
+export function rollbackWords(
+  subject: NamedRun,
+  pattern: CheckpointPattern,
+  { process, to, reason }: Rollback,
+): string {
+  const state = stateWords(subject, pattern, process, to);
+  const back = `${subject.names[process]} goes back to ${state}`;
+  if (reason.kind === 'crash') return `${back}: it has crashed`;
+  const name = nameOf(subject.run, reason.message);
+  const before = back.endsWith(` receive ${name}`) ? '' : `, before receiving ${name}`;
+  return `${back}${before}: ${subject.names[reason.sender]} has undone its send`;
+}
+
+/** How far the rollback spreads, and how much is undone. */
+export function verdictWords(subject: NamedRun, recovery: Recovery): string {
+  const { extent, line, pattern, steps } = recovery;
+  if (extent === 'none') return 'no process crashes, so none goes back.';
+  const { processes: goBack, lost: undone, of: all } = totalLoss(recovery);
+  const sum =
+    `${goBack.length} of ${count(line.length, 'process')} ` +
+    `${plural(goBack.length, 'goes', 'go')} back; ${undone} of ${count(all, 'event')} of ` +
+    `the application ${plural(undone, 'is', 'are')} undone.`;
+  const others = [
+    ...new Set(steps.filter((step) => step.reason.kind === 'orphan').map((step) => step.process)),
+  ];
+  const names = (processes: readonly number[]) =>
+    shortList([...processes].sort((a, b) => a - b).map((p) => subject.names[p] ?? ''));
+  if (extent === 'contained') return `no other process has to go back. ${sum}`;
+  if (extent === 'propagated')
+    return (
+      `the rollback spreads to ${names(others)}, but drives no process back to an initial ` +
+      `state. ${sum}`
+    );
+  const driven = others.filter((p) => pattern.states[p]![line[p]!]!.kind === 'initial');
+  return (
+    `the rollback of others drives ${names(driven)} back to ` +
+    `${plural(driven.length, 'its initial state', 'their initial states')}. ${sum}`
+  );
+}
+
+/** A short name for how far a rollback spreads. */
+export const EXTENT_WORDS = {
+  none: 'no crash',
+  contained: 'no propagation',
+  propagated: 'propagation',
+  domino: 'domino effect',
+} as const;

@@ -1,0 +1,19 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { FORMATS, type Format } from '../../src/input/format.js';
+import { REFUTATION, RUN_RESULT } from '../../src/report/refute/formats.js';
+
+test('the page on compatibility has every format with its latest version', () => {
+  const page = readFileSync(
+    new URL('../../docs/reference/compatibility.md', import.meta.url),
+    'utf8',
+  );
+  const rows = [...page.matchAll(/^\| `(sameview\/\S+)` +\| (?:\d, )*(\d) /gm)];
+  const formats = Object.entries(FORMATS as Readonly<Record<string, Format>>).flatMap(
+    ([name, { latest }]) => (latest === undefined ? [] : [[`sameview/${name}`, latest]]),
+  );
+  const results = [REFUTATION, RUN_RESULT].map(({ format, version }) => [format, version]);
+  expect(Object.fromEntries(rows.map(([, name, latest]) => [name, Number(latest)]))).toEqual(
+    Object.fromEntries([...formats, ...results]),
+  );
+});

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { cleanLine } from '../../../src/events/format/clean-line.js';
+
+const TIME = '2024-03-28T10:00:00.123456789Z';
+
+test.each([
+  ['\u001b[1;32mgot it\u001b[0m', undefined],
+  ['shop-1  | got it', 'shop-1'],
+  ['\u001b[36mshop_1  |\u001b[0m got it', 'shop_1'],
+  [`shop-1 | ${TIME} got it`, 'shop-1'],
+  [`${TIME} stdout F got it`, undefined],
+  ['[pod/shop-7c/app] got it', 'shop-7c'],
+  [`{"log":"got it\\r\\n","stream":"stdout","time":"${TIME}"}`, undefined],
+])('%j is what the program wrote, at its place', (line, source) => {
+  expect(cleanLine(line)).toEqual({ text: 'got it', source, offset: line.indexOf('got') });
+});
+
+test.each(['a|b', 'a || b', '[bank] hi', '{"log":"x"}', '{"log":"x', '2024-03-28T10:00:00Z a', ''])(
+  '%j stays as it is',
+  (line) => expect(cleanLine(line)).toEqual({ text: line, source: undefined, offset: 0 }),
+);

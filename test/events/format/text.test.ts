@@ -1,0 +1,137 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { runFault } from '../../../src/events/fault.js';
+import { readRun } from '../../../src/events/format/read.js';
+import { formatRun, runToJson } from '../../../src/events/format/write.js';
+import { law } from '../../law.js';
+import { aCase } from '../../rollback-recovery/runs.js';
+import { readIn, runIn } from './run-in.js';
+
+/** Messages are numbered as a reader meets them, so runs are compared as they are written. */
+async function rewritten(text: string): Promise<string> {
+  const result = await readIn(text);
+  return formatRun(result.run, result.names);
+}
+
+describe('a run as text', () => {
+  test('the example of the notation', async () => {
+    expect(await runIn('p0: [] a! b? [] c! x\np1: a? b! c?  # received in time\n')).toStrictEqual({
+      events: [
+        [
+          { kind: 'checkpoint' },
+          { kind: 'send', message: 0 },
+          { kind: 'receive', message: 1 },
+          { kind: 'checkpoint' },
+          { kind: 'send', message: 2 },
+          { kind: 'crash' },
+        ],
+        [
+          { kind: 'receive', message: 0 },
+          { kind: 'send', message: 1 },
+          { kind: 'receive', message: 2 },
+        ],
+      ],
+      messages: [
+        { from: 0, to: 1, lost: false, label: 'a' },
+        { from: 1, to: 0, lost: false, label: 'b' },
+        { from: 0, to: 1, lost: false, label: 'c' },
+      ],
+    });
+  });
+
+  test.each([
+    'p0: =10 [before a] a!@13 b!-p1@3 c!p1@3 . .@12 (yes) x@4\np1: a? *m!\np2: *m?',
+    'p0:\np1: []',
+    'p0 bank: [] a!\np1 10.0.0.1:8080: a?\np2: .\np3 idle:',
+    'p0: x!\np1: x? x',
+    'p0: α₁! a-b.c!\np1: a-b.c? α₁?',
+  ])('what can be written is written as it was read: %s', async (text) => {
+    expect(await rewritten(text)).toBe(`sameview/run 1\n${text}\n`);
+  });
+
+  test('lines come in any order, and the header, comments and blanks mean nothing', async () => {
+    expect(
+      await rewritten('\ufeff# a run\r\n sameview/run 1\n\n\tp1 :\ta?\r\n  p0:   a!   \n'),
+    ).toBe('sameview/run 1\np0: a!\np1: a?\n');
+  });
+
+  test('each event has a place', async () => {
+    const result = await readIn('p0: a!\n  p1:  [] a?\n');
+    expect(result.placeOf?.({ process: 1, index: 1 })).toEqual({ line: 2, column: 11 });
+  });
+
+  test('names cannot control a terminal', async () => {
+    expect(await rewritten('p0 a\u0007b: [c\u0007d]')).toBe('sameview/run 1\np0 a␇b: [c␇d]\n');
+  });
+
+  test('names of processes keep what the notation allows', async () => {
+    const events = Array.from({ length: 5 }, () => []);
+    const names = [' a:b c ', 'a#b', 'c:', '', 'p4'];
+    expect(formatRun({ events, messages: [] }, names)).toBe(
+      'sameview/run 1\np0 a:b c:\np1 a_b:\np2 c_:\np3:\np4:\n',
+    );
+  });
+
+  test('a message of the protocol keeps its star, and only such a message has one', () => {
+    const message = { from: 0, to: 1, lost: false };
+    const messages = [
+      { ...message, label: '*a' },
+      { ...message, control: true },
+      { ...message, control: true, label: 'b' },
+    ];
+    const sends = messages.map((_, m) => ({ kind: 'send', message: m }) as const);
+    const events = [[{ kind: 'init', value: '' } as const, ...sends], []];
+    expect(formatRun({ events, messages })).toBe(
+      'sameview/run 1\np0: =_ m1!p1 *m2!p1 *b!p1\np1:\n',
+    );
+  });
+
+  test('names that the notation has not, or that are not unique, are replaced', async () => {
+    const message = { from: 0, to: 1, lost: false };
+    const messages = [
+      { ...message, label: 'a b' },
+      { ...message, label: 'm1' },
+      { ...message, label: 'c' },
+      { ...message, label: 'c' },
+      message,
+    ];
+    const sends = messages.map((_, m) => ({ kind: 'send', message: m }) as const);
+    const text = formatRun({
+      events: [
+        [{ kind: 'init', value: 'a (b)' }, ...sends, { kind: 'checkpoint', label: '[#1]' }],
+        [],
+      ],
+      messages,
+    });
+    expect(text).toBe("sameview/run 1\np0: =a__b_ m1'!p1 m1!p1 m3!p1 m4!p1 m5!p1 [[_1_]\np1:\n");
+  });
+});
+
+test('in JSON, names may be left out', async () => {
+  const run = await runIn('p0: a!\np1: a?');
+  expect(await readRun([Buffer.from(runToJson(run))])).toEqual({
+    kind: 'run',
+    run,
+    names: ['p0', 'p1'],
+    notes: [],
+  });
+});
+
+law([aCase, fc.integer({ min: 7, max: 500 })], { numRuns: 500 })(
+  'a run survives being written and read, as text and as JSON, in chunks of any size',
+  async ({ run }, size) => {
+    const text = formatRun(run);
+    expect(await rewritten(text)).toBe(text);
+    const names = run.events.map((_, p) => `host ${p}`);
+    const json = runToJson(run, names).match(new RegExp(`.{1,${size}}`, 'gs'))!;
+    expect(await readRun(json)).toMatchObject({ kind: 'run', run, names });
+  },
+);
+
+law([fc.string({ unit: 'grapheme', maxLength: 60 }), fc.constantFrom('p0: ', 'p0: a! ', '')], {
+  numRuns: 1000,
+})('any text gets a run or a diagnostic with a place in it', async (text, head) => {
+  const result = await readRun([Buffer.from(head + text)]);
+  if (result.kind === 'run') expect(runFault(result.run)).toBeUndefined();
+  else expect(result.diagnostic.at!.line).toBeLessThanOrEqual((head + text).split('\n').length);
+});

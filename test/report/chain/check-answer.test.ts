@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { Checker } from '../../../src/kernel/chain/checker.js';
+import {
+  faultAnswer,
+  firstFaultAnswer,
+  provenAnswer,
+} from '../../../src/report/chain/check-answer.js';
+import { PLAIN } from '../../../src/report/style.js';
+import { x } from '../../notation.js';
+
+const MODEL = { n: 3, f: 1, rounds: 1 };
+const diagnostic = { code: 'link.no-witness', at: undefined, message: 'p2 differs' } as const;
+
+test('an accepted chain holds, with the same conclusion for people, programs and tools', () => {
+  const checker = new Checker(MODEL);
+  checker.push(x('000'), undefined);
+  checker.push(x('000 p0@1-p2'), 1);
+  const verdict = checker.verdict();
+  if (verdict.kind !== 'accepted') throw new Error('this chain holds');
+  const report = provenAnswer('a.chain', verdict);
+  const conclusion = String(report.text?.({ style: PLAIN }))
+    .replace('accepted: ', '')
+    .trimEnd()
+    .replaceAll('\n', ' ');
+  expect(report.outcome).toBe('holds');
+  expect(report.data).toMatchObject({ verdict: 'accepted', links: 1, conclusion });
+  expect(report.findings).toEqual([{ source: 'a.chain', conclusion }]);
+});
+
+test.each([
+  [{ kind: 'invalid', expected: 'a proof' }, 'invalid', 'not a proof: nothing was judged.'],
+  [{ kind: 'incomplete' }, 'incomplete', 'incomplete: nothing is proven.'],
+  [{ kind: 'rejected', model: MODEL, links: 0 }, 'fails', 'rejected: nothing is proven.'],
+  [
+    { kind: 'rejected', model: MODEL, links: 2 },
+    'fails',
+    'rejected: 2 links before it hold, but nothing is proven.',
+  ],
+] as const)('%j: %s', (result, outcome, words) => {
+  const found = { ...result, file: 'a.chain', diagnostic };
+  const report =
+    found.kind === 'rejected' ? firstFaultAnswer(found, undefined) : faultAnswer(found);
+  expect(report.outcome).toBe(outcome);
+  expect(report.text?.({ style: PLAIN })).toBe(`a.chain: link.no-witness: p2 differs\n${words}\n`);
+  expect(report.data).toMatchObject({ verdict: result.kind, diagnostics: [diagnostic] });
+  expect(report.findings).toEqual([{ source: 'a.chain', diagnostic }]);
+});

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import type { Model } from '../../../src/kernel/model/model.js';
+import { NONE } from '../../../src/lower-bound/similarity-graph/execution-tree.js';
+import {
+  distancesFrom,
+  similarityGraph,
+} from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
+import { chanceData, chanceWords, shortestData } from '../../../src/report/chain/conclusion.js';
+import { runToEnd } from '../../../src/work.js';
+import { sameview } from '../../cli/sameview.js';
+
+test.each([
+  ['check -n 3 -f 1', /probability at least 1\/16,/],
+  ['graph -n 4 -f 2', /at least 1\/44,.*decide 1\/42 apart.*Both are exact/s],
+])('%s says what the length means', async (line, words) => {
+  expect((await sameview(line)).stdout).toMatch(words);
+});
+
+test.each([
+  ['check -n 3 -f 1 --shard 1/2', /randomised|chance/],
+  ['graph -n 3 -f 1 -r 2', /randomised|chance|approximate/],
+  ['graph -n 3 -f 1 --values 3', /are exact|true/],
+])('%s claims no more than it shows', async (line, words) => {
+  for (const form of ['', line.startsWith('check') ? ' --reporter json' : ' --json']) {
+    const { exit, stdout } = await sameview(line + form);
+    expect(exit).toBe(0);
+    expect(stdout).not.toMatch(words);
+  }
+});
+
+test('a length with many digits is exact in JSON, and not repeated in the text', () => {
+  expect(chanceData(10n ** 20n)).toEqual({ failsOneIn: '100000000000000000001' });
+  expect(chanceWords({ n: 30, f: 20, rounds: 20 }, 10n ** 20n)).toContain('1/(links+1)');
+});
+
+test.each<Model>([
+  { n: 4, f: 2, rounds: 2 },
+  { n: 2, f: 1, rounds: 2, failures: 'message-loss' },
+])('deciding by the distance of a view reaches both bounds in %o', (model) => {
+  const graph = runToEnd(similarityGraph(model));
+  const distances = distancesFrom(graph, graph.zero);
+  const links = distances[graph.one]!;
+  // For how many of the links + 1 throws of the coin a view decides 1.
+  const ones = (view: number): number => {
+    const facets = graph.facets.subarray(graph.first[view], graph.first[view + 1]);
+    return 1 + Math.min(links, ...facets.map((x) => distances[x]!).filter((it) => it !== NONE));
+  };
+  const onesIn = (x: number) =>
+    graph.views
+      .subarray(x * model.n, (x + 1) * model.n)
+      .filter((it) => it !== NONE)
+      .map(ones);
+  const gap = Math.max(...distances.map((_, x) => Math.max(...onesIn(x)) - Math.min(...onesIn(x))));
+  const [low, high] = [Math.max(...onesIn(graph.zero)), Math.min(...onesIn(graph.one))];
+  expect(shortestData(model, links)).toMatchObject({
+    chance: { failsOneIn: (links + 1) / Math.max(gap, low, links + 1 - high) },
+    approximateAgreement: { apartOneIn: (high - low) / gap },
+  });
+});

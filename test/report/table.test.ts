@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { PLAIN } from '../../src/report/style.js';
+import { columns } from '../../src/report/table.js';
+
+test('columns are as wide as their widest words, whatever marks the words have', () => {
+  const style = { ...PLAIN, bad: (words: string) => `<b>${words}</b>` };
+  const rows = [
+    ['p0', { words: 'decides 0', meaning: 'bad' }, 'x'],
+    ['p100', 'nothing', ''],
+  ] as const;
+  expect(columns(rows, style)).toBe('  p0    <b>decides 0</b>  x\n  p100  nothing\n');
+});

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { closest } from '../../src/text/closest.js';
+
+test.each([
+  ['floodet', 'floodset'],
+  ['flodset', 'floodset'],
+  ['eeg', 'eig'],
+  ['floodset', 'floodset'],
+  ['paxos', undefined],
+  ['', undefined],
+])('who writes %s means %s', (meant, word) => {
+  expect(closest(meant, ['floodset', 'eig', 'early-floodset'])).toBe(word);
+});

@@ -1,0 +1,21 @@
+import { parse } from 'csv-parse/sync';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { csvRow, visibleLines } from '../../src/text/escape.js';
+import { unicodeText } from '../any-text.js';
+import { law } from '../law.js';
+
+law([fc.array(unicodeText(), { minLength: 2 })])(
+  'a reader of CSV finds the cells again, and a terminal neither a formula nor a command',
+  (cells) => {
+    const row = csvRow(cells);
+    const [found] = parse(row, { relax_column_count: true });
+    const shown = cells.map(visibleLines);
+    expect(found).toEqual(shown.map((it) => (/^\s*[=+\-@]/.test(it) ? `'${it}` : it)));
+    expect(row).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f]/);
+  },
+);
+
+test('numbers stay numbers', () => {
+  expect(csvRow([-1, 2.5])).toBe('-1,2.5\n');
+});
