@@ -24,9 +24,9 @@ test('no module imports against the arrows', () => {
   expect(wrong.map(({ file, target }) => `${file} imports ${target}`)).toEqual([]);
 });
 
-test('answers reach files, streams and processes only through their host', () => {
+test('commands reach files, streams and processes only through their host', () => {
   const isOutside = /^node:(fs|child_process|tty|process|stream)/;
-  const own = imports.filter(({ file }) => moduleOf(file) === 'answers');
+  const own = imports.filter(({ file }) => moduleOf(file) === 'commands');
   expect(own.filter(({ target }) => isOutside.test(target))).toEqual([]);
 });
 

@@ -20,7 +20,7 @@ export const LAYERS: readonly (readonly string[])[] = [
   ['explorer', 'language-server'],
   ['exercises'],
   ['scenario', 'compat'],
-  ['answers'],
+  ['commands'],
   ['cli', 'playground', 'testing', 'index'],
 ];
 

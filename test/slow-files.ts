@@ -17,12 +17,12 @@ export const SLOW_FILES: readonly string[] = [
   'test/docs/{architecture,trust}.test.ts',
   // These start many processes, or send them signals.
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
-  'test/cli/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
-  'test/cli/commands/shard/result-file.test.ts',
+  'test/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
+  'test/commands/shard/result-file.test.ts',
   'test/lower-bound/refute/{isolate,misbehaving}.test.ts',
   // These try every command or every format with many inputs.
   'test/cli/{formats,help,hostile-text,line-ends,refusals}.test.ts',
-  'test/cli/reporters/commands.test.ts',
+  'test/commands/reporters/commands.test.ts',
   'test/compat/command-lines.test.ts',
   'test/fuzz/**',
   'test/rejects/generated.test.ts',

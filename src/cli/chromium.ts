@@ -3,8 +3,8 @@ import { mkdtemp, readlink, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { reasonOf, unwritable } from '../answers/files.js';
-import { usageError } from '../answers/refusal.js';
+import { reasonOf, unwritable } from '../commands/framework/files.js';
+import { usageError } from '../commands/framework/refusal.js';
 import { findBrowser } from './find-browser.js';
 import type { Surroundings } from './io.js';
 

@@ -22,8 +22,8 @@ import {
   type Sink,
   unreadable,
   unwritable,
-} from '../answers/files.js';
-import { Refusal } from '../answers/refusal.js';
+} from '../commands/framework/files.js';
+import { Refusal } from '../commands/framework/refusal.js';
 import type { Io, Surroundings } from './io.js';
 import { assertMayRun, assertMayWrite } from './scenario-guard.js';
 

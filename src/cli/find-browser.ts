@@ -1,6 +1,6 @@
 import { accessSync, constants } from 'node:fs';
 import { posix, win32 } from 'node:path';
-import { usageError } from '../answers/refusal.js';
+import { usageError } from '../commands/framework/refusal.js';
 import type { Io } from './io.js';
 
 const COMMANDS = [

@@ -4,15 +4,15 @@
  * @module sameview/commands
  */
 
-import type { Captured } from '../answers/capture.js';
-import { capture } from '../answers/capture.js';
-import { MemoryFiles } from '../answers/memory-files.js';
+import type { Captured } from '../commands/framework/capture.js';
+import { capture } from '../commands/framework/capture.js';
+import { MemoryFiles } from '../commands/framework/memory-files.js';
 import { bytesOf } from '../input/bytes.js';
 import { commandLineFault, commandsOf } from '../scenario/command-line.js';
 import { nodeHost } from './node-host.js';
 
-export type { Captured } from '../answers/capture.js';
-export type { FileNote } from '../answers/respond.js';
+export type { Captured } from '../commands/framework/capture.js';
+export type { FileNote } from '../commands/framework/respond.js';
 export type { Finding } from '../report/answer.js';
 
 /** What a command line finds around it. */

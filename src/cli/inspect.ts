@@ -1,5 +1,5 @@
 import * as inspector from 'node:inspector';
-import { usageError } from '../answers/refusal.js';
+import { usageError } from '../commands/framework/refusal.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { COINS, withCoin } from '../lower-bound/refute/coin.js';
 import { guarded } from '../lower-bound/refute/guarded.js';

@@ -1,4 +1,4 @@
-import { Interrupted } from '../answers/context.js';
+import { Interrupted } from '../commands/framework/context.js';
 
 /** Ctrl-C, the request to end, and a terminal that was closed; with their numbers. */
 const SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const;

@@ -1,7 +1,7 @@
 import { isatty } from 'node:tty';
 import { interruptsOf } from './interrupts.js';
 
-export { Interrupted } from '../answers/context.js';
+export { Interrupted } from '../commands/framework/context.js';
 
 /**
  * An output stream for text, given as a string or in UTF-8. `write` waits until it has gone out.

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import type { QuietHost } from '../answers/capture.js';
-import type { DeveloperTools } from '../answers/commands/algorithm/developer-tools.js';
-import type { CommandHost, Stream } from '../answers/host.js';
+import type { DeveloperTools } from '../commands/algorithm/developer-tools.js';
+import type { QuietHost } from '../commands/framework/capture.js';
+import type { CommandHost, Stream } from '../commands/framework/host.js';
 import type { PageAssets } from '../explorer/html.js';
 import { PLAIN, type Style } from '../report/style.js';
 import { rightsIn } from '../scenario/rights.js';

@@ -1,5 +1,5 @@
-import type { Printable } from '../answers/host.js';
-import { usageError } from '../answers/refusal.js';
+import type { Printable } from '../commands/framework/host.js';
+import { usageError } from '../commands/framework/refusal.js';
 import { ChromiumPage } from './chromium.js';
 import type { Surroundings } from './io.js';
 

@@ -1,4 +1,4 @@
-import type { Progress } from '../answers/context.js';
+import type { Progress } from '../commands/framework/context.js';
 import { grouped } from '../text/count.js';
 import type { TaskDescription } from '../work.js';
 import { yieldToEventLoop } from './interrupts.js';

@@ -1,9 +1,9 @@
-import { COMMANDS } from '../answers/command-list.js';
-import { Interrupted } from '../answers/context.js';
-import { reasonOf, unreadable, unwritable } from '../answers/files.js';
-import { EXIT, type Exit } from '../answers/host.js';
-import type { Refusal } from '../answers/refusal.js';
-import { refuse, respond } from '../answers/respond.js';
+import { COMMANDS } from '../commands/command-list.js';
+import { Interrupted } from '../commands/framework/context.js';
+import { reasonOf, unreadable, unwritable } from '../commands/framework/files.js';
+import { EXIT, type Exit } from '../commands/framework/host.js';
+import type { Refusal } from '../commands/framework/refusal.js';
+import { refuse, respond } from '../commands/framework/respond.js';
 import { yieldToEventLoop } from './interrupts.js';
 import { BrokenOutput, ClosedPipe, type Io } from './io.js';
 import { shellHost } from './node-host.js';

@@ -1,6 +1,6 @@
 import { realpath } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { Refusal } from '../answers/refusal.js';
+import { Refusal } from '../commands/framework/refusal.js';
 import { isWithin, rightsIn } from '../scenario/rights.js';
 import type { Io } from './io.js';
 

@@ -1,9 +1,9 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import type { CommandHost } from '../answers/host.js';
-import { usageError } from '../answers/refusal.js';
-import { respond } from '../answers/respond.js';
+import type { CommandHost } from '../commands/framework/host.js';
+import { usageError } from '../commands/framework/refusal.js';
+import { respond } from '../commands/framework/respond.js';
 import { isFile } from '../lower-bound/refute/import-module.js';
 import { moduleGraph } from '../lower-bound/refute/module-graph.js';
 import { sourceOf } from '../lower-bound/refute/reference.js';

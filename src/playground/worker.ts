@@ -1,6 +1,6 @@
-import { type Captured, capture, type QuietHost } from '../answers/capture.js';
-import { EXIT } from '../answers/host.js';
-import { MemoryFiles } from '../answers/memory-files.js';
+import { type Captured, capture, type QuietHost } from '../commands/framework/capture.js';
+import { EXIT } from '../commands/framework/host.js';
+import { MemoryFiles } from '../commands/framework/memory-files.js';
 import type { PageAssets } from '../explorer/html.js';
 import { serveAlgorithm } from './algorithm-worker.js';
 import { place } from './node/place.js';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { COMMANDS } from '../../src/answers/command-list.js';
+import { COMMANDS } from '../../src/commands/command-list.js';
 import { PROGRAM, sharedFolder } from '../folder.js';
 import { tool } from '../tool.js';
 import { sameview } from './sameview.js';

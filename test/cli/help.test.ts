@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { COMMANDS } from '../../src/answers/command-list.js';
+import { COMMANDS } from '../../src/commands/command-list.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { sharedFolder } from '../folder.js';
 import { pipeline } from './pipeline.js';

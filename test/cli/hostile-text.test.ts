@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { COMMANDS } from '../../src/answers/command-list.js';
+import { COMMANDS } from '../../src/commands/command-list.js';
 import { sharedFolder, writerIn } from '../folder.js';
 import { sameview } from './sameview.js';
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { COMMANDS } from '../../src/answers/command-list.js';
+import { COMMANDS } from '../../src/commands/command-list.js';
 import { tool } from '../tool.js';
 import { sameview } from './sameview.js';
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { COMMANDS } from '../../src/answers/command-list.js';
+import { COMMANDS } from '../../src/commands/command-list.js';
 import { ROOT } from '../folder.js';
 import { refresh } from './refresh.js';
 

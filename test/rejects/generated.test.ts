@@ -1,8 +1,8 @@
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { EXIT } from '../../src/answers/host.js';
 import { run } from '../../src/cli/run.js';
+import { EXIT } from '../../src/commands/framework/host.js';
 import { testIo } from '../io.js';
 import { judged } from './judged.js';
 import { HEADER, PAGE } from './table.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EXIT } from '../../src/answers/host.js';
+import { EXIT } from '../../src/commands/framework/host.js';
 import { CODES, type Code } from '../../src/input/codes.js';
 import { wordsStay } from '../refusals.js';
 import { CASES } from './cases.js';

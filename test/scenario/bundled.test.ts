@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { contextOf } from '../../src/answers/respond.js';
 import { findScenarios } from '../../src/cli/commands/scenarios/find.js';
 import { shellHost } from '../../src/cli/node-host.js';
+import { contextOf } from '../../src/commands/framework/respond.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { differences } from '../../src/scenario/replay.js';
 import { pipeline } from '../cli/pipeline.js';

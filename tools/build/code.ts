@@ -41,7 +41,7 @@ const OPTIONS = {
 
 const PROGRAM = ['src/cli/program.ts', 'src/cli/index.ts'];
 /** Most commands need most of what `check` needs: inputs, models, executions, diagnostics. */
-const COMMON = ['src/cli/run.ts', 'src/answers/commands/check.ts'];
+const COMMON = ['src/cli/run.ts', 'src/commands/check.ts'];
 const ENTRIES = Object.values(exports).flatMap(
   (it) => it.default?.replace(/^\.\/dist(.*)\.js$/, 'src$1.ts') ?? [],
 );

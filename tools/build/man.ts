@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { Command, type CommandUnknownOpts } from '@commander-js/extra-typings';
-import { declareProgram } from '../../src/answers/ask.js';
-import { COMMANDS } from '../../src/answers/command-list.js';
-import { contextOf } from '../../src/answers/respond.js';
-import { version } from '../../src/answers/version.js';
 import { nodeIo } from '../../src/cli/io.js';
 import { shellHost } from '../../src/cli/node-host.js';
+import { COMMANDS } from '../../src/commands/command-list.js';
+import { declareProgram } from '../../src/commands/framework/ask.js';
+import { contextOf } from '../../src/commands/framework/respond.js';
+import { version } from '../../src/commands/framework/version.js';
 
 /*
  * Writes the manual page `sameview.1` from what the commands say about themselves in their help.

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { build, type Metafile, type Plugin } from 'esbuild';
+import { COMMANDS } from '../../src/commands/command-list.js';
 
 /*
  * Builds `generate` and `check` once more, each as a single script with cached bytecode, which
@@ -48,11 +49,18 @@ export async function buildScript(
 
 /** Leaves out the other commands and the tools for debugging algorithms, which load on demand. */
 function only(command: Scripted): Plugin {
+  const others = COMMANDS.filter(({ name }) => name !== command).flatMap(({ name }) => [
+    `src/commands/${name}.js`,
+    `src/cli/commands/${name}.js`,
+  ]);
+  const unused = new Set(
+    [...others, 'src/cli/watch.js', 'src/cli/inspect.js'].map((it) => resolve(it)),
+  );
   return {
     name: 'one command',
     setup: ({ onResolve }) =>
-      onResolve({ filter: /^\.\/(commands\/[\w-]+|watch|inspect)\.js$/ }, ({ kind, path }) =>
-        kind === 'dynamic-import' && path !== `./commands/${command}.js`
+      onResolve({ filter: /^\.\/(commands\/)?[\w-]+\.js$/ }, ({ kind, path, resolveDir }) =>
+        kind === 'dynamic-import' && unused.has(resolve(resolveDir, path))
           ? { external: true }
           : undefined,
       ),

@@ -23,7 +23,7 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   ],
   'src/lower-bound/proof/format': ['test/lower-bound/proof/format', 'test/kernel/proof/rejects'],
   'src/events/format': ['test/events'],
-  'src/rollback-recovery': ['test/rollback-recovery', 'test/cli/commands/recover'],
+  'src/rollback-recovery': ['test/rollback-recovery', 'test/commands/recover'],
 };
 
 /** These write gigabytes, or wait for a SAT solver. */

@@ -1,5 +1,5 @@
 import { Readable, Writable } from 'node:stream';
-import type { Declare } from '../../answers/question.js';
+import type { Declare } from '../../commands/framework/question.js';
 import { serve } from '../../language-server/server.js';
 import type { Io } from '../io.js';
 

@@ -1,9 +1,9 @@
 import { Argument } from '@commander-js/extra-typings';
-import type { Stream } from '../../answers/host.js';
-import { numberBetween } from '../../answers/options/number.js';
-import { offering } from '../../answers/options/offered.js';
-import type { Declare } from '../../answers/question.js';
-import { reporterOption } from '../../answers/reporters/report.js';
+import type { Stream } from '../../commands/framework/host.js';
+import type { Declare } from '../../commands/framework/question.js';
+import { numberBetween } from '../../commands/options/number.js';
+import { offering } from '../../commands/options/offered.js';
+import { reporterOption } from '../../commands/reporters/report.js';
 import {
   brokenText,
   type ReplayedScenario,

@@ -1,0 +1,108 @@
+import type { Unjudged } from '../../lower-bound/refute/fault.js';
+import { refuteIsolated } from '../../lower-bound/refute/isolate.js';
+import type { NoModel, Setting } from '../../lower-bound/refute/judged-model.js';
+import type { Limits, SearchProgress } from '../../lower-bound/refute/limits.js';
+import { sourceOf } from '../../lower-bound/refute/reference.js';
+import type { Judgement, TooSlow } from '../../lower-bound/refute/refutation.js';
+import type { Request } from '../../lower-bound/refute/refute.js';
+import { runCommand } from '../../report/refute/again.js';
+import { faultDiagnostic } from '../../report/refute/judgement.js';
+import { groupedCount } from '../../text/count.js';
+import { type Context, Interrupted } from '../framework/context.js';
+import { Supervisor } from '../framework/perform.js';
+import { Refusal } from '../framework/refusal.js';
+import { UserOutputSanitizer } from '../framework/user-output-sanitizer.js';
+import { ALGORITHMS, type LimitOptions } from '../options/algorithm.js';
+import { refusedModel } from '../options/model.js';
+
+/** Tries to refute an algorithm. @throws Refusal if the request has no model */
+export async function judge(
+  context: Context,
+  reference: string,
+  request: Request,
+  limits: LimitOptions,
+): Promise<Judgement | TooSlow | Unjudged> {
+  let begun: SearchProgress | undefined;
+  const run = ({ progress, ...its }: Limits) =>
+    refuteIsolated(reference, context.files.directory, request, {
+      ...its,
+      progress: (it) => {
+        begun = it;
+        progress?.(it);
+      },
+    });
+  const { method } = request;
+  const total = method?.kind === 'random' ? method.limit : undefined;
+  const refutation = await performIsolated(context, reference, limits, run, total).catch(
+    async (error: unknown) => {
+      if (error instanceof Interrupted && begun) await context.note(soFar(begun));
+      throw error;
+    },
+  );
+  if (refutation.kind === 'no-model') throw refusedSetting(refutation, request);
+  return refutation;
+}
+
+/** Refuses an n, f or number of rounds that is out of range. */
+export function refusedSetting({ fault }: NoModel, setting: Setting): Refusal {
+  const { n, f, rounds = 0, failures = 'crash' } = setting;
+  return refusedModel(fault, { n, f, rounds, failures });
+}
+
+/** Refuses an algorithm that does not keep the rules of the model. */
+export function refusedAlgorithm(
+  { files, shell }: Context,
+  reference: string,
+  { fault }: Unjudged,
+  limits: LimitOptions,
+): Refusal {
+  const diagnostic = faultDiagnostic(fault, files.directory, (it) =>
+    runCommand(reference, it, shell, limits),
+  );
+  return new Refusal(diagnostic, sourceOf(reference, files.directory));
+}
+
+/** What is known when the search is interrupted. */
+function soFar({ executions, states, isFound }: SearchProgress): string {
+  const tried = states > 0 ? groupedCount(states, 'state') : groupedCount(executions, 'execution');
+  return isFound
+    ? `interrupted: a counterexample was found after ${tried}, but not made simpler yet.\n`
+    : `interrupted: ${tried} tried, nothing found so far.\n`;
+}
+
+/**
+ * Runs user code within limits. Standard output is for the result, so what the code prints goes to
+ * standard error. `total` is how many executions it runs, where that is known.
+ */
+export async function performIsolated<T>(
+  context: Context,
+  algorithm: string,
+  { timeout, memory }: LimitOptions,
+  run: (limits: Limits) => Promise<T>,
+  total?: number,
+): Promise<T> {
+  const { files } = context;
+  if (!ALGORITHMS.includes(algorithm))
+    await files.assertRunnable(algorithm, sourceOf(algorithm, files.directory));
+  const supervisor = new Supervisor(context, {
+    doing: 'tried',
+    unit: 'executions',
+    ...(total === undefined ? {} : { total }),
+  });
+  const printed = new UserOutputSanitizer((text) => void context.note(text));
+  // At Ctrl-C the command reports how far it came. This thread is idle, so it gets every signal.
+  const release = context.holdInterrupts();
+  try {
+    return await run({
+      timeout: timeout * 1000,
+      memory,
+      signal: context.signal,
+      log: (text) => printed.add(text),
+      progress: (begun) => void supervisor.look(begun[begun.unit], begun.unit),
+    });
+  } finally {
+    printed.end();
+    await supervisor.end();
+    await release();
+  }
+}

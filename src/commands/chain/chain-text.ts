@@ -1,0 +1,65 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { type Chain, Walk } from '../../lower-bound/chain/chain.js';
+import { length } from '../../lower-bound/chain/derivation.js';
+import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
+import { type ChainFormat, chainWriter } from '../../lower-bound/chain/format/write.js';
+import { type Shard, type Stretch, stretchOf } from '../../lower-bound/chain/shard/shard.js';
+import type { Pieces } from '../../report/answer.js';
+import { usageError } from '../framework/refusal.js';
+import type { ExecutionOptions } from '../options/chain.js';
+
+/** The executions to write, and how to write them. */
+interface ChainOutput extends ExecutionOptions {
+  readonly format: ChainFormat;
+  readonly shard?: Shard | undefined;
+}
+
+/** A chain, or a part of it, as a text. @throws Refusal if the chain does not have the part */
+export function chainText(chain: Chain, options: ChainOutput): Pieces {
+  const range = rangeOf(chain, options);
+  const task = { doing: 'generated', unit: 'links', total: Number(range.to - range.from) };
+  let links = 0;
+  const pieces = piecesOf(chain, range, options, (count) => {
+    links = count;
+  });
+  return { task, pieces, done: () => links };
+}
+
+function rangeOf(chain: Chain, { from = 0n, count, shard }: ChainOutput): Stretch {
+  const last = length(chain.derivation);
+  if (shard !== undefined) return stretchOf(shard, last);
+  if (from > last) throw usageError(`--from ${from}: this chain has the executions 0 to ${last}`);
+  if (count === 0n) throw usageError('--count 0: a chain has at least one execution');
+  return { from, to: count === undefined || count > last - from ? last : from + count - 1n };
+}
+
+/** Half of what fits into a pipe, so that the reader and the writer can work at the same time. */
+const PIECE = 1 << 15;
+
+/** The executions; `progress` is told how many links there are so far. */
+function* piecesOf(
+  chain: Chain,
+  { from, to }: Stretch,
+  { format, names = format !== 'ndjson' }: ChainOutput,
+  progress: (links: number) => void,
+): Generator<Uint8Array> {
+  const writer = chainWriter(format);
+  const walk = new Walk(chain, from);
+  const write = (execution: Execution, witness: number | undefined): void => {
+    if (names && writer instanceof TextWriter) writer.outlined(execution, witness, walk.heading);
+    else writer.execution(execution, witness, names ? walk.name : undefined);
+  };
+  writer.begin(chain.model);
+  // The first execution has no link before it, so it has no witness either.
+  write(walk.current.execution, undefined);
+  for (let links = 1, all = Number(to - from); links <= all; links++) {
+    const step = walk.next();
+    if (step === undefined) break;
+    write(step.execution, step.witness);
+    if (writer.length <= PIECE) continue;
+    progress(links);
+    yield writer.take();
+  }
+  writer.end();
+  yield writer.take();
+}

@@ -1,0 +1,131 @@
+import { type Command, Option } from '@commander-js/extra-typings';
+import type { FormatName } from '../input/format.js';
+import { type Answer, answerToAll } from '../report/answer.js';
+import { faultAnswer } from '../report/chain/check-answer.js';
+import { checkChain } from './check/chain-file.js';
+import { assertShardOptions, type CheckFile, type CheckOptions } from './check/options.js';
+import type { Context } from './framework/context.js';
+import { openFile, otherCommand, readFrom } from './framework/input.js';
+import type { Declare } from './framework/question.js';
+import { usageError } from './framework/refusal.js';
+import { strategyOption } from './options/chain.js';
+import { claimOption } from './options/claim.js';
+import { withDemands } from './options/demands.js';
+import {
+  failuresOrLyingOption,
+  faultyOption,
+  type OrLying,
+  processesOption,
+  roundsOption,
+  valuesOption,
+  withoutLying,
+} from './options/model.js';
+import { numberBetween, wholeNumber } from './options/number.js';
+import { shardOption } from './options/shard.js';
+import { reporterOption } from './reporters/report.js';
+
+/** The module that checks each format. A file that names none of them is taken for a chain. */
+const CHECKS: Partial<Record<FormatName, () => Promise<{ readonly check: CheckFile }>>> = {
+  proof: () => import('./check/proof-file.js'),
+  simplices: () => import('./check/simplices-file.js'),
+  windows: () => import('./lying.js'),
+};
+
+const HELP = `
+Without a file, -n and -f say which chain to generate and check. With a proof, they say
+in which model to check it. With a chain, they demand that it is for this model.
+
+Examples:
+  sameview generate -n 4 -f 2 | sameview check -
+  sameview generate -n 100 -f 98 --format proof | sameview check -
+  sameview check -n 6 -f 4 --shard 3/8
+  sameview generate -n 4 -f 1 | sameview check - -n 4 -f 1 --claim bound --require-witnesses
+`;
+
+export const declare: Declare = (command, context, answering) => {
+  const ofChain = command
+    .description(
+      'Checks every link of a chain, every lemma of a proof, or the simplices for k-set ' +
+        'agreement, and says what that proves. It computes all views itself, whatever the ' +
+        'file says about them.',
+    )
+    .argument('[file...]', 'chains, proofs, simplices or windows; - is standard input')
+    .addOption(processesOption())
+    .addOption(faultyOption())
+    .addOption(roundsOption())
+    .addOption(failuresOrLyingOption())
+    .addOption(valuesOption())
+    .addOption(strategyOption())
+    .addOption(claimOption())
+    .addOption(reporterOption())
+    .addOption(
+      new Option('--hints <amount>', 'few: say which link is wrong, but not why')
+        .choices(['all', 'few'] as const)
+        .default('all' as const),
+    );
+  withShard(withDemands(ofChain))
+    .option('--all', 'report every fault of a chain, and how many of its links are right')
+    .option(
+      '--jobs <count>',
+      'maximum number of threads for a long chain (default: one per core, up to 8; 1 for a shard)',
+      numberBetween(1, 256),
+    )
+    .addHelpText('after', HELP)
+    .action(answering((files, options) => check(context, files, options)));
+};
+
+/** Adds the options that check a chain in parts. */
+function withShard<A extends unknown[], O extends Record<string, unknown>>(command: Command<A, O>) {
+  return command
+    .addOption(
+      shardOption('check only the i-th of k parts of the chain; with a file: it is this part'),
+    )
+    .option('--result <file>', 'keep the result in this file, for "merge"')
+    .option('--resume', 'continue from what the result file has')
+    .option('--checkpoint <seconds>', 'save the result this often', wholeNumber, 30);
+}
+
+async function check(
+  context: Context,
+  files: readonly string[],
+  options: OrLying<CheckOptions>,
+): Promise<Answer> {
+  assertShardOptions(options);
+  if (files.length > 1 && (options.shard ?? options.result) !== undefined)
+    throw usageError('--shard and --result are for one file');
+  const [first, ...others] = files;
+  if (first === undefined)
+    return (await import('./check/generated-chain.js')).checkGeneratedChain(context, options);
+  refuseGeneratedOptions(options);
+  if (options.result !== undefined) await context.files.assertWritable(options.result);
+  const answers: [Answer, ...Answer[]] = [await checkFile(context, first, options)];
+  for (const file of others) answers.push(await checkFile(context, file, options));
+  return answerToAll(answers);
+}
+
+async function checkFile(
+  context: Context,
+  path: string,
+  given: OrLying<CheckOptions>,
+): Promise<Answer> {
+  const file = await openFile(context, path, readFrom(context, path, true));
+  const diagnostic = otherCommand(file, 'check');
+  const expected = 'a chain, a proof, simplices or windows';
+  if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
+  const { format, reading } = file.input;
+  reading.first = given.first ?? 0;
+  const options = withoutLying(given);
+  if (options === undefined) return (await import('./lying.js')).check(file, given);
+  const module = format && (await CHECKS[format.name]?.());
+  return (module?.check ?? checkChain)(file, options, context);
+}
+
+function refuseGeneratedOptions({ strategy, resume }: OrLying<CheckOptions>): void {
+  if (strategy !== undefined)
+    throw usageError('--strategy is for a chain that is generated here, with -n and -f');
+  if (resume)
+    throw usageError(
+      '--resume is for a chain that is generated here, with -n and -f',
+      'a file is read from its beginning',
+    );
+}

@@ -1,0 +1,180 @@
+import type { Rejected } from '../../kernel/chain/verdict.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import { claimOf } from '../../lower-bound/chain/demands.js';
+import { length } from '../../lower-bound/chain/derivation.js';
+import { explainRejection } from '../../lower-bound/chain/explain-rejection.js';
+import type { StretchTask } from '../../lower-bound/chain/parallel/task.js';
+import { formatResult } from '../../lower-bound/chain/shard/format-result.js';
+import { isOfChain } from '../../lower-bound/chain/shard/inconsistent-shard.js';
+import type { ReadShard } from '../../lower-bound/chain/shard/read.js';
+import {
+  type Origin,
+  type ShardOutcome,
+  type Similar,
+  stretchOf,
+  titleOf,
+  WHOLE,
+} from '../../lower-bound/chain/shard/shard.js';
+import type { Answer } from '../../report/answer.js';
+import { firstFaultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
+import type { ProvenChain } from '../../report/chain/conclusion.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
+import { PLAIN } from '../../report/style.js';
+import type { AsyncWork } from '../../work.js';
+import type { Context } from '../framework/context.js';
+import type { ResultFile } from '../framework/files.js';
+import { openFile } from '../framework/input.js';
+import { perform } from '../framework/perform.js';
+import { Refusal, usageError } from '../framework/refusal.js';
+import { version } from '../framework/version.js';
+import { chainFor } from '../options/chain.js';
+import { modelOf, type OrLying, withoutLying } from '../options/model.js';
+import { GeneratedLinks } from './generated-links.js';
+import { type CheckOptions, demandedOf, poolFor } from './options.js';
+import { readResultFile } from './result-file.js';
+
+/** What reports say instead of a file's name. */
+const SOURCE = '<generated>';
+
+/** Generates a chain, or a part of it, and checks every link on the way. */
+export async function checkGeneratedChain(
+  context: Context,
+  given: OrLying<CheckOptions>,
+): Promise<Answer> {
+  const options = withoutLying(given);
+  if (options === undefined) return (await import('../lying.js')).check(undefined, given);
+  const chain = chainOf(options);
+  const demanded = demandedOf(options);
+  if (demanded !== undefined) throw usageError(`${demanded} is for a chain in a file`);
+  const { strategy = 'textbook', shard = WHOLE } = options;
+  const stretch = stretchOf(shard, length(chain.derivation));
+  const generated = { strategy, ...stretch };
+  const origin = { tool: version(), model: chain.model, shard, generated };
+  const task = { kind: 'stretch', model: chain.model, ...generated } as const;
+  const outcome = await checked(context, chain, task, origin, options);
+  if (outcome.kind !== 'rejected') return provenAnswer(SOURCE, proven(chain, outcome, options));
+  const { model } = chain;
+  const diagnostic = {
+    code: outcome.fault.code,
+    at: undefined,
+    ...explainRejection(outcome, model),
+  };
+  return firstFaultAnswer({ file: SOURCE, diagnostic, model, links: outcome.index - 1 }, outcome);
+}
+
+function chainOf(options: CheckOptions): Chain {
+  const { processes, faulty, strategy = 'textbook' } = options;
+  if (processes === undefined || faulty === undefined)
+    throw usageError(
+      'nothing to check: give a file, or -n and -f',
+      '- is standard input, as in "sameview generate -n 3 -f 1 | sameview check -"',
+    );
+  return chainFor(strategy, modelOf({ ...options, processes, faulty }));
+}
+
+/** Checks a stretch, after the links that an earlier run has checked, and saves the result. */
+async function checked(
+  context: Context,
+  chain: Chain,
+  stretch: StretchTask,
+  origin: Origin,
+  options: CheckOptions,
+): Promise<Similar | Rejected> {
+  const { result, resume, checkpoint } = options;
+  const file = result === undefined ? undefined : context.files.resultFile(result);
+  const known = file && resume ? await earlierResult(context, file, origin, chain) : undefined;
+  if (known?.kind === 'complete') return known;
+  const save = async (outcome: ShardOutcome): Promise<void> => {
+    await file?.write(formatResult({ ...origin, outcome }));
+  };
+  const check = new GeneratedLinks(chain, stretch, known, () => poolFor(context, options));
+  const task = { doing: 'checked', unit: 'links', total: Number(check.left) };
+  // From the first saved link on, an interrupt has to save the last one, too.
+  const release = file === undefined ? undefined : context.holdInterrupts();
+  const outcome = await perform(context, task, checkAndSave(check, save, checkpoint))
+    .finally(() => check.close())
+    .finally(release);
+  if (outcome.kind === 'rejected') {
+    const { message } = explainRejection(outcome, chain.model);
+    await save({ kind: 'rejected', fault: { code: outcome.fault.code, message } });
+  }
+  return outcome;
+}
+
+/**
+ * Checks what is left. It saves the links that hold at first, every `seconds`, when it is
+ * interrupted and in the end, and tells how many are checked.
+ */
+async function* checkAndSave(
+  check: GeneratedLinks,
+  save: (outcome: ShardOutcome) => Promise<void>,
+  seconds: number,
+): AsyncWork<Similar | Rejected> {
+  const total = check.left;
+  await save(check.known);
+  for (let saved = Date.now(); check.left > 0n; ) {
+    const rejected = await check.advance();
+    if (rejected) return rejected;
+    if (check.left > 0n && Date.now() - saved >= 1000 * seconds) {
+      await save(check.known);
+      saved = Date.now();
+    }
+    try {
+      yield Number(total - check.left);
+    } catch (interrupt) {
+      await save(check.known);
+      throw interrupt;
+    }
+  }
+  await save(check.known);
+  return check.known;
+}
+
+function proven(
+  { model }: Chain,
+  { links, start, end }: Similar,
+  { claim, shard }: CheckOptions,
+): ProvenChain {
+  const own = claimOf(start, end);
+  if (claim === 'bound' && own !== 'bound')
+    throw new Error('a generated chain does not prove the bound');
+  return { kind: 'accepted', claim: claim ?? own, model, links, start, end, shard };
+}
+
+/**
+ * The links that an earlier run has checked of the same shard. Without a usable result it says why
+ * and gives undefined. @throws Refusal for the result of another shard, which must not be lost
+ */
+async function earlierResult(
+  context: Context,
+  result: ResultFile,
+  origin: Origin,
+  chain: Chain,
+): Promise<Similar | undefined> {
+  const [file, bytes] = [result.path, await result.read()];
+  if (bytes === undefined) return undefined;
+  const read = await readResultFile(await openFile(context, file, [bytes]));
+  if (read.kind === 'invalid')
+    return unusable(context, renderDiagnostic(read.diagnostic, file, PLAIN));
+  assertSameShard(read, origin, file);
+  const { outcome } = read.result;
+  if (outcome.kind === 'rejected') return unusable(context, `${file}: the shard was rejected.`);
+  if (origin.generated === undefined || !isOfChain(chain, origin.generated, outcome))
+    return unusable(context, `${file}: the chain is generated in another way now.`);
+  const done =
+    outcome.kind === 'complete' ? 'checked before' : `${outcome.links} links were checked before`;
+  await context.note(`${file}: ${done}.\n`);
+  return outcome;
+}
+
+async function unusable(context: Context, why: string): Promise<undefined> {
+  await context.note(`${why}\nThe shard is checked from its beginning.\n`);
+}
+
+function assertSameShard(read: ReadShard, origin: Origin, file: string): void {
+  const [found, expected] = [titleOf(read.result), titleOf(origin)];
+  if (found === expected) return;
+  const message = `this is the result of ${found}, not of ${expected}`;
+  const hint = 'give every shard a file of its own';
+  throw new Refusal({ code: 'shard.other', at: read.at('shard'), message, hint }, file);
+}

@@ -1,0 +1,88 @@
+import type { Claim } from '../../kernel/chain/verdict.js';
+import type { Hints } from '../../lower-bound/chain/explain-fault.js';
+import type { CheckPool } from '../../lower-bound/chain/parallel/task.js';
+import type { Shard } from '../../lower-bound/chain/shard/shard.js';
+import type { Strategy } from '../../lower-bound/chain/strategy.js';
+import type { Answer } from '../../report/answer.js';
+import type { Context } from '../framework/context.js';
+import type { InputFile } from '../framework/input.js';
+import { usageError } from '../framework/refusal.js';
+import type { DemandOptions } from '../options/demands.js';
+import type { ModelOptions, OrLying } from '../options/model.js';
+
+export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
+  readonly claim?: Claim | undefined;
+  readonly strategy?: Strategy | undefined;
+  readonly shard?: Shard | undefined;
+  /** The file that keeps the result for `merge`. */
+  readonly result?: string | undefined;
+  readonly resume?: true | undefined;
+  /** Seconds after which the result is saved. */
+  readonly checkpoint: number;
+  /** `few`: the reader is to find out why a link does not hold. */
+  readonly hints: Hints;
+  /** Report every fault, not only the first. */
+  readonly all?: true | undefined;
+  /** The maximum number of threads for a long chain. */
+  readonly jobs?: number | undefined;
+}
+
+/** Checks a file of one format. @throws Refusal for options that do not apply to it */
+export type CheckFile = (
+  file: InputFile,
+  options: CheckOptions,
+  context: Context,
+) => Promise<Answer>;
+
+/** Threads for a long chain. A shard gets none by default, since shards already run in parallel. */
+export async function poolFor(
+  context: Context,
+  { jobs, shard }: CheckOptions,
+): Promise<CheckPool | undefined> {
+  return context.checkPool?.(jobs ?? (shard === undefined ? undefined : 1));
+}
+
+/** @throws Refusal for options about shards and results that do not go together */
+export function assertShardOptions(options: OrLying<CheckOptions>): void {
+  const { claim, shard, result, resume } = options;
+  if (result === '-')
+    throw usageError(
+      '--result -: a result is kept in a file',
+      'name it after the shard, as in --result out/3.json',
+    );
+  if (claim !== undefined && (shard ?? result) !== undefined)
+    throw usageError(
+      '--claim is for whole chains, not for shards',
+      '"merge --claim" demands it of all shards together',
+    );
+  const demanded = demandedOf(options);
+  if (demanded !== undefined && (shard ?? result) !== undefined)
+    throw usageError(`${demanded} is for whole chains, not for shards`);
+  if (resume && result === undefined)
+    throw usageError('--resume continues a result: --result says where it is');
+}
+
+/** @throws Refusal for options that apply only to chains */
+export function refuseDemands(options: CheckOptions): void {
+  const demanded = demandedOf(options);
+  if (demanded !== undefined)
+    throw usageError(`${demanded} is for chains: other files do not list executions with links`);
+  if ((options.failures ?? options.values) !== undefined)
+    throw usageError(
+      '--failures and --values are for chains: other files are about crashes and 0 and 1',
+    );
+}
+
+/** The first of the options that are for a whole chain in a file. */
+export function demandedOf(options: OrLying<CheckOptions>): string | undefined {
+  const { from, to, requireWitnesses, minLinks, all } = options;
+  const given = Object.entries({
+    '--from': from,
+    '--to': to,
+    '--require-witnesses': requireWitnesses,
+    '--min-links': minLinks,
+    '--all': all,
+    '--first': options.first,
+  });
+  return given.find(([, value]) => value !== undefined)?.[0];
+}

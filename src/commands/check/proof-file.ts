@@ -1,0 +1,18 @@
+import { readProof } from '../../lower-bound/proof/format/read.js';
+import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
+import { checkProof, proofModel } from '../proof/check-proof.js';
+import { type CheckFile, refuseDemands } from './options.js';
+import { keepResult } from './result-file.js';
+
+/** Reads a proof and checks it in the model of the options, else in its own. */
+export const check: CheckFile = async ({ name: file, input }, options, context) => {
+  refuseDemands(options);
+  const read = await readProof(input);
+  if (read.kind === 'invalid') return faultAnswer({ ...read, file, expected: 'a proof' });
+  const model = proofModel(read.model, options, file);
+  const result = await checkProof(context, file, read, model, options.claim);
+  if (result.kind === 'rejected') await keepResult(context, options, model, result.diagnostic);
+  if (result.kind !== 'accepted') return faultAnswer(result);
+  await keepResult(context, options, model, result.verdict);
+  return provenAnswer(file, { ...result.verdict, shard: options.shard });
+};

@@ -1,0 +1,33 @@
+import { type Diagnostic, refused } from '../../input/diagnostic.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { ReadShardResult } from '../../lower-bound/chain/shard/read.js';
+import { type ShardOutcome, WHOLE } from '../../lower-bound/chain/shard/shard.js';
+import type { ProvenChain } from '../../report/chain/conclusion.js';
+import type { Context } from '../framework/context.js';
+import { type InputFile, otherCommand } from '../framework/input.js';
+import { version } from '../framework/version.js';
+import type { CheckOptions } from './options.js';
+
+/** Writes what a file proves, or why it was rejected, for `merge`, if the options ask for that. */
+export async function keepResult(
+  context: Context,
+  { result, shard = WHOLE }: CheckOptions,
+  model: Model,
+  found: ProvenChain | Diagnostic,
+): Promise<void> {
+  if (result === undefined) return;
+  const outcome: ShardOutcome =
+    'code' in found
+      ? { kind: 'rejected', fault: found }
+      : { ...found, kind: 'complete', links: BigInt(found.links) };
+  const { formatResult } = await import('../../lower-bound/chain/shard/format-result.js');
+  const text = formatResult({ tool: version(), model, shard, generated: undefined, outcome });
+  await context.files.resultFile(result).write(text);
+}
+
+/** Reads the result of a shard. The schema validator is slow to load, so that waits until now. */
+export async function readResultFile(file: InputFile): Promise<ReadShardResult> {
+  const { readShardResult } = await import('../../lower-bound/chain/shard/read.js');
+  const other = otherCommand(file, 'merge');
+  return other ? refused(other) : readShardResult(file.input);
+}

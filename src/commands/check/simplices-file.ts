@@ -1,0 +1,74 @@
+import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagnostic.js';
+import type { Path } from '../../kernel/model/model.js';
+import { SimplicesChecker } from '../../kernel/set-agreement/checker.js';
+import type { Simplex } from '../../kernel/set-agreement/verdict.js';
+import { explainSimplicesFault } from '../../lower-bound/set-agreement/explain.js';
+import { readSimplices, type SimplexSink } from '../../lower-bound/set-agreement/format.js';
+import { faultAnswer } from '../../report/chain/check-answer.js';
+import { simplicesAnswer } from '../../report/set-agreement/conclusion.js';
+import { grouped } from '../../text/count.js';
+import { usageError } from '../framework/refusal.js';
+import { type CheckFile, type CheckOptions, refuseDemands } from './options.js';
+
+/** This many views and faces take some gigabytes. */
+const MOST_KEPT = 10_000_000;
+
+/** Checks simplices for k-set agreement while they are read. */
+export const check: CheckFile = async ({ name: file, input }, options) => {
+  refuseDemands(options);
+  refuseProofOptions(options);
+  const sink = new CheckingSink();
+  const read = await readSimplices(input, sink);
+  // An execution that does not fit the model is rejected; other bad data was not judged.
+  if (read.kind === 'invalid' && !read.diagnostic.code.startsWith('execution.'))
+    return faultAnswer({ ...read, file, expected: 'simplices' });
+  const { checker, lines, isFull } = sink;
+  if (checker === undefined) throw new Error('simplices were read without their model');
+  const reject = (diagnostic: Diagnostic) =>
+    faultAnswer({ kind: 'rejected', file, diagnostic, model: checker.model, links: 0 });
+  if (read.kind === 'invalid') return reject(read.diagnostic);
+  if (isFull) return faultAnswer({ kind: 'incomplete', file, diagnostic: tooLarge(read.at) });
+  const verdict = checker.verdict();
+  if (verdict.kind === 'accepted') return simplicesAnswer(file, verdict);
+  const { fault, index } = verdict;
+  const { message, hint } = explainSimplicesFault(fault, index, checker.model);
+  // An open face is found at the end, and belongs to a simplex before.
+  const at = fault.code === 'simplices.open-face' ? { line: lines[index]!, column: 1 } : read.at;
+  return reject(diagnosticOf(fault.code, at, message, options.hints === 'all' ? hint : undefined));
+};
+
+function refuseProofOptions(options: CheckOptions): void {
+  const { processes, faulty, rounds, claim, shard, result } = options;
+  if ((processes ?? faulty ?? rounds) !== undefined)
+    throw usageError('-n, -f and -r are for chains and proofs: simplices name their own model');
+  if ((claim ?? shard ?? result) !== undefined)
+    throw usageError(
+      '--claim, --shard and --result are for chains: simplices have no ends or parts',
+    );
+}
+
+/** Checks each simplex as it comes, and remembers its line. */
+class CheckingSink implements SimplexSink {
+  checker: SimplicesChecker | undefined;
+  readonly lines: number[] = [];
+  isFull = false;
+
+  model(model: SimplicesChecker['model']): void {
+    this.checker = new SimplicesChecker(model);
+  }
+
+  simplex(simplex: Simplex, at: Position): Path | undefined {
+    const { checker } = this;
+    if (checker === undefined) throw new Error('a simplex before the model');
+    this.lines.push(at.line);
+    const fault = checker.push(simplex)?.fault;
+    if (fault !== undefined) return 'path' in fault ? fault.path : [];
+    this.isFull = checker.size > MOST_KEPT;
+    return this.isFull ? [] : undefined;
+  }
+}
+
+function tooLarge(at: Position): Diagnostic {
+  const message = `there are more than ${grouped(MOST_KEPT)} views and faces to keep`;
+  return { code: 'simplices.too-large', at, message };
+}

@@ -1,0 +1,78 @@
+import type { Argument, CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { offeredFor } from '../options/offered.js';
+
+/** A word that can stand at the cursor. */
+export interface Suggestion {
+  readonly word: string;
+  readonly description: string;
+}
+
+/** What the words before the cursor have said. */
+interface Place {
+  readonly command: CommandUnknownOpts;
+  /** How many arguments the command has already. */
+  readonly given: number;
+  /** The option whose value comes next. */
+  readonly option?: Option | undefined;
+}
+
+/** What can stand in the place of the last word, in the order of the help. */
+export function suggestions(
+  program: CommandUnknownOpts,
+  words: readonly string[],
+): readonly Suggestion[] {
+  const [before, current] = lastApart(words);
+  const isHelp = before[0] === 'help';
+  const place = (isHelp ? before.slice(1) : before).reduce(next, { command: program, given: 0 });
+  const possible = isHelp ? commandsAt(place) : possibleAt(place, current);
+  return possible.filter(({ word }) => word.startsWith(current));
+}
+
+/** Bash takes an equals sign for a word: `--format=s` comes as `--format`, `=` and `s`. */
+function lastApart(words: readonly string[]): readonly [readonly string[], string] {
+  const [current = '', ...before] = words.toReversed();
+  return [before.filter((word) => word !== '=').toReversed(), current === '=' ? '' : current];
+}
+
+function next({ command, given, option }: Place, word: string): Place {
+  if (option !== undefined) return { command, given };
+  if (word.startsWith('-') && word !== '-')
+    return { command, given, option: valuedOption(command, word) };
+  const subcommand = given === 0 && command.commands.find((it) => it.name() === word);
+  return subcommand ? { command: subcommand, given: 0 } : { command, given: given + 1 };
+}
+
+function valuedOption(command: CommandUnknownOpts, word: string): Option | undefined {
+  return command.options.find(
+    (it) => (it.long === word || it.short === word) && (it.required || it.optional),
+  );
+}
+
+function possibleAt(place: Place, current: string): readonly Suggestion[] {
+  const { command, given, option } = place;
+  if (option !== undefined) return valuesOf(option);
+  const [, name = '', start] = /^(--[^=]+)(=)/.exec(current) ?? [];
+  const named = start && valuedOption(command, name);
+  if (named) return valuesOf(named).map((it) => ({ ...it, word: `${name}=${it.word}` }));
+  if (current.startsWith('-')) return optionsOf(command);
+  const argument = command.registeredArguments[given] ?? command.registeredArguments.at(-1);
+  const isOpen = argument !== undefined && (argument.variadic || given === 0);
+  return [...commandsAt(place), ...(isOpen ? valuesOf(argument) : [])];
+}
+
+function commandsAt({ command, given }: Place): readonly Suggestion[] {
+  if (given > 0) return [];
+  const commands = command.createHelp().visibleCommands(command);
+  return commands.map((it) => ({ word: it.name(), description: it.summary() || it.description() }));
+}
+
+function optionsOf(command: CommandUnknownOpts): readonly Suggestion[] {
+  const options = command.createHelp().visibleOptions(command);
+  return options.flatMap(({ long, description }) =>
+    long === undefined || long === null ? [] : [{ word: long, description }],
+  );
+}
+
+function valuesOf(it: Argument | Option): readonly Suggestion[] {
+  return offeredFor(it).map((word) => ({ word, description: '' }));
+}

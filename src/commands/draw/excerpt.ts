@@ -1,0 +1,142 @@
+import { renumbered } from '../../input/diagnostic.js';
+import { textLine } from '../../input/lines.js';
+import type { Failures } from '../../kernel/model/model.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import { length } from '../../lower-bound/chain/derivation.js';
+import { type Excerpt, excerpt, type NumberedStep } from '../../lower-bound/chain/excerpt.js';
+import { readExcerpt } from '../../lower-bound/chain/format/read-excerpt.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { FAILURES, failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import {
+  FAILURE_SIGN,
+  OMISSION_KINDS,
+  OMISSION_SIGNS,
+} from '../../lower-bound/failures/omissions.js';
+import { renameProcesses } from '../../report/pictures/naming.js';
+import { assertChainDrawable, MOST_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
+import type { InputFile } from '../framework/input.js';
+import { Refusal, usageError } from '../framework/refusal.js';
+import { executionArgument } from '../options/execution.js';
+import type { DrawOptions } from './options.js';
+
+/**
+ * The executions `from` to `to` of a generated chain.
+ * @throws Refusal if one picture cannot show them
+ */
+export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerpt {
+  const last = length(chain.derivation);
+  if (to > last) throw beyondEnd(to, last);
+  assertChainDrawable(chain.model, Number(to - from) + 1);
+  return excerpt(chain, from, to);
+}
+
+/**
+ * The executions `from` to `to` of a chain in a file, to its end where `to` is left out.
+ * @throws Refusal if the file does not have them, or if one picture cannot show them
+ */
+export async function fileExcerpt(
+  { name, input }: InputFile,
+  from: bigint,
+  to: bigint | undefined,
+): Promise<Excerpt> {
+  const read = await readExcerpt(input, from, to, MOST_EXECUTIONS);
+  switch (read.kind) {
+    case 'invalid':
+      throw new Refusal(renumbered(input.reading.first, read.diagnostic), name);
+    case 'too-long':
+      throw tooManyExecutions();
+    case 'beyond-end':
+      throw beyondEnd(to ?? from, read.last);
+    case 'excerpt':
+      assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
+      return {
+        ...read.excerpt,
+        steps: read.excerpt.steps.map((it) => ({
+          ...it,
+          name: givenName(it.name, input.reading.first),
+        })),
+      };
+  }
+}
+
+/** A name as a picture keeps it, with processes counted from 0; its writer counts from `first`. */
+function givenName(name: string | undefined, first = 0): string | undefined {
+  return renameProcesses(name?.trim() ?? '', { first: -first }) || undefined;
+}
+
+function beyondEnd(asked: bigint, last: bigint): Refusal {
+  return usageError(
+    `there is no execution ${asked}, nor a link to it: this chain ends with execution ${last}`,
+  );
+}
+
+/**
+ * One or two executions that are written on the command line, in the smallest model that has them
+ * unless the options say more. A comment is the name.
+ */
+export function givenExecutions(lines: readonly string[], options: DrawOptions): Excerpt {
+  const parsed = lines.map((line) => textLine(line, 1));
+  const texts = parsed.map((it) => it?.text ?? '');
+  if ((options.at ?? options.link ?? options.strip) !== undefined)
+    throw usageError('--at, --link and --strip are for chains');
+  if (texts.length > 2)
+    throw usageError(
+      `cannot draw ${texts.length} executions`,
+      'write a chain with them into a file',
+    );
+  const size = smallestModel(texts, options);
+  const read = texts.map((text, i) => {
+    const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
+    return { text, ...executionArgument(text, source, { ...size, first: options.first }) };
+  });
+  const { model } = read[0]!;
+  assertChainDrawable(model, read.length);
+  if (read.some((it) => it.model.n !== model.n))
+    throw usageError('the two executions have different numbers of processes');
+  const steps = read.map(
+    ({ text, execution }, i): NumberedStep => ({
+      index: BigInt(i),
+      execution,
+      witness: undefined,
+      name:
+        givenName(parsed[i]?.comment, options.first) ??
+        (options.first ? formatExecution(execution) : text),
+    }),
+  );
+  return { model, steps };
+}
+
+const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
+
+/** Where f counts messages, all of them may be lost: a picture does not show f. */
+function smallestModel(
+  texts: readonly string[],
+  { faulty, rounds, failures = mildestFailures(texts) }: DrawOptions,
+): { faulty: number; rounds: number; failures: Failures; values: number } {
+  const named = texts.map((text) => [...text.matchAll(FAILURE)]);
+  const faultyIn = named.map((matches) => new Set(matches.map((it) => it[1])).size);
+  const roundsIn = named.flat().map((it) => Number(it[2]));
+  const n = Math.min(...texts.map((text) => /\d+/.exec(text)?.[0].length ?? 1));
+  const f = failuresOf({ failures }).blamesProcesses ? Math.max(...faultyIn) : n * (n - 1);
+  return {
+    faulty: faulty ?? f,
+    rounds: rounds ?? faulty ?? Math.max(1, ...roundsIn),
+    failures,
+    values: Math.max(2, ...texts.map(valuesIn)),
+  };
+}
+
+/** The mildest kind of failures with which messages are lost as in all of these executions. */
+function mildestFailures(texts: readonly string[]): Failures {
+  const omitted = OMISSION_KINDS.filter((kind) =>
+    texts.some((text) => text.includes(OMISSION_SIGNS[kind])),
+  );
+  const isEnough = (failures: Failures): boolean =>
+    omitted.every((kind) => failuresOf({ failures }).omits.includes(kind));
+  return omitted.length === 0 ? 'crash' : (FAILURES.find(isEnough) ?? FAILURES.at(-1)!);
+}
+
+/** How many values a model needs so that these inputs can be proposed in it. */
+function valuesIn(text: string): number {
+  return 1 + Math.max(...Array.from(/^\d*/.exec(text)?.[0] ?? '', Number));
+}

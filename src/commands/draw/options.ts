@@ -1,0 +1,52 @@
+import type { Strategy } from '../../lower-bound/chain/strategy.js';
+import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
+import type { PictureFormat } from '../../report/pictures/render.js';
+import { usageError } from '../framework/refusal.js';
+import type { ModelOptions } from '../options/model.js';
+import type { PictureSize } from '../options/picture.js';
+
+export interface DrawOptions
+  extends Omit<Partial<ModelOptions>, 'values'>,
+    SelectionOptions,
+    ChainPictureOptions,
+    PictureSize {
+  readonly ends?: true | undefined;
+  readonly first?: number | undefined;
+  readonly strategy?: Strategy | undefined;
+  readonly format?: PictureFormat | undefined;
+  readonly output: string;
+}
+
+/** The part of a chain to draw: its executions `from` to `to`, counted from 0. */
+export interface Selection {
+  readonly arrangement: Arrangement;
+  readonly from: bigint;
+  readonly to: bigint;
+}
+
+export interface SelectionOptions {
+  readonly at?: bigint | undefined;
+  readonly link?: bigint | undefined;
+  readonly strip?: string | undefined;
+}
+
+/**
+ * The part that the options select; undefined: the whole chain.
+ * @throws Refusal if no chain has such a part
+ */
+export function selectionOf({ at, link, strip }: SelectionOptions): Selection | undefined {
+  if (at !== undefined) return { arrangement: 'single', from: at, to: at };
+  if (link === 0n)
+    throw usageError('--link 0: the first link is link 1, between executions 0 and 1');
+  if (link !== undefined) return { arrangement: 'link', from: link - 1n, to: link };
+  return strip === undefined ? undefined : stripOf(strip);
+}
+
+function stripOf(text: string): Selection {
+  const [, first, last] = /^(\d{1,1000})\.\.(\d{1,1000})$/.exec(text) ?? [];
+  if (first === undefined || last === undefined)
+    throw usageError(`--strip ${JSON.stringify(text)}: write it as in 0..7`);
+  const [from, to] = [BigInt(first), BigInt(last)];
+  if (from > to) throw usageError(`--strip ${text}: it ends before it begins`);
+  return { arrangement: 'strip', from, to };
+}

@@ -1,0 +1,152 @@
+import { basename } from 'node:path';
+import { assertModule } from '../../explorer/algorithm/assert.js';
+import { type AlgorithmSubject, MOST_EXPLORED } from '../../explorer/algorithm/place.js';
+import { explorerPage } from '../../explorer/html.js';
+import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
+import { diagnosticOf } from '../../input/diagnostic.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { bundled } from '../../lower-bound/refute/bundled.js';
+import { moduleGraph } from '../../lower-bound/refute/module-graph.js';
+import { ordinaryExecution } from '../../lower-bound/refute/overview.js';
+import { readReference } from '../../lower-bound/refute/reference.js';
+import type { Refuted } from '../../lower-bound/refute/refutation.js';
+import { type Repetition, repetitionOf } from '../../report/refute/again.js';
+import { visible } from '../../text/escape.js';
+import { quote } from '../../text/json.js';
+import { judge, refusedAlgorithm } from '../algorithm/judgement.js';
+import type { Context } from '../framework/context.js';
+import { Refusal, usageError } from '../framework/refusal.js';
+import { demandsOf } from '../options/algorithm.js';
+import { parseArgument } from '../options/execution.js';
+import type { ModelOptions } from '../options/model.js';
+import type { SubjectOptions } from './options.js';
+
+type Options = SubjectOptions & ModelOptions;
+
+/** The number of executions along the chain in which the algorithm runs. */
+const SAMPLES = 160;
+
+/** The page that runs an algorithm; with the chain, if that refutes it. @throws Refusal */
+export async function algorithmPage(
+  context: Context,
+  reference: string,
+  options: Options,
+): Promise<string> {
+  if ((options.strategy ?? 'textbook') !== 'textbook')
+    throw usageError('--strategy is not for --algorithm: it runs along the textbook chain');
+  const {
+    model,
+    execution,
+    coin = options.coin,
+    refuted,
+  } = await firstLook(context, reference, options);
+  const chain = refuted && generatedChainSubject(model, 'textbook', refuted);
+  const start = formatExecution(
+    options.run === undefined ? execution : executionIn(model, options.run),
+  );
+  const assets = await context.pageAssets();
+  const code = tooLarge(model) ?? (await codeOf(reference, context.files.directory));
+  if (code instanceof Refusal) {
+    if (chain === undefined) throw code;
+    await context.note(`The page shows only the chain: ${visible(code.message)}.\n`);
+    return explorerPage(chain, assets);
+  }
+  const { timeout } = options;
+  const data: AlgorithmSubject = {
+    reference,
+    ...code,
+    model,
+    demands: demandsOf(options),
+    start,
+    coin,
+    timeout,
+  };
+  return explorerPage(chain, assets, { script: assets.algorithm, data });
+}
+
+/** The model, and an execution to begin with. Any longer search is left to the reader. */
+async function firstLook(
+  context: Context,
+  reference: string,
+  options: Options,
+): Promise<Repetition & { readonly refuted?: Refuted }> {
+  const { processes: n, faulty: f, rounds, failures, coin } = options;
+  const demands = demandsOf(options);
+  const isConsensus =
+    !demands.properties && (demands.agreement ?? 1) === 1 && (demands.values ?? 2) === 2;
+  const method = isConsensus
+    ? ({ kind: 'proof', samples: SAMPLES } as const)
+    : ({ kind: 'random', limit: 20 } as const);
+  const found = await judge(
+    context,
+    reference,
+    { n, f, rounds, failures, coin, ...demands, method },
+    options,
+  );
+  if (found.kind === 'refuted')
+    return { ...repetitionOf(found), ...(isConsensus && { refuted: found }) };
+  if (found.kind !== 'faulty')
+    return { model: found.model, execution: ordinaryExecution(found.model) };
+  const { fault } = found;
+  if (fault.code === 'algorithm.threw' && fault.model) return { ...fault, model: fault.model };
+  throw refusedAlgorithm(context, reference, found, options);
+}
+
+function executionIn(model: Model, text: string): Execution {
+  const { execution, refusal } = parseArgument(text, 'the execution');
+  const fault = new PackedExecution(model).load(execution);
+  if (fault) throw refusal(fault, model);
+  return execution;
+}
+
+function tooLarge(model: Model): Refusal | undefined {
+  const { n, rounds } = MOST_EXPLORED;
+  if (model.n <= n && model.rounds <= rounds) return undefined;
+  const message = `a page runs an algorithm with at most ${n} processes and ${rounds} rounds`;
+  return new Refusal(
+    diagnosticOf(
+      'picture.too-large',
+      undefined,
+      message,
+      '"sameview run --trace" shows larger executions',
+    ),
+  );
+}
+
+async function codeOf(reference: string, directory: string) {
+  if (bundled.has(reference)) return { modules: [], exported: undefined };
+  const { path, name } = readReference(reference, directory);
+  const { modules, missing } = await moduleGraph(path, directory);
+  const refusal = (file: string, what: string) => {
+    const message = `${basename(file)} ${what}, so it cannot run in a page`;
+    return new Refusal(
+      diagnosticOf(
+        'algorithm.unloadable',
+        undefined,
+        message,
+        '"sameview run --trace" runs it in Node',
+      ),
+      path,
+    );
+  };
+  // Packages often ask for modules that they can do without.
+  const needed = missing.find(
+    ({ name, from }) => !assertModule(name) && !from.includes('node_modules'),
+  );
+  if (needed) return refusal(needed.from, `imports ${quote(needed.name)}`);
+  const waiting = modules.find(({ code }) => !isFunctionBody(code));
+  if (waiting) return refusal(waiting.file, 'uses import.meta, or await outside of a function');
+  return { modules: modules.map((it) => ({ ...it, file: basename(it.file) })), exported: name };
+}
+
+/** Compiles the code, and does not run it. */
+function isFunctionBody(code: string): boolean {
+  try {
+    return Boolean(new Function(code));
+  } catch {
+    return false;
+  }
+}

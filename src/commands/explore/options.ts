@@ -1,0 +1,18 @@
+import type { Strategy } from '../../lower-bound/chain/strategy.js';
+import type { LimitOptions, ProblemOptions } from '../options/algorithm.js';
+import type { LogFileOptions } from '../options/log.js';
+import type { ModelOptions } from '../options/model.js';
+
+/** What the page is about. */
+export interface SubjectOptions
+  extends Partial<ModelOptions>,
+    Omit<ProblemOptions, 'values'>,
+    LimitOptions,
+    LogFileOptions {
+  readonly strategy?: Strategy | undefined;
+  readonly algorithm?: string | undefined;
+  readonly header?: string | undefined;
+  readonly run?: string | undefined;
+  readonly coin?: number | undefined;
+  readonly crash?: string | undefined;
+}

@@ -1,0 +1,49 @@
+import type { PageAssets } from '../../explorer/html.js';
+import type { Reading } from '../../input/reading.js';
+import type { CheckPool } from '../../lower-bound/chain/parallel/task.js';
+import type { Style } from '../../report/style.js';
+import type { UserShell } from '../../text/shell.js';
+import type { TaskDescription } from '../../work.js';
+import type { DeveloperTools } from '../algorithm/developer-tools.js';
+import type { Files } from './files.js';
+
+/** Files and supervision, as the terminal, the library and the playground each provide them. */
+export interface System {
+  readonly files: Files;
+  /** Stops the work, which then throws the signal's reason. */
+  readonly signal: AbortSignal;
+  readonly progress: (task: TaskDescription) => Progress;
+  /** Until the returned function is called, Ctrl-C only aborts `signal`, so work can be saved. */
+  readonly holdInterrupts: () => () => Promise<void>;
+  readonly pageAssets: () => Promise<PageAssets>;
+  /** Threads for checking a long chain, by default one per core. Absent if the host has none. */
+  readonly checkPool?: ((jobs?: number) => Promise<CheckPool | undefined>) | undefined;
+  /** The shell for which printed commands are quoted. The default is a POSIX shell. */
+  readonly shell?: UserShell | undefined;
+  readonly developerTools?: DeveloperTools | undefined;
+}
+
+/** Is told how much of a task is done. Waiting for it lets signals in. */
+export interface Progress {
+  at(done: number, unit?: string): Promise<void>;
+  end(): Promise<void>;
+}
+
+/** Everything that a question can use to find its answer. */
+export interface Context extends System {
+  /** The bytes of the file `-`. */
+  readonly stdin: () => AsyncIterable<Uint8Array>;
+  /** How to read the file that messages call `source`. Its notes are added to the answer. */
+  readonly reading: (source: string) => Reading;
+  /** Tells the user something that cannot wait for the answer. */
+  readonly note: (words: string | ((style: Style) => string)) => Promise<void>;
+}
+
+/** A signal such as Ctrl-C came while interrupts were held. */
+export class Interrupted extends Error {
+  readonly time = performance.now();
+
+  constructor(readonly signal: 'SIGINT' | 'SIGTERM' | 'SIGHUP' = 'SIGINT') {
+    super(signal);
+  }
+}

@@ -1,0 +1,82 @@
+import { diagnosticOf } from '../../input/diagnostic.js';
+import type { Chunks } from '../../input/input.js';
+import { Refusal } from './refusal.js';
+
+/**
+ * The files of a command, on a disk or in memory. Methods that read throw an error for `reasonOf`;
+ * all others throw Refusal.
+ */
+export interface Files {
+  /** Where relative paths begin. */
+  readonly directory: string;
+  /** Follows symbolic links. */
+  status(path: string): Promise<{ readonly kind: FolderEntry['kind']; readonly size: number }>;
+  list(folder: string): Promise<readonly FolderEntry[]>;
+  /**
+   * Reads an input piece by piece. The command may not overwrite it afterwards. With `isLent`,
+   * which is for plain files, a piece is valid only until the next one is asked for.
+   */
+  read(path: string, isLent?: boolean): Chunks;
+  readWhole(path: string): Promise<Uint8Array>;
+  /** The file appears only after `produce` has written all of it. */
+  write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void>;
+  /** Refuses, before long work, a file that cannot be written after it. */
+  assertWritable(path: string): Promise<void>;
+  /** Refuses user code that may not run. `source` is the file or package in `reference`. */
+  assertRunnable(reference: string, source: string): Promise<void>;
+  makeFolder(path: string): Promise<void>;
+  resultFile(path: string): ResultFile;
+}
+
+export interface FolderEntry {
+  readonly name: string;
+  readonly kind: 'file' | 'folder' | 'link' | 'other';
+}
+
+/** Takes text, as a string or in UTF-8. After `write` the caller may reuse the bytes. */
+export interface Sink {
+  write(text: string | Uint8Array): Promise<void>;
+}
+
+/** The file in which long work saves its result again and again. */
+export interface ResultFile {
+  readonly path: string;
+  /** What an earlier command has left there, which this one may then replace. */
+  read(): Promise<Uint8Array | undefined>;
+  write(text: string): Promise<void>;
+}
+
+export function exists(files: Files, path: string): Promise<boolean> {
+  return files.status(path).then(
+    () => true,
+    () => false,
+  );
+}
+
+export function unreadable(path: string, reason: string): Refusal {
+  return new Refusal({
+    code: 'file.unreadable',
+    at: undefined,
+    message: `cannot read ${path}: ${reason}`,
+  });
+}
+
+/** The operating system's reason in words. */
+export function reasonOf(error: unknown): string {
+  const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+  const reasons: Readonly<Record<string, string>> = {
+    ENOENT: 'there is no such file or folder',
+    EACCES: 'permission denied',
+    EISDIR: 'it is a folder',
+    ENOTDIR: 'a part of the path is not a folder',
+    EFBIG: 'it would be too large',
+    ENOSPC: 'no space is left',
+    EROFS: 'the file system is read-only',
+  };
+  return reasons[code] ?? (error instanceof Error ? error.message : String(error));
+}
+
+export function unwritable(path: string, reason: string, hint?: string): Refusal {
+  const message = `cannot write ${path}: ${reason}`;
+  return new Refusal(diagnosticOf('file.unwritable', undefined, message, hint));
+}

@@ -1,0 +1,94 @@
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
+import { FORMATS, type Format } from '../../input/format.js';
+import { type Chunks, type Input, openInput } from '../../input/input.js';
+import { visible } from '../../text/escape.js';
+import { shellWord } from '../../text/shell.js';
+import type { Context } from './context.js';
+import { reasonOf, unreadable } from './files.js';
+import { performOn } from './perform.js';
+import { Refusal } from './refusal.js';
+
+/** What diagnostics call standard input. */
+export const STDIN = '<stdin>';
+
+/** What diagnostics call a file that was named on the command line. */
+export function sourceName(path: string): string {
+  return path === '-' ? STDIN : path;
+}
+
+/** A file that a command reads. */
+export interface InputFile {
+  readonly path: string;
+  /** What messages call it. */
+  readonly name: string;
+  /** Its path, quoted for the user's shell. */
+  readonly quoted: string;
+  readonly input: Input;
+}
+
+/**
+ * Opens a file, or standard input for `-`, and reads as much of it as it takes to tell its format.
+ * Throws Refusal.
+ */
+export async function openFile(
+  context: Context,
+  path: string,
+  bytes: Chunks = readFrom(context, path),
+): Promise<InputFile> {
+  const name = sourceName(path);
+  const input = await openInput(bytes, context.reading(name));
+  return { path, name, quoted: shellWord(visible(path), context.shell), input };
+}
+
+/**
+ * The same for a command. Throws Refusal for a file that another command reads; without a command,
+ * for all files in a known format.
+ */
+export async function openFor(
+  context: Context,
+  path: string,
+  command?: string,
+): Promise<InputFile> {
+  const file = await openFile(context, path);
+  const fault = otherCommand(file, command);
+  if (fault === undefined) return file;
+  await file.input.close();
+  throw new Refusal(fault, file.name);
+}
+
+/** With `isLent` it is faster, but a piece may be overwritten by the next one. */
+export async function* readFrom(
+  context: Context,
+  path: string,
+  isLent = false,
+): AsyncGenerator<Uint8Array> {
+  try {
+    if (path === '-') return yield* context.stdin();
+    const { kind, size } = await context.files.status(path);
+    if (kind === 'folder') throw unreadable(path, 'it is a folder');
+    const bytes = context.files.read(path, isLent && kind === 'file');
+    yield* performOn(context, bytes, kind === 'file' ? size : undefined);
+  } catch (error) {
+    context.signal.throwIfAborted();
+    throw error instanceof Refusal ? error : unreadable(path, reasonOf(error));
+  }
+}
+
+/** Names the command that reads a file, if this one does not; without a command, in any case. */
+export function otherCommand(
+  { quoted, input: { format } }: InputFile,
+  command = '',
+): Diagnostic | undefined {
+  if (format === undefined) return undefined;
+  const { title, readBy }: Format = FORMATS[format.name];
+  const isCertain = format.isDeclared || !command.endsWith('--log');
+  if (!isCertain || readBy.some((it) => it === command)) return undefined;
+  const other = readBy.find((it) => nameIn(it) === nameIn(command)) ?? readBy[0];
+  const line = `sameview ${other} ${quoted}`;
+  return diagnosticOf('format.other', format.at, `this is ${title}`, `read it with: ${line}`);
+}
+
+/** The command's name, without what follows it. */
+function nameIn(command: string): string | undefined {
+  return command.split(' ')[0];
+}

@@ -1,0 +1,124 @@
+import { basename, dirname, resolve, sep } from 'node:path';
+import { bytesOf, GrowingBuffer } from '../../input/bytes.js';
+import { type Files, type FolderEntry, type ResultFile, type Sink, unwritable } from './files.js';
+import { usageError } from './refusal.js';
+
+/** Files that exist only in memory. A folder exists if a file is in it. */
+export class MemoryFiles implements Files {
+  /** By their absolute paths. */
+  readonly contents = new Map<string, Uint8Array>();
+  /** What commands have written, by the paths that they used, with slashes on every system. */
+  readonly written = new Map<string, Uint8Array>();
+  readonly #folders = new Map<string, Map<string, FolderEntry['kind']>>();
+
+  /** @param hasLoader whether modules can be imported from these files */
+  constructor(
+    files: Iterable<readonly [string, string | Uint8Array]>,
+    readonly directory = '/files',
+    readonly hasLoader = false,
+  ) {
+    this.#folder(this.#whole('.'));
+    for (const [path, it] of files) this.#put(path, typeof it === 'string' ? bytesOf(it) : it);
+  }
+
+  async status(path: string): ReturnType<Files['status']> {
+    if (this.#folders.has(this.#whole(path))) return { kind: 'folder', size: 0 };
+    return { kind: 'file', size: (await this.readWhole(path)).length };
+  }
+
+  async list(folder: string): Promise<readonly FolderEntry[]> {
+    const entries = [...(this.#folders.get(this.#whole(folder)) ?? [])];
+    return entries
+      .map(([name, kind]) => ({ name, kind }))
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
+  }
+
+  async *read(path: string): AsyncGenerator<Uint8Array> {
+    yield await this.readWhole(path);
+  }
+
+  async readWhole(path: string): Promise<Uint8Array> {
+    const bytes = this.contents.get(this.#whole(path));
+    if (bytes === undefined) throw Object.assign(new Error(path), { code: 'ENOENT' });
+    return bytes;
+  }
+
+  async write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void> {
+    await this.assertWritable(path);
+    const sink = new MemorySink(path);
+    await produce(sink);
+    const bytes = sink.bytes.slice();
+    this.#put(path, bytes);
+    this.written.set(path.replaceAll(sep, '/'), bytes);
+  }
+
+  async assertWritable(path: string): Promise<void> {
+    if (this.#folders.has(this.#whole(path))) throw unwritable(path, 'it is a folder');
+  }
+
+  async assertRunnable(reference: string): Promise<void> {
+    if (this.hasLoader) return;
+    throw usageError(
+      `cannot run ${reference}: with files in memory only bundled algorithms run`,
+      'leave out "files", and keep the algorithm on the disk',
+    );
+  }
+
+  async makeFolder(path: string): Promise<void> {
+    this.#folder(this.#whole(path));
+  }
+
+  resultFile(path: string): ResultFile {
+    return {
+      path,
+      read: async () => this.contents.get(this.#whole(path)),
+      write: (text) => this.write(path, (sink) => sink.write(text)),
+    };
+  }
+
+  #put(path: string, bytes: Uint8Array): void {
+    const whole = this.#whole(path);
+    this.contents.set(whole, bytes);
+    this.#folder(dirname(whole)).set(basename(whole), 'file');
+  }
+
+  /** The entries of a folder, which is made if it is new. */
+  #folder(whole: string): Map<string, FolderEntry['kind']> {
+    const entries = this.#folders.get(whole) ?? new Map();
+    this.#folders.set(whole, entries);
+    if (dirname(whole) !== whole) this.#folder(dirname(whole)).set(basename(whole), 'folder');
+    return entries;
+  }
+
+  #whole(path: string): string {
+    return resolve(this.directory, path).replace(/(.)\/$/, '$1');
+  }
+}
+
+/** A chain can be longer than any memory. */
+const MOST_MEBIBYTES = 256;
+
+/** Collects what is written to the output called `name`. */
+export class MemorySink implements Sink {
+  readonly #buffer = new GrowingBuffer();
+  isFull = false;
+
+  constructor(readonly name: string) {}
+
+  get bytes(): Uint8Array {
+    return this.#buffer.bytes;
+  }
+
+  async write(text: string | Uint8Array): Promise<void> {
+    const bytes = typeof text === 'string' ? bytesOf(text) : text;
+    if (this.isFull) return;
+    this.isFull = this.#buffer.length + bytes.length > MOST_MEBIBYTES * 2 ** 20;
+    if (this.isFull)
+      throw unwritable(
+        this.name,
+        `at most ${MOST_MEBIBYTES} MiB are kept in memory`,
+        'ask for a part, or write it to a file on the disk',
+      );
+    this.#buffer.add(bytes);
+  }
+}

@@ -1,0 +1,77 @@
+import { Reading, type ReadingNote } from '../../input/reading.js';
+import type { Answer } from '../../report/answer.js';
+import { visible } from '../../text/escape.js';
+import { ask } from './ask.js';
+import type { Context } from './context.js';
+import { todaysArguments } from './earlier-arguments.js';
+import type { CommandHost } from './host.js';
+import { performOn } from './perform.js';
+import { Refusal } from './refusal.js';
+import { writeAnswer } from './write-answer.js';
+
+/** What was read as something else, and in which file. */
+export interface FileNote extends ReadingNote {
+  readonly source: string;
+}
+
+interface Responded {
+  readonly answer: Answer;
+  readonly notes: readonly FileNote[];
+}
+
+/**
+ * Answers a command line, given without the program's name, and writes the answer. A refusal is an
+ * answer, too.
+ * @throws the reason of the host's signal
+ */
+export async function respond(given: readonly string[], host: CommandHost): Promise<Responded> {
+  const argv = todaysArguments(given);
+  const context = contextOf(host, argv.includes('--strict'));
+  try {
+    const all = await ask(argv, context, host.commands);
+    const notes = context.notes();
+    for (const answered of all) await writeAnswer(host, answered, notes);
+    for (const { source, at, message } of notes)
+      await context.note(`${visible(`${source}:${at.line}:${at.column}: note: ${message}`)}\n`);
+    return { answer: all.at(-1)!.answer, notes };
+  } catch (error) {
+    host.signal.throwIfAborted();
+    if (!(error instanceof Refusal)) throw error;
+    return { answer: await refuse(argv, host, error), notes: [] };
+  }
+}
+
+/** Tells the user, and also the program that asked for a report. */
+export async function refuse(
+  argv: readonly string[],
+  host: CommandHost,
+  refusal: Refusal,
+): Promise<Answer> {
+  const { refusalAnswer } = await import('../reporters/refusal.js');
+  const answered = refusalAnswer(argv, refusal);
+  await writeAnswer(host, answered);
+  return answered.answer;
+}
+
+/** What a question gets of its host: no stream to write to. */
+export function contextOf(host: CommandHost, isStrict = false): Context & { notes(): FileNote[] } {
+  const { files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, stderr } = host;
+  const readings: (readonly [string, Reading])[] = [];
+  return {
+    ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool, shell },
+    developerTools: host.developerTools,
+    stdin: () => (host.stdinIsTerminal ? typedInput(host) : performOn(host, host.stdin)),
+    reading(source) {
+      const reading = new Reading(isStrict);
+      readings.push([source, reading]);
+      return reading;
+    },
+    note: (words) => stderr.write(typeof words === 'string' ? words : words(stderr.screen.style)),
+    notes: () => readings.flatMap(([source, it]) => it.notes.map((note) => ({ source, ...note }))),
+  };
+}
+
+async function* typedInput({ stdin, stderr }: CommandHost): AsyncGenerator<Uint8Array> {
+  await stderr.write('Reading from the terminal; end it with Ctrl-D.\n');
+  yield* stdin;
+}

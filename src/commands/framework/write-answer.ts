@@ -1,0 +1,131 @@
+import type { Answer, Content, Pieces, Screen } from '../../report/answer.js';
+import { colourText } from '../../report/pictures/colour-text.js';
+import type { Drawable, PictureFormat } from '../../report/pictures/render.js';
+import { PLAIN } from '../../report/style.js';
+import { jsonDocument } from '../../text/json.js';
+import type { AsyncWork } from '../../work.js';
+import { namingOf } from '../options/naming.js';
+import type { Reporter } from '../reporters/report.js';
+import type { Sink } from './files.js';
+import { type CommandHost, needsShell, type Stream } from './host.js';
+import { perform } from './perform.js';
+import type { Answered, Form } from './question.js';
+import { usageError } from './refusal.js';
+
+/** The one place that writes answers: as text, report, document or picture, to a stream or file. */
+export async function writeAnswer(
+  host: CommandHost,
+  answered: Answered,
+  notes: readonly object[] = [],
+): Promise<void> {
+  const { answer, form } = answered;
+  const { output = '-', reporter = 'human' } = form;
+  const content =
+    reporter === 'human'
+      ? await contentOf(host, answer, form)
+      : await reportOf(answered, reporter, notes);
+  if (content !== undefined) {
+    const produce = (sink: Sink) => writeContent(host, sink, content);
+    await (output === '-' ? produce(host.stdout) : host.files.write(output, produce));
+    if (form.afterWriting && output !== '-') await host.showPage?.(output, form.afterWriting);
+  }
+  if (answer.error) await writeContent(host, host.stderr, answer.error(host.stderr.screen));
+}
+
+async function reportOf(
+  { command, answer }: Answered,
+  reporter: Exclude<Reporter, 'human'>,
+  notes: readonly object[],
+): Promise<string> {
+  const { formatReport } = await import('../reporters/report.js');
+  const data = { ...answer.data, ...(notes.length > 0 && { notes }) };
+  return formatReport({ command, findings: answer.findings ?? [], data }, reporter);
+}
+
+async function contentOf(
+  host: CommandHost,
+  answer: Answer,
+  form: Form,
+): Promise<Content | Uint8Array | undefined> {
+  const { format = 'text', output = '-' } = form;
+  const { screen, isTerminal } = output === '-' ? host.stdout : FILE;
+  const words =
+    answer.document ?? answer.documents?.[format]?.() ?? wordsOf(answer, format, screen);
+  if (words !== undefined) return words;
+  const { page, picture } = answer;
+  const drawn = picture && (await rendered(picture(), form, screen));
+  if (format === 'png' || format === 'pdf') {
+    const name = format.toUpperCase();
+    if (isTerminal) throw usageError(`a terminal cannot show ${name}`, `add -o FILE.${format}`);
+    if (host.print === undefined) throw needsShell(name);
+    return host.print(drawn === undefined ? { html: page! } : { svg: drawn }, format);
+  }
+  if (page !== undefined && isTerminal)
+    throw usageError('a terminal cannot show a web page', 'write it to a file: -o proof.html');
+  return page ?? drawn;
+}
+
+/** An output without colours, in which lines can have any length. */
+export const FILE: Omit<Stream, 'write'> = { isTerminal: false, screen: { style: PLAIN } };
+
+function wordsOf(answer: Answer, format: string, screen: Screen): Content | undefined {
+  if (format === 'text') return answer.text?.(screen);
+  const data = format === 'json' ? answer.data : undefined;
+  return data && jsonDocument(data);
+}
+
+async function rendered(picture: Drawable, form: Form, screen: Screen): Promise<string> {
+  const { render } = await import('../../report/pictures/render.js');
+  const format = form.format as PictureFormat;
+  const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
+  const how = { ...form, format, width, naming: namingOf(form) };
+  const text = render(picture, how);
+  return format === 'text' ? colourText(text, screen.style) : text;
+}
+
+function writeContent(host: CommandHost, sink: Sink, content: Content | Uint8Array): Promise<void> {
+  return typeof content === 'string' || content instanceof Uint8Array
+    ? sink.write(content)
+    : perform(host, content.task, written(sink, content));
+}
+
+/** The number of characters to write at once, where the pieces are short texts. */
+const LENGTH = 1 << 16;
+
+async function* written(target: Sink, { pieces, done }: Pieces): AsyncWork<void> {
+  const out = new BufferedWriter(target);
+  let [text, count] = ['', 0];
+  for (const piece of pieces) {
+    count++;
+    if (typeof piece === 'string') text += piece;
+    if (typeof piece === 'string' && text.length < LENGTH) continue;
+    await out.write(typeof piece === 'string' ? text : piece);
+    text = '';
+    yield done?.() ?? count;
+  }
+  await out.write(text);
+  await out.end();
+}
+
+/**
+ * Lets the next piece be made while the last one still goes out: `write` answers once the piece
+ * before has. The caller must not change a piece until the next answer.
+ */
+export class BufferedWriter {
+  #going: Promise<void> = Promise.resolve();
+
+  constructor(readonly target: Sink) {}
+
+  async write(piece: string | Uint8Array): Promise<void> {
+    await this.#going;
+    this.#going = this.target.write(piece);
+    // The next call to `write` or `end` reports a failure. Until then the rejection has no handler,
+    // which Node would treat as a bug.
+    this.#going.catch(() => undefined);
+  }
+
+  /** Waits for the last piece. */
+  async end(): Promise<void> {
+    await this.#going;
+  }
+}

@@ -1,0 +1,172 @@
+import { Option } from '@commander-js/extra-typings';
+import { bytesOf } from '../input/bytes.js';
+import type { Model } from '../kernel/model/model.js';
+import type { Chain } from '../lower-bound/chain/chain.js';
+import { chainFromSteps } from '../lower-bound/chain/changes-between.js';
+import { isProvenInCoq } from '../lower-bound/chain/format/coq.js';
+import { notBuilt, STRATEGIES, STRATEGY_NAMES } from '../lower-bound/chain/strategy.js';
+import { isBinaryCrashModel, modelWords } from '../lower-bound/chain/variant.js';
+import { FAILURES, failuresOf } from '../lower-bound/failures/failure-kinds.js';
+import { readProof } from '../lower-bound/proof/format/read.js';
+import { writeProofJson } from '../lower-bound/proof/format/write.js';
+import { textbookProof } from '../lower-bound/proof/textbook.js';
+import { canBeRenamed, MOST_PROCESSES, shortest } from '../lower-bound/similarity-graph/survey.js';
+import type { Content } from '../report/answer.js';
+import { grouped } from '../text/count.js';
+import { LimitReached } from '../work.js';
+import { chainText } from './chain/chain-text.js';
+import type { Context } from './framework/context.js';
+import { performWithin } from './framework/perform.js';
+import type { Declare } from './framework/question.js';
+import { Refusal, usageError } from './framework/refusal.js';
+import { FORMATS, type GenerateOptions } from './generate/options.js';
+import { assertBuilt, withExecutions } from './options/chain.js';
+import {
+  agreementOption,
+  failuresOrLyingOption,
+  faultyOption,
+  modelOf,
+  type OrLying,
+  processesOption,
+  roundsOption,
+  valuesOption,
+  withoutLying,
+} from './options/model.js';
+import { formatOf, formatOption, outputOption } from './options/output.js';
+import { shardOption } from './options/shard.js';
+
+const HELP = `
+A proof stands for the whole chain in a few lines: "sameview expand" writes the chain.
+
+Examples:
+  sameview generate -n 3 -f 1
+  sameview generate -n 5 -f 2 --strategy short
+  sameview generate -n 100 -f 98 --from 123456789012345678901234567890 --count 5
+  sameview generate -n 100 -f 98 --format proof
+  sameview generate -n 5 -f 2 --agreement 2
+  sameview generate -n 3 -f 1 --failures lying
+`;
+
+export const declare: Declare = (command, context, answering) => {
+  const ofModel = command
+    .addOption(processesOption().makeOptionMandatory())
+    .addOption(faultyOption().makeOptionMandatory())
+    .addOption(roundsOption())
+    .addOption(failuresOrLyingOption())
+    .addOption(valuesOption())
+    .description(
+      'Writes a chain of executions from α^0 (all propose 0) to α^n (all propose 1). Two ' +
+        'neighbours always look the same to some process that is correct in both.',
+    )
+    .addOption(agreementOption())
+    .addOption(
+      new Option('--strategy <strategy>', 'how the chain is built')
+        .choices([...STRATEGY_NAMES, 'shortest'] as const)
+        .default('textbook' as const),
+    );
+  withExecutions(ofModel)
+    .addOption(
+      shardOption('cut the chain into k parts, and write the i-th').conflicts(['from', 'count']),
+    )
+    .addOption(formatOption(FORMATS))
+    .addOption(outputOption())
+    .addHelpText('after', HELP)
+    .action(
+      answering(async (options) => ({
+        outcome: 'holds',
+        document: await generate(context, options),
+      })),
+    );
+};
+
+async function generate(context: Context, given: OrLying<GenerateOptions>): Promise<Content> {
+  const options = withoutLying(given);
+  if (options === undefined) return (await import('./lying.js')).windowsText(given);
+  const { agreement = 1, strategy } = options;
+  if (agreement !== 1) {
+    const { simplicesText } = await import('./generate/simplices-text.js');
+    return simplicesText(context, agreement, options);
+  }
+  const model = modelOf(options);
+  assertBuilt(strategy, model);
+  const format = formatOf(FORMATS, options);
+  if (format === 'proof' || format === 'proof-json') return proofText(model, format, options);
+  const chain =
+    strategy === 'shortest' ? await shortestChain(context, model) : STRATEGIES[strategy](model);
+  if (format === 'coq') refusePart(model, options);
+  return chainText(chain, { ...options, format });
+}
+
+/** This many states take some gigabytes. */
+const LIMIT = 40_000_000;
+
+/** A shortest chain of a model that has one. @throws Refusal if the search takes too much memory */
+async function shortestChain(context: Context, model: Model): Promise<Chain> {
+  if (model.n > MOST_PROCESSES) throw tooLarge(model, `n is above ${MOST_PROCESSES}`);
+  const search = shortest(model, { isRenamed: canBeRenamed(model), limit: LIMIT });
+  const steps = await performWithin(context, { doing: 'searching' }, search);
+  if (steps instanceof LimitReached) throw tooLarge(model, `above ${grouped(LIMIT)} states`);
+  if (steps === undefined) throw new Error('no chain in a model in which the bound can be proven');
+  return chainFromSteps(model, steps);
+}
+
+function tooLarge(model: Model, why: string): Refusal {
+  return new Refusal({
+    code: 'chain.too-large',
+    at: undefined,
+    message: `too many executions to search for a shortest chain for ${modelWords(model)}: ${why}`,
+    hint: notBuilt('textbook', model)
+      ? 'take fewer processes or rounds'
+      : '--strategy textbook writes a chain of any length at once',
+  });
+}
+
+/** The textbook's proof of the bound. @throws Refusal for options that only a chain has */
+async function proofText(
+  model: Model,
+  format: 'proof' | 'proof-json',
+  options: GenerateOptions,
+): Promise<string> {
+  refuseChainOptions(model, options);
+  const text = textbookProof(model);
+  return format === 'proof' ? text : jsonOf(text, model);
+}
+
+async function jsonOf(text: string, model: Model): Promise<string> {
+  const read = await readProof([bytesOf(text)]);
+  if (read.kind === 'invalid') throw new Error(read.diagnostic.message);
+  return writeProofJson(read.written, model);
+}
+
+function refuseChainOptions(model: Model, { strategy, from, count, shard }: GenerateOptions): void {
+  if (!isBinaryCrashModel(model))
+    throw usageError(
+      'a proof is about crashes and the inputs 0 and 1',
+      'write its chain, or leave out --failures and --values',
+    );
+  if (strategy !== 'textbook')
+    throw usageError(
+      `--strategy ${strategy} is for chains: only the textbook's proof can be written`,
+    );
+  if ((from ?? count ?? shard) !== undefined)
+    throw usageError(
+      'a proof has no executions: --from, --count and --shard are for chains',
+      '"sameview expand" writes a part of the chain that a proof stands for',
+    );
+}
+
+/** The kinds of failures that formal/Model.v does not have. */
+const UNPROVEN = FAILURES.filter((failures) => failuresOf({ failures }).coq === undefined);
+
+/** @throws Refusal if Coq could not prove the theorem from what the options ask for */
+function refusePart(model: Model, { from, count, shard }: GenerateOptions): void {
+  if (!isProvenInCoq(model))
+    throw usageError(
+      'the theorem in Coq is about crashes, omissions, and the inputs 0 and 1',
+      `leave out --values and --failures ${UNPROVEN.join(' or ')}, or choose another format`,
+    );
+  if ((from ?? count ?? shard) !== undefined)
+    throw usageError(
+      'the theorem in Coq needs the whole chain: leave out --from, --count and --shard',
+    );
+}

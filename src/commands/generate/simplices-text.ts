@@ -1,0 +1,66 @@
+import {
+  type SetAgreementModel,
+  setAgreementModelFault,
+} from '../../kernel/set-agreement/model.js';
+import type { Simplex } from '../../kernel/set-agreement/verdict.js';
+import { explainSetAgreementModelFault } from '../../lower-bound/set-agreement/explain.js';
+import { simplexLine, simplicesHead } from '../../lower-bound/set-agreement/format.js';
+import { notProvable } from '../../lower-bound/set-agreement/provable.js';
+import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
+import type { Pieces } from '../../report/answer.js';
+import { LimitReached } from '../../work.js';
+import type { Context } from '../framework/context.js';
+import { performWithin } from '../framework/perform.js';
+import { Refusal, usageError } from '../framework/refusal.js';
+import type { GenerateOptions } from './options.js';
+
+/**
+ * Simplices that prove that k-set agreement takes more than the given number of rounds, by
+ * default ⌊f/k⌋. @throws Refusal if the bound does not hold
+ */
+export async function simplicesText(
+  context: Context,
+  agreement: number,
+  options: GenerateOptions,
+): Promise<Pieces> {
+  refuseChainOptions(options);
+  const model = modelOf(agreement, options);
+  const refused = notProvable(model);
+  if (refused) throw new Refusal(refused);
+  const simplices = await performWithin(context, { doing: 'generating' }, subdivision(model));
+  if (simplices instanceof LimitReached)
+    throw new Refusal({ code: 'simplices.too-large', at: undefined, message: simplices.message });
+  const task = { doing: 'written', unit: 'simplices', total: simplices.length };
+  return { task, pieces: linesOf(model, simplices) };
+}
+
+function* linesOf(model: SetAgreementModel, simplices: readonly Simplex[]): Generator<string> {
+  yield simplicesHead(model);
+  for (const simplex of simplices) yield simplexLine(simplex);
+}
+
+const CHAIN_OPTIONS = ['values', 'format', 'from', 'count', 'shard', 'names'] as const;
+
+function refuseChainOptions(options: GenerateOptions): void {
+  const other = CHAIN_OPTIONS.find((option) => options[option] !== undefined);
+  if (other !== undefined)
+    throw usageError(`--${other} is for chains, and --agreement writes simplices`);
+  if (options.strategy !== 'textbook')
+    throw usageError(
+      `--strategy ${options.strategy} is for chains, and --agreement writes simplices`,
+    );
+}
+
+function modelOf(agreement: number, options: GenerateOptions): SetAgreementModel {
+  const { processes: n, faulty: f, rounds = Math.floor(f / agreement), failures } = options;
+  const size = { n, f, agreement, rounds };
+  const model = failures === undefined || failures === 'crash' ? size : { ...size, failures };
+  const fault = setAgreementModelFault(model);
+  if (fault)
+    throw new Refusal({
+      code: fault.code,
+      at: undefined,
+      ...explainSetAgreementModelFault(fault, model),
+    });
+  return model;
+}

@@ -1,0 +1,194 @@
+import { basename, resolve } from 'node:path';
+import { Option } from '@commander-js/extra-typings';
+import { moodleWorksheet } from '../exercises/class/moodle-worksheet.js';
+import { fillWorksheet } from '../exercises/gradebook/fill-worksheet.js';
+import {
+  gradebookCsv,
+  gradebookSpreadsheet,
+  withOverrides,
+} from '../exercises/gradebook/grade-table.js';
+import { gradingAnswer } from '../exercises/gradebook/grading-answer.js';
+import { FEEDBACK_HINTS, type FeedbackHints } from '../exercises/grading/assignment.js';
+import type { Gradebook } from '../exercises/grading/grade.js';
+import { gradeClass } from '../exercises/grading/grade-class.js';
+import { Reading } from '../input/reading.js';
+import { visible } from '../text/escape.js';
+import type { Context } from './framework/context.js';
+import { exists, type Files } from './framework/files.js';
+import { perform } from './framework/perform.js';
+import type { Declare, Reply } from './framework/question.js';
+import { usageError } from './framework/refusal.js';
+import { assignmentFor } from './grade/assignment-for.js';
+import { backUp, writeFeedback } from './grade/outputs.js';
+import { submittedIn } from './grade/submitted.js';
+import { strategyOption } from './options/chain.js';
+import { faultyOption, processesOption, roundsOption } from './options/model.js';
+import { firstOption, firstProcessOption } from './options/naming.js';
+import { formatOf } from './options/output.js';
+import { rosterFor, tableIn, unlessInvalid } from './options/roster.js';
+import { type SheetChoice, sheetOptions } from './options/sheet.js';
+import { type Reporter, reporterOption } from './reporters/report.js';
+
+const FORMATS = ['csv', 'json', 'excel'] as const;
+
+const HELP = `
+The sheet is an assignment that you wrote ("sameview schema assignment" describes it), or the
+number of a worksheet, with the options that it was made with. Each student has a folder with
+files that are called like the parts, as in ada/answer1.chain; or the files are called
+ada-answer1.chain. One text with all answers is read, too. With -o, the table of all grades is kept;
+"excel" is CSV for a spreadsheet, and takes the place of csv with --overrides or --language.
+
+Example:
+  sameview generate -n 4 -f 1 -o ada-answer1.chain && sameview grade 7 . -n 4 -f 1
+`;
+
+export const declare: Declare = (command, context, answering) => {
+  for (const option of [...sheetOptions(), firstProcessOption() as Option])
+    command.addOption(option);
+  command
+    .description(
+      'Grades what a class has handed in. What cannot be read is listed with the reason, for a ' +
+        'person to look at.',
+    )
+    .argument('<sheet>', 'an assignment, or the number of a worksheet')
+    .argument('[submissions]', 'a folder or a zip archive')
+    .addOption(processesOption('number of processes on the worksheet'))
+    .addOption(faultyOption())
+    .addOption(roundsOption())
+    .addOption(strategyOption())
+    .addOption(firstOption())
+    .option('--strict', 'read answers to the letter, not as their writers meant them')
+    .addOption(reporterOption())
+    .option('-o, --output <file>', 'keep the grades in this file')
+    .addOption(
+      new Option(
+        '--format <format>',
+        'how to write the grades (default: the ending of the file, or csv); without -o they are ' +
+          'written instead of the report',
+      ).choices(FORMATS),
+    )
+    .option('--feedback <folder>', 'write a file for each student into this folder, or NAME.zip')
+    .option('--overrides <file>', 'keep what a person has changed in this table of grades')
+    .option('--gradebook <file>', 'fill in this worksheet of Moodle, as FILE-filled.csv')
+    .addOption(
+      new Option(
+        '--hints <amount>',
+        'what students are told: why a link is wrong, which one, or only that there is one ' +
+          '(default: as the assignment says, or few)',
+      ).choices(FEEDBACK_HINTS),
+    )
+    .addHelpText('after', HELP)
+    .action(
+      answering((sheet, path, options) => grade(context, sheet, path, options as GradeOptions)),
+    );
+};
+
+interface GradeOptions extends SheetChoice {
+  readonly overrides?: string | undefined;
+  readonly gradebook?: string | undefined;
+  readonly first?: number | undefined;
+  readonly strict?: true | undefined;
+  readonly reporter: Reporter;
+  readonly output?: string | undefined;
+  readonly format?: (typeof FORMATS)[number] | undefined;
+  readonly feedback?: string | undefined;
+  readonly hints?: FeedbackHints | undefined;
+}
+
+async function grade(
+  context: Context,
+  sheet: string,
+  path: string | undefined,
+  options: GradeOptions,
+): Promise<Reply> {
+  const { files } = context;
+  const { output = '-', feedback, gradebook } = options;
+  let book = await overridden(files, await graded(context, sheet, path, options), options);
+  const moodle =
+    gradebook && unlessInvalid(moodleWorksheet(await tableIn(files, gradebook)), gradebook);
+  if (output !== '-') await files.assertWritable(output);
+  if (output !== '-' && tableFormat(options) !== 'json' && !keepsOutput(files, options)) {
+    const table = tableFormat(options) === 'excel' ? gradebookSpreadsheet : gradebookCsv;
+    book = warned(book, ...(await backUp(context, output, table(book))));
+  }
+  if (feedback !== undefined) await writeFeedback(files, feedback, book);
+  if (moodle) {
+    const { text, report } = fillWorksheet(moodle, book);
+    const filled = `${gradebook.replace(/\.csv$/i, '')}-filled.csv`;
+    await files.write(filled, (sink) => sink.write(text));
+    book = warned(book, `${filled}: ${report}`);
+  }
+  return replyOf(book, path ?? '', options);
+}
+
+function warned(book: Gradebook, ...warnings: readonly string[]): Gradebook {
+  return { ...book, warnings: [...book.warnings, ...warnings] };
+}
+
+async function graded(
+  context: Context,
+  sheet: string,
+  path: string | undefined,
+  options: GradeOptions,
+): Promise<Gradebook> {
+  const { files } = context;
+  const roster = await rosterFor(files, options);
+  const assignment = await assignmentFor(context, sheet, options, roster);
+  if (path === undefined) throw usageError('nothing to grade: name a folder or a zip archive');
+  const { hints = assignment.hints, strict, first } = options;
+  const handedIn = {
+    files: await submittedIn(files, path),
+    name: basename(resolve(files.directory, path), '.zip'),
+    roster,
+    reading: () => new Reading(strict, first),
+  };
+  const task = { doing: 'graded', unit: 'students' };
+  const book = await perform(context, task, gradeClass({ ...assignment, hints }, handedIn));
+  if (book.students.every((it) => it.isAbsent || it.grades.length === 0))
+    throw usageError(`there is nothing to grade in ${path}`);
+  return book;
+}
+
+/** The table may be the output, too. Then it need not exist yet, and nothing of it is lost. */
+async function overridden(
+  files: Files,
+  book: Gradebook,
+  options: GradeOptions,
+): Promise<Gradebook> {
+  const { overrides } = options;
+  if (overrides === undefined) return book;
+  const isOutput = keepsOutput(files, options);
+  if (isOutput && !(await exists(files, overrides))) return { ...book, ownColumns: [] };
+  return unlessInvalid(withOverrides(book, await tableIn(files, overrides, isOutput)), overrides);
+}
+
+/** True if the changes in the output file are read, and written into it again. */
+function keepsOutput({ directory }: Files, options: GradeOptions): boolean {
+  const { overrides, output = '-' } = options;
+  return (
+    overrides !== undefined &&
+    resolve(directory, overrides) === resolve(directory, output) &&
+    tableFormat(options) !== 'json'
+  );
+}
+
+function tableFormat({ format, output = '-', overrides, language }: GradeOptions): string {
+  const found = formatOf(FORMATS, { format, output });
+  return format === undefined && found === 'csv' && (overrides ?? language) ? 'excel' : found;
+}
+
+/** The report, the table, or both. Only the report for people has the warnings in it. */
+function replyOf(book: Gradebook, path: string, options: GradeOptions): Reply {
+  const { format, output = '-', reporter } = options;
+  const answer = gradingAnswer(book, path);
+  const documents = { csv: () => gradebookCsv(book), excel: () => gradebookSpreadsheet(book) };
+  const table = { ...answer, documents, form: { format: tableFormat(options), output } };
+  const error = () => book.warnings.map((it) => `${visible(it)}\n`).join('');
+  const report = {
+    ...answer,
+    form: { reporter, format: 'text' },
+    ...(reporter !== 'human' && { error }),
+  };
+  if (output !== '-') return { ...report, attachment: table };
+  return format === undefined ? report : { ...table, error };
+}

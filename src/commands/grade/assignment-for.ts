@@ -1,0 +1,53 @@
+import type { Roster } from '../../exercises/class/roster.js';
+import type { Assignment } from '../../exercises/grading/assignment.js';
+import { readAssignment } from '../../exercises/grading/read-assignment.js';
+import { onlyChains, sheetAssignment } from '../../exercises/grading/sheet-assignment.js';
+import { LANGUAGES } from '../../exercises/texts/languages.js';
+import { isAbout, USUAL } from '../../exercises/worksheet.js';
+import type { Context } from '../framework/context.js';
+import { exists } from '../framework/files.js';
+import { openFor } from '../framework/input.js';
+import { usageError } from '../framework/refusal.js';
+import { unlessInvalid } from '../options/roster.js';
+import { type SheetChoice, sheetsFor } from '../options/sheet.js';
+
+/** The assignment in a file, or that of the worksheet with this number. @throws Refusal */
+export async function assignmentFor(
+  context: Context,
+  sheet: string,
+  options: SheetChoice,
+  roster: Roster | undefined,
+): Promise<Assignment> {
+  if (/^\d{1,15}$/.test(sheet) && !(await exists(context.files, sheet)))
+    return ofWorksheet(context, Number(sheet), options, roster);
+  if ((options.processes ?? options.faulty ?? options.rounds ?? options.strategy) !== undefined)
+    throw usageError('-n, -f, -r and --strategy are for the number of a worksheet');
+  if ((options.points ?? options.partial ?? options.variants ?? options.edition) !== undefined)
+    throw usageError(
+      '--points, --partial, --variants and --edition are for the number of a worksheet',
+      'the parts of an assignment have the fields "points" and "partial"',
+    );
+  const { name, input } = await openFor(context, sheet, 'grade');
+  const assignment = unlessInvalid(await readAssignment(input), name);
+  const { title = assignment.title, language = 'en' } = options;
+  return { ...assignment, title, texts: LANGUAGES[language] };
+}
+
+async function ofWorksheet(
+  context: Context,
+  seed: number,
+  options: SheetChoice,
+  roster: Roster | undefined,
+): Promise<Assignment> {
+  const { processes, faulty, exercises = USUAL, variants = 1, edition } = options;
+  if ((processes === undefined || faulty === undefined) && isAbout(exercises, 'chain', 'views'))
+    throw usageError('the number of a worksheet needs the -n and -f that the sheet was made with');
+  if (variants > 1 && roster === undefined)
+    throw usageError('--variants needs a --roster, which says who had which sheet');
+  const { sheets } = await sheetsFor(context, seed, options, roster);
+  const assignment = sheetAssignment(...sheets);
+  if (edition === 1) return onlyChains(assignment);
+  // A sheet that was made with one of these options has forms.
+  const hasForms = edition ?? options.points ?? options.partial ?? sheets[1];
+  return { ...assignment, mayBeOnPaper: hasForms === undefined };
+}

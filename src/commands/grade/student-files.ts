@@ -1,0 +1,20 @@
+import { join } from 'node:path';
+import { folded } from '../../exercises/class/student.js';
+import { type Files, reasonOf, unwritable } from '../framework/files.js';
+
+/** Makes a folder for files that are called like students. None of their paths leads elsewhere. */
+export async function pathsIn(
+  files: Files,
+  folder: string,
+  names: readonly string[],
+): Promise<readonly string[]> {
+  await files.makeFolder(folder);
+  const entries = await files.list(folder).catch((error: unknown) => {
+    throw unwritable(folder, reasonOf(error));
+  });
+  const links = new Set(entries.filter((it) => it.kind === 'link').map((it) => folded(it.name)));
+  const link = names.find((it) => links.has(folded(it)));
+  if (link !== undefined)
+    throw unwritable(join(folder, link), 'a symbolic link with this name leads elsewhere');
+  return names.map((it) => join(folder, it));
+}

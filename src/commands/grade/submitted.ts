@@ -1,0 +1,126 @@
+import { join } from 'node:path';
+import type { SubmittedBytes, SubmittedFile } from '../../exercises/handed-in/submission.js';
+import { GrowingBuffer } from '../../input/bytes.js';
+import { type Invalid, invalid } from '../../input/diagnostic.js';
+import { grouped } from '../../text/count.js';
+import { type Files, type FolderEntry, reasonOf, unreadable } from '../framework/files.js';
+import { Refusal } from '../framework/refusal.js';
+import { type ZipEntry, zipEntries } from './zip.js';
+
+/** The files in a folder or an archive. Throws Refusal if it is neither. */
+export async function submittedIn(files: Files, path: string): Promise<readonly SubmittedFile[]> {
+  try {
+    const { kind } = await files.status(path);
+    return await (kind === 'folder' ? filesIn : filesInArchive)(files, path);
+  } catch (error) {
+    throw error instanceof Refusal ? error : unreadable(path, reasonOf(error));
+  }
+}
+
+/** All files in a folder and below it. What is not a plain file is listed, but never read. */
+async function filesIn(
+  files: Files,
+  folder: string,
+  below = '',
+): Promise<readonly SubmittedFile[]> {
+  const entries = await files.list(join(folder, below));
+  const found = entries
+    .filter((it) => !isBeside(it.name))
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map((entry) => entryIn(files, folder, below, entry));
+  return (await Promise.all(found)).flat();
+}
+
+async function entryIn(
+  files: Files,
+  folder: string,
+  below: string,
+  entry: FolderEntry,
+): Promise<readonly SubmittedFile[]> {
+  const path = below === '' ? entry.name : `${below}/${entry.name}`;
+  if (entry.kind === 'file') return [{ path, read: () => bytesOf(files, join(folder, path)) }];
+  if (entry.kind !== 'folder') return [{ path, read: async () => notAFile(entry) }];
+  try {
+    return await filesIn(files, folder, path);
+  } catch (error) {
+    return [{ path: `${path}/`, read: async () => denied(error) }];
+  }
+}
+
+async function bytesOf(files: Files, path: string): Promise<SubmittedBytes> {
+  try {
+    const { size } = await files.status(path);
+    return tooLarge(size) ?? { kind: 'bytes', bytes: await files.readWhole(path) };
+  } catch (error) {
+    return denied(error);
+  }
+}
+
+function notAFile(entry: FolderEntry): Invalid {
+  const what = entry.kind === 'link' ? 'a symbolic link, which is not followed' : 'not a file';
+  return invalid('submission.not-a-file', undefined, `this is ${what}`);
+}
+
+function denied(error: unknown): Invalid {
+  return invalid('file.unreadable', undefined, `it cannot be read: ${reasonOf(error)}`);
+}
+
+/** Larger archives do not fit into memory everywhere. */
+const LARGEST_ARCHIVE = 1 << 30;
+
+/**
+ * The files of a zip archive. Nothing is written to the disk, so their names can do no harm, and
+ * each is unpacked when it is read, with as much memory as it says that it needs.
+ */
+async function filesInArchive(files: Files, path: string): Promise<readonly SubmittedFile[]> {
+  assertFits(path, (await files.status(path)).size);
+  // Reading it as an input keeps an archive of feedback from being written over it.
+  const archive = new GrowingBuffer();
+  for await (const chunk of files.read(path)) {
+    archive.add(chunk);
+    assertFits(path, archive.length);
+  }
+  return entriesIn(path, archive.bytes).flatMap((entry) => {
+    const folders = entry.name.split(/[/\\]/).filter((it) => !/^\.{0,2}$/.test(it));
+    return /[/\\]$/.test(entry.name) || folders.some(isBeside)
+      ? []
+      : [{ path: folders.join('/'), time: entry.time, read: async () => unpacked(entry) }];
+  });
+}
+
+function assertFits(path: string, size: number): void {
+  if (size > LARGEST_ARCHIVE) throw unreadable(path, 'the archive is larger than 1 GiB');
+}
+
+function entriesIn(path: string, { buffer, byteOffset, length }: Uint8Array): readonly ZipEntry[] {
+  try {
+    return zipEntries(Buffer.from(buffer, byteOffset, length));
+  } catch {
+    throw unreadable(path, 'it is not a zip archive, or it is damaged');
+  }
+}
+
+function unpacked({ size, unpack }: ZipEntry): SubmittedBytes {
+  try {
+    return tooLarge(size) ?? { kind: 'bytes', bytes: unpack() };
+  } catch {
+    // An encrypted or damaged file is told like one that is not there.
+    return invalid('file.unreadable', undefined, 'it cannot be unpacked');
+  }
+}
+
+/** No answer of a student has more bytes. */
+const MOST_BYTES = 4 * 1024 * 1024;
+
+function tooLarge(size: number): Invalid | undefined {
+  if (size <= MOST_BYTES) return undefined;
+  const limit = `no answer has more than ${grouped(MOST_BYTES)}`;
+  return invalid('format.too-long', undefined, `the file has ${grouped(size)} bytes: ${limit}`);
+}
+
+/** What systems and editors leave beside the files of people. */
+function isBeside(name: string): boolean {
+  return /^\.|^(?:__MACOSX|node_modules|Thumbs\.db|desktop\.ini|Icon\r)$|^~\$|~$|\.bak$/i.test(
+    name,
+  );
+}

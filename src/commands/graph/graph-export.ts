@@ -1,0 +1,44 @@
+import type { Model } from '../../kernel/model/model.js';
+import { modelWords } from '../../lower-bound/chain/variant.js';
+import { algorithmModule } from '../../lower-bound/similarity-graph/export/algorithm.js';
+import { dimacs } from '../../lower-bound/similarity-graph/export/dimacs.js';
+import { csv, dot, graphml } from '../../lower-bound/similarity-graph/export/outline-formats.js';
+import { notationOf, outline } from '../../lower-bound/similarity-graph/outline.js';
+import { ruleOf } from '../../lower-bound/similarity-graph/rule.js';
+import {
+  type SimilarityGraph,
+  similarityGraph,
+} from '../../lower-bound/similarity-graph/similarity-graph.js';
+import type { Work } from '../../work.js';
+import { Refusal } from '../framework/refusal.js';
+import { modelArguments } from '../options/model.js';
+
+/** A similarity graph, or what follows from it. @throws Refusal if there is no algorithm */
+export function* graphExport(
+  model: Model,
+  format: 'dot' | 'graphml' | 'csv' | 'dimacs' | 'algorithm',
+  isRenamed: boolean,
+  limit: number,
+): Work<Iterable<string>> {
+  const graph = yield* similarityGraph(model, undefined, limit);
+  if (format === 'dimacs') return dimacs(graph);
+  if (format === 'algorithm') return algorithmModule(graph, decisionsOf(graph));
+  const drawn = yield* outline(graph, { isRenamed, limit });
+  return format === 'dot' ? dot(drawn, model) : format === 'csv' ? csv(drawn) : graphml(drawn);
+}
+
+/** What to decide in each component. */
+function decisionsOf(graph: SimilarityGraph): Uint8Array {
+  const rule = ruleOf(graph);
+  if (rule.kind === 'rule') return rule.decisions;
+  const { model } = graph.tree;
+  const [from, to] = rule.ends.map(
+    ({ facet, value }) => `${notationOf(graph, facet)}, where all may propose ${value}`,
+  );
+  throw new Refusal({
+    code: 'graph.connected',
+    at: undefined,
+    message: `there is no algorithm for ${modelWords(model)}: a chain leads from ${from}, to ${to}`,
+    hint: `"sameview graph ${modelArguments(model)}" says more`,
+  });
+}

@@ -1,0 +1,130 @@
+import { basename } from 'node:path';
+import type { Ring } from '../draw/ring.js';
+import type { RingSubject } from '../explorer/subject/subject.js';
+import { bytesOf } from '../input/bytes.js';
+import { CODES } from '../input/codes.js';
+import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
+import type { WindowProof } from '../kernel/lying/checker.js';
+import type { Hints } from '../lower-bound/chain/explain-fault.js';
+import { lyingProof } from '../lower-bound/lying/construction.js';
+import { windowsConclusion } from '../lower-bound/lying/explain.js';
+import { type CheckedWindows, checkWindows, formatWindows } from '../lower-bound/lying/format.js';
+import type { Answer } from '../report/answer.js';
+import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
+import { MOST_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';
+import type { InputFile } from './framework/input.js';
+import { Refusal, usageError } from './framework/refusal.js';
+import { FORMATS } from './generate/options.js';
+import { modelOf } from './options/model.js';
+import { formatOf } from './options/output.js';
+
+/*
+ * What generate, check, draw and explore do about processes that lie. Such a proof holds for all
+ * rounds at once and has windows instead of a chain, so lying is not in the table of failures.
+ */
+
+interface LyingOptions {
+  readonly processes?: number | undefined;
+  readonly faulty?: number | undefined;
+  readonly failures?: string | undefined;
+  readonly strategy?: string | undefined;
+  readonly hints?: Hints;
+}
+
+/** The proof in a file, or else the generated one, with the kernel's verdict. @throws Refusal */
+export async function windowsOf(options: LyingOptions, file?: InputFile): Promise<CheckedWindows> {
+  refuseChainOptions(options, file ? ['strategy'] : []);
+  const read = await checkWindows(file?.input ?? [bytesOf(generated(options))]);
+  if (read.kind === 'invalid') throw new Refusal(read.diagnostic, file?.name);
+  return { ...read, fault: otherModel(read.proof, options) ?? read.fault };
+}
+
+export function windowsText(options: LyingOptions & { readonly output: string }): string {
+  if (formatOf(FORMATS, { output: options.output }) !== FORMATS[0])
+    throw usageError('a proof about liars is written only as text', 'call the file NAME.windows');
+  refuseChainOptions(options, ['format', 'names', 'values']);
+  return generated(options);
+}
+
+/** Checks the proof in a file, or else the generated one. */
+export async function check(opened: InputFile | undefined, options: LyingOptions): Promise<Answer> {
+  const file = opened?.name ?? '<generated>';
+  try {
+    refuseChainOptions(options, ['values', 'all']);
+    const { proof, fault } = await windowsOf(options, opened);
+    const model = { n: proof.n, f: proof.f, failures: 'lying' };
+    const diagnostic =
+      fault && options.hints === 'few'
+        ? diagnosticOf(fault.code, fault.at, CODES[fault.code])
+        : fault;
+    if (diagnostic) return faultAnswer({ kind: 'rejected', file, model, diagnostic });
+    const sentences = windowsConclusion(proof);
+    const [windows, conclusion] = [proof.windows.length, sentences.join(' ')];
+    return acceptedAnswer(file, sentences, { claim: 'bound', model, windows, conclusion });
+  } catch (error) {
+    // A file that cannot be read does not stop the check of others.
+    if (!(error instanceof Refusal) || error.source === undefined) throw error;
+    const { diagnostic } = error;
+    return faultAnswer({ kind: 'invalid', file, expected: 'a proof in windows', diagnostic });
+  }
+}
+
+/** A wrong proof is drawn, too, unless it lacks what there is to draw. @throws Refusal */
+export function ringOf({ proof, fault }: CheckedWindows, source?: string): Ring {
+  const { doubles, names, windows } = proof;
+  const isWhole = names.length === doubles.length && doubles.length > 0 && windows.length > 0;
+  if (fault && (!isWhole || fault.code.startsWith('double.'))) throw new Refusal(fault, source);
+  const ring = windowsPicture(proof, fault === undefined);
+  if (ring) return ring;
+  const message = `cannot draw more than ${MOST_ON_RING} windows, or doubles that differ`;
+  throw new Refusal(diagnosticOf('picture.too-large', undefined, message), source);
+}
+
+export async function windowsSubject(
+  options: LyingOptions,
+  file?: InputFile,
+): Promise<RingSubject> {
+  const checked = await windowsOf(options, file);
+  const { proof, fault } = checked;
+  const ring = ringOf(checked, file?.name);
+  const verdict = fault
+    ? ({ tone: 'bad', words: `Rejected: ${fault.message}.` } as const)
+    : ({ tone: 'good', words: `Accepted: ${windowsConclusion(proof).at(-1)}` } as const);
+  const titles = ['Run all doubles together', ...ring.windows.map((it) => it.title)];
+  const steps = titles.map((words) => ({ words }));
+  const name = file ? basename(file.name) : 'lying';
+  return { kind: 'ring', file: name, title: ring.title, verdict, ring, steps };
+}
+
+function generated({ processes, faulty, strategy = 'textbook' }: LyingOptions): string {
+  if (processes === undefined || faulty === undefined)
+    throw usageError('--failures lying needs -n and -f, or a file with windows');
+  const { n, f } = modelOf({ processes, faulty, rounds: 0 });
+  const proof = lyingProof({ n, f }, strategy === 'textbook' ? 'hexagon' : 'short');
+  if (proof) return formatWindows(proof);
+  const message = `consensus can be solved with n=${n} if up to f=${f} may lie`;
+  const hint = 'there is a proof for 2 ≤ n ≤ 3f, as with -n 3 -f 1';
+  throw new Refusal(diagnosticOf('bound.not-provable', undefined, message, hint));
+}
+
+function otherModel({ n, f }: WindowProof, options: LyingOptions): Diagnostic | undefined {
+  const { processes = n, faulty = f, failures = 'lying' } = options;
+  const found = `n=${n} f=${f} failures=lying`;
+  const demanded = `n=${processes} f=${faulty} failures=${failures}`;
+  if (found === demanded) return undefined;
+  return diagnosticOf('claim.model', undefined, `the proof is for ${found}, not for ${demanded}`);
+}
+
+const CHAIN_OPTIONS = [
+  ...['first', 'rounds', 'agreement', 'from', 'to', 'count', 'shard', 'result', 'minLinks'],
+  ...['requireWitnesses', 'at', 'link', 'strip', 'highlight', 'blank', 'algorithm', 'crash'],
+];
+
+function refuseChainOptions(options: object, more: readonly string[]): void {
+  const given = [...CHAIN_OPTIONS, ...more].find((it) => Reflect.get(options, it) !== undefined);
+  if (given === undefined) return;
+  throw usageError(
+    `--${given.replace(/[A-Z]/g, '-$&').toLowerCase()} does not apply to this proof about liars`,
+    'it is a text with windows instead of a chain, and holds for any number of rounds',
+  );
+}

@@ -1,0 +1,146 @@
+import { dirname, join } from 'node:path';
+import type { Claim } from '../kernel/chain/verdict.js';
+import type { FiledShard } from '../lower-bound/chain/shard/inconsistent-shard.js';
+import { type Incomplete, type MergeResult, merge } from '../lower-bound/chain/shard/merge.js';
+import { formatRanges, type Range } from '../lower-bound/chain/shard/shard.js';
+import type { Answer, Pieces } from '../report/answer.js';
+import { faultAnswer, provenAnswer } from '../report/chain/check-answer.js';
+import { renderDiagnostic } from '../report/diagnostic.js';
+import { shellWord, type UserShell } from '../text/shell.js';
+import type { AsyncWork } from '../work.js';
+import { readResultFile } from './check/result-file.js';
+import type { Context } from './framework/context.js';
+import { type Files, reasonOf, unreadable } from './framework/files.js';
+import { openFile } from './framework/input.js';
+import { perform } from './framework/perform.js';
+import type { Declare } from './framework/question.js';
+import { claimOption } from './options/claim.js';
+import { modelArguments } from './options/model.js';
+import { reporterOption } from './reporters/report.js';
+
+const EXAMPLE = `
+Examples:
+  sameview check -n 4 -f 2 --shard 1/2 --result 1.json
+  sameview check -n 4 -f 2 --shard 2/2 --result 2.json
+  sameview merge 1.json 2.json
+`;
+
+export const declare: Declare = (command, context, answering) => {
+  command
+    .description(
+      'Reads the results that "check --shard I/K --result FILE" has written for the parts of a ' +
+        'chain, and says what the parts prove together. Every part must be there once and be ' +
+        'complete, and must begin with the execution with which the part before ends.',
+    )
+    .argument('<path...>', 'results, or folders whose files *.json are results')
+    .addOption(claimOption())
+    .addOption(reporterOption())
+    .option('--missing', 'only list the numbers of the shards that are still missing, one a line')
+    .addHelpText('after', EXAMPLE)
+    .action(
+      answering(async (paths, { missing = false, claim }) => {
+        const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();
+        const task = { doing: 'read', unit: 'results', total: files.length };
+        const merged = await perform(context, task, mergeFiles(context, files, claim, missing));
+        if (!missing) return answerOf(merged, paths, context.shell);
+        return { ...missingAnswer(merged, paths, context.shell), form: {} };
+      }),
+    );
+};
+
+/** A program reads the numbers of missing shards, so anything else is an error message. */
+function missingAnswer(merged: MergeResult, paths: readonly string[], shell?: UserShell): Answer {
+  if (merged.kind === 'accepted') return { outcome: 'holds' };
+  if (merged.kind === 'incomplete') return { outcome: 'holds', document: missingList(merged) };
+  const { text, ...answer } = answerOf(merged, paths, shell);
+  return { ...answer, error: text! };
+}
+
+const EMPTY_HINT = '"sameview check --shard I/K --result FILE" writes a result';
+
+function answerOf(merged: MergeResult, paths: readonly string[], shell?: UserShell): Answer {
+  const place = paths.length === 1 ? paths[0]! : dirname(paths[0]!);
+  if (merged.kind === 'accepted') return provenAnswer(place, merged);
+  const { kind, file = place, diagnostic } = merged;
+  switch (kind) {
+    case 'invalid': {
+      const hint = diagnostic.code === 'merge.empty' ? { hint: EMPTY_HINT } : {};
+      const expected = 'the results of one chain';
+      return faultAnswer({ kind, file, diagnostic: { ...diagnostic, ...hint }, expected });
+    }
+    case 'incomplete': {
+      const hint = missingHint(merged, paths, shell);
+      return faultAnswer({ kind, file, diagnostic: { ...diagnostic, hint } });
+    }
+    case 'rejected':
+      return faultAnswer({ kind, file, diagnostic, model: merged.model, links: 0 });
+  }
+}
+
+/** The results in a folder are its files *.json. */
+async function resultsIn(files: Files, path: string): Promise<readonly string[]> {
+  try {
+    if (path === '-' || (await files.status(path)).kind !== 'folder') return [path];
+    const names = (await files.list(path)).map((it) => it.name);
+    return names.filter((name) => /^[^.].*\.json$/.test(name)).map((name) => join(path, name));
+  } catch (error) {
+    throw unreadable(path, reasonOf(error));
+  }
+}
+
+/**
+ * Reads results and merges them; tells how many are read. A damaged one ends it, or with
+ * `passesOver` is reported and counts as missing.
+ */
+async function* mergeFiles(
+  context: Context,
+  files: readonly string[],
+  claim: Claim | undefined,
+  passesOver: boolean,
+): AsyncWork<MergeResult> {
+  const shards: FiledShard[] = [];
+  for (const file of files) {
+    const read = await readResultFile(await openFile(context, file));
+    if (read.kind === 'read') shards.push({ file, result: read.result, at: read.at });
+    else if (!passesOver) return { kind: 'invalid', file, diagnostic: read.diagnostic };
+    else await context.note((style) => `${renderDiagnostic(read.diagnostic, file, style)}\n`);
+    yield shards.length;
+  }
+  return merge(shards, claim);
+}
+
+/** The numbers of the missing shards, one a line. */
+function missingList({ missing }: Incomplete): Pieces {
+  return { task: { doing: 'listed', unit: 'shards' }, pieces: linesOf(missing) };
+}
+
+function* linesOf(ranges: readonly Range[]): Generator<string> {
+  for (const { first, last } of ranges)
+    for (let number = first; number <= last; number++) yield `${number}\n`;
+}
+
+/** More ranges than this make the hint too long. */
+const MOST_RANGES = 20;
+
+/** How to check the missing shards: one by one, or as a job array. */
+function missingHint(
+  { missing, like }: Incomplete,
+  paths: readonly string[],
+  shell?: UserShell,
+): string {
+  const [path, ...others] = paths;
+  const list = `sameview merge --missing ${others.length === 0 ? shellWord(path!, shell) : '…'}`;
+  return (
+    `${checkWords(like)}; "${list}" lists them, and a job array takes ` +
+    `--array=${formatRanges(missing, MOST_RANGES)}`
+  );
+}
+
+/** The command that checks one of them, if the shards are of a generated chain. */
+function checkWords({ model, shard, generated }: Incomplete['like']): string {
+  if (generated === undefined) return 'check them';
+  const { strategy } = generated;
+  const built = strategy === 'textbook' ? '' : ` --strategy ${strategy}`;
+  const command = `check ${modelArguments(model)}${built} --shard I/${shard.of}`;
+  return `for each I: sameview ${command} --resume --result …`;
+}

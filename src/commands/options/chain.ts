@@ -1,0 +1,51 @@
+import { type Command, Option, type OptionValues } from '@commander-js/extra-typings';
+import type { Model } from '../../kernel/model/model.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import {
+  notBuilt,
+  STRATEGIES,
+  STRATEGY_NAMES,
+  type Strategy,
+} from '../../lower-bound/chain/strategy.js';
+import { Refusal } from '../framework/refusal.js';
+import { modelArguments } from './model.js';
+import { bigNumber } from './number.js';
+
+export function strategyOption() {
+  return new Option('--strategy <strategy>', 'how the chain is built (default: textbook)').choices(
+    STRATEGY_NAMES,
+  );
+}
+
+/** Which executions of a chain to write, and whether with names. */
+export interface ExecutionOptions {
+  readonly from?: bigint | undefined;
+  readonly count?: bigint | undefined;
+  readonly names?: boolean | undefined;
+}
+
+/** Adds the options that choose some executions of a chain, and whether they have names. */
+export function withExecutions<A extends unknown[], O extends OptionValues, G extends OptionValues>(
+  command: Command<A, O, G>,
+) {
+  return command
+    .option('--from <index>', 'begin at this execution; 0 is α^0', bigNumber)
+    .option('--count <executions>', 'write this many executions (default: all)', bigNumber)
+    .option('--names', 'name every execution (default, except for ndjson)')
+    .option('--no-names', 'leave the names out');
+}
+
+/** The chain of a strategy. @throws Refusal if the strategy builds none in this model */
+export function chainFor(strategy: Strategy, model: Model): Chain {
+  assertBuilt(strategy, model);
+  return STRATEGIES[strategy](model);
+}
+
+/** @throws Refusal if the strategy builds no chain in this model */
+export function assertBuilt(strategy: Strategy | 'shortest', model: Model): void {
+  const refused = notBuilt(strategy, model);
+  if (refused === undefined) return;
+  const needsSearch = notBuilt('textbook', model) && !notBuilt('shortest', model);
+  const hint = `"sameview generate ${modelArguments(model)} --strategy shortest" searches for one`;
+  throw new Refusal(needsSearch ? { ...refused, hint } : refused);
+}

@@ -1,0 +1,71 @@
+import { renumbered } from '../../input/diagnostic.js';
+import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
+import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
+import { type Notation, parseExecution } from '../../lower-bound/chain/notation.js';
+import { asMeant } from '../../text/lookalike.js';
+import { Refusal } from '../framework/refusal.js';
+import { type ModelOptions, modelOf } from './model.js';
+
+/**
+ * An execution given as an argument. `refusal` says at which place of the argument the execution
+ * does not fit a model.
+ */
+export interface ExecutionArgument {
+  readonly execution: Execution;
+  readonly refusal: (fault: ExecutionFault, model: Model | undefined) => Refusal;
+}
+
+/** Reads an argument, which diagnostics call `source`. No model has judged it yet. */
+export function parseArgument(text: string, source: string, first = 0): ExecutionArgument {
+  const notation = parseAsMeant(text, first);
+  const refusal = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
+    new Refusal(
+      renumbered(first, {
+        code: fault.code,
+        at: { line: 1, column },
+        ...explainExecutionFault(fault, model),
+      }),
+      source,
+    );
+  if (notation.kind === 'parsed') {
+    const { execution, columnOf } = notation;
+    return { execution, refusal: (fault, model) => refusal(columnOf(fault.path), fault, model) };
+  }
+  const { fault } = notation;
+  const n = text.search(/\D|$/);
+  if (fault.kind === 'execution') throw refusal(fault.column, fault.fault, { n });
+  const at = { line: 1, column: fault.column };
+  throw new Refusal(unexpected(fault, text, at, HINT), source);
+}
+
+/** Signs that a text was copied with are read as the plain ones. */
+function parseAsMeant(text: string, first: number): Notation {
+  const notation = parseExecution(text, 0, undefined, first);
+  if (notation.kind === 'parsed' || notation.fault.kind === 'execution') return notation;
+  const meant = asMeant(text, () => undefined);
+  const plain = parseExecution(
+    meant.trim(),
+    meant.length - meant.trimStart().length,
+    undefined,
+    first,
+  );
+  return plain.kind === 'parsed' ? plain : notation;
+}
+
+const HINT = 'an execution is written as in "0000 p0@1-p3"';
+
+/** Reads an argument, with the model that the options describe; n is the number of inputs. */
+export function executionArgument(
+  text: string,
+  source: string,
+  options: Omit<ModelOptions, 'processes'> & { readonly first?: number | undefined },
+): { readonly execution: Execution; readonly model: Model } {
+  const { execution, refusal } = parseArgument(text, source, options.first);
+  const model = modelOf({ ...options, processes: execution.inputs.length });
+  const fault = new PackedExecution(model).load(execution);
+  if (fault) throw refusal(fault, model);
+  return { execution, model };
+}

@@ -1,0 +1,121 @@
+import { type Command, Option, type OptionValues } from '@commander-js/extra-typings';
+import {
+  type Failures,
+  MAX_VALUES,
+  type Model,
+  type ModelFault,
+  modelFault,
+} from '../../kernel/model/model.js';
+import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
+import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
+import { normalizeModel } from '../../lower-bound/chain/variant.js';
+import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
+import { Refusal } from '../framework/refusal.js';
+import { processCount, wholeNumber } from './number.js';
+
+/** What the command line says about a model. */
+export interface ModelOptions {
+  readonly processes: number;
+  readonly faulty: number;
+  readonly rounds?: number | undefined;
+  readonly failures?: Failures | undefined;
+  readonly values?: number | undefined;
+}
+
+/** Adds the options of a model to a command; n and f are required. */
+export function withModel<A extends unknown[], O extends OptionValues, G extends OptionValues>(
+  command: Command<A, O, G>,
+) {
+  return command
+    .addOption(processesOption().makeOptionMandatory())
+    .addOption(faultyOption().makeOptionMandatory())
+    .addOption(roundsOption())
+    .addOption(failuresOption())
+    .addOption(valuesOption());
+}
+
+/** The same for a command that is given executions: n is the number of their inputs. */
+export function withExecutionModel<
+  A extends unknown[],
+  O extends OptionValues,
+  G extends OptionValues,
+>(command: Command<A, O, G>) {
+  return command
+    .addOption(faultyOption().makeOptionMandatory())
+    .addOption(roundsOption())
+    .addOption(failuresOption())
+    .addOption(valuesOption());
+}
+
+export function processesOption(description = 'number of processes') {
+  return new Option('-n, --processes <count>', description).argParser(processCount);
+}
+
+export function faultyOption() {
+  return new Option(
+    '-f, --faulty <count>',
+    'most faulty processes, or lost messages per round',
+  ).argParser(wholeNumber);
+}
+
+export function roundsOption(description = 'number of rounds (default: the same as -f)') {
+  return new Option('-r, --rounds <count>', description).argParser(wholeNumber);
+}
+
+export function failuresOption() {
+  return new Option('--failures <kind>', 'what may fail (default: crash)').choices(FAILURES);
+}
+
+/** The same for commands that also know proofs about processes that lie. */
+export function failuresOrLyingOption() {
+  return failuresOption().choices([...FAILURES, 'lying'] as const);
+}
+
+export type OrLying<O> = Omit<O, 'failures'> & {
+  readonly failures?: Failures | 'lying' | undefined;
+};
+
+/** The options for a chain; undefined if they are about liars. */
+export function withoutLying<O extends OrLying<object>>({ failures, ...others }: O) {
+  return failures === 'lying'
+    ? undefined
+    : { ...others, failures: failures as Failures | undefined };
+}
+
+export function valuesOption() {
+  return new Option(
+    '--values <count>',
+    `number of values that can be proposed, from 2 to ${MAX_VALUES} (default: 2)`,
+  ).argParser(wholeNumber);
+}
+
+export function agreementOption() {
+  return new Option(
+    '--agreement <k>',
+    `k-set agreement: number of values that may be decided, from 1 to ${MAX_AGREEMENT} ` +
+      '(default: 1, which is consensus)',
+  ).argParser(wholeNumber);
+}
+
+/** The model that the options describe. @throws Refusal if there is no such model */
+export function modelOf(options: ModelOptions): Model {
+  const { processes: n, faulty: f, rounds = f, failures = 'crash', values = 2 } = options;
+  const model = normalizeModel({ n, f, rounds, failures, values });
+  const fault = modelFault(model);
+  if (fault) throw refusedModel(fault, model);
+  return model;
+}
+
+export function refusedModel(fault: ModelFault, model: Model): Refusal {
+  return new Refusal({ code: fault.code, at: undefined, ...explainModelFault(fault, model) });
+}
+
+/** The options that describe a model, as in `-n 4 -f 2 --values 3`. Defaults are left out. */
+export function modelArguments({ n, f, rounds, failures, values }: Model): string {
+  return [
+    `-n ${n} -f ${f}`,
+    ...(rounds === f ? [] : [`-r ${rounds}`]),
+    ...(failures === undefined || failures === 'crash' ? [] : [`--failures ${failures}`]),
+    ...(values === undefined || values === 2 ? [] : [`--values ${values}`]),
+  ].join(' ');
+}

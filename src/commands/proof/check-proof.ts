@@ -1,0 +1,52 @@
+import type { Claim } from '../../kernel/chain/verdict.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { ProofAccepted } from '../../kernel/proof/verdict.js';
+import { checkingProof, explainVerdict } from '../../lower-bound/proof/check.js';
+import type { ReadProof } from '../../lower-bound/proof/format/result.js';
+import type { NotAccepted } from '../../report/chain/check-answer.js';
+import type { Context } from '../framework/context.js';
+import { perform } from '../framework/perform.js';
+import { Refusal } from '../framework/refusal.js';
+import { modelOf } from '../options/model.js';
+
+/** Checks a proof in a model, one case after the other; `file` is where the proof stands. */
+export async function checkProof(
+  context: Context,
+  file: string,
+  read: ReadProof,
+  model: Model,
+  claim?: Claim,
+): Promise<{ readonly kind: 'accepted'; readonly verdict: ProofAccepted } | NotAccepted> {
+  const work = checkingProof(read.proof, model, claim);
+  const verdict = await perform(context, { doing: 'checked', unit: 'steps' }, work);
+  if (verdict.kind === 'accepted') return { kind: 'accepted', verdict };
+  const diagnostic = explainVerdict(read, model, verdict);
+  return verdict.kind === 'too-long'
+    ? { kind: 'incomplete', file, diagnostic }
+    : { kind: 'rejected', file, diagnostic, model, links: 0 };
+}
+
+/** The options that choose the model in which a proof is checked. */
+export interface ProofModelOptions {
+  readonly processes?: number | undefined;
+  readonly faulty?: number | undefined;
+  readonly rounds?: number | undefined;
+}
+
+/** The model from the options, else the one that the proof names. @throws Refusal without either */
+export function proofModel(
+  written: Model | undefined,
+  { processes, faulty, rounds }: ProofModelOptions,
+  source: string,
+): Model {
+  const [n, f] = [processes ?? written?.n, faulty ?? written?.f];
+  if (n === undefined || f === undefined) {
+    const message = 'the proof names no model: it holds for every n and f that its lemmas allow';
+    const hint = 'choose one, as in -n 7 -f 5';
+    throw new Refusal({ code: 'proof.no-model', at: undefined, message, hint }, source);
+  }
+  // The rounds of the proof belong to its own n and f.
+  const isAsWritten = processes === undefined && faulty === undefined;
+  const own = isAsWritten ? written?.rounds : undefined;
+  return modelOf({ processes: n, faulty: f, rounds: rounds ?? own });
+}

@@ -1,0 +1,118 @@
+import type { Picture } from '../../draw/picture.js';
+import { formatRun } from '../../events/format/write.js';
+import type { NamedRun } from '../../events/named-run.js';
+import type { Answer, Screen } from '../../report/answer.js';
+import { FIGURE_FORMATS, renderPicture } from '../../report/pictures/render.js';
+import { recoveryDot } from '../../report/rollback-recovery/dot.js';
+import {
+  type Findings,
+  recoveryData,
+  recoveryFinding,
+  recoveryText,
+} from '../../report/rollback-recovery/findings.js';
+import { fitsText, recoveryPicture } from '../../report/rollback-recovery/picture.js';
+import { garbage, uselessCheckpoints } from '../../rollback-recovery/garbage.js';
+import { patternOf } from '../../rollback-recovery/pattern.js';
+import { recover } from '../../rollback-recovery/recovery.js';
+import { assertDrawable } from '../framework/drawable.js';
+import { sourceName } from '../framework/input.js';
+import type { Declare, Form } from '../framework/question.js';
+import { namingOf } from '../options/naming.js';
+import { formatOf } from '../options/output.js';
+import { withPicture } from '../options/picture.js';
+import { reporterOption } from '../reporters/report.js';
+import { crashedRun, messagesNamed } from './names.js';
+import { readRunFile, runCommand } from './run-file.js';
+
+const FORMATS = ['text', ...FIGURE_FORMATS, 'json', 'dot', 'run'] as const;
+
+const HELP = `
+Example:
+  printf 'p0: [] a! b? x\\np1: a? [] b!\\n' | sameview recover line -
+
+Exit codes: 0 no domino effect, 1 domino effect, 2 bad input or usage. If the output is a picture,
+a graph or a run: 0 once it is written.`;
+
+export const declareLine: Declare = (recoverCommand, context, answering) => {
+  const ofRun = runCommand(recoverCommand, 'line', true)
+    .summary('find the recovery line after a crash')
+    .description(
+      'Says which processes must go back after a crash, how far and why: the recovery line, ' +
+        'domino by domino.',
+    )
+    .option('--crash <processes>', 'crash these at the end, as in p1,p2, and no others')
+    .option('--logged <messages>', 'the receivers have logged these messages, as in m3,m5')
+    .option('--steps', 'draw one picture per domino');
+  withPicture(ofRun, FORMATS)
+    .addOption(reporterOption().conflicts('format'))
+    .addHelpText('after', HELP)
+    .action(
+      answering(async (file, options) => {
+        const read = await readRunFile(context, file, options);
+        const run = options.crash === undefined ? read : crashedRun(read, options.crash);
+        const findings = findingsOf(run, options.logged);
+        return answerTo(findings, sourceName(file), options);
+      }),
+    );
+};
+
+interface LineOptions extends Form {
+  readonly format?: (typeof FORMATS)[number];
+  readonly output: string;
+  readonly steps?: boolean | undefined;
+}
+
+function answerTo(findings: Findings, source: string, options: LineOptions): Answer {
+  const { subject, recovery } = findings;
+  const isDomino = recovery.extent === 'domino';
+  return {
+    outcome: isDomino && givesVerdict(options) ? 'fails' : 'holds',
+    text: (screen) => textWithPicture(findings, options, screen),
+    // It is larger than the run.
+    get data() {
+      return recoveryData(findings);
+    },
+    findings: [recoveryFinding(source, subject, recovery)],
+    picture: () => pictureOf(findings, options),
+    documents: {
+      dot: () => recoveryDot(findings),
+      run: () => formatRun(subject.run, subject.names),
+    },
+  };
+}
+
+/**
+ * Whether the exit code is the verdict. Pictures, graphs and runs are files that `make` builds: it
+ * must go on once they are written.
+ */
+function givesVerdict(options: LineOptions): boolean {
+  const format = formatOf(FORMATS, options);
+  return options.reporter !== 'human' || format === 'text' || format === 'json';
+}
+
+function findingsOf(subject: NamedRun, listed: string | undefined): Findings {
+  const logged = listed === undefined ? new Set<number>() : messagesNamed(subject, listed);
+  const recovery = recover(subject.run, logged);
+  // Whether a checkpoint is useless depends on checkpoints alone, not on what is logged.
+  const useless = uselessCheckpoints(logged.size === 0 ? recovery.pattern : patternOf(subject.run));
+  return { subject, recovery, useless, garbage: garbage(recovery.pattern, logged) };
+}
+
+/** The words, and below them a picture where the run is small or every step was asked for. */
+function textWithPicture(findings: Findings, options: LineOptions, screen: Screen): string {
+  const words = recoveryText(findings, screen.style);
+  if (!options.steps && !fitsText(findings.subject.run)) return words;
+  const width = options.width ?? screen.width;
+  const how = { format: 'text', width, naming: namingOf(options) } as const;
+  return `${words}\n${renderPicture(pictureOf(findings, options), how)}`;
+}
+
+function pictureOf({ subject, recovery }: Findings, options: LineOptions): Picture {
+  const { steps = false, processNames, firstProcess } = options;
+  assertDrawable(subject.run, steps ? recovery.steps.length : 1);
+  if (!subject.first || (processNames ?? firstProcess) === undefined)
+    return recoveryPicture(subject, recovery, steps);
+  // These options rename p0, p1 …
+  const names = subject.names.map((name, p) => (name === `p${p + 1}` ? `p${p}` : name));
+  return recoveryPicture({ run: subject.run, names }, recovery, steps);
+}

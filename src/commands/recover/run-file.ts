@@ -1,0 +1,59 @@
+import type { Command } from '@commander-js/extra-typings';
+import { readRun } from '../../events/format/read.js';
+import type { NamedRun } from '../../events/named-run.js';
+import type { Code } from '../../input/codes.js';
+import type { Diagnostic } from '../../input/diagnostic.js';
+import { visible } from '../../text/escape.js';
+import type { Context } from '../framework/context.js';
+import { type InputFile, openFor } from '../framework/input.js';
+import { Refusal } from '../framework/refusal.js';
+import { type LogFileOptions, logOptions, withLogOptions } from '../options/log.js';
+
+/** A subcommand that takes a run from a file, which may be a log with vector clocks. */
+export function runCommand(recover: Command, name: string, isDefault = false) {
+  return withLogOptions(
+    recover
+      .command(name, { isDefault })
+      .argument('<file>', 'a run: text as in "p0: [] a! b? x", or JSON; - is standard input'),
+  );
+}
+
+/** Reads a run from a file; `-` is standard input. Throws Refusal. */
+export async function readRunFile(
+  context: Context,
+  path: string,
+  source: LogFileOptions,
+): Promise<NamedRun> {
+  const command = logOptions(source) ? 'recover --log' : 'recover';
+  return readNamedRun(context, await openFor(context, path, command), source);
+}
+
+/** Reads a run, and writes on standard error how it was understood. Throws Refusal. */
+export async function readNamedRun(
+  context: Context,
+  { name, input }: InputFile,
+  source: LogFileOptions,
+): Promise<NamedRun> {
+  const result = await readRun(input, logOptions(source));
+  const mayBeLog = input.format === undefined && logOptions(source) === undefined;
+  if (result.kind === 'invalid') throw new Refusal(withOption(result.diagnostic, mayBeLog), name);
+  for (const note of result.notes) await context.note(`${visible(`${name}: ${note}`)}\n`);
+  return result;
+}
+
+/** The options that help with a log that is refused. */
+const HELP: Partial<Record<Code, string>> = {
+  'log.layout': '--parser says how an event is written',
+  'log.no-event': '--parser says how an event is written',
+  'log.execution': '--execution chooses one, --separator says what stands between them',
+  'log.clock-gap':
+    '--incomplete reads a log that lacks events, --separator one of several executions',
+  'log.unknown-event': '--incomplete reads a log that lacks events',
+};
+
+function withOption(fault: Diagnostic, mayBeLog: boolean): Diagnostic {
+  if (mayBeLog && fault.hint !== undefined && fault.code !== 'format.encoding')
+    return { ...fault, hint: `${fault.hint}; --log reads a log with vector clocks` };
+  const help = HELP[fault.code];
+  return help === undefined ? fault : { ...fault, hint: help };
+}

@@ -1,0 +1,77 @@
+import { duel, type Lasso, LONGEST } from '../../replication/search/duel.js';
+import type { Answer } from '../../report/answer.js';
+import { FIGURE_FORMATS } from '../../report/pictures/render.js';
+import { duelPicture, duelRun, duelText } from '../../report/replication/duel.js';
+import { assertDrawable } from '../framework/drawable.js';
+import { perform } from '../framework/perform.js';
+import type { Declare } from '../framework/question.js';
+import { usageError } from '../framework/refusal.js';
+import { numberBetween } from '../options/number.js';
+import { withPicture } from '../options/picture.js';
+import { assertLeaders, fillOption, leadersOption, serversOption } from './cluster-options.js';
+
+const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
+
+/** With more leaders, the search for a loop takes too long. */
+const MAX_LEADERS = 6;
+
+const HELP = `
+Example:
+  sameview replicate duel
+
+Exit codes: 0 such a schedule was found, 2 bad usage, 3 none was found within --limit.`;
+
+export const declareDuel: Declare = (replicate, context, answering) => {
+  const ofCluster = replicate
+    .command('duel')
+    .summary('show an infinite schedule of leaders that pre-empt each other')
+    .description(
+      'Shows an infinite schedule in which leaders pre-empt each other: every message arrives, ' +
+        'no server crashes, and nothing is ever chosen. Paxos is safe, but not always live.',
+    )
+    .addOption(serversOption(3, 20).default(3))
+    .addOption(leadersOption(2, MAX_LEADERS).default(2))
+    .addOption(fillOption().default('no-op' as const))
+    .option(
+      '--limit <actions>',
+      'stop after this many actions without a loop',
+      numberBetween(1, LONGEST),
+      LONGEST,
+    );
+  withPicture(ofCluster, FORMATS)
+    .addHelpText('after', HELP)
+    .action(
+      answering(async ({ servers, leaders, fill, limit }) => {
+        assertLeaders(leaders, servers);
+        const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
+        const task = { doing: 'tried', unit: 'actions' };
+        const lasso = await perform(context, task, duel(cluster, limit));
+        return lasso === undefined ? noLoop(limit) : answerTo(lasso);
+      }),
+    );
+};
+
+function answerTo(lasso: Lasso): Answer {
+  const drawable = (): Lasso => {
+    assertDrawable(duelRun(lasso));
+    return lasso;
+  };
+  return {
+    outcome: 'holds',
+    text: () => duelText(drawable()),
+    data: lasso,
+    picture: () => duelPicture(drawable()),
+  };
+}
+
+/** No infinite schedule was found; there may be one all the same. */
+function noLoop(actions: number): Answer {
+  return {
+    outcome: 'incomplete',
+    text: () => `incomplete: ${actions} actions did not lead back to an earlier state.\n`,
+    data: { outcome: { kind: 'limit' }, actions },
+    picture: () => {
+      throw usageError(`no loop was found in ${actions} actions, so there is nothing to draw`);
+    },
+  };
+}

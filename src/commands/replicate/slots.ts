@@ -1,0 +1,52 @@
+import { Option } from '@commander-js/extra-typings';
+import { renameServers } from '../../draw/slots/slot-tables.js';
+import { slotText } from '../../draw/slots/slot-text.js';
+import type { Answer } from '../../report/answer.js';
+import { renameProcesses } from '../../report/pictures/naming.js';
+import { MOST_TABLES, type SlotHistory, slotTables } from '../../report/replication/slot-grid.js';
+import { slotColours } from '../../report/replication/story.js';
+import { groupedCount, plural } from '../../text/count.js';
+import type { Form } from '../framework/question.js';
+import { Refusal, usageError } from '../framework/refusal.js';
+import { namingOf } from '../options/naming.js';
+import { wholeNumber } from '../options/number.js';
+
+export function tableOption() {
+  return new Option('--table <number>', 'draw only this table of --slots, from 1')
+    .argParser(wholeNumber)
+    .implies({ slots: true });
+}
+
+/** The tables after these steps, or the chosen one, as text and as a picture. Throws Refusal. */
+export function slotsAnswer(
+  history: SlotHistory,
+  steps: readonly number[],
+  options: Form & { readonly table?: number | undefined },
+): Pick<Answer, 'text' | 'picture'> {
+  const tables = slotTables(history, chosenTables(steps, options.table));
+  return {
+    picture: () => tables,
+    text: (screen) => {
+      const width = options.width ?? screen.width;
+      const named = renameServers(tables, (it) => renameProcesses(it, namingOf(options) ?? {}));
+      const paint = slotColours(screen.style);
+      return slotText(named, { paint, width: width?.kind === 'plain' ? width.value : undefined });
+    },
+  };
+}
+
+function chosenTables(all: readonly number[], table: number | undefined): readonly number[] {
+  const has = `there ${plural(all.length, 'is', 'are')} ${groupedCount(all.length, 'table')}`;
+  if (table !== undefined) {
+    if (all[table - 1] === undefined)
+      throw usageError(`there is no table ${table}: ${has}, counted from 1`);
+    return [all[table - 1]!];
+  }
+  if (all.length <= MOST_TABLES) return all;
+  throw new Refusal({
+    code: 'picture.too-large',
+    at: undefined,
+    message: `${has}, and a picture has at most ${MOST_TABLES}`,
+    hint: '--table chooses one',
+  });
+}

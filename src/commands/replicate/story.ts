@@ -1,0 +1,135 @@
+import { Option } from '@commander-js/extra-typings';
+import { lastSlot } from '../../replication/protocol/server.js';
+import { playStory } from '../../replication/story/play-story.js';
+import { readStory } from '../../replication/story/read-story.js';
+import { runOf } from '../../replication/story/run-of.js';
+import type { Story, StoryOutcome } from '../../replication/story/story.js';
+import type { Answer } from '../../report/answer.js';
+import { FIGURE_FORMATS } from '../../report/pictures/render.js';
+import { storyFinding } from '../../report/replication/findings.js';
+import { runPicture } from '../../report/replication/picture.js';
+import { changingSteps } from '../../report/replication/slot-grid.js';
+import { storyData, storyText } from '../../report/replication/story.js';
+import { slotsByEvent, slotsByStage, storyName } from '../../report/replication/story-slots.js';
+import { count, groupedCount } from '../../text/count.js';
+import { assertDrawable } from '../framework/drawable.js';
+import { type InputFile, openFor, sourceName } from '../framework/input.js';
+import type { Declare, Form } from '../framework/question.js';
+import { Refusal, usageError } from '../framework/refusal.js';
+import { formatOf } from '../options/output.js';
+import { withPicture } from '../options/picture.js';
+import { reporterOption } from '../reporters/report.js';
+import { slotsAnswer, tableOption } from './slots.js';
+
+const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
+
+const HELP = `
+Examples:
+  sameview replicate explore --break own-value --format story | sameview replicate - --slots
+  sameview replicate explore --break own-value --format story | sameview replicate story -
+
+Exit codes: 0 safe, 1 safety is violated, 2 bad input or usage.`;
+
+export const declareStory: Declare = (replicate, context, answering) => {
+  const ofStory = replicate
+    .command('story', { isDefault: true })
+    .summary('tell the story in a file (the default)')
+    .description(
+      'Tells the story of a new leader in Multi-Paxos, slot by slot: what it knows, asks and ' +
+        'proposes, what is chosen, and what is executed when.',
+    )
+    .argument(
+      '<file>',
+      'the story: "sameview schema replication" describes it; - is standard input',
+    )
+    .option('--steps', 'tell every step, with the slots that it changes')
+    .addOption(
+      new Option('--slots', 'draw the table of slots by servers, stage by stage').conflicts([
+        'outcomes',
+        'reporter',
+      ]),
+    )
+    .addOption(tableOption())
+    .option('--outcomes', 'tell which values can still be chosen before the story begins');
+  withPicture(ofStory, FORMATS)
+    .addOption(reporterOption().conflicts('format'))
+    .addHelpText('after', HELP)
+    .action(
+      answering(async (path, options) => {
+        refuseTextOptions(options);
+        const played = await playStoryFile(await openFor(context, path, 'replicate'));
+        const answer = answerTo(played, sourceName(path), options);
+        if (!options.slots) return answer;
+        const history = (options.steps ? slotsByEvent : slotsByStage)(played.story, played.found);
+        return { ...answer, ...slotsAnswer(history, changingSteps(history), options) };
+      }),
+    );
+};
+
+interface StoryOptions extends Form {
+  readonly format?: (typeof FORMATS)[number];
+  readonly output: string;
+  readonly steps?: boolean | undefined;
+  readonly outcomes?: boolean | undefined;
+  readonly slots?: boolean | undefined;
+}
+
+function refuseTextOptions(options: StoryOptions): void {
+  const { steps, outcomes, slots, reporter } = options;
+  const format = formatOf(FORMATS, options);
+  if (slots && format === 'json') throw usageError('--slots is for text and pictures');
+  if (reporter === 'human' && format !== 'text' && ((steps && !slots) || outcomes))
+    throw usageError(`--${steps ? 'steps' : 'outcomes'} is for text`);
+}
+
+interface PlayedStory {
+  readonly story: Story;
+  readonly found: StoryOutcome;
+}
+
+function answerTo(
+  { story, found }: PlayedStory,
+  source: string,
+  { steps = false, outcomes = false }: StoryOptions,
+): Answer {
+  return {
+    outcome: found.violation === undefined ? 'holds' : 'fails',
+    text: ({ style }) => {
+      if (steps) assertShort(found);
+      return storyText(story, found, { steps, outcomes, style });
+    },
+    data: storyData(story, found),
+    findings: [storyFinding(source, found)],
+    picture: () => {
+      const run = runOf(story, found);
+      assertDrawable(run);
+      return runPicture(run, storyName(story));
+    },
+  };
+}
+
+/** Step by step, a story shows each of its slots at each server after each event. */
+const MOST_CELLS = 5_000_000;
+
+function assertShort({ events, servers }: StoryOutcome): void {
+  const slots = Math.max(...servers.map((it) => lastSlot(it.votes)));
+  const told = `${groupedCount(events.length, 'event')} with ${count(slots, 'slot')} each`;
+  const cells = events.length * servers.length * slots;
+  if (cells > MOST_CELLS)
+    throw new Refusal({
+      code: 'story.too-large',
+      at: undefined,
+      message: `cannot show ${told}`,
+      hint: 'leave out --steps, or write JSON',
+    });
+}
+
+/** Reads a story and plays it. Throws Refusal. */
+export async function playStoryFile({ name, input }: InputFile): Promise<PlayedStory> {
+  const result = await readStory(input);
+  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, name);
+  const { story, impossible } = result;
+  const found = playStory(story);
+  if (found.impossible !== undefined) throw new Refusal(impossible(found.impossible), name);
+  return { story, found };
+}

@@ -1,0 +1,125 @@
+import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { type Diagnostic, refused } from '../../input/diagnostic.js';
+import { judgeTrace } from '../../replication/trace/check.js';
+import { type RecordedTrace, recordTrace } from '../../replication/trace/recorded-trace.js';
+import type { Answer } from '../../report/answer.js';
+import { renamePicture } from '../../report/pictures/naming.js';
+import { FIGURE_FORMATS } from '../../report/pictures/render.js';
+import { runPicture } from '../../report/replication/picture.js';
+import { changingSteps } from '../../report/replication/slot-grid.js';
+import { traceAnswer } from '../../report/replication/trace-answer.js';
+import { traceSlots } from '../../report/replication/trace-slots.js';
+import type { Context } from '../framework/context.js';
+import { assertDrawable } from '../framework/drawable.js';
+import { openFile, otherCommand } from '../framework/input.js';
+import type { Declare, Form } from '../framework/question.js';
+import { Refusal } from '../framework/refusal.js';
+import { withPicture } from '../options/picture.js';
+import { headerIn, headerOption } from '../options/trace.js';
+import { reporterOption } from '../reporters/report.js';
+import { slotsAnswer } from './slots.js';
+
+const HELP = `
+With --format or --output it draws what happened, up to an event that breaks a rule.
+A trace of etcd-io/raft (build tag with_tla) needs no header.
+
+Examples:
+  sameview replicate schedules --count 1 --seed 7 --format trace | sameview replicate trace -
+
+Exit codes: 0 the trace keeps all rules, 1 it breaks one, 2 bad input or usage,
+3 it has no event, so nothing was checked.`;
+
+/** The formats of a picture; a report has its own option. */
+const FORMATS = ['text', ...FIGURE_FORMATS] as const;
+
+export const declareTrace: Declare = (replicate, context, answering) => {
+  const ofTrace = replicate
+    .command('trace')
+    .summary('check a log of your own Multi-Paxos or Raft against the rules')
+    .description(
+      'Checks a log that your own implementation of Multi-Paxos or Raft has written against the ' +
+        'rules of the protocol, event by event, and stops at the first event that breaks one.',
+    )
+    .argument(
+      '<file>',
+      'the log: "sameview schema replication-trace" describes it; - is standard input',
+    )
+    .addOption(headerOption())
+    .option(
+      '--parser <regex>',
+      'for a log in text: how an event is written, with a named group for each field; give it ' +
+        'once for each form of line',
+      oneMoreParser,
+    )
+    .addOption(
+      new Option('--slots', 'draw the table of slots by servers, as always for Raft').conflicts(
+        'reporter',
+      ),
+    )
+    .addOption(reporterOption());
+  withPicture(ofTrace, FORMATS)
+    .addHelpText('after', HELP)
+    .action(answering((path, options) => answerTo(context, path, options)));
+};
+
+interface TraceOptions extends Form {
+  readonly header?: string | undefined;
+  readonly parser?: readonly string[] | undefined;
+  readonly slots?: boolean | undefined;
+}
+
+async function answerTo(
+  context: Context,
+  path: string,
+  { reporter, header, parser, ...picture }: TraceOptions,
+) {
+  const file = await openFile(context, path);
+  const settings = { header: await headerIn(context, header), parser };
+  // A log of the user's own may look like anything.
+  const isOwn = (header ?? parser) !== undefined && !file.input.format?.isDeclared;
+  const other = isOwn ? undefined : otherCommand(file, 'replicate trace');
+  if (!other && (picture.slots || picture.format !== undefined || picture.output !== '-')) {
+    const trace = await recordTrace(file.input, settings);
+    if (trace.kind === 'invalid') throw new Refusal(withOptions(trace.diagnostic), file.name);
+    return { ...drawing(trace, file.name, picture), form: picture };
+  }
+  const verdict = other ? refused(other) : await judgeTrace(file.input, settings);
+  const told = verdict.kind === 'invalid' ? refused(withOptions(verdict.diagnostic)) : verdict;
+  return { ...traceAnswer(file.name, told), form: { reporter } };
+}
+
+function oneMoreParser(source: string, before: readonly string[] = []): readonly string[] {
+  try {
+    new RegExp(source);
+  } catch (error) {
+    throw new InvalidArgumentError(`${(error as SyntaxError).message}.`);
+  }
+  if (/\(\?<[^=!]/.test(source)) return [...before, source];
+  throw new InvalidArgumentError('It needs named groups, such as (?<server>…) and (?<event>…).');
+}
+
+/** A log without a header need not be edited. */
+function withOptions(diagnostic: Diagnostic): Diagnostic {
+  if (!diagnostic.hint?.startsWith('a trace begins')) return diagnostic;
+  const hint = `${diagnostic.hint}; --header takes it from another file, and --parser reads text`;
+  return { ...diagnostic, hint };
+}
+
+/** How many of the last changes become slides. */
+const MOST_SLIDES = 30;
+
+/** What happened, up to an event that breaks a rule. Throws Refusal. */
+function drawing(trace: RecordedTrace, title: string, options: TraceOptions): Answer {
+  const outcome = trace.verdict.kind === 'accepted' ? 'holds' : 'fails';
+  if (options.slots || trace.raft) {
+    const history = traceSlots(trace);
+    const shown =
+      options.format === 'beamer'
+        ? changingSteps(history).slice(-MOST_SLIDES)
+        : [history.steps.length - 1];
+    return { outcome, ...slotsAnswer(history, shown, options) };
+  }
+  const { run, names } = trace.run;
+  assertDrawable(run, 1, 'draw the first part of the log: it is a log, too');
+  return { outcome, picture: () => renamePicture(runPicture(run, title), { processes: names }) };
+}

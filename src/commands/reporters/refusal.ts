@@ -1,0 +1,31 @@
+import type { Answer } from '../../report/answer.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
+import { REFUTATION, RUN_RESULT } from '../../report/refute/formats.js';
+import type { Answered } from '../framework/question.js';
+import type { Refusal } from '../framework/refusal.js';
+import { isReporter, type Reporter } from './report.js';
+
+/** How the documents of some commands begin. Of these, `--json` is a reporter, too. */
+const HEADERS: Readonly<Record<string, object>> = { refute: REFUTATION, run: RUN_RESULT };
+
+/**
+ * A refusal as an answer, with the report that the command line asks for. Its options may be what
+ * is refused, so they are looked up in the words themselves.
+ */
+export function refusalAnswer(argv: readonly string[], { diagnostic, source }: Refusal): Answered {
+  const [command = ''] = argv;
+  const answer: Answer = {
+    outcome: /\.(too-large|unchecked)$/.test(diagnostic.code) ? 'incomplete' : 'invalid',
+    error: ({ style }) => `${renderDiagnostic(diagnostic, source, style)}\n`,
+    data: { ...HEADERS[command], verdict: 'invalid', source, diagnostics: [diagnostic] },
+    findings: [{ source: source ?? `sameview ${command}`, diagnostic }],
+  };
+  return { command, answer, form: { reporter: reporterIn(argv) } };
+}
+
+function reporterIn(argv: readonly string[]): Reporter {
+  const words = argv.flatMap((it) => (it.startsWith('--reporter=') ? it.split('=', 2) : [it]));
+  const named = words[words.indexOf('--reporter') + 1] ?? '';
+  if (words.includes('--reporter') && isReporter(named)) return named;
+  return words.includes('--json') && Object.hasOwn(HEADERS, argv[0] ?? '') ? 'json' : 'human';
+}

@@ -1,0 +1,78 @@
+import { similarity } from '../kernel/chain/similarity.js';
+import type { ProcessComparison } from '../kernel/chain/standing.js';
+import type { Answer } from '../report/answer.js';
+import { renderStandings, similarityWords } from '../report/chain/similarity.js';
+import { count } from '../text/count.js';
+import { countedFrom } from '../text/list.js';
+import type { Declare } from './framework/question.js';
+import { Refusal } from './framework/refusal.js';
+import { executionArgument } from './options/execution.js';
+import { type ModelOptions, withExecutionModel } from './options/model.js';
+import { firstOption } from './options/naming.js';
+import { jsonOption } from './options/output.js';
+
+const HELP = `
+Exit code: 0 if the executions are similar, 1 if not.
+
+Examples:
+  sameview similar '0000' '0000 p0@1-p3' -f 1
+  sameview similar '0000 p0!1-p3' '0000 p3?1-p0' -f 1 --failures general-omission
+`;
+
+export const declare: Declare = (command, _, answering) => {
+  const ofExecutions = command
+    .description(
+      'Compares two executions process by process: who sees the same in both, who is faulty, ' +
+        'and where the views of the others begin to differ.',
+    )
+    .argument(
+      '<execution>',
+      'as in "0000", or "0000 p0@1-p3": p0 crashes in round 1, and only p3 misses its message',
+    )
+    .argument('<execution>', 'the other one');
+  withExecutionModel(ofExecutions)
+    .addOption(firstOption())
+    .addOption(jsonOption())
+    .addHelpText('after', HELP)
+    .action(answering((first, second, options) => similar([first, second], options)));
+};
+
+interface SimilarOptions extends Omit<ModelOptions, 'processes'> {
+  readonly first?: number | undefined;
+}
+
+function similar([one, other]: readonly [string, string], options: SimilarOptions): Answer {
+  const { execution: first, model } = executionArgument(one, 'the first execution', options);
+  const source = 'the second execution';
+  const {
+    execution: second,
+    model: { n },
+  } = executionArgument(other, source, options);
+  if (n !== model.n) throw otherSize(model.n, n, source);
+  const result = similarity(model, first, second);
+  if (result.kind === 'invalid') throw new Error(`an execution was accepted: ${result.fault.code}`);
+  const { witnesses, standings: processes } = result;
+  const isSimilar = witnesses.length > 0;
+  return {
+    outcome: isSimilar ? 'holds' : 'fails',
+    text: ({ style }) =>
+      countedFrom(
+        options.first,
+        `${renderStandings(first, second, processes, style)}\n` +
+          `${similarityWords(model, result, style)}\n`,
+      ),
+    data: { similar: isSimilar, model, witnesses, processes: processes.map(withParting) },
+  };
+}
+
+/** `difference` was called `parting` in the first release. */
+function withParting(standing: ProcessComparison): object {
+  const { difference, witness, ...rest } = standing;
+  return { ...rest, difference, parting: difference, witness };
+}
+
+function otherSize(first: number, second: number, source: string): Refusal {
+  const message = `this execution has ${count(second, 'process')}, the first one has ${first}`;
+  const at = { line: 1, column: 1 };
+  return new Refusal({ code: 'execution.inputs-length', at, message }, source);
+}

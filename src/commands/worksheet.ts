@@ -1,0 +1,174 @@
+import { extname } from 'node:path';
+import { Option } from '@commander-js/extra-typings';
+import { groupBy } from '../collections/groups.js';
+import { type Roster, rosterFile } from '../exercises/class/roster.js';
+import { fileNames } from '../exercises/class/student.js';
+import type { SheetStyle } from '../exercises/sheet-text.js';
+import {
+  EXERCISE_NAMES,
+  EXERCISES,
+  type ExerciseName,
+  FIRST_EDITION,
+  type Worksheet,
+} from '../exercises/worksheet.js';
+import { visible } from '../text/escape.js';
+import { list } from '../text/list.js';
+import type { Context } from './framework/context.js';
+import type { Declare, Reply } from './framework/question.js';
+import { usageError } from './framework/refusal.js';
+import { pathsIn } from './grade/student-files.js';
+import { strategyOption } from './options/chain.js';
+import { faultyOption, modelOf, processesOption, roundsOption } from './options/model.js';
+import {
+  firstProcessOption,
+  type NamingOptions,
+  namingOf,
+  processNamesOption,
+  valueNamesOption,
+} from './options/naming.js';
+import { formatOf, formatOption, outputOption } from './options/output.js';
+import { anySeed, seedOption } from './options/random.js';
+import { rosterFor } from './options/roster.js';
+import { type SheetChoice, sheetOptions, sheetsFor } from './options/sheet.js';
+import { documentOf, ENDINGS, FORMATS, type SheetFormat } from './worksheet/document.js';
+
+const HELP = `
+The exercises: ${[...groupBy(EXERCISE_NAMES, (it) => EXERCISES[it].subject)]
+  .map(([subject, names]) => `\n  ${subject.padEnd(9)} ${names.join(', ')}`)
+  .join('')}
+The pictures of a Markdown file stand in SVG files beside it. PDF needs Chromium. The format "form"
+is one text in which students fill in all answers.
+
+Examples:
+  sameview worksheet -n 4 -f 1 --seed 7
+  sameview worksheet -n 4 -f 1 --seed 7 --solution --format latex
+  sameview worksheet --exercises recovery,paxos --difficulty hard --format html
+`;
+
+export const declare: Declare = (command, context, answering) => {
+  command.description(
+    'Writes exercises, or their solution: about the generated chain, about views, about ' +
+      'rollback-recovery and about Multi-Paxos. "sameview grade" grades the answers.',
+  );
+  for (const option of OPTIONS()) command.addOption(option);
+  command
+    .addHelpText('after', HELP)
+    .action(answering((given) => written(context, given as WorksheetOptions)));
+};
+
+async function written(context: Context, options: WorksheetOptions): Promise<Reply> {
+  const { files } = context;
+  const { output, split, seed = anySeed() } = options;
+  const [format, style] = [formatOf(FORMATS, options), styleOf(options)];
+  assertFitsPaper(options);
+  if (output !== '-') await files.assertWritable(output);
+  const roster = await rosterFor(files, options);
+  const { sheets: variants, shared } = await sheetsFor(context, seed, options, roster);
+  const sheets =
+    roster?.students.map((student) => ({ ...variants[student.variant - 1]!, student })) ?? variants;
+  const record = roster && recordOf(roster, variants[0]!, options);
+  const replies = [await documentOf(files, sheets, style, { format, output })];
+  if (split !== undefined) {
+    const students =
+      roster?.students ??
+      sheets.map((_, i) => ({ name: `variant-${i + 1}`, participant: undefined }));
+    const names = fileNames(students, options.solution ? 'solution' : 'sheet', ENDINGS[format]);
+    const paths = await pathsIn(files, split, names);
+    if (output === '-') replies.pop();
+    for (const [i, path] of paths.entries())
+      replies.push(await documentOf(files, [sheets[i]!], style, { format, output: path }));
+  }
+  for (const note of notesOn(variants[0]!, shared, options)) await context.note(`${note}\n`);
+  return [...replies, ...(record ? [record] : [])].reduce((attachment, it) => ({
+    ...it,
+    attachment,
+  }));
+}
+
+/** Who has which sheet, beside the sheets: the roster itself may be sorted, or change. */
+function recordOf(
+  roster: Roster,
+  { texts }: Worksheet,
+  { output, solution }: WorksheetOptions,
+): Reply | undefined {
+  if (roster.isSettled || extname(output) === '' || solution) return undefined;
+  const path = `${output.slice(0, -extname(output).length)}-roster.csv`;
+  return {
+    outcome: 'holds',
+    form: { output: path },
+    document: rosterFile(roster, texts),
+    error: () => `${visible(path)} says who has which sheet: take it as --roster from now on.\n`,
+  };
+}
+
+function notesOn(
+  { names, seed, variant }: Worksheet,
+  shared: readonly ExerciseName[],
+  options: WorksheetOptions,
+): readonly string[] {
+  const revised = [...new Set(names.filter((it) => it in FIRST_EDITION))];
+  const mayBeOld = options.solution && options.seed !== undefined && !options.edition && !variant;
+  return [
+    shared.length > 0 &&
+      `Some sheets share an exercise: there are too few of ${list(shared)}. A larger -n or ` +
+        '--difficulty has more.',
+    mayBeOld &&
+      revised.length > 0 &&
+      'If the sheet that you handed out does not end with "Edition 2", add --edition 1: it has ' +
+        `other exercises for ${list(revised)}.`,
+    options.seed === undefined && (options.hideSeed || variant) && `The seed is ${seed}.`,
+  ].filter((it) => typeof it === 'string');
+}
+
+/** The compiler would need minutes to find the type of so many options in a chain. */
+const OPTIONS = (): readonly Option[] =>
+  [
+    processesOption().default(4),
+    faultyOption().default(1),
+    roundsOption(),
+    strategyOption(),
+    ...sheetOptions(),
+    seedOption('the same seed gives the same exercises; it stands on the sheet'),
+    new Option('--course <text>', 'the course, for the head of the sheet'),
+    new Option('--date <text>', 'the date, for the head of the sheet'),
+    new Option('--split <folder>', 'write the sheet of each student or variant into this folder'),
+    new Option('--hide-seed', 'do not print the seed'),
+    new Option('--solution', 'write the answers too'),
+    new Option('--paper <size>', 'the size of a page').choices(['a4', 'letter']).default('a4'),
+    processNamesOption(),
+    firstProcessOption(),
+    valueNamesOption(),
+    formatOption(FORMATS),
+    outputOption(),
+  ] as readonly Option[];
+
+interface WorksheetOptions extends NamingOptions, SheetChoice {
+  readonly processes: number;
+  readonly faulty: number;
+  readonly course?: string | undefined;
+  readonly date?: string | undefined;
+  readonly split?: string | undefined;
+  readonly seed?: number | undefined;
+  readonly hideSeed?: true | undefined;
+  readonly solution?: true | undefined;
+  readonly paper: 'a4' | 'letter';
+  readonly format?: SheetFormat | undefined;
+  readonly output: string;
+}
+
+function styleOf(options: WorksheetOptions): SheetStyle {
+  const { solution: isSolved = false, paper, hideSeed: hidesSeed, course, date } = options;
+  return { isSolved, paper, hidesSeed, course, date, naming: namingOf(options) };
+}
+
+/** Larger executions do not fit on a sheet of paper so that they can be read. */
+const [MOST_PROCESSES, MOST_ROUNDS] = [8, 6];
+
+function assertFitsPaper(options: WorksheetOptions): void {
+  const model = modelOf(options);
+  if (model.n > MOST_PROCESSES || model.rounds > MOST_ROUNDS)
+    throw usageError(
+      'these executions are too large for a sheet of paper',
+      `take -n ${MOST_PROCESSES} and -r ${MOST_ROUNDS}, or less`,
+    );
+}

@@ -1,0 +1,69 @@
+import { basename, dirname, extname, join } from 'node:path';
+import { html } from '../../exercises/html.js';
+import { latex } from '../../exercises/latex.js';
+import { fenced, markdown } from '../../exercises/markdown.js';
+import { moodle } from '../../exercises/moodle.js';
+import { pictureWords, type SheetStyle, wholeForm } from '../../exercises/sheet-text.js';
+import type { Worksheet } from '../../exercises/worksheet.js';
+import { renderPicture } from '../../report/pictures/render.js';
+import type { Files } from '../framework/files.js';
+import type { Reply } from '../framework/question.js';
+
+export const FORMATS = ['markdown', 'latex', 'html', 'pdf', 'moodle', 'form'] as const;
+export type SheetFormat = (typeof FORMATS)[number];
+
+export const ENDINGS = {
+  markdown: 'md',
+  latex: 'tex',
+  html: 'html',
+  pdf: 'pdf',
+  moodle: 'xml',
+  form: 'txt',
+};
+
+const WRITERS = {
+  latex,
+  html,
+  moodle,
+  form: (sheets: readonly Worksheet[], style: SheetStyle) =>
+    sheets.map((it) => wholeForm(it, style)).join('\n'),
+};
+
+/** Some sheets as one document for `output`. The pictures of Markdown are written at once. */
+export async function documentOf(
+  files: Files,
+  sheets: readonly Worksheet[],
+  style: SheetStyle,
+  form: { readonly format: SheetFormat; readonly output: string },
+): Promise<Reply> {
+  const { format, output } = form;
+  if (format === 'pdf') return { outcome: 'holds', form, page: html(sheets, style) };
+  if (format !== 'markdown')
+    return { outcome: 'holds', form, document: WRITERS[format](sheets, style) };
+  const { text, pictures } = markdownFiles(sheets, style, output);
+  for (const [path, svg] of pictures) await files.write(path, (sink) => sink.write(svg));
+  return { outcome: 'holds', form, document: text };
+}
+
+/** The pictures of a worksheet are files beside it; on standard output they are text. */
+function markdownFiles(
+  sheets: readonly Worksheet[],
+  style: SheetStyle,
+  output: string,
+): { readonly text: string; readonly pictures: ReadonlyMap<string, string> } {
+  const inPictures = pictureWords(sheets[0]!, style);
+  const pictures = new Map<string, string>();
+  const texts = sheets.map((sheet) =>
+    markdown(sheet, style, (picture, exercise) => {
+      if (output === '-') return fenced(renderPicture(picture, { format: 'text', ...inPictures }));
+      const number = sheet.variant ? `${sheet.variant}-${exercise}` : exercise;
+      const file = `${basename(output, extname(output))}-${number}.svg`;
+      pictures.set(
+        join(dirname(output), file),
+        renderPicture(picture, { format: 'svg', ...inPictures }),
+      );
+      return `![exercise ${exercise}](${encodeURI(file)})`;
+    }),
+  );
+  return { text: texts.join('\n'), pictures };
+}

@@ -1,0 +1,156 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { sameview } from '../cli/sameview.js';
+import { sharedFolder } from '../folder.js';
+
+describe('check', () => {
+  test('says of the chain read backwards that it is the bound backwards', async () => {
+    const { stdout } = await sameview('check -', {
+      stdin: 'sameview/chain 1\nn=2 f=0 rounds=0\n11\n~ 01\n~ 00\n',
+    });
+    expect(stdout).toBe(
+      'accepted: 2 links from 11 to 00, each witnessed by a process that is correct in both ' +
+        'executions and sees the same.\n' +
+        'So every algorithm that solves consensus in 0 rounds if no process crashes decides ' +
+        'the same in both.\n' +
+        'This is the chain of the lower bound read backwards: that begins where all propose 0.\n',
+    );
+  });
+
+  test('never says of the whole chain that it is not the bound', async () => {
+    const stdin = (await sameview('generate -n 3 -f 1')).stdout;
+    const { stdout } = await sameview('check - --claim similar', { stdin });
+    expect(stdout).not.toContain('not the lower bound');
+    expect(stdout).toMatch(/also proves the lower bound: no algorithm solves consensus among n=3/);
+  });
+
+  test('one execution is no chain of anything, and proves nothing', async () => {
+    const { exit, stdout } = await sameview('check -', {
+      stdin: 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n',
+    });
+    expect([exit, stdout]).toEqual([
+      0,
+      'accepted: one execution, 000, and no link: this proves nothing about any other.\n',
+    ]);
+  });
+
+  test('shows only what matters of many rounds and processes, and counts the rest', async () => {
+    const inputs = '0'.repeat(60);
+    const links = `${inputs} p0@20\n~p3 ${inputs} p0@20:p1\n`;
+    const chain = `sameview/chain 1\nn=60 f=58 rounds=58\n${links}`;
+    const { stdout } = await sameview('check -', { stdin: chain });
+    expect(stdout).toMatch(/… {2,}18 more/);
+    expect(stdout).toMatch(/round 21 .*← the first difference/);
+    expect(stdout.split('\n').length).toBeLessThan(20);
+  });
+
+  test.each([
+    ['~p2 000 p0@1-p2', 'p2 sees a difference\n  hint: go through the rounds'],
+    ['~p0 000 p0@1-p2', 'the witness p0 is faulty'],
+    ['~ 000 p0@1', 'the two executions differ too much'],
+    ['~p9 000 p0@1', 'there is no p9'],
+  ])('with few hints, the link "%s" is rejected with the words "%s"', async (link, words) => {
+    const { stdout } = await sameview('check - --hints few', {
+      stdin: `sameview/chain 1\nn=3 f=1 rounds=1\n000\n${link}\n`,
+    });
+    expect(stdout).toContain(words);
+    expect(stdout).not.toMatch(/round 1|has the witness|hears p0/);
+  });
+
+  test('a chain on more values than two says so, whatever it claims', async () => {
+    const { stdout: stdin } = await sameview('generate -n 3 -f 1 --values 3');
+    for (const claim of ['bound', 'similar'])
+      expect((await sameview(`check - --claim ${claim}`, { stdin })).stdout).toContain(
+        ' solves consensus on 3 values ',
+      );
+  });
+
+  test('a chain that is generated here is judged as the same chain in a file', async () => {
+    const options = '-n 4 -f 2 --failures one-per-round --values 3';
+    const { stdout: stdin } = await sameview(`generate ${options}`);
+    for (const claim of ['', '--claim similar'])
+      expect(await sameview(`check ${options} ${claim}`)).toEqual(
+        await sameview(`check - ${claim}`, { stdin }),
+      );
+  });
+});
+
+const folder = sharedFolder();
+
+const head = (n: number, f: number, rounds = f) =>
+  `sameview/chain 1\nn=${n} f=${f} rounds=${rounds}\n\n`;
+
+describe('check with demands', () => {
+  test('what generate writes fulfils all demands, in whichever way an end is told', async () => {
+    const { stdout: stdin } = await sameview('generate -n 4 -f 2 --from 3 --count 30');
+    const [first, ...others] = stdin
+      .split('\n')
+      .flatMap((it) => /^(?:~p\d+ )?(\d{4}[^#]*)/.exec(it)?.[1]?.trim() ?? []);
+    const demands = ['-n', '4', '-f', '2', '--require-witnesses', '--min-links', '29'];
+    const ends = [
+      '--from',
+      first!.replace(/^(\d+) (\S+) (\S+)$/, '$1 $3 $2'),
+      '--to',
+      others.at(-1)!,
+    ];
+    expect((await sameview(['check', '-', ...demands, ...ends], { stdin })).exit).toBe(0);
+  });
+});
+
+test('several files are checked at once, and the worst result counts', async () => {
+  const [good, bad] = ['cut-short', 'wrong'].map((it) => join(folder, `${it}.chain`));
+  writeFileSync(good!, `${head(3, 1)}000\n~p1 000 p0@1-p2\n`);
+  writeFileSync(bad!, `${head(3, 1)}000\n~p2 000 p0@1-p2\n`);
+  const { exit, stdout } = await sameview(['check', good!, bad!, '--reporter', 'junit']);
+  expect(exit).toBe(1);
+  expect(stdout).toContain('tests="2" failures="1"');
+  const data = JSON.parse((await sameview(['check', good!, bad!, '--reporter', 'json'])).stdout);
+  expect(data.files).toMatchObject([{ verdict: 'accepted' }, { verdict: 'rejected' }]);
+});
+
+describe('check --all', () => {
+  const FAULTY = [
+    `${head(3, 1)}000`,
+    '~p2 000 p0@1-p2',
+    '~p2 000 p0@1',
+    '~p1 100 p0@9',
+    '~p1 100 p0@1',
+    '~p1 100 p0@1–p2',
+    '~p0 100',
+    '~p0 111',
+    '',
+  ].join('\n');
+
+  test('reports every fault, also behind unreadable lines, and counts right links', async () => {
+    const { exit, stdout } = await sameview('check - --strict --all --claim bound --hints few', {
+      stdin: FAULTY,
+    });
+    expect(stdout.match(/(?<=^<stdin>:)\S+ \w+/gm)).toEqual([
+      '5:2: link',
+      '7:12: execution',
+      '9:13: format',
+      '11:2: link',
+    ]);
+    expect(stdout).toContain('rejected: 1 of 7 links are right, but nothing is proven.\n');
+    expect(exit).toBe(1);
+  });
+
+  test('gives each fault to tools, and the numbers to programs', async () => {
+    const github = await sameview('check - --strict --all --reporter github', { stdin: FAULTY });
+    expect(github.stdout.match(/^::error /gm)).toHaveLength(4);
+    const { stdout } = await sameview('check - --strict --all --reporter json', { stdin: FAULTY });
+    expect(JSON.parse(stdout)).toMatchObject({ links: 1, of: 7, moreDiagnostics: 0 });
+  });
+
+  test('finds only the first fault of a chain where that is the only one', async () => {
+    const [line, stdin] = ['check - --reporter sarif', `${head(3, 1)}000\n~p2 000 p0@1-p2\n`];
+    expect(await sameview(`${line} --all`, { stdin })).toEqual(await sameview(line, { stdin }));
+  });
+
+  test('counts faults that it does not show', async () => {
+    const wrong = '~p1 000\n~p1 111\n'.repeat(60);
+    const { stdout } = await sameview('check - --all', { stdin: `${head(3, 1)}000\n${wrong}` });
+    expect(stdout).toContain('… and 19 more faults\n');
+  });
+});

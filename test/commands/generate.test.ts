@@ -1,0 +1,96 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { sameview } from '../cli/sameview.js';
+import { sharedFolder } from '../folder.js';
+
+const folder = sharedFolder();
+
+describe('generate', () => {
+  test.each([
+    ['textbook', 325],
+    ['short', 63],
+  ])('--strategy %s makes a chain of %i links, which is drawn as well', async (strategy, links) => {
+    const { stdout } = await sameview(`generate -n 5 -f 2 --strategy ${strategy} --no-names`);
+    expect(stdout.trimEnd().split('\n').slice(3)).toHaveLength(links + 1);
+    expect((await sameview(`draw -n 5 -f 2 --strategy ${strategy} --at ${links}`)).exit).toBe(0);
+    expect((await sameview(`draw -n 5 -f 2 --strategy ${strategy} --at ${links + 1}`)).exit).toBe(
+      2,
+    );
+    expect(
+      (await sameview(`worksheet -n 5 -f 2 --strategy ${strategy} --seed 1 --solution`)).exit,
+    ).toBe(0);
+  });
+
+  test('a stretch begins without a witness, since there is no link before it', async () => {
+    const { stdout } = await sameview('generate -n 3 -f 1 --from 3 --count 2 --no-names');
+    expect(stdout.split('\n').slice(3)).toEqual(['100 p0@1', '~p2 100 p0@1-p2', '']);
+  });
+
+  test('every stretch of a chain is the same part of the whole', async () => {
+    const whole = (await sameview('generate -n 4 -f 2 --no-names')).stdout.split('\n').slice(3, -1);
+    for (const from of [0, 1, 50, 147, 148]) {
+      const part = (await sameview(`generate -n 4 -f 2 --no-names --from ${from} --count 3`)).stdout
+        .split('\n')
+        .slice(3, -1);
+      expect(part.map((line) => line.replace(/^~p\d+ /, ''))).toEqual(
+        whole.slice(from, from + 3).map((line) => line.replace(/^~p\d+ /, '')),
+      );
+    }
+  });
+
+  test('no rounds at all: the inputs alone are flipped', async () => {
+    const { stdout } = await sameview('generate -n 2 -f 0 --no-names');
+    expect(stdout.split('\n').slice(3)).toEqual(['00', '~p1 10', '~p0 11', '']);
+  });
+});
+
+describe('generate --strategy shortest', () => {
+  test('writes a stretch of it', async () => {
+    const whole = (await sameview('generate -n 4 -f 1 --strategy shortest')).stdout.split('\n');
+    const part = (
+      await sameview('generate -n 4 -f 1 --strategy shortest --from 2 --count 3')
+    ).stdout.split('\n');
+    expect(part.slice(0, 3)).toEqual(whole.slice(0, 3));
+    expect(part.slice(4)).toEqual([...whole.slice(6, 8), '']);
+  });
+});
+
+describe('generate --shard', () => {
+  test.each([1, 2, 7, 20])(
+    'writes one of %i parts, which are the whole but for the executions that neighbours share',
+    async (k) => {
+      const executions = async (options: string) =>
+        (await sameview(`generate -n 3 -f 1 ${options}`)).stdout
+          .split('\n')
+          .slice(3, -1)
+          .map((line) => line.replace(/^~p\d+ /, '').replace(/ *#/, ' #'));
+      const whole = await executions('');
+      const parts: string[][] = [];
+      for (let i = 1; i <= k; i++) parts.push(await executions(`--shard ${i}/${k}`));
+      expect(parts.flatMap((part, i) => (i === 0 ? part : part.slice(1)))).toEqual(whole);
+    },
+  );
+
+  test('finds any part of a chain of any length', async () => {
+    const { exit, stdout } = await sameview(
+      `generate -n 100 -f 98 --shard 5/1${'0'.repeat(190)} --format ndjson`,
+    );
+    expect(exit).toBe(0);
+    expect((await sameview('check -', { stdin: stdout })).stdout).toMatch(
+      /^accepted: \d\d links from /,
+    );
+  });
+});
+
+test('the ending .proof of the output asks for a proof', async () => {
+  const path = join(folder, 'mine.proof');
+  expect(await sameview(['generate', '-n', '4', '-f', '2', '-o', path])).toMatchObject({ exit: 0 });
+  expect(readFileSync(path, 'utf8')).toBe(
+    (await sameview('generate -n 4 -f 2 --format proof')).stdout,
+  );
+  expect(await sameview(['check', path])).toMatchObject({
+    exit: 0,
+    stdout: expect.stringContaining('stands for 148 links from 0000 to 1111'),
+  });
+});

@@ -1,0 +1,100 @@
+import fc from 'fast-check';
+import { zipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { zipEntries } from '../../../src/commands/grade/zip.js';
+import { law } from '../../law.js';
+
+const anyName = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 30 });
+const anyFiles = fc.dictionary(anyName, fc.uint8Array({ maxLength: 300 }), { maxKeys: 8 });
+const anyLevel = fc.constantFrom(0, 6, 9);
+
+const unpacked = (archive: Uint8Array) =>
+  zipEntries(Buffer.from(archive)).map((it) => [it.name, new Uint8Array(it.unpack())] as const);
+
+law([anyFiles, anyLevel])('a zip archive gives back what was put into it', (files, level) => {
+  expect(Object.fromEntries(unpacked(zipSync(files, { level })))).toEqual(files);
+});
+
+law([anyFiles, fc.nat(), fc.nat(255)])(
+  'a damaged archive gives an error, if any',
+  (files, at, to) => {
+    const archive = zipSync({ a: new Uint8Array(9), ...files });
+    archive[at % archive.length] = to;
+    try {
+      unpacked(archive);
+    } catch (error) {
+      expect(error).toBeInstanceOf(Error);
+    }
+  },
+);
+
+test('an archive may tell its sizes and places in 64 bits', () => {
+  const archive = longArchive('a.chain', Buffer.from('hello'));
+  expect(unpacked(archive)).toEqual([['a.chain', new Uint8Array(Buffer.from('hello'))]]);
+});
+
+test.each([
+  ['M\x81ller', 'Müller'],
+  ['Gro\xe1', 'Groß'],
+  ['Garc\xa1a', 'García'],
+  ['Jo\xc6o', 'João'],
+  ['J\xe4ger', 'Jäger'],
+  ['S\xe1nchez', 'Sánchez'],
+])('a name in a code page of Windows is read: %j is %s', (bytes, name) => {
+  const place = '%'.repeat(bytes.length);
+  const archive = Buffer.from(zipSync({ [place]: new Uint8Array() })).toString('latin1');
+  expect(unpacked(Buffer.from(archive.replaceAll(place, bytes), 'latin1'))[0]![0]).toBe(name);
+});
+
+test('a second name in Unicode counts', () => {
+  const extra = { 28789: Buffer.from('\x01....王') };
+  expect(unpacked(zipSync({ _: [new Uint8Array(), { extra }] }))[0]![0]).toBe('王');
+});
+
+test('the directory is read once, however many files there are', () => {
+  const files = Array.from({ length: 10_000 }, (_, i) => [`s${i}/a.chain`, new Uint8Array(9)]);
+  const archive = zipSync(Object.fromEntries(files), { level: 0 });
+  const before = performance.now();
+  expect(unpacked(archive)).toHaveLength(files.length);
+  // Reading it again for each file takes minutes.
+  expect(performance.now() - before).toBeLessThan(10_000);
+});
+
+/** An archive with one file, as a server writes it that does not know sizes beforehand. */
+function longArchive(name: string, content: Buffer): Buffer {
+  const numbers = (...fields: readonly (readonly [bytes: 2 | 4 | 8, value: number])[]) =>
+    Buffer.concat(
+      fields.map(([bytes, value]) => {
+        const field = Buffer.alloc(bytes);
+        if (bytes === 8) field.writeBigUInt64LE(BigInt(value));
+        else field.writeUIntLE(value, 0, bytes);
+        return field;
+      }),
+    );
+  const unknown = 0xffffffff;
+  const common = numbers([2, 45], [2, 0], [2, 0], [4, 0], [4, 0], [4, unknown], [4, unknown]);
+  const file = Buffer.concat([
+    numbers([4, 0x04034b50]),
+    common,
+    numbers([2, name.length], [2, 0]),
+    Buffer.from(name),
+    content,
+  ]);
+  const directory = Buffer.concat([
+    numbers([4, 0x02014b50], [2, 45]),
+    common,
+    numbers([2, name.length], [2, 28], [2, 0], [2, 0], [2, 0], [4, 0], [4, unknown]),
+    Buffer.from(name),
+    numbers([2, 1], [2, 24], [8, content.length], [8, content.length], [8, 0]),
+  ]);
+  const end = file.length + directory.length;
+  return Buffer.concat([
+    file,
+    directory,
+    numbers([4, 0x06064b50], [8, 44], [2, 45], [2, 45], [4, 0], [4, 0], [8, 1], [8, 1]),
+    numbers([8, directory.length], [8, file.length]),
+    numbers([4, 0x07064b50], [4, 0], [8, end], [4, 1]),
+    numbers([4, 0x06054b50], [2, 0], [2, 0], [2, 0xffff], [2, 0xffff], [4, unknown], [4, unknown]),
+    numbers([2, 0]),
+  ]);
+}

@@ -1,0 +1,163 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { Interrupted } from '../../src/cli/io.js';
+import { run } from '../../src/cli/run.js';
+import { sameview } from '../cli/sameview.js';
+import { sharedFolder } from '../folder.js';
+import { testIo } from '../io.js';
+
+const folder = sharedFolder();
+
+describe('graph', () => {
+  test('says where the ends are apart, and how to get the algorithm', async () => {
+    const { exit, stdout } = await sameview('graph -n 3 -f 2 --no-symmetry');
+    expect(exit).toBe(0);
+    expect(stdout).toMatch(/^ {2}shortest +none /m);
+    expect(stdout).toContain('Every execution was searched');
+    expect(stdout).toMatch(
+      /^disconnected: consensus can be solved among n=3 processes in 2 rounds /m,
+    );
+    expect(stdout).toContain('"sameview graph -n 3 -f 2 --export algorithm"');
+  });
+
+  test(
+    'JSON has the same figures with and without symmetry; what is too large for a number ' +
+      'is a string',
+    async () => {
+      const [renamed, each] = await Promise.all(
+        ['', ' --no-symmetry'].map((rest) => sameview(`graph -n 4 -f 2 --json${rest}`)),
+      );
+      const { symmetry, kept, ...figures } = JSON.parse(renamed!.stdout);
+      expect(symmetry).toBe('renaming');
+      expect(kept.states).toBeGreaterThan(0);
+      expect(JSON.parse(each!.stdout)).toMatchObject({ ...figures, symmetry: 'none' });
+      expect(JSON.parse((await sameview('graph -n 8 -f 6 -r 7 --json')).stdout).facets).toBeTypeOf(
+        'string',
+      );
+    },
+  );
+
+  test('gives up at the limit with what it knows, exit 3', async () => {
+    const { exit, stdout, stderr } = await sameview('graph -n 4 -f 2 --limit 10');
+    expect(exit).toBe(3);
+    expect(stdout).toMatch(/^ {2}facets +7,304 /m);
+    expect(stderr).toBe('incomplete: there are more than 10 states (--limit).\n');
+    const json = JSON.parse((await sameview('graph -n 4 -f 2 --limit 10 --json')).stdout);
+    expect(json).toMatchObject({ verdict: 'incomplete', facets: 7304, views: 3856 });
+  });
+
+  test('at the limit of an export writes neither a file nor figures in its stead', async () => {
+    const file = join(folder, 'none.dot');
+    expect((await sameview(`graph -n 4 -f 2 --export dot --limit 10 -o '${file}'`)).exit).toBe(3);
+    expect(() => readFileSync(file)).toThrow('ENOENT');
+    expect(await sameview('graph -n 4 -f 2 --export csv --limit 10')).toMatchObject({
+      exit: 3,
+      stdout: '',
+    });
+  });
+
+  test('says first how large it will be, where that takes time', async () => {
+    const { stderr } = await sameview('graph -n 6 -f 3 -r 3 --no-symmetry --limit 1000');
+    expect(stderr).toMatch(/^about [\d,]+ states, about \d+ MB of memory$/m);
+  });
+
+  test('says which failures are meant, and how many values', async () => {
+    const { exit, stdout } = await sameview(
+      'graph -n 4 -f 2 -r 1 --failures general-omission --values 2',
+    );
+    expect(exit).toBe(0);
+    expect(stdout).not.toContain('executions ');
+    expect(stdout).toMatch(/^ {2}shortest +6 .* the textbook's chain has 28$/m);
+    expect(stdout).toContain('if up to f=2 of them may crash or omit to send or to receive.');
+    const apart = await sameview('graph -n 3 -f 1 -r 2 --failures send-omission --values 3');
+    expect(apart.stdout).toContain(
+      '"sameview graph -n 3 -f 1 -r 2 --failures send-omission --values 3 --export algorithm"',
+    );
+  });
+
+  test(
+    'JSON carries the failures and the values; how many executions there are is only said ' +
+      'of crashes',
+    async () => {
+      const omitting = JSON.parse(
+        (await sameview('graph -n 4 -f 2 --failures send-omission --json')).stdout,
+      );
+      expect(omitting).toMatchObject({
+        model: { n: 4, f: 2, rounds: 2, failures: 'send-omission' },
+        facets: 77832,
+        symmetry: 'none',
+      });
+      expect(omitting).not.toHaveProperty('executions');
+      const ternary = JSON.parse((await sameview('graph -n 3 -f 1 --values 3 --json')).stdout);
+      expect(ternary).toMatchObject({
+        verdict: 'connected',
+        model: { values: 3 },
+        executions: 351,
+        facets: 297,
+        shortest: 8,
+      });
+    },
+  );
+
+  test('gives up at the limit without any figure where there are no formulas', async () => {
+    const [text, json] = await Promise.all(
+      ['', ' --json'].map((rest) =>
+        sameview(`graph -n 4 -f 2 --failures send-omission --limit 10${rest}`),
+      ),
+    );
+    expect(text).toMatchObject({
+      exit: 3,
+      stdout: '',
+      stderr: 'incomplete: there are more than 10 states (--limit).\n',
+    });
+    expect(JSON.parse(json!.stdout)).toEqual({
+      verdict: 'incomplete',
+      model: { n: 4, f: 2, rounds: 2, failures: 'send-omission' },
+    });
+    expect((await sameview('graph -n 20 -f 12 --failures receive-omission')).exit).toBe(3);
+  });
+
+  test('is on the page of the explorer for other failures, too', async () => {
+    const file = join(folder, 'omissions.html');
+    expect(
+      (await sameview(['explore', '-n', '4', '-f', '1', '--failures', 'send-omission', '-o', file]))
+        .exit,
+    ).toBe(0);
+    expect(readFileSync(file, 'utf8')).toMatch(
+      /"of":496,"chain":\[[\d,]+\],"shortest":\[(\d+,){9}\d+\]/,
+    );
+  });
+
+  test('stops at Ctrl-C', async () => {
+    const abort = new AbortController();
+    abort.abort(new Interrupted());
+    for (const rest of ['-r 3 --no-symmetry', '-r 2 --failures receive-omission'])
+      expect((await sameview(`graph -n 6 -f 3 ${rest}`, { signal: abort.signal })).exit).toBe(130);
+  });
+
+  test('shows how far it is on a terminal', async () => {
+    const abort = new AbortController();
+    const io = testIo({ stderrIsTerminal: true, signal: abort.signal });
+    const searched = run('graph -n 6 -f 3 -r 3 --no-symmetry'.split(' '), io);
+    const progress = /searching, [\d.]+ %, \d+ \w+ left/;
+    await vi.waitUntil(() => progress.test(io.written.stderr), { timeout: 50_000 });
+    abort.abort(new Interrupted());
+    expect(await searched).toBe(130);
+  });
+
+  test.each(['dot', 'graphml', 'csv', 'dimacs'])('writes %s', async (format) => {
+    const file = join(folder, `graph.${format}`);
+    const { exit, stdout } = await sameview(`graph -n 3 -f 1 --export ${format} -o '${file}'`);
+    expect({ exit, stdout }).toEqual({ exit: 0, stdout: '' });
+    expect(readFileSync(file, 'utf8')).toContain('000');
+    for (const variant of [
+      '--failures general-omission --values 3',
+      '--failures one-per-round --no-symmetry',
+    ]) {
+      const other = await sameview(`graph -n 3 -f 1 ${variant} --export ${format}`);
+      expect(other.exit).toBe(0);
+      expect(other.stdout).toContain('000');
+    }
+  });
+});

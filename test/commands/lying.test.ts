@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../../src/cli/index.js';
+
+const GENERATE = 'generate -n 3 -f 1 --failures lying';
+const { stdout: proof } = await sameview(GENERATE);
+const files = {
+  open: proof.replace('p0=1 p1=1 ', ''),
+  headless: proof.replace(/.*\n/, ''),
+  long: proof + 'p0=1 p1=1\n'.repeat(46),
+  longer: proof + 'p0=1 p1=1\n'.repeat(998),
+};
+
+test.each([
+  ['check open', 1, 'the last window has p2=0'],
+  ['check open --hints few', 1, 'or the last one only 1\nrejected'],
+  ['check open --all', 2, '--all does not apply'],
+  ['draw open', 0, 'open:12:1: window.end'],
+  ['check headless', 0, '"sameview/windows 1" was missing'],
+  ['check long', 0, '49 windows'],
+  ['check long --failures crash', 1, 'claim.model'],
+  ['draw long', 3, 'picture.too-large'],
+  ['check longer', 2, 'at most 1000 windows'],
+  [`${GENERATE} -r 2`, 2, '--rounds does not apply'],
+  [`${GENERATE} -o a.json`, 2, 'only as text'],
+  [`${GENERATE} | draw - --process-names A,B,C --value-names no,yes`, 0, '[A=yes]'],
+  [`${GENERATE} | draw - --format mermaid`, 0, 'w2n3(["p0=1"]):::lit'],
+])('%s ends with %i', async (line, code, words) => {
+  const { exit, stdout, stderr } = await sameview(line, { files });
+  expect([exit, stdout + stderr]).toEqual([code, expect.stringContaining(words)]);
+});

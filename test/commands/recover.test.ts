@@ -1,0 +1,233 @@
+import { describe, expect, test } from 'vitest';
+import { sameview } from '../cli/sameview.js';
+import { refuses } from './refuses.js';
+
+/** Two processes that drive each other back to their initial states. */
+const DOMINO = `p0: a? [] b! c? [] d!
+p1: a! b? [] c! d? x
+`;
+
+function recover(line: string, stdin: string = DOMINO) {
+  return sameview(`recover ${line}`, { stdin });
+}
+
+describe('recover line', () => {
+  test('crashes other processes instead, or none', async () => {
+    expect((await recover('- --crash p0')).stdout).toContain(
+      '  1  p0 goes back to its checkpoint 2: it has crashed',
+    );
+    expect(await recover('-', 'p0: a!\np1: a?\n')).toMatchObject({
+      exit: 0,
+      stdout: expect.stringContaining('no crash: no process crashes'),
+    });
+    expect((await recover('- --crash p0,p1 --format json')).stdout).toContain(
+      '"crashed": [\n    "p0",\n    "p1"\n  ]',
+    );
+  });
+
+  test('with logged messages it replays', async () => {
+    const text = 'p0: [] u? a! x\np1: u! a?\n';
+    const { exit, stdout } = await recover('- --logged u', text);
+    expect(exit).toBe(0);
+    expect(stdout).toContain(
+      'p0 goes back to its checkpoint 1 and replays all it did: it has crashed',
+    );
+  });
+
+  test('the graph is one that Graphviz reads, and what is undone is filled', async () => {
+    const { stdout } = await recover('- --format dot', 'p0: [] a! x\np1: a? [the "end"]\n');
+    expect(stdout).toContain('"p0.1" -> "p1.0" [label="a"];');
+    expect(stdout.match(/style=filled/g)).toHaveLength(3);
+    expect(stdout.split('{').length).toBe(stdout.split('}').length);
+  });
+
+  test('a run is written again as it is understood', async () => {
+    const { stdout } = await recover('- --crash p0 --format run');
+    expect(stdout).toContain('p0: a? [] b! c? [] d! x\np1: a! b? [] c! d?\n');
+  });
+
+  test.each([
+    [1, 'text'],
+    [1, 'json'],
+    [0, 'svg'],
+    [0, 'tikz'],
+    [0, 'beamer'],
+    [0, 'dot'],
+    [0, 'run'],
+  ])('a domino effect gives exit code %i for %s', async (exit, format) => {
+    expect((await recover(`- --format ${format}`)).exit).toBe(exit);
+  });
+
+  test('findings for another tool end with the verdict', async () => {
+    expect((await recover('- --reporter sarif')).exit).toBe(1);
+  });
+
+  refuses('recover', DOMINO, [
+    ['line', "missing required argument 'file'"],
+    ['- --crash p7', 'there is no process "p7": the processes are p0 and p1'],
+    ['- --checkpoint-event (', 'Invalid regular expression'],
+    ['- --parser (?<host>.)', 'It lacks the group (?<event>…) and (?<clock>…)'],
+    ['- --logged z', 'the run has no message "z"'],
+    ['- --log --execution 2', 'the log has no execution 2; its executions: 1'],
+    ['- -o nowhere.mmd --format mermaid', 'Allowed choices are text, svg'],
+  ]);
+});
+
+describe('pictures', () => {
+  test('with --steps, one for what happened and one for each domino', async () => {
+    const { stdout } = await recover('- --steps');
+    for (const name of ['What happened', '1. p1 goes back to its', '4. p0 goes back to its'])
+      expect(stdout).toContain(name);
+    expect(stdout.match(/p0 [━─]/g)).toHaveLength(5);
+    expect((await recover('- --steps --format tikz --standalone')).stdout).toMatch(
+      /^\\documentclass.*sv cut line\]/s,
+    );
+  });
+
+  test('names of hosts, and of messages that have none, are told', async () => {
+    const log = 'x\nbank {"bank":1}\ny\nshop {"shop":1,"bank":1}\n';
+    const { stdout } = await recover('- --log --crash bank --format svg', log);
+    const texts = Array.from(stdout.matchAll(/<text.*?<\/text>/gs), ([text]) =>
+      text.replace(/<[^>]*>/g, ''),
+    );
+    expect(texts).toEqual(['m1', 'p0', 'p1', 'message', 'crash', 'p0 is bank, p1 is shop']);
+  });
+
+  test.each(['', ' --first-process 1'])('processes may count from 1%s', async (option) => {
+    const { stdout } = await recover(`- --steps --crash P1${option}`, 'P1: [] a!\nP2: a? b!P1');
+    expect(stdout).toMatch(/1\. p1 goes back.*^p1 .*╳.*^p2 /ms);
+    expect(stdout).not.toMatch(/p[03]/);
+  });
+
+  test('what is too large to be drawn is refused, or left out below the words', async () => {
+    const n = 1501;
+    const sends = Array.from({ length: n }, (_, i) => `m${i}!`).join(' ');
+    const text = `p0: ${sends} x\np1: ${sends.replaceAll('!', '?')}\n`;
+    expect(await recover('- --format svg', text)).toMatchObject({
+      exit: 3,
+      stderr: expect.stringContaining('cannot draw 1,501 messages'),
+    });
+    const { exit, stdout } = await recover('-', text);
+    expect(exit).toBe(1);
+    expect(stdout).not.toContain('▲');
+  });
+});
+
+describe('a log with vector clocks', () => {
+  const LOG = `=== first ===
+a|{"a":1}|checkpoint 1
+a|{"a":2}|send
+b|{"b":1,"a":2}|receive
+and something else
+b|{"b":2,"a":2}|SAVED
+b|{"b":3,"a":2}|down
+=== second ===
+a|{"a":1}|alone
+`;
+  const OPTIONS =
+    '- --parser ^(?<host>\\w+)\\|(?<clock>.*)\\|(?<event>.*)$ --separator ' +
+    '^===\\s(?<trace>.*)\\s===$';
+
+  test('is read with any parser and separator; options say what a checkpoint is', async () => {
+    const { stdout, stderr } = await recover(
+      `${OPTIONS} --execution first --checkpoint-event saved|SAVED --crash-event down --format run`,
+      LOG,
+    );
+    expect(stdout).toBe('sameview/run 1\np0 a: . m1!\np1 b: m1? [] x\n');
+    expect(stderr.split('\n')).toEqual([
+      '<stdin>: layout: the given expression (5 events)',
+      '<stdin>: 1 event is a checkpoint: "SAVED"',
+      '<stdin>: 1 line belongs to no event and was ignored: line 5 "and something else"',
+      '',
+    ]);
+  });
+});
+
+const judged = (line: string) => sameview(`recover cut ${line}`, { stdin: DOMINO });
+
+test('a process without a checkpoint in the list is in its present state', async () => {
+  expect(await judged('- p1.1')).toMatchObject({
+    exit: 1,
+    stdout: expect.stringContaining('p0 in its present state and p1 in its checkpoint 1'),
+  });
+});
+
+refuses('recover cut', DOMINO, [
+  ['-', "missing required argument 'checkpoints'"],
+  ['- p0', '"p0" is not a checkpoint'],
+  ['- p7.1', 'there is no process "p7"'],
+  ['- p0.3', 'there is no checkpoint p0.3: p0 has 2 checkpoints'],
+  ['- p1.1 p1.1 p0.1 p0.2', '"p0.1" and "p0.2" are checkpoints of the same process'],
+  ['- p0.1 --format svg', 'Allowed choices are text, json'],
+]);
+
+const listed = (line: string) => sameview(`recover zigzag ${line}`, { stdin: DOMINO });
+
+test('a checkpoint on a zigzag cycle is useless', async () => {
+  expect(await listed('- p0.1 --limit 2')).toEqual({
+    exit: 1,
+    stdout:
+      '2 zigzag cycles of p0.1, so it is useless: no consistent cut contains it\n' +
+      '  b a\n  d c b a\n',
+    stderr: '',
+  });
+});
+
+test('between two checkpoints, no more paths than the limit', async () => {
+  expect((await listed('- p0.0 p1.1 --limit 1')).stdout).toMatch(
+    /^more than 1 zigzag path from p0\.0 to p1\.1, so no consistent cut .* both\n.*\n {2}…\n$/,
+  );
+  const { stdout } = await listed('- p0.0 p1.1 --limit 1 --format json');
+  expect(JSON.parse(stdout)).toMatchObject({ paths: [['b']], complete: false });
+});
+
+test('no path is a good answer', async () => {
+  expect(await listed('- p0.1 p1.0')).toMatchObject({
+    exit: 0,
+    stdout: 'no zigzag path from p0.1 to p1.0\n',
+  });
+  expect(await listed('- p0.0')).toMatchObject({
+    exit: 0,
+    stdout: 'no zigzag cycle of p0.0, so it is useful: some consistent cut contains it\n',
+  });
+});
+
+refuses('recover zigzag', DOMINO, [
+  ['-', "missing required argument 'from'"],
+  ['- p0.1 p0.2 p1.1', 'too many arguments'],
+  ['- p0.1 --format dot', 'Allowed choices are text, json'],
+]);
+
+const simulate = (line: string) => sameview(`recover simulate ${line}`);
+
+test('writes the run of one policy, markers included', async () => {
+  const { stdout } = await simulate(
+    '--processes 3 --messages 20 --interval 3 --policy coordinated --format run',
+  );
+  expect(stdout).toMatch(/\[\] \*m\d+! \*m\d+!/);
+});
+
+test('--seed chooses the workload', async () => {
+  const line = '--messages 20 --policy uncoordinated --format run';
+  expect(await simulate(`${line} --seed 2`)).not.toEqual(await simulate(line));
+});
+
+test('a simulation can have a single process', async () => {
+  expect((await simulate('--processes 1 --format json')).exit).toBe(0);
+});
+
+test('the comparison is plotted, with every crash', async () => {
+  const { stdout } = await simulate(
+    '--messages 100 --crashes 30 --policy coordinated,index-based --format svg',
+  );
+  expect(stdout).toMatch(/^<svg .*Work lost in a crash/s);
+  expect(stdout.match(/<circle|class="sv blank/g)?.length).toBe(60);
+});
+
+refuses('recover simulate', '', [
+  ['--policy best', 'There is no policy best.'],
+  ['--processes 1001', 'It must be from 1 to 1000.'],
+  ['--interval 0', 'It must be from 1 to'],
+  ['--format run', 'choose it with --policy'],
+  ['--format dot', 'Allowed choices are text, svg, json, run'],
+]);

@@ -1,0 +1,184 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { Interrupted } from '../../src/cli/io.js';
+import { run } from '../../src/cli/run.js';
+import { sameview } from '../cli/sameview.js';
+import { sharedFolder } from '../folder.js';
+import { testIo } from '../io.js';
+import { algorithmFile } from './algorithm-files.js';
+
+const folder = sharedFolder();
+const algorithm = (name: string, change: string) => algorithmFile(folder, name, change);
+
+test('--why tells the proof, and shows both sides of the link', async () => {
+  const { stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --why');
+  expect(stdout).toContain('There p2 sees the same in both executions');
+  expect(stdout).toMatch(/^ {2}before {2}1110 p0@2:p1 p3@1:p0 {2}p1:0 p2:1 {2}← wrong$/m);
+  expect(stdout).toMatch(/^ {2}after {3}1110 p0@2 p3@1:p0 {5}p1:1 p2:1$/m);
+  expect(stdout).toMatch(/no crash and no lost message can be left out/);
+});
+
+test('all of it is data, too', async () => {
+  const { exit, stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --json');
+  expect(exit).toBe(1);
+  expect(JSON.parse(stdout)).toMatchObject({
+    verdict: 'refuted',
+    model: { n: 4, f: 2, rounds: 2 },
+    property: 'agreement',
+    found: { method: 'proof', runs: '9' },
+    tipping: {
+      links: '148',
+      index: '126',
+      witness: 2,
+      before: { execution: '1110 p0@2:p1 p3@1:p0' },
+    },
+    counterexample: { decisions: [null, { value: 0, round: 2 }, { value: 1, round: 2 }, null] },
+    shrunk: { minimal: true },
+  });
+});
+
+test.each([
+  ['floodset', /^The algorithm answers before its last round: p0 would decide \d after round 0/m],
+  ['changes', /^The algorithm changes its answer: p0 decides 0 after .*The first answer counts/m],
+])('it says which answers of %s do not count', async (name, said) => {
+  const changing =
+    'early: true, rounds: () => 2, init: () => 0, receive: (own) => own + 1, ' +
+    'decide: (own) => (own === 2 ? 1 : 0)';
+  const file = name === 'changes' ? algorithm(name, changing) : name;
+  const { stdout } = await sameview(
+    `refute ${file} -n 3 -f 1 --exhaustive --property agreement --property uniform`,
+  );
+  expect(stdout).toMatch(said);
+});
+
+test('a mistyped property gets a suggestion', async () => {
+  const { exit, stderr } = await sameview('refute floodset -n 3 -f 1 --property agrement');
+  expect(exit).toBe(2);
+  expect(stderr).toMatch(/no property "agrement"\n.*did you mean "agreement"\?/);
+});
+
+test('an exhaustive search of a model too large to count is incomplete, too', async () => {
+  const { exit, stdout } = await sameview(
+    'refute floodset -n 31 -f 1 -r 1 --property validity --exhaustive --limit 5',
+  );
+  expect(exit).toBe(3);
+  expect(stdout).toMatch(/up to the limit of 5 states\.\nNothing is proven/);
+});
+
+test('uniform agreement is looked at where it is asked for', async () => {
+  const line = 'refute early-floodset -n 3 -f 2 --exhaustive --property';
+  expect((await sameview(`${line} agreement`)).exit).toBe(0);
+  const { exit, stdout } = await sameview(`${line} all --why`);
+  expect(exit).toBe(1);
+  expect(stdout).toMatch(
+    /breaks uniform agreement\.\n[\s\S]*\nIt was found after [\d,]+ states of all executions\./,
+  );
+  expect(stdout).toMatch(
+    /uniform agreement: p1 decides 0 \(and crashes in round 2\) and p2 decides 1/,
+  );
+});
+
+test('the answer ends with its command; --why claims nothing of rounds', async () => {
+  const line = 'refute own-value -n 3 -f 1 -r 1';
+  expect((await sameview(line)).stdout).toMatch(/\nAgain: .*\n$/);
+  expect((await sameview(`${line} --why`)).stdout).toMatch(/needs no failure\.\n$/);
+});
+
+test('a picture has only the messages that were sent, also when it wraps', async () => {
+  const { stdout } = await sameview('run rotating-coordinator 01111 -f 4 -r 14');
+  expect(stdout).toContain('round 14');
+  const { trace } = JSON.parse(
+    (await sameview('run rotating-coordinator 01111 -f 4 -r 14 --trace --json')).stdout,
+  );
+  expect(stdout.match(/●/g)).toHaveLength(JSON.stringify(trace).match(/"sends":\[\{/g)!.length);
+});
+
+test('what is never reached fails, also with --accept-unproven', async () => {
+  const file = algorithm('idle', "checks: [{ kind: 'sometimes', name: 'x', holds: () => false }]");
+  const line = `refute ${file} -n 2 -f 1 --property validity --accept-unproven`;
+  expect(await sameview(line)).toMatchObject({
+    exit: 1,
+    stdout: expect.stringMatching(/^not reached/),
+  });
+});
+
+test('with many processes only those that break the property are shown', async () => {
+  const { stdout } = await sameview('refute floodset -n 21 -f 19 -r 19 --shrink 0');
+  expect(stdout).toMatch(/p19 +proposes 1 +decides 1 after round 19\n {2}and 19 more processes/);
+  expect(Math.max(...stdout.split('\n').map((it) => it.length))).toBeLessThan(420);
+});
+
+test('the fewest processes are found on request, and it says if there are no fewer', async () => {
+  const file = algorithm('votes', "rounds: (n, f) => f, name: 'votes'");
+  expect((await sameview(['refute', file, '-n', '5', '-f', '3', '--smallest'])).stdout).toMatch(
+    /is n=2, f=1\.\n\n.*n=2 processes/,
+  );
+  expect((await sameview('refute floodset -n 3 -f 1 -r 1 --smallest')).stdout).toMatch(
+    /It was refuted for no smaller n or f\.\n/,
+  );
+});
+
+test.each([
+  ['-n 3 -f 1 --coin 0.9', 2, 'usesCoin: true'],
+  ['-n 4 -f 2 -r 2 --agreement 2', 0, 'satisfies 2-set agreement'],
+])('with %s, no more is called proven than is', async (options, code, words) => {
+  const { exit, stdout, stderr } = await sameview(`refute floodset ${options}`);
+  expect([exit, stdout + stderr]).toEqual([code, expect.stringContaining(words)]);
+});
+
+test('an algorithm that does not come to an end is given up after --timeout', async () => {
+  const file = algorithm('loops', 'send: () => { for (;;); }');
+  const { exit, stdout, stderr } = await sameview(`refute ${file} -n 3 -f 1 --timeout 1`);
+  expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
+  expect(stderr).toContain(
+    'algorithm.time: send for p0 in round 1, in the execution 000, does not come to an end',
+  );
+});
+
+test('what it prints goes to standard error', async () => {
+  const file = algorithm('prints', "init: (p, n, f, input) => (console.log('hello'), input)");
+  const { stdout, stderr } = await sameview(['refute', file, '-n', '3', '-f', '1', '--json']);
+  expect(() => JSON.parse(stdout)).not.toThrow();
+  expect(stderr).toMatch(/^hello\n/);
+});
+
+test('what it prints in pieces controls neither a terminal nor a CI service', async () => {
+  const file = algorithm(
+    'controls',
+    `init: (p, n, f, input) => {
+        for (const piece of [':', ':error::no', '\\n', '\\u001bc']) process.stdout.write(piece);
+        return input;
+      }`,
+  );
+  const { stderr } = await sameview(['refute', file, '-n', '3', '-f', '1']);
+  expect(stderr).toMatch(/^∷error::no\n␛c::error::no\n/);
+});
+
+test('Ctrl-C ends it, whatever the algorithm does', async () => {
+  const abort = new AbortController();
+  const begun = join(folder, 'begun');
+  const file = algorithm(
+    'endless',
+    `init: () => { process.getBuiltinModule('fs').writeFileSync('${begun}', ''); for (;;); }`,
+  );
+  const refuted = sameview(['refute', file, '-n', '3', '-f', '1'], { signal: abort.signal });
+  await vi.waitUntil(() => existsSync(begun), { timeout: 50_000 });
+  abort.abort(new Interrupted());
+  expect((await refuted).exit).toBe(130);
+});
+
+test('a terminal sees progress, and at Ctrl-C how far the search came', async () => {
+  const abort = new AbortController();
+  const io = testIo({ signal: abort.signal, stderrIsTerminal: true });
+  const line = 'refute floodset -n 5 -f 3 --random --limit 1000000000';
+  const refuted = run(line.split(' '), io);
+  await vi.waitUntil(() => / [1-9][\d,]* executions, /.test(io.written.stderr), {
+    timeout: 50_000,
+  });
+  abort.abort(new Interrupted());
+  expect(await refuted).toBe(130);
+  expect(io.written.stderr).toMatch(
+    /interrupted: [\d,]+ executions tried, nothing found so far\.$/m,
+  );
+});

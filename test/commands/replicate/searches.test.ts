@@ -1,0 +1,98 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../../cli/sameview.js';
+import { refuses } from '../refuses.js';
+
+test.each([
+  ['explore --slots 1 --crashes 0', 0, /1 command each; 1 slot,.*safe: 1,917 states, 4,599 trans/s],
+  ['explore --break own-value --format svg', 1, '</svg>'],
+  ['live --slots 1 --crashes 0 --break own-value', 1, 'not even safe'],
+  ['live --limit 100', 3, 'incomplete: there are more states'],
+  ['duel --format tikz', 0, 'tikzpicture'],
+  ['duel --limit 25', 0, 'An infinite schedule'],
+  ['duel --limit 24', 3, /^incomplete: 24 actions/],
+  ['schedules --count 200 --break skip-phase-1', 1, /^violated with seed \d+: agreement/],
+  ['simulate --trials 2 --horizon 30', 0, 'from 0 to 30 delays'],
+  ['simulate --trials 2 --format svg', 0, 'message delays'],
+])('replicate %s: exit %i, %s', async (line, code, said) => {
+  const { exit, stdout } = await sameview(`replicate ${line}`);
+  expect(exit).toBe(code);
+  expect(stdout).toMatch(said);
+});
+
+test.each([
+  ['duel', { prefix: { length: 11 }, loop: { length: 14 }, shift: 2 }],
+  ['duel --limit 24', { outcome: { kind: 'limit' }, actions: 24 }],
+  ['simulate --trials 2', { results: { length: 3 } }],
+])('replicate %s --format json', async (line, data) => {
+  const { stdout } = await sameview(`replicate ${line} --format json`);
+  expect(JSON.parse(stdout)).toMatchObject(data);
+});
+
+test.each([
+  ['explore --slots 1 --commands 1 --ballots 1', 0, 'title=safe::all [\\d,]+ states are safe'],
+  [
+    'explore --break skip-phase-1',
+    1,
+    'title=replication\\.unsafe::agreement: for slot 1, p0 takes',
+  ],
+  ['explore --limit 10', 3, 'title=replication\\.incomplete::'],
+  ['live --slots 1 --ballots 1', 0, 'title=live::a stable leader decides'],
+  ['live --limit 10', 3, 'title=replication\\.incomplete::'],
+  ['schedules --count 5', 0, 'title=safe::5 random schedules are safe'],
+  ['schedules --break small-quorums', 1, 'title=replication\\.unsafe::.*, with seed \\d+'],
+])('replicate %s --reporter github: exit %i, %s', async (line, code, said) => {
+  const { exit, stdout } = await sameview(`replicate ${line} --reporter github`);
+  expect(exit).toBe(code);
+  expect(stdout).toMatch(new RegExp(`^::(notice|error) file=Multi-Paxos,${said}[^\\n]*\\n$`));
+});
+
+test('--reporter json writes the same as --format json', async () => {
+  const line = 'replicate explore --slots 1 --ballots 1';
+  const [one, other] = [
+    await sameview(`${line} --reporter json`),
+    await sameview(`${line} --format json`),
+  ];
+  expect(one.stdout).toBe(other.stdout);
+});
+
+test('a search is interrupted by Ctrl-C', async () => {
+  const abort = new AbortController();
+  abort.abort();
+  expect((await sameview('replicate explore', { signal: abort.signal })).exit).not.toBe(0);
+});
+
+refuses('replicate explore', '', [
+  ['x.json', 'too many arguments'],
+  ['--servers 8', 'It must be from 1 to 7.'],
+  ['--servers 2 --leaders 3', '3 of 2 servers cannot lead'],
+  ['--slots 0', 'It must be from 1 to 99.'],
+  ['--slots 1 --crashes 0 --format svg', 'no violation was found'],
+  ['--break everything', 'Allowed choices are'],
+]);
+
+refuses('replicate live', '', [
+  ['--format svg', 'Allowed choices are text, json'],
+  ['--seed 3', "unknown option '--seed'"],
+]);
+
+refuses('replicate duel', '', [
+  ['--servers 2', 'It must be from 3 to 20.'],
+  ['--leaders 1', 'It must be from 2 to 6.'],
+  ['--leaders 4', '4 of 3 servers cannot lead'],
+  ['--limit 24 --format svg', 'no loop was found in 24 actions'],
+  ['--no-symmetry', 'unknown option'],
+]);
+
+refuses('replicate schedules', '', [
+  ['--format svg', 'Allowed choices are text, json, trace'],
+  ['--count many', 'It must be a whole number'],
+  ['--count 0', 'It must be from 1'],
+  ['--slots 0', 'It must be from 1'],
+  ['--crashes 3', "unknown option '--crashes'"],
+]);
+
+refuses('replicate simulate', '', [
+  ['--trials 0', 'It must be from 1'],
+  ['--format tikz', 'Allowed choices are text, json, svg'],
+  ['--break own-value', "unknown option '--break'"],
+]);

@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { sameview } from '../../cli/sameview.js';
+import { emptyFolder, ROOT } from '../../folder.js';
+import { refuses } from '../refuses.js';
+
+const SLIDES = join(ROOT, 'scenarios/replicate-slides/slides.json');
+const CRASH = join(ROOT, 'scenarios/replicate-crash/crash.json');
+
+const folder = emptyFolder();
+
+describe('replicate tells a story', () => {
+  test('as tables of slots: an overlay for each, or one of them', async () => {
+    const slots = (options: string) => sameview(`replicate '${SLIDES}' --slots ${options}`);
+    expect(new Set((await slots('--format beamer')).stdout.match(/\\only<\d+/g)).size).toBe(5);
+    expect((await slots('--table 4 --process-names λ,q,r')).stdout).toMatch(/^ {2}λ .*no-op/m);
+    expect((await slots('--table 6')).stderr).toContain('there are 5 tables');
+  });
+
+  test('step by step, with the slots after each step that changes them', async () => {
+    const { exit, stdout } = await sameview(`replicate '${CRASH}' --steps`);
+    expect(exit).toBe(0);
+    expect(stdout).toContain(
+      '2. p0 wants to lead: begins ballot 1 for all slots from 1 on\n' +
+        '  slot  1\n  p0    -  leads with 1\n',
+    );
+    expect(stdout).toContain('6. p0 crashes\n  slot  1\n  p0    a1 @1  down, promised 1\n');
+    expect(stdout).toContain('"1a @1" from p0 to p2 is lost\n');
+  });
+
+  test('for programs: what was before, what happened, and what is after it', async () => {
+    const { stdout } = await sameview(`replicate '${SLIDES}' --format json`);
+    const { verdict, before, happened, after } = JSON.parse(stdout);
+    expect([verdict, before.length, happened[0].action]).toEqual([
+      'safe',
+      3,
+      { kind: 'campaign', server: 0 },
+    ]);
+    expect(after[1]).toMatchObject({
+      executed: 16,
+      store: { x: 6, y: 9, z: 3, w: 6 },
+      answers: { a6: 6, d2: 6 },
+    });
+  });
+
+  test.each(['svg', 'tex'])('as a picture: %s', async (ending) => {
+    const out = join(folder, `story.${ending}`);
+    expect(await sameview(['replicate', SLIDES, '-o', out])).toMatchObject({ exit: 0, stdout: '' });
+    expect(readFileSync(out, 'utf8')).toContain('2a 16:d2');
+  });
+});
+
+refuses('replicate story', '', [
+  ['', "missing required argument 'file'"],
+  ['x.json --break own-value', "unknown option '--break'"],
+  ['x.json --steps --format svg', '--steps is for text'],
+  ['x.json --format trace', 'Allowed choices are text, json, svg, tikz'],
+]);

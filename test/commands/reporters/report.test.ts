@@ -1,0 +1,125 @@
+import { parseXml, type XmlElement } from '@rgrove/parse-xml';
+import { expect, test } from 'vitest';
+import { formatReport } from '../../../src/commands/reporters/report.js';
+import { CODES } from '../../../src/input/codes.js';
+import type { Report } from '../../../src/report/answer.js';
+import { sameview } from '../../cli/sameview.js';
+
+const HOSTILE = 'a<b>&"%,:\u001b[31m';
+
+const REPORT: Report = {
+  command: 'check',
+  data: { links: 15n },
+  findings: [
+    { source: 'good.chain', conclusion: 'all links hold' },
+    {
+      source: HOSTILE,
+      diagnostic: {
+        code: 'link.no-witness',
+        at: { line: 4, column: 2 },
+        message: `nobody: ${HOSTILE}`,
+        hint: 'two\nlines',
+      },
+    },
+  ],
+};
+
+test('a program reads the data', () => {
+  expect(JSON.parse(formatReport(REPORT, 'json'))).toEqual({ links: '15' });
+});
+
+test('JUnit has a test case for each finding', () => {
+  const suites = parseXml(formatReport(REPORT, 'junit')).root!;
+  const elements = (parent: XmlElement) =>
+    parent.children.filter((it): it is XmlElement => it.type === 'element');
+  const [suite] = elements(suites);
+  expect(suite?.attributes).toEqual({ name: 'check', tests: '2', failures: '1', errors: '0' });
+  const [good, bad] = elements(suite!);
+  expect(good?.attributes).toEqual({ classname: 'sameview.check', name: 'good.chain' });
+  expect(elements(good!)[0]?.text).toBe('all links hold');
+  const [failure] = elements(bad!);
+  expect(failure?.attributes['type']).toBe('link.no-witness');
+  expect(failure?.attributes['message']).toContain('nobody: a<b>&"%,:');
+  expect(failure?.text).toMatch(/:4:2\ntwo lines$/);
+});
+
+test('GitHub shows each finding in a line, at its place', () => {
+  const [good, bad, ...rest] = formatReport(REPORT, 'github').split('\n');
+  expect(good).toBe('::notice file=good.chain,title=accepted::all links hold');
+  expect(bad).toMatch(/^::error file=a<b>&"%25%2C%3A.*,line=4,col=2,title=link\.no-witness::/);
+  expect(bad).toContain('(two%0Alines)');
+  expect(rest).toEqual(['']);
+});
+
+test('GitHub shows ten errors and ten notices, and the last ones say how many there are', () => {
+  const [notice, error] = REPORT.findings;
+  const findings = Array.from({ length: 12 }, () => [{ ...notice! }, { ...error! }]).flat();
+  const lines = formatReport({ ...REPORT, findings }, 'github')
+    .trim()
+    .split('\n');
+  expect(lines).toHaveLength(24);
+  const telling = lines.flatMap((line, i) => (line.includes('GitHub shows') ? [i] : []));
+  expect(telling).toEqual([18, 19]);
+  expect(lines[18]).toBe(
+    '::notice file=good.chain,title=accepted::all links hold' +
+      '%0AGitHub shows 10 of 12 notices. The log has them all.',
+  );
+  expect(lines[19]).toContain('10 of 12 errors.');
+  const few = formatReport({ ...REPORT, findings: findings.slice(0, 20) }, 'github');
+  expect(few).not.toContain('GitHub shows');
+});
+
+test('SARIF has a result for each finding, and a rule for each code', () => {
+  const [run] = JSON.parse(formatReport(REPORT, 'sarif')).runs;
+  expect(run.tool.driver.rules).toEqual([
+    { id: 'link.no-witness', shortDescription: { text: CODES['link.no-witness'] } },
+  ]);
+  expect(run.results).toMatchObject([
+    { kind: 'pass', message: { text: 'all links hold' } },
+    {
+      kind: 'fail',
+      ruleId: 'link.no-witness',
+      locations: [{ physicalLocation: { region: { startLine: 4, startColumn: 2 } } }],
+    },
+  ]);
+});
+
+test('SARIF says that a column counts UTF-16 units, as places do', async () => {
+  const run = 'sameview/run 1\np0: 😀!p1 x?\np1: 😀?\n';
+  const { stdout } = await sameview('recover - --reporter sarif', { stdin: run });
+  const [{ columnKind, results }] = JSON.parse(stdout).runs;
+  const [{ physicalLocation }] = results[0].locations;
+  const startColumn = 1 + run.split('\n')[1]!.indexOf('x');
+  expect([columnKind, physicalLocation.region]).toEqual([
+    'utf16CodeUnits',
+    { startLine: 2, startColumn },
+  ]);
+});
+
+test.each([
+  ['home work/a#b.chain', 'home%20work/a%23b.chain'],
+  ['/home work/a.chain', 'file:///home%20work/a.chain'],
+])('SARIF names the file %s by its address', (source, address) => {
+  const findings = [{ source, conclusion: 'all links hold' }];
+  const [run] = JSON.parse(formatReport({ ...REPORT, findings }, 'sarif')).runs;
+  const [{ physicalLocation }] = run.results[0].locations;
+  expect(physicalLocation.artifactLocation.uri).toBe(address);
+});
+
+test('a renamed code comes with its first name, also where there are several files', () => {
+  const diagnostic = { code: 'model.faulty', at: undefined, message: 'f=5' } as const;
+  const data = { diagnostics: [diagnostic] };
+  const written = {
+    diagnostics: [{ code: 'model.faulty', earlierCode: 'model.failures', message: 'f=5' }],
+  };
+  expect(JSON.parse(formatReport({ ...REPORT, data }, 'json'))).toEqual(written);
+  const files = { files: [data, data] };
+  expect(JSON.parse(formatReport({ ...REPORT, data: files }, 'json'))).toEqual({
+    files: [written, written],
+  });
+  const findings = [{ source: 'a.chain', diagnostic }];
+  const [run] = JSON.parse(formatReport({ ...REPORT, findings }, 'sarif')).runs;
+  expect(run.tool.driver.rules).toMatchObject([
+    { id: 'model.faulty', deprecatedIds: ['model.failures'] },
+  ]);
+});

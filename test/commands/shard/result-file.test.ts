@@ -1,0 +1,47 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test, vi } from 'vitest';
+import { sharedFolder } from '../../folder.js';
+
+const PROGRAM = fileURLToPath(new URL('../../../bin/sameview.js', import.meta.url));
+const folder = sharedFolder();
+
+const shardIn = (name: string): string =>
+  JSON.parse(readFileSync(join(folder, name), 'utf8')).shard;
+
+function start(line: string) {
+  const words = [PROGRAM, 'check', ...line.split(' ')];
+  return spawn(process.execPath, words, { cwd: folder, stdio: 'ignore' });
+}
+
+async function check(line: string): Promise<number> {
+  const [exit] = await once(start(line), 'exit');
+  return exit;
+}
+
+test('of two checks that write the same result at once, one is refused', async () => {
+  const shards = ['1/2', '2/2'];
+  const checks = shards.map((it) => check(`-n 4 -f 2 --shard ${it} --result same.json`));
+  const exits = await Promise.all(checks);
+  expect(exits.toSorted()).toEqual([0, 2]);
+  expect(shardIn('same.json')).toBe(shards[exits.indexOf(0)]);
+});
+
+test('a check stops when another one takes its result file', async () => {
+  const long = start('-n 9 -f 7 --checkpoint 0 --result taken.json');
+  const ended = once(long, 'exit');
+  await vi.waitFor(() => shardIn('taken.json'), { timeout: 50_000 });
+  expect(await check('-n 4 -f 2 --shard 1/2 --result taken.json --force')).toBe(0);
+  expect(await ended).toEqual([2, null]);
+  expect(shardIn('taken.json')).toBe('1/2');
+});
+
+test('a check replaces the result of one before it', async () => {
+  for (const shard of ['1/2', '2/2']) {
+    expect(await check(`-n 3 -f 1 --shard ${shard} --result next.json`)).toBe(0);
+    expect(shardIn('next.json')).toBe(shard);
+  }
+});

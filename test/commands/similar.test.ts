@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../cli/sameview.js';
+
+test('the slides: p1 and p2 are witnesses, p0 is faulty, p3 misses a message', async () => {
+  const { exit, stdout } = await sameview(['similar', '0000', '0000 p0@1-p3', '-f', '1']);
+  expect(exit).toBe(0);
+  for (const line of [
+    /p0 {2}faulty/,
+    /p1 {2}witness/,
+    /p2 {2}witness/,
+    /p3 {2}differs {2}hears p0 in round 1 only in the first/,
+  ])
+    expect(stdout).toMatch(line);
+});
+
+test('exit 1 if the two executions are not similar', async () => {
+  expect(await sameview(['similar', '000', '000 p0@1', '-f', '1'])).toMatchObject({
+    exit: 1,
+    stdout: expect.stringMatching(
+      /\n\nnot similar: no process that is correct in both executions sees the same in both\.\n$/,
+    ),
+  });
+});
+
+test('a way through many processes is told by its ends', async () => {
+  const n = 9;
+  const crashes = Array.from({ length: n - 2 }, (_, p) => `p${p}@${p + 1}:p${p + 1}`).join(' ');
+  const { stdout } = await sameview([
+    'similar',
+    `${'0'.repeat(n)} ${crashes}`,
+    `1${'0'.repeat(n - 1)} ${crashes}`,
+    '-f',
+    `${n - 2}`,
+  ]);
+  expect(stdout).toMatch(
+    /p7 {2}differs {2}hears p6 in round 7, after.*and so on through 5 more; p0 proposes/,
+  );
+});
+
+test('executions with more values than two are compared too', async () => {
+  const { stdout } = await sameview("similar '0120 p1@1' '0220 p1@1' -f 1 --values 3");
+  expect(stdout.split('\n').slice(3)).toEqual([
+    '  p0  witness  sees the same in both',
+    '  p1  faulty   crashes in both executions',
+    '  p2  witness  sees the same in both',
+    '  p3  witness  sees the same in both',
+    '',
+    'similar: p0, p2 and p3 cannot tell the executions apart, so every algorithm that solves ' +
+      'consensus on 3 values',
+    'in 1 round if up to f=1 of them may crash decides the same in both.',
+    '',
+  ]);
+});

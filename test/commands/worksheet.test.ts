@@ -1,0 +1,44 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { sameview } from '../cli/sameview.js';
+import { sharedFolder } from '../folder.js';
+import { refuses } from './refuses.js';
+
+const folder = sharedFolder();
+
+test('without --seed, the sheet says which one was drawn', async () => {
+  const { stdout } = await sameview('worksheet --exercises chosen');
+  const [, seed] = /_Sheet (\d+)\./.exec(stdout)!;
+  expect((await sameview(`worksheet --exercises chosen --seed ${seed}`)).stdout).toBe(stdout);
+});
+
+test('the pictures of a Markdown file stand in files beside it', async () => {
+  const output = join(folder, 'my sheet.md');
+  await sameview(['worksheet', '-n', '3', '-f', '1', '--seed', '1', '-o', output]);
+  expect(readdirSync(folder).sort()).toEqual([
+    'my sheet-1.svg',
+    'my sheet-2.svg',
+    'my sheet-3.svg',
+    'my sheet-4.svg',
+    'my sheet.md',
+  ]);
+  expect(readFileSync(output, 'utf8')).toContain('![exercise 1](my%20sheet-1.svg)');
+});
+
+test.each([
+  ['tex', '\\documentclass[a4paper]{article}'],
+  ['html', '<!doctype html>'],
+  ['md', '# Look-alike executions'],
+  ['xml', '<?xml'],
+])('the ending .%s is enough to choose the format', async (ending, start) => {
+  const output = join(folder, `endings.${ending}`);
+  expect(await sameview(['worksheet', '--seed', '1', '-o', output])).toMatchObject({ exit: 0 });
+  expect(readFileSync(output, 'utf8').startsWith(start)).toBe(true);
+});
+
+refuses('worksheet', '', [
+  ['-n 9 -f 1', 'too large for a sheet of paper'],
+  ['--exercises homework', 'There is no exercise homework'],
+  ['--process-names p,,q', 'It must be names'],
+]);
