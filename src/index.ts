@@ -13,16 +13,16 @@
 export * from './compat/functions.js';
 export { checkTrace, readStory, refute, similarity } from './compat/functions.js';
 export * from './compat/names.js';
-export { layOutPicture } from './draw/lay-out-picture.js';
+export { layOutPicture } from './draw/layout/lay-out-picture.js';
 export {
   link as linkPicture,
   type Picture,
   single as runPicture,
   strip as chainPicture,
-} from './draw/picture.js';
-export { svg as toSvg } from './draw/svg.js';
-export { text as toText } from './draw/text.js';
-export { tikz as toTikz } from './draw/tikz.js';
+} from './draw/model/picture.js';
+export { svg as toSvg } from './draw/render/svg.js';
+export { text as toText } from './draw/render/text.js';
+export { tikz as toTikz } from './draw/render/tikz.js';
 export { readRun } from './events/format/read.js';
 export type { Run } from './events/run.js';
 export { unfold } from './events/unfold.js';

@@ -5,7 +5,7 @@
 export const SLOW_FILES: readonly string[] = [
   // These need a browser, TeX, Coq, a SAT solver or a POSIX shell.
   'test/docs/{action,diagnostics,examples,limits,pages,pictures,site}.test.ts',
-  'test/draw/{browser,tex}.test.ts',
+  'test/draw/{browser,render/tex}.test.ts',
   'test/explorer/browser/**',
   'test/formal/**',
   'test/playground/{page,scenarios}.test.ts',

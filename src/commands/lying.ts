@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { Ring } from '../draw/ring.js';
+import type { Ring } from '../draw/layout/ring.js';
 import type { RingSubject } from '../explorer/subject/subject.js';
 import { bytesOf } from '../input/bytes.js';
 import { CODES } from '../input/codes.js';

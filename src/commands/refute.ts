@@ -1,5 +1,5 @@
 import { Option } from '@commander-js/extra-typings';
-import { type SvgOptions, svg } from '../draw/svg.js';
+import { type SvgOptions, svg } from '../draw/render/svg.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import { provableRounds } from '../lower-bound/chain/provable.js';
 import { ordinaryExecution } from '../lower-bound/refute/overview.js';

@@ -1,5 +1,5 @@
 import { Option } from '@commander-js/extra-typings';
-import type { Picture } from '../draw/picture.js';
+import type { Picture } from '../draw/model/picture.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import { replayIsolated } from '../lower-bound/refute/isolate.js';
 import { sourceOf } from '../lower-bound/refute/reference.js';

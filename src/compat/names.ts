@@ -22,7 +22,7 @@ export {
   /** @deprecated Now linkPicture. */ link,
   /** @deprecated Now runPicture. */ single,
   /** @deprecated Now chainPicture. */ strip,
-} from '../draw/picture.js';
+} from '../draw/model/picture.js';
 export {
   /** @deprecated Now in sameview/refute. */ CODES,
   /** @deprecated Now in sameview/refute. */ type Code,

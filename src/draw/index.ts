@@ -6,8 +6,6 @@
 
 export type { Event, EventPosition, Message, Run } from '../events/run.js';
 export { unfold } from '../events/unfold.js';
-export type { ShownOmissions } from './describe.js';
-export type { Arrow, Diagram, Emphasis, Mark, Row } from './diagram.js';
 export type {
   BoxItem,
   Figure,
@@ -19,20 +17,21 @@ export type {
   SimpleItem,
   TextItem,
   TextRole,
-} from './figure.js';
-export type { Column, Spot } from './grid.js';
+} from './layout/figure.js';
+export type { Column, Spot } from './layout/grid.js';
 export {
   layOutPicture,
   /** @deprecated Now called layOutPicture. */ layOutPicture as sheet,
   type SheetOptions,
-} from './lay-out-picture.js';
-export type { LegendWords } from './legend.js';
-export { mermaid as toMermaid, mermaidOutline as outlineToMermaid } from './mermaid.js';
-export type { Size } from './metrics.js';
-export type { ChainOutline } from './outline.js';
-export type { OverviewOptions } from './overview.js';
-export { overview } from './overview.js';
-export type { DrawnLink, DrawnRelation, DrawnStep, PictureCell } from './picture.js';
+} from './layout/lay-out-picture.js';
+export type { LegendWords } from './layout/legend.js';
+export type { Size } from './layout/metrics.js';
+export type { OverviewOptions } from './layout/overview.js';
+export { overview } from './layout/overview.js';
+export type { ShownOmissions } from './model/describe.js';
+export type { Arrow, Diagram, Emphasis, Mark, Row } from './model/diagram.js';
+export type { ChainOutline } from './model/outline.js';
+export type { DrawnLink, DrawnRelation, DrawnStep, PictureCell } from './model/picture.js';
 export {
   type DrawnRun,
   /** @deprecated Now called linkPicture. */ link,
@@ -43,8 +42,9 @@ export {
   single as runPicture,
   /** @deprecated Now called chainPicture. */ strip,
   strip as chainPicture,
-} from './picture.js';
-export { type SvgOptions, svg as toSvg } from './svg.js';
-export type { PictureTheme } from './svg-style.js';
-export { type TextOptions, text as toText, textOutline as outlineToText } from './text.js';
-export { type TikzOptions, tikz as toTikz } from './tikz.js';
+} from './model/picture.js';
+export { mermaid as toMermaid, mermaidOutline as outlineToMermaid } from './render/mermaid.js';
+export { type SvgOptions, svg as toSvg } from './render/svg.js';
+export type { PictureTheme } from './render/svg-style.js';
+export { type TextOptions, text as toText, textOutline as outlineToText } from './render/text.js';
+export { type TikzOptions, tikz as toTikz } from './render/tikz.js';

@@ -1,5 +1,5 @@
 import { once } from '../collections/lazy.js';
-import { single } from '../draw/picture.js';
+import { single } from '../draw/model/picture.js';
 import { usualInstance } from '../replication/protocol/instance.js';
 import type { BreakableRule } from '../replication/protocol/rule.js';
 import { explore } from '../replication/search/explore.js';

@@ -1,4 +1,4 @@
-import { type DrawnStep, strip } from '../draw/picture.js';
+import { type DrawnStep, strip } from '../draw/model/picture.js';
 import { similarity } from '../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Execution } from '../kernel/model/execution.js';

@@ -1,4 +1,4 @@
-import type { Picture } from '../draw/picture.js';
+import type { Picture } from '../draw/model/picture.js';
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import type { ChainDemands } from '../lower-bound/chain/demands.js';

@@ -1,4 +1,4 @@
-import { labelParts } from '../draw/label.js';
+import { labelParts } from '../draw/model/label.js';
 import { renderPicture } from '../report/pictures/render.js';
 import { escapeXml } from '../text/escape.js';
 import {

@@ -1,4 +1,4 @@
-import { tex } from '../draw/tex.js';
+import { tex } from '../draw/render/tex.js';
 import { renderPicture } from '../report/pictures/render.js';
 import {
   frameOf,

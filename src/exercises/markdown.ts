@@ -1,4 +1,4 @@
-import type { Picture } from '../draw/picture.js';
+import type { Picture } from '../draw/model/picture.js';
 import type { Naming } from '../report/pictures/naming.js';
 import { escapeMarkdown } from '../text/escape.js';
 import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';

@@ -1,5 +1,5 @@
-import { single } from '../draw/picture.js';
-import { rollback } from '../draw/rollback.js';
+import { single } from '../draw/model/picture.js';
+import { rollback } from '../draw/model/rollback.js';
 import type { Event, Run } from '../events/run.js';
 import type { Random } from '../random.js';
 import { recoveryPicture } from '../report/rollback-recovery/picture.js';

@@ -1,4 +1,4 @@
-import { single } from '../draw/picture.js';
+import { single } from '../draw/model/picture.js';
 import type { Run } from '../events/run.js';
 import { unfold } from '../events/unfold.js';
 import { anyStretch, executionsOf } from './chain-steps.js';

@@ -1,4 +1,4 @@
-import type { Picture } from '../draw/picture.js';
+import type { Picture } from '../draw/model/picture.js';
 import { type Naming, processName, renameProcesses } from '../report/pictures/naming.js';
 import type { Rendering } from '../report/pictures/render.js';
 import { visible } from '../text/escape.js';

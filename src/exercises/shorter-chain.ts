@@ -1,4 +1,4 @@
-import { strip } from '../draw/picture.js';
+import { strip } from '../draw/model/picture.js';
 import type { Model } from '../kernel/model/model.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
 import {

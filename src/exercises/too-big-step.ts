@@ -1,4 +1,4 @@
-import { strip } from '../draw/picture.js';
+import { strip } from '../draw/model/picture.js';
 import type { Run } from '../events/run.js';
 import { unfold } from '../events/unfold.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';

@@ -1,4 +1,4 @@
-import { strip } from '../draw/picture.js';
+import { strip } from '../draw/model/picture.js';
 import { Checker } from '../kernel/chain/checker.js';
 import type { Rejected } from '../kernel/chain/verdict.js';
 import type { Model } from '../kernel/model/model.js';

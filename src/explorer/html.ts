@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { properties } from '../draw/svg-style.js';
+import { properties } from '../draw/render/svg-style.js';
 import { visible } from '../text/escape.js';
 import { isEditable } from './editable-text.js';
 import type { PageSubject } from './subject/subject.js';

@@ -1,6 +1,6 @@
-import type { Diagram } from '../draw/diagram.js';
-import { type Room, stretched } from '../draw/geometry.js';
-import { METRICS, type Metrics } from '../draw/metrics.js';
+import { type Room, stretched } from '../draw/layout/geometry.js';
+import { METRICS, type Metrics } from '../draw/layout/metrics.js';
+import type { Diagram } from '../draw/model/diagram.js';
 
 /** How both diagrams of a link are drawn: each `width` pixels wide, and `scale` times larger. */
 export interface PairArrangement {

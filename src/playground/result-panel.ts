@@ -1,4 +1,4 @@
-import { properties } from '../draw/svg-style.js';
+import { properties } from '../draw/render/svg-style.js';
 import { button } from '../explorer/browser/controls.js';
 import { fill, h, set } from '../explorer/browser/dom.js';
 import type { ProgramOutput } from './program.js';

@@ -1,10 +1,10 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, expect, type TestContext, test } from 'vitest';
-import type { Figure } from '../../src/draw/figure.js';
-import { layOutPicture } from '../../src/draw/lay-out-picture.js';
-import { overview } from '../../src/draw/overview.js';
-import { link, single } from '../../src/draw/picture.js';
-import { svg } from '../../src/draw/svg.js';
+import type { Figure } from '../../src/draw/layout/figure.js';
+import { layOutPicture } from '../../src/draw/layout/lay-out-picture.js';
+import { overview } from '../../src/draw/layout/overview.js';
+import { link, single } from '../../src/draw/model/picture.js';
+import { svg } from '../../src/draw/render/svg.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { launchBrowser } from '../browser.js';

@@ -1,6 +1,6 @@
-import type { ChainOutline } from '../../src/draw/outline.js';
-import { type DrawnStep, link, type Picture, single, strip } from '../../src/draw/picture.js';
-import { rollback } from '../../src/draw/rollback.js';
+import type { ChainOutline } from '../../src/draw/model/outline.js';
+import { type DrawnStep, link, type Picture, single, strip } from '../../src/draw/model/picture.js';
+import { rollback } from '../../src/draw/model/rollback.js';
 import type { Event, Run } from '../../src/events/run.js';
 import { unfold } from '../../src/events/unfold.js';
 import { excerpt } from '../../src/lower-bound/chain/excerpt.js';

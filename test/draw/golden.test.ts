@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { layOutPicture } from '../../src/draw/lay-out-picture.js';
-import type { ChainOutline } from '../../src/draw/outline.js';
-import { overview } from '../../src/draw/overview.js';
-import type { Picture } from '../../src/draw/picture.js';
-import { tikz } from '../../src/draw/tikz.js';
+import { layOutPicture } from '../../src/draw/layout/lay-out-picture.js';
+import { overview } from '../../src/draw/layout/overview.js';
+import type { ChainOutline } from '../../src/draw/model/outline.js';
+import type { Picture } from '../../src/draw/model/picture.js';
+import { tikz } from '../../src/draw/render/tikz.js';
 import { render } from '../../src/report/pictures/render.js';
 import { OUTLINES, PICTURES } from './examples.js';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { diagram } from '../../src/draw/diagram.js';
+import { diagram } from '../../src/draw/model/diagram.js';
 import { arrange } from '../../src/explorer/pair-arrangement.js';
 import { run } from '../draw/examples.js';
 import { law } from '../law.js';

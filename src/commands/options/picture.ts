@@ -4,7 +4,7 @@ import {
   Option,
   type OptionValues,
 } from '@commander-js/extra-typings';
-import type { PictureTheme } from '../../draw/svg-style.js';
+import type { PictureTheme } from '../../draw/render/svg-style.js';
 import { type PictureWidth, parseWidth } from '../../report/pictures/width.js';
 import {
   firstProcessOption,

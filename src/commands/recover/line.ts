@@ -1,4 +1,4 @@
-import type { Picture } from '../../draw/picture.js';
+import type { Picture } from '../../draw/model/picture.js';
 import { formatRun } from '../../events/format/write.js';
 import type { NamedRun } from '../../events/named-run.js';
 import type { Answer, Screen } from '../../report/answer.js';

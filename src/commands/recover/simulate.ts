@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { type SvgOptions, svg } from '../../draw/svg.js';
+import { type SvgOptions, svg } from '../../draw/render/svg.js';
 import { formatRun } from '../../events/format/write.js';
 import type { Answer } from '../../report/answer.js';
 import {

@@ -1,4 +1,4 @@
-import { svg } from '../../draw/svg.js';
+import { svg } from '../../draw/render/svg.js';
 import { BACK_OFFS, holdContests } from '../../replication/search/backoff.js';
 import { contestPlot, contestsText } from '../../report/replication/contests.js';
 import { perform } from '../framework/perform.js';

@@ -1,10 +1,10 @@
 import { count } from '../../text/count.js';
-import type { Arrow, Diagram, Mark, Row } from '../diagram.js';
-import { comparedRows } from '../execution-diagram.js';
-import { text } from '../items.js';
-import { type LegendEntry, legendOf, MIDDLE } from '../legend.js';
-import { distance } from '../plane.js';
-import { dot, equality } from '../signs.js';
+import { text } from '../layout/items.js';
+import { type LegendEntry, legendOf, MIDDLE } from '../layout/legend.js';
+import { distance } from '../layout/plane.js';
+import { dot, equality } from '../layout/signs.js';
+import type { Arrow, Diagram, Mark, Row } from '../model/diagram.js';
+import { comparedRows } from '../model/execution-diagram.js';
 import { type Board, boardMessages, handleName, lineEnd } from './board.js';
 import { type BoardLayout, spotsOf } from './board-layout.js';
 

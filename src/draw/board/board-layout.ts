@@ -1,10 +1,10 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { Diagram } from '../diagram.js';
-import type { Point } from '../figure.js';
-import { Geometry, stretched } from '../geometry.js';
-import type { Spot } from '../grid.js';
-import { METRICS, type Metrics } from '../metrics.js';
-import { along, distance } from '../plane.js';
+import type { Point } from '../layout/figure.js';
+import { Geometry, stretched } from '../layout/geometry.js';
+import type { Spot } from '../layout/grid.js';
+import { METRICS, type Metrics } from '../layout/metrics.js';
+import { along, distance } from '../layout/plane.js';
+import type { Diagram } from '../model/diagram.js';
 import type { Handle, MessageHandle } from './board.js';
 
 /** A touch this far from a handle still means it. */

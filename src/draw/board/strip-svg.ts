@@ -1,9 +1,9 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { escapeXml } from '../../text/escape.js';
-import { disc as discItems } from '../signs.js';
-import { elements } from '../svg.js';
-import { properties } from '../svg-style.js';
+import { disc as discItems } from '../layout/signs.js';
+import { elements } from '../render/svg.js';
+import { properties } from '../render/svg-style.js';
 
 /**
  * A whole chain at a glance: a row for each process, a column for each execution. A row is as thick

@@ -1,7 +1,7 @@
-import { flow, flowedRows, padded, row, stack } from '../arrange.js';
-import type { Block, Figure, Item, Point } from '../figure.js';
-import { box, text } from '../items.js';
-import { lines, measure } from '../label.js';
+import { flow, flowedRows, padded, row, stack } from '../layout/arrange.js';
+import type { Block, Figure, Item, Point } from '../layout/figure.js';
+import { box, text } from '../layout/items.js';
+import { lines, measure } from '../model/label.js';
 import {
   describeSlots,
   type SlotCell,

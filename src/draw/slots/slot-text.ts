@@ -1,6 +1,6 @@
 import stringWidth from 'fast-string-width';
 import { visible } from '../../text/escape.js';
-import { flow } from '../arrange.js';
+import { flow } from '../layout/arrange.js';
 import { type SlotCell, type SlotTable, type SlotTables, slotLegend } from './slot-tables.js';
 
 export interface SlotTextOptions {

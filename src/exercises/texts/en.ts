@@ -1,4 +1,4 @@
-import type { LegendWords } from '../../draw/legend.js';
+import type { LegendWords } from '../../draw/layout/legend.js';
 import type { Code } from '../../input/codes.js';
 import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Model } from '../../kernel/model/model.js';

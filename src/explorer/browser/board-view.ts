@@ -2,7 +2,7 @@ import { type Board, handleName } from '../../draw/board/board.js';
 import { boardDiagram, boardLegend } from '../../draw/board/board-diagram.js';
 import { BoardLayout } from '../../draw/board/board-layout.js';
 import { boardFigure, boardSvg } from '../../draw/board/board-svg.js';
-import type { Figure } from '../../draw/figure.js';
+import type { Figure } from '../../draw/layout/figure.js';
 import { fill, h, pointIn, set } from './dom.js';
 import { legendItem, legendList } from './drawing.js';
 import { arrowKeys, onKeys } from './keys.js';

@@ -1,4 +1,4 @@
-import { linkCount } from '../../draw/outline.js';
+import { linkCount } from '../../draw/model/outline.js';
 import { count } from '../../text/count.js';
 import { formatAddress, type PageAddress, parseAddress } from '../address.js';
 import { embeddedChain, refutedIn, rejectionOf } from '../embedded-chain.js';

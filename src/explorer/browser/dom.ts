@@ -1,4 +1,4 @@
-import { labelParts } from '../../draw/label.js';
+import { labelParts } from '../../draw/model/label.js';
 
 export type Child = Node | string | undefined | readonly Child[];
 

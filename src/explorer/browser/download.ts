@@ -1,6 +1,6 @@
-import type { Figure } from '../../draw/figure.js';
-import { svg } from '../../draw/svg.js';
-import { tikz } from '../../draw/tikz.js';
+import type { Figure } from '../../draw/layout/figure.js';
+import { svg } from '../../draw/render/svg.js';
+import { tikz } from '../../draw/render/tikz.js';
 import { textButton } from './controls.js';
 import { h, set } from './dom.js';
 import { onKeys } from './keys.js';

@@ -1,9 +1,9 @@
-import type { Diagram } from '../../draw/diagram.js';
-import type { Block } from '../../draw/figure.js';
-import { layOut } from '../../draw/layout.js';
-import { KEY, type LegendEntry, type LegendWords, legendOf } from '../../draw/legend.js';
-import { METRICS } from '../../draw/metrics.js';
-import { elements } from '../../draw/svg.js';
+import type { Block } from '../../draw/layout/figure.js';
+import { layOut } from '../../draw/layout/layout.js';
+import { KEY, type LegendEntry, type LegendWords, legendOf } from '../../draw/layout/legend.js';
+import { METRICS } from '../../draw/layout/metrics.js';
+import type { Diagram } from '../../draw/model/diagram.js';
+import { elements } from '../../draw/render/svg.js';
 import { type DomAttributes, fill, h, path, svgElement } from './dom.js';
 
 /** How much a diagram may be scaled to fit into the page. */

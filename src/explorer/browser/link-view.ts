@@ -1,17 +1,17 @@
-import type { Diagram } from '../../draw/diagram.js';
-import type { Figure } from '../../draw/figure.js';
-import { layOutPicture } from '../../draw/lay-out-picture.js';
-import { layOut } from '../../draw/layout.js';
-import { legendOf } from '../../draw/legend.js';
-import { defaultMessages, linkDiagrams } from '../../draw/link-diagrams.js';
-import { type DrawnRelation, picture, signOf } from '../../draw/picture.js';
+import type { Figure } from '../../draw/layout/figure.js';
+import { layOutPicture } from '../../draw/layout/lay-out-picture.js';
+import { layOut } from '../../draw/layout/layout.js';
+import { legendOf } from '../../draw/layout/legend.js';
+import type { Diagram } from '../../draw/model/diagram.js';
+import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
+import { type DrawnRelation, picture, signOf } from '../../draw/model/picture.js';
 import {
   defaultZoom,
   holdsLink,
   type Viewport,
   viewportOf,
   type Zoom,
-} from '../../draw/viewport.js';
+} from '../../draw/model/viewport.js';
 import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { executionSummary } from '../../lower-bound/link/execution-summary.js';
 import { arrange } from '../pair-arrangement.js';

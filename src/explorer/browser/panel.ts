@@ -1,5 +1,5 @@
-import type { Decisions } from '../../draw/execution-diagram.js';
-import type { Figure } from '../../draw/figure.js';
+import type { Figure } from '../../draw/layout/figure.js';
+import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { PageAddress } from '../address.js';
 import type { ComparedLink, IndexedChain } from '../indexed-chain.js';
 import type { ChainSubject } from '../subject/subject.js';

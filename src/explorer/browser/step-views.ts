@@ -1,8 +1,8 @@
-import { stack } from '../../draw/arrange.js';
-import type { Figure } from '../../draw/figure.js';
-import { layOutPicture } from '../../draw/lay-out-picture.js';
-import { picture } from '../../draw/picture.js';
-import { nodeName, ringDrawing, ringFigure } from '../../draw/ring.js';
+import { stack } from '../../draw/layout/arrange.js';
+import type { Figure } from '../../draw/layout/figure.js';
+import { layOutPicture } from '../../draw/layout/lay-out-picture.js';
+import { nodeName, ringDrawing, ringFigure } from '../../draw/layout/ring.js';
+import { picture } from '../../draw/model/picture.js';
 import { list } from '../../text/list.js';
 import type { AnnotatedRun, RingSubject } from '../subject/subject.js';
 import { stepDiagram } from '../views/step-diagram.js';

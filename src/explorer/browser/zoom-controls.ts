@@ -1,4 +1,9 @@
-import { defaultZoom, firstDifference, type Viewport, type Zoom } from '../../draw/viewport.js';
+import {
+  defaultZoom,
+  firstDifference,
+  type Viewport,
+  type Zoom,
+} from '../../draw/model/viewport.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
 import { button, type IconName, icon } from './controls.js';
 import { fill, h, path, pointIn, svgElement } from './dom.js';

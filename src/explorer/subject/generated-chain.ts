@@ -1,4 +1,4 @@
-import type { Decisions } from '../../draw/execution-diagram.js';
+import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';

@@ -1,4 +1,4 @@
-import { MOST_MESSAGES as MOST_DRAWN_MESSAGES } from '../../draw/diagram.js';
+import { MOST_MESSAGES as MOST_DRAWN_MESSAGES } from '../../draw/model/diagram.js';
 import { type NamedRun, nameOf } from '../../events/named-run.js';
 import { labelled, nameRemarks, recoveryStages } from '../../report/rollback-recovery/picture.js';
 import { EXTENT_WORDS, shortList, verdictWords } from '../../report/rollback-recovery/words.js';

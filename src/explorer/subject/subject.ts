@@ -1,5 +1,5 @@
-import type { Decisions } from '../../draw/execution-diagram.js';
-import type { Ring } from '../../draw/ring.js';
+import type { Ring } from '../../draw/layout/ring.js';
+import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { Run } from '../../events/run.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';

@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Board, WrongDecisions } from '../../draw/board/board.js';
-import type { Decisions } from '../../draw/execution-diagram.js';
+import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
 import { plural } from '../../text/count.js';

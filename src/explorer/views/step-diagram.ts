@@ -1,6 +1,6 @@
-import type { Diagram } from '../../draw/diagram.js';
-import type { Spot } from '../../draw/grid.js';
-import { stageDiagram } from '../../draw/rollback.js';
+import type { Spot } from '../../draw/layout/grid.js';
+import type { Diagram } from '../../draw/model/diagram.js';
+import { stageDiagram } from '../../draw/model/rollback.js';
 import type { Prefix } from '../../events/causal.js';
 import type { Event, Run } from '../../events/run.js';
 import { withNames } from '../../report/rollback-recovery/row-names.js';

@@ -1,7 +1,7 @@
-import { describe } from '../../draw/describe.js';
-import type { Diagram } from '../../draw/diagram.js';
-import { defaultMessages, linkDiagrams } from '../../draw/link-diagrams.js';
-import type { ChainOutline } from '../../draw/outline.js';
+import { describe } from '../../draw/model/describe.js';
+import type { Diagram } from '../../draw/model/diagram.js';
+import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
+import type { ChainOutline } from '../../draw/model/outline.js';
 import {
   type DrawnLink,
   type DrawnStep,
@@ -15,8 +15,8 @@ import {
   strip,
   stripCell,
   stripOf,
-} from '../../draw/picture.js';
-import { defaultZoom, viewportOf } from '../../draw/viewport.js';
+} from '../../draw/model/picture.js';
+import { defaultZoom, viewportOf } from '../../draw/model/viewport.js';
 import { unfold } from '../../events/unfold.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';

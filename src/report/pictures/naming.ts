@@ -1,6 +1,6 @@
-import type { Diagram, Row } from '../../draw/diagram.js';
-import type { Picture, PictureCell } from '../../draw/picture.js';
-import type { Ring } from '../../draw/ring.js';
+import type { Ring } from '../../draw/layout/ring.js';
+import type { Diagram, Row } from '../../draw/model/diagram.js';
+import type { Picture, PictureCell } from '../../draw/model/picture.js';
 
 /**
  * Other names for processes, p0 first, and for values, 0 first. What is left out keeps its name.

@@ -1,4 +1,4 @@
-import { type Picture, single } from '../../draw/picture.js';
+import { type Picture, single } from '../../draw/model/picture.js';
 import type { Message, Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Model } from '../../kernel/model/model.js';

@@ -1,4 +1,4 @@
-import type { Ring } from '../../draw/ring.js';
+import type { Ring } from '../../draw/layout/ring.js';
 import type { WindowProof } from '../../kernel/lying/checker.js';
 import type { NamedWindows } from '../../lower-bound/lying/construction.js';
 import { liarWords } from '../../lower-bound/lying/explain.js';

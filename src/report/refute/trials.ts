@@ -1,5 +1,5 @@
-import type { Figure, Item } from '../../draw/figure.js';
-import { line, text } from '../../draw/items.js';
+import type { Figure, Item } from '../../draw/layout/figure.js';
+import { line, text } from '../../draw/layout/items.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { ChainTrials, Trials } from '../../lower-bound/refute/trials.js';
 import { grouped, groupedCount } from '../../text/count.js';

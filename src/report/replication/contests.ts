@@ -1,5 +1,5 @@
-import type { Figure, Item, Point } from '../../draw/figure.js';
-import { line, text } from '../../draw/items.js';
+import type { Figure, Item, Point } from '../../draw/layout/figure.js';
+import { line, text } from '../../draw/layout/items.js';
 import type { Cluster } from '../../replication/protocol/cluster.js';
 import { type Contest, type Contests, decidedBy } from '../../replication/search/backoff.js';
 import { columns } from '../table.js';

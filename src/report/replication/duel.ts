@@ -1,4 +1,4 @@
-import type { Picture } from '../../draw/picture.js';
+import type { Picture } from '../../draw/model/picture.js';
 import type { Run } from '../../events/run.js';
 import type { Lasso } from '../../replication/search/duel.js';
 import { renderPicture } from '../pictures/render.js';

@@ -1,4 +1,4 @@
-import { type Picture, single } from '../../draw/picture.js';
+import { type Picture, single } from '../../draw/model/picture.js';
 import type { Event, Run } from '../../events/run.js';
 import type { Cluster } from '../../replication/protocol/cluster.js';
 import { replay } from '../../replication/protocol/run-recorder.js';

@@ -1,5 +1,5 @@
-import type { Figure, Item } from '../../draw/figure.js';
-import { line, text } from '../../draw/items.js';
+import type { Figure, Item } from '../../draw/layout/figure.js';
+import { line, text } from '../../draw/layout/items.js';
 import type {
   ComparisonOptions,
   CrashCost,

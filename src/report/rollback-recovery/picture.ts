@@ -1,5 +1,5 @@
-import type { Picture } from '../../draw/picture.js';
-import { type RollbackStage, rollback } from '../../draw/rollback.js';
+import type { Picture } from '../../draw/model/picture.js';
+import { type RollbackStage, rollback } from '../../draw/model/rollback.js';
 import { type NamedRun, nameOf } from '../../events/named-run.js';
 import type { Run } from '../../events/run.js';
 import { keptBy } from '../../rollback-recovery/cut.js';

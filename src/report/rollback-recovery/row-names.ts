@@ -1,4 +1,4 @@
-import type { Diagram } from '../../draw/diagram.js';
+import type { Diagram } from '../../draw/model/diagram.js';
 
 /** A diagram whose processes have these names, if there are any, instead of their numbers. */
 export function withNames(diagram: Diagram, names: readonly string[] | undefined): Diagram {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Board, boardMessages, handleName, lineEnd } from '../../../src/draw/board/board.js';
 import { BoardLayout } from '../../../src/draw/board/board-layout.js';
-import { distance } from '../../../src/draw/plane.js';
+import { distance } from '../../../src/draw/layout/plane.js';
 import { LessonProgress } from '../../../src/explorer/lesson/game.js';
 import { chainFile } from '../../../src/explorer/lesson/own-chain.js';
 import { ChainRide } from '../../../src/explorer/lesson/ride.js';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { defaultZoom, viewportOf } from '../../../src/draw/viewport.js';
+import { defaultZoom, viewportOf } from '../../../src/draw/model/viewport.js';
 import {
   endWords,
   hidingWords,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Arrow, Diagram } from '../../../src/draw/diagram.js';
-import type { Picture } from '../../../src/draw/picture.js';
+import type { Arrow, Diagram } from '../../../src/draw/model/diagram.js';
+import type { Picture } from '../../../src/draw/model/picture.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { at, type Chain, stepsFrom } from '../../../src/lower-bound/chain/chain.js';

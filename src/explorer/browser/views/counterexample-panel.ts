@@ -1,7 +1,7 @@
-import { executionDiagram } from '../../../draw/execution-diagram.js';
-import { layOutPicture } from '../../../draw/lay-out-picture.js';
-import { picture } from '../../../draw/picture.js';
-import { defaultZoom, viewportOf } from '../../../draw/viewport.js';
+import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
+import { executionDiagram } from '../../../draw/model/execution-diagram.js';
+import { picture } from '../../../draw/model/picture.js';
+import { defaultZoom, viewportOf } from '../../../draw/model/viewport.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { compare } from '../../../lower-bound/link/comparison.js';
 import { embeddedExecution } from '../../embedded-chain.js';

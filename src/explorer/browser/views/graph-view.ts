@@ -1,9 +1,9 @@
-import type { Point } from '../../../draw/figure.js';
-import { text } from '../../../draw/items.js';
-import { linkCount } from '../../../draw/outline.js';
-import { distance, moved } from '../../../draw/plane.js';
-import { disc } from '../../../draw/signs.js';
-import { elements } from '../../../draw/svg.js';
+import type { Point } from '../../../draw/layout/figure.js';
+import { text } from '../../../draw/layout/items.js';
+import { distance, moved } from '../../../draw/layout/plane.js';
+import { disc } from '../../../draw/layout/signs.js';
+import { linkCount } from '../../../draw/model/outline.js';
+import { elements } from '../../../draw/render/svg.js';
 import { grouped } from '../../../text/count.js';
 import type { ExecutionGraph } from '../../subject/subject.js';
 import { fill, h, label, path, pointIn, set, svgElement } from '../dom.js';

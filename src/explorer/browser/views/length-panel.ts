@@ -1,4 +1,4 @@
-import { linkCount } from '../../../draw/outline.js';
+import { linkCount } from '../../../draw/model/outline.js';
 import { title } from '../../../lower-bound/chain/derivation.js';
 import { abbreviated, count, grouped } from '../../../text/count.js';
 import type { ChainPart } from '../../chain-part.js';

@@ -1,4 +1,4 @@
-import type { Figure } from '../../../draw/figure.js';
+import type { Figure } from '../../../draw/layout/figure.js';
 import { changeSentences } from '../../../lower-bound/link/reason-sentences.js';
 import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
 import { BoardView } from '../board-view.js';

@@ -1,4 +1,4 @@
-import type { Diagram } from '../../../draw/diagram.js';
+import type { Diagram } from '../../../draw/model/diagram.js';
 import type { AnnotatedRun } from '../../subject/subject.js';
 import { isFall, stepDiagram, sweepingLine } from '../../views/step-diagram.js';
 import { h, set } from '../dom.js';

@@ -1,4 +1,4 @@
-import type { Figure } from '../../../draw/figure.js';
+import type { Figure } from '../../../draw/layout/figure.js';
 import { slotFigure } from '../../../draw/slots/slot-figure.js';
 import { cellWords, type SlotTables } from '../../../draw/slots/slot-tables.js';
 import { PAXOS_WORDS, slotTables } from '../../../report/replication/slot-grid.js';

@@ -1,9 +1,9 @@
-import type { Figure } from '../../../draw/figure.js';
-import { Geometry } from '../../../draw/geometry.js';
-import { layOutPicture } from '../../../draw/lay-out-picture.js';
-import { METRICS } from '../../../draw/metrics.js';
-import { type PictureCell, picture } from '../../../draw/picture.js';
-import { defaultZoom, firstDifference, viewportOf } from '../../../draw/viewport.js';
+import type { Figure } from '../../../draw/layout/figure.js';
+import { Geometry } from '../../../draw/layout/geometry.js';
+import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
+import { METRICS } from '../../../draw/layout/metrics.js';
+import { type PictureCell, picture } from '../../../draw/model/picture.js';
+import { defaultZoom, firstDifference, viewportOf } from '../../../draw/model/viewport.js';
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import {
   endWords,

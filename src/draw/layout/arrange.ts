@@ -1,0 +1,68 @@
+import { lines, measure } from '../model/label.js';
+import type { Block, Item, TextRole } from './figure.js';
+import { group, text } from './items.js';
+
+/** Blocks below each other. */
+export function stack(blocks: readonly Block[], gap: number, align: 'left' | 'centre'): Block {
+  const width = Math.max(0, ...blocks.map((block) => block.width));
+  let y = 0;
+  const items = blocks.map((block): Item => {
+    const at = { x: align === 'left' ? 0 : (width - block.width) / 2, y };
+    y += block.height + gap;
+    return group(block.items, at);
+  });
+  return { width, height: Math.max(0, y - gap), items };
+}
+
+/** Blocks in a row, with their lower edges on one line. */
+export function row(blocks: readonly Block[], gap: number): Block {
+  const height = Math.max(0, ...blocks.map((block) => block.height));
+  let x = 0;
+  const items = blocks.map((block): Item => {
+    const at = { x, y: height - block.height };
+    x += block.width + gap;
+    return group(block.items, at);
+  });
+  return { width: Math.max(0, x - gap), height, items };
+}
+
+/** A block with a margin on all sides. */
+export function padded({ width, height, items }: Block, margin: number): Block {
+  const inner = group(items, { x: margin, y: margin });
+  return { width: width + 2 * margin, height: height + 2 * margin, items: [inner] };
+}
+
+/** The rows of `flow`, each as one block. */
+export function flowedRows(blocks: readonly Block[], width: number, gap: number): readonly Block[] {
+  return flow(blocks, width, gap).map((it) => row(it, gap));
+}
+
+/** Blocks in rows of at most `width`; a block that is wider has a row for itself. */
+export function flow<B extends { readonly width: number }>(
+  blocks: readonly B[],
+  width: number,
+  gap: number,
+): readonly (readonly B[])[] {
+  const rows: B[][] = [];
+  let used = Number.POSITIVE_INFINITY;
+  for (const block of blocks) {
+    used += gap + block.width;
+    if (used > width) {
+      rows.push([]);
+      used = block.width;
+    }
+    rows.at(-1)?.push(block);
+  }
+  return rows;
+}
+
+/** Centred text in as many lines as it takes. */
+export function textBlock(content: string, width: number, size: number, role: TextRole): Block {
+  const broken = lines(content, width, size);
+  const widest = Math.max(...broken.map((it) => measure(it, size)));
+  const height = 1.5 * size;
+  const items = broken.map((it, i) =>
+    text({ x: widest / 2, y: (i + 0.5) * height }, 'middle', it, size, role),
+  );
+  return { width: widest, height: broken.length * height, items };
+}

@@ -1,0 +1,167 @@
+import { measure } from '../model/label.js';
+import type { CentredBox, Item, Point } from './figure.js';
+import type { Geometry } from './geometry.js';
+import { box, text } from './items.js';
+
+/** What is written at an arrow: its name, or its letter at an end that is in another panel. */
+interface Writing extends Label {
+  readonly content: string;
+  readonly hidden: boolean | undefined;
+}
+
+/**
+ * The names of the messages that are sent in a panel, and letters by which those that are cut can
+ * be found in another panel.
+ */
+export function arrowLabels(geometry: Geometry): readonly Item[] {
+  const { rows, arrows, marks } = geometry.diagram;
+  if (arrows.every(({ label, cut }) => label === undefined && cut === undefined)) return [];
+  const { small, dot } = geometry.metrics;
+  const height = 1.1 * small;
+  const stretches = arrows.map((arrow) => {
+    return { from: geometry.point(arrow.from), to: geometry.tip(arrow) };
+  });
+  const letters = arrows.flatMap(({ letter: content = '', cut, hidden }, i): readonly Writing[] => {
+    if (cut === undefined) return [];
+    const width = Math.max(height, measure(content, small) + small / 2);
+    return [{ arrow: stretches[i]!, content, hidden, near: cut, width, height }];
+  });
+  const names = arrows.flatMap(({ label: content, cut, hidden }, i): readonly Writing[] => {
+    if (content === undefined || cut === 'from') return [];
+    return [{ arrow: stretches[i]!, content, hidden, width: measure(content, small), height }];
+  });
+  const lines = rows.map((_, row) => geometry.y(row));
+  const decisions = marks.filter(({ kind }) => kind === 'decide');
+  const boxes = [...geometry.margins(), ...decisions.map((mark) => geometry.decision(mark))];
+  const letterPlaces = placeLabels(letters, { boxes, lines, arrows: stretches });
+  const heads = stretches.map(({ to }) => ({ at: to, width: 3 * dot, height: 3 * dot }));
+  const taken = [...boxes, ...letterPlaces, ...heads];
+  const namePlaces = placeLabels(names, { boxes: taken, lines, arrows: stretches });
+  return [
+    ...letters.flatMap((it, i) => written(it, letterPlaces[i]!, small)),
+    ...names.flatMap((it, i) => written(it, namePlaces[i]!, small)),
+  ];
+}
+
+/** A letter has a circle around it, and a name covers the lines behind it. */
+function written(
+  { content, hidden, near }: Writing,
+  { at, width, height }: CentredBox,
+  size: number,
+): readonly Item[] {
+  if (hidden) return [];
+  return near === undefined
+    ? [box(at, width, height, 2, 'paper'), text(at, 'middle', content, size, 'label')]
+    : [
+        box(at, width, height, height / 2, 'value', 'muted'),
+        text(at, 'middle', content, size, 'value'),
+      ];
+}
+
+/** The line of an arrow. */
+interface Stretch {
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** Something that stands at an arrow. */
+export interface Label {
+  readonly arrow: Stretch;
+  readonly width: number;
+  readonly height: number;
+  /** The end near which it should stand; undefined: the middle. */
+  readonly near?: 'from' | 'to' | undefined;
+}
+
+/** What labels should not cover. */
+export interface Obstacles {
+  readonly boxes: readonly CentredBox[];
+  /** The heights of horizontal lines. */
+  readonly lines: readonly number[];
+  readonly arrows: readonly Stretch[];
+}
+
+/** Where along its arrow a label can stand, as a part of the arrow's length. */
+const ALONG = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18];
+
+/** How much of an arrow its label may hide, and how high it may be as a part of its length. */
+const MOST_HIDDEN = 0.25;
+
+/** How bad it is to cover a box or another label, the line of a process, and another arrow. */
+const [BOX, LINE, ARROW] = [100, 10, 1];
+
+/**
+ * Puts every label on its arrow, or beside it, where it covers least: best nothing at all. Of equal
+ * places it takes the one closest to where the label should stand.
+ */
+export function placeLabels(
+  labels: readonly Label[],
+  { boxes, lines, arrows }: Obstacles,
+): readonly CentredBox[] {
+  const taken: CentredBox[] = [...boxes];
+  return labels.map((label) => {
+    const others = arrows.filter((arrow) => arrow !== label.arrow);
+    const harmOf = (place: CentredBox): number =>
+      BOX * taken.filter((other) => overlap(place, other)).length +
+      LINE * lines.filter((y) => Math.abs(y - place.at.y) <= place.height / 2).length +
+      ARROW * others.filter((arrow) => isCrossed(place, arrow)).length;
+    let [best, least] = [undefined as CentredBox | undefined, Number.POSITIVE_INFINITY];
+    for (const place of placesFor(label)) {
+      const harm = harmOf(place);
+      if (harm < least) [best, least] = [place, harm];
+      if (harm === 0) break;
+    }
+    taken.push(best!);
+    return best!;
+  });
+}
+
+/**
+ * What stands near an end stands on the arrow. Other labels stand there if enough of the arrow can
+ * be seen, else beside it, or where it comes from, on the other side of the line.
+ */
+function* placesFor({ arrow, width, height, near }: Label): Generator<CentredBox> {
+  const { from, to } = arrow;
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const length = Math.hypot(dx, dy) || 1;
+  const beside = (Math.abs(dy) * width + Math.abs(dx) * height) / length / 2 + 2;
+  const placeAt = (part: number, side: number): CentredBox => {
+    const x = from.x + dx * part + (side * beside * dy) / length;
+    const y = from.y + dy * part - (side * beside * dx) / length;
+    return { at: { x, y }, width, height };
+  };
+  const hidden = Math.min(width / Math.abs(dx), height / Math.abs(dy));
+  const isLong = Math.max(hidden, height / length) <= MOST_HIDDEN;
+  const parts = near === undefined ? ALONG : partsFrom(near, width / length);
+  if (isLong || near !== undefined) yield* parts.map((part) => placeAt(part, 0));
+  if (near !== undefined) return;
+  const sides = isLong ? [0.5, -0.5, 1, -1] : [1, -1];
+  const places = ALONG.flatMap((part) => sides.map((side) => placeAt(part, side)));
+  yield* places.filter(({ at }) => (at.y - from.y) * (at.y - to.y) <= 0);
+  const behind = Math.sign(dy) * (height / 2 + 3);
+  yield { at: { x: from.x, y: from.y - behind }, width, height };
+}
+
+/** From one end of an arrow to the other, in steps of half a label. */
+function partsFrom(end: 'from' | 'to', width: number): readonly number[] {
+  const parts = Array.from({ length: Math.ceil(2 / width) }, (_, i) => (i * width) / 2);
+  return end === 'from' ? parts : parts.map((part) => 1 - part);
+}
+
+/** A line misses a box if all of the box is above, below, left or right of it, or on one side. */
+function isCrossed({ at, width, height }: CentredBox, { from, to }: Stretch): boolean {
+  const [left, right] = [at.x - width / 2, at.x + width / 2];
+  const [top, bottom] = [at.y - height / 2, at.y + height / 2];
+  if (Math.max(from.x, to.x) < left || Math.min(from.x, to.x) > right) return false;
+  if (Math.max(from.y, to.y) < top || Math.min(from.y, to.y) > bottom) return false;
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const distance = Math.abs((at.x - from.x) * dy - (at.y - from.y) * dx);
+  return distance <= (Math.abs(dy) * width + Math.abs(dx) * height) / 2;
+}
+
+function overlap(a: CentredBox, b: CentredBox): boolean {
+  return (
+    Math.abs(a.at.x - b.at.x) < (a.width + b.width) / 2 &&
+    Math.abs(a.at.y - b.at.y) < (a.height + b.height) / 2
+  );
+}

@@ -1,0 +1,257 @@
+import { groupBy } from '../../collections/groups.js';
+import { type Arrow, type Diagram, type Mark, rowName } from '../model/diagram.js';
+import { measure } from '../model/label.js';
+import type { CentredBox, Point } from './figure.js';
+import type { Column, Spot } from './grid.js';
+import type { Metrics } from './metrics.js';
+import { type ColumnRange, panels } from './panels.js';
+import { along, distance, moved } from './plane.js';
+
+/** Up to this many rows are as high as there is room for. */
+const ROOMY = 7;
+
+/** Where the rows, columns and spots of a diagram are in the plane. */
+export class Geometry {
+  readonly rowHeight: number;
+  /** The width of the initial values; 0 if there are none. */
+  readonly valueWidth: number;
+  /** Where the lines of the processes begin and end. */
+  readonly start: number;
+  readonly end: number;
+  /** Where each column begins, and where the last one ends. */
+  readonly edges: readonly number[];
+  /** Whether the rounds have their numbers above them. */
+  readonly isHeaded: boolean;
+  readonly width: number;
+  readonly height: number;
+  readonly #top: number;
+
+  constructor(
+    readonly diagram: Diagram,
+    readonly metrics: Metrics,
+  ) {
+    const { rows } = diagram;
+    const { edge, pad } = metrics;
+    this.rowHeight = rows.length <= ROOMY ? metrics.row : metrics.crowdedRow;
+    this.isHeaded = hasHeader(diagram, metrics);
+    const half = Math.min(this.rowHeight / 2, 2 * metrics.small);
+    this.#top = (this.isHeaded ? metrics.header : edge) + half;
+    this.height = this.#top + (rows.length - 1) * this.rowHeight + half + edge;
+    this.valueWidth = valueWidthOf(diagram, metrics);
+    this.start = edge + nameWidthOf(diagram, metrics) + this.valueWidth;
+    this.edges = this.#edgesFrom(this.start + pad / 2 + this.#roomAt('from'));
+    this.end = this.edges.at(-1)! + this.#roomAt('to') + pad + this.#lastTextWidth();
+    const signs = rows.some((row) => row.sign) ? 4 * metrics.cross : 0;
+    this.width = this.end + Math.max(signs, metrics.tail) + edge;
+  }
+
+  /** The width of all that is not a column. */
+  get margin(): number {
+    return this.width - this.edges.at(-1)! + this.edges[0]!;
+  }
+
+  /** Equal for two diagrams in which equal spots are equal points. */
+  get key(): string {
+    const { font } = this.metrics;
+    const rows = this.diagram.rows.length;
+    return [font, rows, this.rowHeight, this.#top, this.start, this.end, ...this.edges].join(' ');
+  }
+
+  /** The panels that it takes to keep each within `width`. */
+  panels(width: number): readonly ColumnRange[] {
+    const { event } = this.metrics;
+    const underway = this.#underway();
+    // A diagram that was stretched to this width must fit despite rounding errors.
+    const free = width - this.margin + 0.01;
+    const isCut = this.edges.at(-1)! - this.edges[0]! > free && underway.some((it) => it > 0);
+    return panels(this.edges, underway, isCut ? free - event : free);
+  }
+
+  /** Room at an edge of the panel for the letters of the messages that are cut there. */
+  #roomAt(end: 'from' | 'to'): number {
+    const isCut = this.diagram.arrows.some(({ cut }) => cut === end);
+    return isCut ? this.metrics.event / 2 : 0;
+  }
+
+  /** How many messages are under way where each column begins. */
+  #underway(): readonly number[] {
+    const { columns, arrows } = this.diagram;
+    const changes = columns.map(() => 0);
+    for (const { from, to } of arrows) {
+      if (from.column === to.column) continue;
+      changes[from.column + 1]!++;
+      if (to.column + 1 < changes.length) changes[to.column + 1]!--;
+    }
+    let count = 0;
+    return changes.map((change) => (count += change));
+  }
+
+  y(row: number): number {
+    return this.#top + row * this.rowHeight;
+  }
+
+  x({ column, side }: Spot): number {
+    const [left, right] = [this.edges[column] ?? this.start, this.edges[column + 1] ?? this.end];
+    const { pad, dot } = this.metrics;
+    const places = {
+      left: this.start + pad / 2,
+      start: left + 2 * dot,
+      middle: left + this.metrics.event / 2,
+      end: right - 2 * dot,
+      right: this.end - pad,
+    };
+    return places[side];
+  }
+
+  /** Where a column ends. On its way the recovery line is between two columns. */
+  endOf(column: number): number {
+    const before = Math.floor(column);
+    const [left, right] = [before, before + 1].map(
+      (it) => this.edges[Math.min(it + 1, this.edges.length - 1)]!,
+    );
+    return left! + (right! - left!) * (column - before);
+  }
+
+  point(spot: Spot): Point {
+    return { x: this.x(spot), y: this.y(spot.row) };
+  }
+
+  /** Where an arrow ends: before its target, and earlier if the message is lost. */
+  tip(arrow: Arrow): Point {
+    const { fate, cut } = arrow;
+    const [from, to] = [this.point(arrow.from), this.point(arrow.to)];
+    if (cut === 'to' || fate === 'unseen') return to;
+    const { dot, cross } = this.metrics;
+    const before = (way: number): Point => along(to, from, way / distance(from, to));
+    if (fate === 'received') return before(dot / 2);
+    // A message that its receiver omits has come all the way.
+    if (arrow.omitted === 'receive') return before(3 * cross);
+    if (arrow.omitted === 'send') return along(from, to, 0.3);
+    return along(from, to, arrow.reach ?? (arrow.to.side === 'end' ? 0.64 : 0.8));
+  }
+
+  /** A crash stands after the messages that the process still sends. */
+  crash(at: Spot): Point {
+    const width = this.endOf(at.column) - this.edges[at.column]!;
+    return moved(this.point(at), this.metrics.pad + (at.side === 'start' ? width / 10 : 0));
+  }
+
+  /** The middle of the initial value of a row. */
+  value(row: number): Point {
+    return { x: this.start - this.valueWidth / 2, y: this.y(row) };
+  }
+
+  /** Left and right of the lines of the processes. */
+  margins(): readonly CentredBox[] {
+    const [width, height] = [this.start, 2 * this.height];
+    return [this.start - width / 2, this.end + this.metrics.edge + width / 2].map((x) => {
+      return { at: { x, y: 0 }, width, height };
+    });
+  }
+
+  /** The frame of a decision begins where the process makes it. */
+  decision(mark: Mark): CentredBox {
+    const { dot, pill } = this.metrics;
+    const { x, y } = this.point(mark.at);
+    const width = this.#decisionWidth(mark);
+    return { at: { x: x + width / 2 - dot, y }, width, height: 2 * pill };
+  }
+
+  #decisionWidth({ text = '' }: Mark): number {
+    const { pill, small } = this.metrics;
+    return Math.max(2 * pill, measure(text, small) + pill);
+  }
+
+  /** In a run without rounds, the next event of a process stands right of its last decision. */
+  #edgesFrom(start: number): readonly number[] {
+    const { columns, rows, arrows, marks } = this.diagram;
+    const busy = columns.map((): Set<number> => new Set());
+    const spots = [...arrows.flatMap(({ from, to }) => [from, to]), ...marks.map(({ at }) => at)];
+    for (const { row, column, side } of spots) if (side === 'middle') busy[column]?.add(row);
+    const decided = marks.filter(({ kind, at }) => kind === 'decide' && at.side === 'middle');
+    const decisions = groupBy(decided, ({ at }) => at.column);
+    const free = rows.map(() => 0);
+    const edges = [start];
+    for (const [i, column] of columns.entries()) {
+      const left = Math.max(edges[i]!, ...[...busy[i]!].map((row) => free[row]!));
+      edges[i] = left;
+      for (const mark of decisions.get(i) ?? [])
+        free[mark.at.row] = left + this.#decisionWidth(mark);
+      edges.push(left + this.#widthOf(column));
+    }
+    return edges;
+  }
+
+  #widthOf(column: Column): number {
+    const { gap, event, roundSlope, roundMin, roundMax } = this.metrics;
+    if (column.kind === 'gap') return gap;
+    if (column.kind === 'event') return event;
+    const slope = roundSlope * (this.diagram.rows.length - 1) * this.rowHeight;
+    return Math.min(roundMax, Math.max(roundMin, slope));
+  }
+
+  /** Room for decisions and the names of checkpoints at the very end of the lines. */
+  #lastTextWidth(): number {
+    const last = this.diagram.columns.length - 1;
+    const texts = this.diagram.marks.filter((mark) => mark.at.column === last);
+    return Math.max(0, ...texts.map(({ text = '' }) => measure(text, this.metrics.small)));
+  }
+}
+
+/** The only round of a small diagram needs no number. */
+function hasHeader({ columns, labels }: Diagram, { isRoomy }: Metrics): boolean {
+  const isInRounds = columns.some((column) => column.kind !== 'event');
+  return labels && isInRounds && (columns.length > 1 || isRoomy);
+}
+
+function nameWidthOf({ rows, labels }: Diagram, { font, pill }: Metrics): number {
+  return labels ? Math.max(...rows.map((row) => measure(rowName(row), font))) + 0.7 * pill : 0;
+}
+
+function valueWidthOf({ rows }: Diagram, { small, pill }: Metrics): number {
+  const values = rows.flatMap(({ value }) => (value === undefined ? [] : [value]));
+  if (values.length === 0) return 0;
+  return Math.max(2 * pill, Math.max(...values.map((value) => measure(value, small))) + pill);
+}
+
+/** The space that a diagram may take, in units. */
+export interface Room {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The least and the greatest height of a row, and width of a round or an event. */
+export type StretchLimits = Readonly<Record<'row' | 'column', readonly [number, number]>>;
+
+/** The metrics with which a diagram fills a room, as far as the limits allow. */
+export function stretched(
+  diagram: Diagram,
+  base: Metrics,
+  room: Room,
+  limits: StretchLimits,
+): Metrics {
+  const { rows, columns } = diagram;
+  const { margin, isHeaded } = new Geometry(diagram, base);
+  const gaps = columns.filter(({ kind }) => kind === 'gap').length;
+  const width = (room.width - margin - gaps * base.gap) / Math.max(1, columns.length - gaps);
+  const height = room.height - (isHeaded ? base.header : base.edge) - base.edge;
+  // Above the first line and below the last one, high rows need less than half their height.
+  const high = (height - 4 * base.small) / Math.max(1, rows.length - 1);
+  const row = within(Math.max(height / rows.length, high), limits.row);
+  const column = within(width, limits.column);
+  return {
+    ...base,
+    row,
+    crowdedRow: row,
+    flat: 1,
+    roundMin: column,
+    roundMax: column,
+    event: column,
+    font: within(0.6 * row, [base.small, base.font]),
+    pill: Math.min(base.pill, 0.42 * row),
+  };
+}
+
+function within(value: number, [least, most]: readonly [number, number]): number {
+  return Math.min(most, Math.max(least, value));
+}

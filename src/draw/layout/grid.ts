@@ -1,0 +1,152 @@
+import { columns as causalColumns } from '../../events/causal.js';
+import type { Event, Run } from '../../events/run.js';
+
+/**
+ * A stretch of time: a round, a single step of a run without rounds, or the rounds `from` to `to`,
+ * which are left out.
+ */
+export type Column =
+  | { readonly kind: 'round'; readonly round: number }
+  | { readonly kind: 'event' }
+  | { readonly kind: 'gap'; readonly from: number; readonly to: number };
+
+/**
+ * A place in the diagram. Rows are processes; columns count from 0. The messages of a round leave
+ * at its start and arrive at its end, where the computation stands, too. A message that is cut at
+ * the edge of a panel ends at the left or the right of a column, between two rows.
+ */
+export interface Spot {
+  readonly row: number;
+  readonly column: number;
+  readonly side: 'left' | 'start' | 'middle' | 'end' | 'right';
+}
+
+/** Where the events of a run stand. */
+export interface Grid {
+  readonly columns: readonly Column[];
+  /** Undefined for initial states, and for events that are left out. */
+  readonly spotOf: (process: number, index: number) => Spot | undefined;
+  /** Where a message that is not received would have arrived. */
+  readonly targetOf: (message: number, send: Spot) => Spot | undefined;
+}
+
+/** If there are more rounds than this, uneventful ones are left out. */
+const MOST_ROUNDS = 16;
+
+/** The columns are rounds if all messages and computations have a round, else causal steps. */
+export function grid(run: Run): Grid {
+  return isSynchronous(run) ? roundGrid(run) : eventGrid(run);
+}
+
+function isSynchronous(run: Run): boolean {
+  const computations = run.events.flat().filter((event) => event.kind === 'compute');
+  const all = [...run.messages, ...computations];
+  return all.length > 0 && all.every((it) => it.round !== undefined);
+}
+
+function eventGrid(run: Run): Grid {
+  const table = causalColumns(run);
+  const middle = (row: number, column: number): Spot => ({ row, column, side: 'middle' });
+  return {
+    columns: Array.from({ length: eventWidth(run, table) }, () => ({ kind: 'event' })),
+    spotOf: (process, index) => {
+      const column = table[process]?.[index] ?? -1;
+      return column < 0 ? undefined : middle(process, column);
+    },
+    targetOf: (message, send) => middle(run.messages[message]!.to, send.column + 1),
+  };
+}
+
+/** A message needs a column to arrive in, even if it is not received. */
+function eventWidth(run: Run, table: readonly (readonly number[])[]): number {
+  let width = 0;
+  for (const [process, log] of run.events.entries())
+    for (const [index, event] of log.entries())
+      width = Math.max(width, table[process]![index]! + (event.kind === 'send' ? 2 : 1));
+  return width;
+}
+
+function roundGrid(run: Run): Grid {
+  const columns = roundColumns(run);
+  const columnOf = new Map(
+    columns.flatMap((column, i) => (column.kind === 'round' ? [[column.round, i]] : [])),
+  );
+  const spot = (row: number, round: number, side: Spot['side']): Spot | undefined => {
+    const column = columnOf.get(round);
+    return column === undefined ? undefined : { row, column, side };
+  };
+  const table = run.events.map((log, row) => {
+    const rounds = roundsOf(run, log, 0);
+    return log.map((event, i) => {
+      if (event.kind === 'init') return undefined;
+      const round = rounds[i]!;
+      if (round === 0) return { row, column: 0, side: 'start' } as const;
+      return spot(row, round, event.kind === 'send' || event.kind === 'crash' ? 'start' : 'end');
+    });
+  });
+  return {
+    columns,
+    spotOf: (process, index) => table[process]?.[index],
+    targetOf: (message) => {
+      const { to, round = 0 } = run.messages[message]!;
+      return spot(to, round, 'end');
+    },
+  };
+}
+
+/** The round of each event of a process; an event without one happens in the round before it. */
+function roundsOf(run: Run, log: readonly Event[], first: number): readonly number[] {
+  let round = first;
+  return log.map((event) => {
+    round = Math.max(round, roundOf(run, event) ?? first);
+    return round;
+  });
+}
+
+function roundOf(run: Run, event: Event): number | undefined {
+  if (event.kind === 'send' || event.kind === 'receive') return run.messages[event.message]?.round;
+  return event.kind === 'compute' || event.kind === 'crash' ? event.round : undefined;
+}
+
+/** One column for each round. In a long run, three or more uneventful rounds in a row are a gap. */
+function roundColumns(run: Run): readonly Column[] {
+  const { last, eventful } = eventfulRounds(run);
+  const columns: Column[] = [];
+  for (let round = 1; round <= last; round++) {
+    const to = last > MOST_ROUNDS ? lastQuietRound(eventful, round, last) : round;
+    if (to - round < 2) columns.push({ kind: 'round', round });
+    else {
+      columns.push({ kind: 'gap', from: round, to });
+      round = to;
+    }
+  }
+  return columns;
+}
+
+/** The end of the uneventful stretch that begins with `round`, without the first and last round. */
+function lastQuietRound(eventful: ReadonlySet<number>, round: number, last: number): number {
+  if (round === 1) return round;
+  let to = round - 1;
+  while (to + 1 < last && !eventful.has(to + 1)) to++;
+  return to;
+}
+
+/** The last round, and those with a crash, a lost message, a decision or a checkpoint. */
+function eventfulRounds(run: Run): {
+  readonly last: number;
+  readonly eventful: ReadonlySet<number>;
+} {
+  const eventful = new Set<number>();
+  let last = 1;
+  for (const log of run.events)
+    for (const [i, round] of roundsOf(run, log, 1).entries()) {
+      last = Math.max(last, round);
+      if (isEventful(run, log[i]!)) eventful.add(round);
+    }
+  return { last, eventful };
+}
+
+function isEventful(run: Run, event: Event): boolean {
+  if (event.kind === 'send') return run.messages[event.message]!.lost;
+  return event.kind === 'crash' || event.kind === 'decide' || event.kind === 'checkpoint';
+}

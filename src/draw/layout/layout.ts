@@ -1,0 +1,226 @@
+import { type Arrow, type Diagram, type Mark, type Row, rowName } from '../model/diagram.js';
+import { measure } from '../model/label.js';
+import { arrowLabels } from './arrow-labels.js';
+import type { Block, Item, Role } from './figure.js';
+import { Geometry } from './geometry.js';
+import type { Column } from './grid.js';
+import { box, group, line, text } from './items.js';
+import type { Metrics } from './metrics.js';
+import { slice, withLetters } from './panels.js';
+import { moved } from './plane.js';
+import { arrow, cross, disc, dot, equality, halo, stub } from './signs.js';
+
+/**
+ * Items that were laid out before, by what they show: the executions of a chain show the same few
+ * rounds again and again.
+ */
+export type ItemCache = Map<string, readonly Item[]>;
+
+/**
+ * Gives a diagram its shape in the plane. It becomes as many panels, to be set below each other, as
+ * it takes to keep each within `width`.
+ */
+export function layOut(
+  diagram: Diagram,
+  metrics: Metrics,
+  width: number,
+  cache?: ItemCache,
+): readonly Block[] {
+  return panelsOf(diagram, metrics, width).map((panel) => layOutPanel(panel, cache));
+}
+
+export function panelsOf(whole: Diagram, metrics: Metrics, width: number): readonly Geometry[] {
+  const diagram = drawnPart(whole);
+  const higher = diagram.arrows.some(isFlat) ? metrics.flat : 1;
+  const measures = {
+    ...metrics,
+    row: higher * metrics.row,
+    crowdedRow: higher * metrics.crowdedRow,
+  };
+  const geometry = new Geometry(diagram, measures);
+  const panels = geometry.panels(width);
+  if (panels.length === 1) return [geometry];
+  const lettered = withLetters(diagram, panels);
+  return panels.map(([from, to]) => new Geometry(slice(lettered, from, to), measures));
+}
+
+/** In rounds it goes without saying that a process computes, and hears nothing after its crash. */
+export function drawnPart(diagram: Diagram): Diagram {
+  return {
+    ...diagram,
+    arrows: diagram.arrows.filter(({ fate, to }) => fate !== 'unseen' || to.side !== 'end'),
+    marks: diagram.marks.filter(({ kind, at }) => kind !== 'compute' || at.side !== 'end'),
+  };
+}
+
+/** A message that is under way for more than two columns for each row is hard to follow. */
+function isFlat({ from, to }: Arrow): boolean {
+  return to.column - from.column > 2 * Math.abs(to.row - from.row);
+}
+
+/** Later items cover earlier ones. */
+export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
+  const { width, height, diagram, key } = geometry;
+  const layer = <T>(
+    name: string,
+    parts: readonly T[],
+    draw: (geometry: Geometry, part: T, index: number) => readonly Item[],
+    keyOf: (part: T) => string = JSON.stringify,
+  ): Item => {
+    const whole = cache ? `${key} ${name} ${parts.map(keyOf)}` : '';
+    const items = cache?.get(whole) ?? parts.map((part, i) => group(draw(geometry, part, i)));
+    cache?.set(whole, items);
+    return group(items);
+  };
+  const { rows, columns, marks } = diagram;
+  const sent = columns.map((): Arrow[] => []);
+  for (const it of diagram.arrows) if (!it.hidden && !isNews(it)) sent[it.from.column]!.push(it);
+  const news = diagram.arrows.filter((it) => !it.hidden && isNews(it));
+  const items = [
+    group(rows.flatMap((row, y) => band(geometry, row, y))),
+    layer('columns', columns, heading),
+    ...sent.map((arrows) => layer('arrows', arrows.sort(byWeight), message, arrowKey)),
+    layer('lines', rows, lifeline, (it) => JSON.stringify({ ...it, value: 0, changed: 0 })),
+    layer('news', news, message, arrowKey),
+    ...recoveryLine(geometry),
+    layer('marks', marks, mark),
+    group(arrowLabels(geometry)),
+    layer('starts', rows, start, (it) => JSON.stringify({ ...it, crash: 0 })),
+  ];
+  return { width, height, items };
+}
+
+/** True if a message differs from the one in the other execution. */
+export function isNews({ changed, tells = false }: Arrow): boolean {
+  return changed || tells;
+}
+
+export function roleOf({ fate, control }: Arrow): Role {
+  if (fate !== 'received') return fate;
+  return control ? 'control' : 'message';
+}
+
+export function hasCut({ cut = [] }: Diagram): boolean {
+  return cut.some((it) => it !== 'before') && cut.some((it) => it !== 'after');
+}
+
+function arrowKey({ from, to, fate, omitted, control, emphasis, cut, reach }: Arrow): string {
+  const ends = `${from.row}${from.side}${from.column} ${to.row}${to.side}${to.column}`;
+  return ends + fate + omitted + control + emphasis + cut + reach;
+}
+
+function byWeight(a: Arrow, b: Arrow): number {
+  return Number(a.emphasis === 'lit') - Number(b.emphasis === 'lit');
+}
+
+/** The band behind the process whose view is shown, unless it notices a difference. */
+function band(geometry: Geometry, { emphasis, sign, notices }: Row, y: number): readonly Item[] {
+  if (emphasis !== 'lit' || sign === '≠' || notices) return [];
+  const { width, metrics, rowHeight } = geometry;
+  const height = Math.min(0.92 * rowHeight, 3.1 * metrics.pill);
+  return [box({ x: width / 2, y: geometry.y(y) }, width, height, height / 4, 'witness')];
+}
+
+/** `round 3`, or only the number if there is no room, and the line between two rounds. */
+function heading(geometry: Geometry, column: Column, i: number): readonly Item[] {
+  if (column.kind === 'event') return [];
+  const { edges, metrics, isHeaded, height } = geometry;
+  const { small, header, edge } = metrics;
+  const [x, room] = [edges[i]!, edges[i + 1]! - edges[i]!];
+  const number = column.kind === 'gap' ? '⋯' : `${column.round}`;
+  const full = `${geometry.diagram.roundWord ?? 'round'} ${number}`;
+  const words = column.kind === 'round' && measure(full, small) < room - 4 ? full : number;
+  return [
+    ...(isHeaded
+      ? [text({ x: x + room / 2, y: 0.85 * small }, 'middle', words, small, 'round')]
+      : []),
+    ...(i > 0
+      ? [line({ x, y: isHeaded ? header : edge }, { x, y: height - edge }, 'boundary')]
+      : []),
+  ];
+}
+
+/** Dots lead from the bar to a process that misses a message only in this execution. */
+function message(geometry: Geometry, it: Arrow): readonly Item[] {
+  const [from, tip] = [geometry.point(it.from), geometry.tip(it)];
+  const emphasis = isNews(it) ? 'changed' : it.fate === 'received' ? it.emphasis : 'plain';
+  const role = roleOf(it);
+  if (it.cut === 'to' || role === 'unseen') return [line(from, tip, role, emphasis)];
+  if (role !== 'lost') return [arrow(from, tip, emphasis, role)];
+  const dots = isNews(it) ? [line(tip, geometry.point(it.to), 'unseen', emphasis)] : [];
+  return [...stub(from, tip, geometry.metrics.cross, emphasis), ...dots];
+}
+
+function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] {
+  const { crash, lit, notices, sign } = row;
+  const [{ start, end, metrics }, y] = [geometry, geometry.y(index)];
+  const last = crash === undefined ? end : crash === 'before' ? start : geometry.crash(crash).x;
+  const seen = lit === undefined ? start : lit === 'end' ? last : Math.min(last, geometry.x(lit));
+  const since = notices === undefined ? last : notices === 'before' ? start : geometry.x(notices);
+  const stretches = [
+    [last, end, 'dead', 'plain'],
+    [seen, last, 'process', lit || row.emphasis === 'muted' ? 'muted' : 'plain'],
+    [start, seen, 'process', 'lit'],
+    [since, last, 'process', 'changed'],
+  ] as const;
+  return [
+    ...stretches.flatMap(([from, to, role, emphasis]) =>
+      from < to ? [line({ x: from, y }, { x: to, y }, role, emphasis)] : [],
+    ),
+    ...(sign ? equality({ x: end + 2.3 * metrics.cross, y }, sign, metrics.cross) : []),
+  ];
+}
+
+/** What stands left of a line: the name, the initial value, and dots for further processes. */
+function start(geometry: Geometry, row: Row, y: number): readonly Item[] {
+  const { valueWidth, metrics, diagram, rowHeight } = geometry;
+  const { font, pill, names } = metrics;
+  const at = geometry.value(y);
+  const emphasis = row.lit ? 'lit' : row.emphasis === 'muted' ? 'muted' : 'plain';
+  const [name, end] = [rowName(row), moved(at, -valueWidth / 2 - 0.7 * pill)];
+  const items: Item[] = [];
+  if (diagram.labels) items.push(text(end, 'end', name, font, names, emphasis));
+  if (diagram.labels && row.omits?.changed) {
+    const width = measure(name, font);
+    items.push(halo(moved(end, -0.45 * width, 0.15 * font), width, 1.2 * font));
+  }
+  if (row.value !== undefined) items.push(...disc(at, row.value, metrics, emphasis, valueWidth));
+  if (row.value !== undefined && row.changed) items.push(halo(at, valueWidth, 2 * pill));
+  const step = Math.min(0.45 * pill, (rowHeight - 2 * pill) / 4);
+  if (row.dots)
+    items.push(...[-step, 0, step].map((it) => dot(moved(at, 0, rowHeight / 2 + it), pill / 8)));
+  return items;
+}
+
+/** From above the first row to below the last, if it is in this panel. */
+function recoveryLine(geometry: Geometry): readonly Item[] {
+  const { rowHeight, start, end, diagram, metrics } = geometry;
+  const { cut = [] } = diagram;
+  if (!hasCut(diagram)) return [];
+  const half = Math.min(0.3 * rowHeight, 2 * metrics.small);
+  const points = cut.flatMap((spot, row) => {
+    const x = spot === 'before' ? start : spot === 'after' ? end : geometry.endOf(spot.column);
+    return [-half, half].map((down) => ({ x, y: geometry.y(row) + down }));
+  });
+  return points.slice(1).map((point, i) => line(points[i]!, point, 'cut'));
+}
+
+function mark(geometry: Geometry, it: Mark): readonly Item[] {
+  if (it.hidden) return [];
+  const { kind, emphasis, text: words = '' } = it;
+  const [{ metrics }, at] = [geometry, geometry.point(it.at)];
+  const { pill, small, cross: radius } = metrics;
+  if (kind === 'compute') return [dot(at, metrics.dot, emphasis)];
+  if (kind === 'crash') {
+    const end = geometry.crash(it.at);
+    return [cross(end, radius), ...(it.changed ? [halo(end, 3 * radius, 3 * radius)] : [])];
+  }
+  if (kind === 'decide') {
+    const place = geometry.decision(it);
+    if (it.at.side !== 'middle') return disc(place.at, words, metrics, emphasis, place.width);
+    const frame = box(place.at, place.width, place.height, 3, 'decide', emphasis);
+    return [frame, text(place.at, 'middle', words, small, 'value')];
+  }
+  const name = text(moved(at, 0, -pill - small / 2), 'middle', words, small, 'label');
+  return [box(at, pill, 1.6 * pill, 1, 'checkpoint', emphasis), ...(words ? [name] : [])];
+}

@@ -1,0 +1,153 @@
+import { groupBy } from '../../collections/groups.js';
+import type { Arrow, Diagram, Row } from '../model/diagram.js';
+import type { Spot } from './grid.js';
+
+/** The columns of a panel: up to, but not including, `to`. */
+export type ColumnRange = readonly [from: number, to: number];
+
+/**
+ * As few panels as it takes to keep each within `room`, or one column long. Where this leaves a
+ * choice, they end where the fewest messages are under way.
+ *
+ * `edges` are where the columns begin, and where the last one ends. `underway` counts the messages
+ * that are under way at the beginning of each column.
+ */
+export function panels(
+  edges: readonly number[],
+  underway: readonly number[],
+  room: number,
+): readonly ColumnRange[] {
+  const count = underway.length;
+  const ends = latestEnds(edges, room);
+  const needed = Array<number>(count + 1).fill(0);
+  for (let column = count - 1; column >= 0; column--) needed[column] = 1 + needed[ends[column]!]!;
+  const found: ColumnRange[] = [];
+  for (let from = 0, to: number; from < count; from = to) {
+    const latest = ends[from]!;
+    to = latest;
+    for (let end = latest - 1; end > from && needed[end] === needed[latest]; end--)
+      if (underway[end]! < underway[to]!) to = end;
+    found.push([from, to]);
+  }
+  return found.length === 0 ? [[0, 0]] : found;
+}
+
+/** For each column, where a panel ends at the latest that begins with it. */
+function latestEnds(edges: readonly number[], room: number): readonly number[] {
+  const count = edges.length - 1;
+  let to = 0;
+  return edges.slice(0, count).map((start, from) => {
+    to = Math.max(to, from + 1);
+    while (to < count && edges[to + 1]! - start <= room) to++;
+    return to;
+  });
+}
+
+/**
+ * The columns of a diagram from `from` up to, but not including, `to`. Messages that cross an edge
+ * are cut there, and those that cross both edges are left out. Initial values stand only in the
+ * first panel.
+ */
+export function slice(diagram: Diagram, from: number, to: number): Diagram {
+  const isWithin = (spot: Spot) => spot.column >= from && spot.column < to;
+  const sent = diagram.arrows.filter((arrow) => isWithin(arrow.from));
+  const received = diagram.arrows.filter((arrow) => isWithin(arrow.to));
+  const entering = crossings(received, from);
+  const leaving = crossings(sent, to);
+  return {
+    ...diagram,
+    columns: diagram.columns.slice(from, to),
+    rows: diagram.rows.map((row) => ({
+      ...sliceRow(row, from, to),
+      sign: to === diagram.columns.length ? row.sign : undefined,
+    })),
+    arrows: diagram.arrows
+      .filter((arrow) => isWithin(arrow.from) || isWithin(arrow.to))
+      .map((arrow) => sliceArrow(arrow, from, to, entering.get(arrow), leaving.get(arrow))),
+    cut: diagram.cut?.map((spot) =>
+      typeof spot === 'string' ? spot : sliceSpot(spot, from, to, 'before', 'after'),
+    ),
+    marks: diagram.marks
+      .filter((mark) => isWithin(mark.at))
+      .map((mark) => ({ ...mark, at: moved(mark.at, from) })),
+  };
+}
+
+/** Gives a letter to every message that is sent in one panel and received in another. */
+export function withLetters(diagram: Diagram, panels: readonly ColumnRange[]): Diagram {
+  const panelOf = ({ column }: Spot) => panels.findIndex(([, to]) => column < to);
+  const crossing = diagram.arrows
+    .filter(({ from, to }) => panelOf(from) !== panelOf(to))
+    .sort((a, b) => a.from.column - b.from.column);
+  const letters = new Map(crossing.map((arrow, i) => [arrow, letterOf(i)]));
+  const arrows = diagram.arrows.map((it) => ({ ...it, letter: letters.get(it) }));
+  return { ...diagram, arrows };
+}
+
+/** a to z, and then aa, ab and so on. */
+function letterOf(index: number): string {
+  const before = index < 26 ? '' : letterOf(Math.floor(index / 26) - 1);
+  return before + String.fromCharCode(97 + (index % 26));
+}
+
+function sliceRow(row: Row, from: number, to: number): Row {
+  const { crash, lit, value, changed, notices } = row;
+  const isFirst = from === 0;
+  const since = (spot: Row['crash']): Row['crash'] =>
+    typeof spot === 'object' ? sliceSpot(spot, from, to, 'before', undefined) : spot;
+  return {
+    ...row,
+    value: isFirst ? value : undefined,
+    changed: isFirst && changed,
+    crash: since(crash),
+    notices: since(notices),
+    lit: lit === undefined || lit === 'end' ? lit : sliceSpot(lit, from, to, undefined, 'end'),
+  };
+}
+
+function sliceSpot<B, A>(spot: Spot, from: number, to: number, before: B, after: A): Spot | B | A {
+  if (spot.column < from) return before;
+  return spot.column < to ? moved(spot, from) : after;
+}
+
+/** `entry` and `exit` are the rows in which the message crosses an edge, if it does. */
+function sliceArrow(
+  arrow: Arrow,
+  from: number,
+  to: number,
+  entry: number | undefined,
+  exit: number | undefined,
+): Arrow {
+  const right = to - 1 - from;
+  return {
+    ...arrow,
+    from: entry === undefined ? moved(arrow.from, from) : { row: entry, column: 0, side: 'left' },
+    to: exit === undefined ? moved(arrow.to, from) : { row: exit, column: right, side: 'right' },
+    cut: entry === undefined ? (exit === undefined ? undefined : 'to') : 'from',
+  };
+}
+
+/**
+ * Where messages cross the edge before a column: in rows between two whole numbers. Those that
+ * cross it between the same two lines are equally apart.
+ */
+function crossings(arrows: readonly Arrow[], column: number): ReadonlyMap<Arrow, number> {
+  const crossing = arrows
+    .filter(({ from, to }) => from.column < column && to.column >= column)
+    .map((arrow) => ({ arrow, row: rowAt(arrow, column - 0.5) }))
+    .sort((a, b) => a.row - b.row);
+  return new Map(
+    [...groupBy(crossing, ({ row }) => Math.floor(row))].flatMap(([line, between]) =>
+      between.map(({ arrow }, i) => [arrow, line + (i + 1) / (between.length + 1)] as const),
+    ),
+  );
+}
+
+/** The row, between two whole numbers, in which a message crosses a column. */
+function rowAt({ from, to }: Arrow, column: number): number {
+  return from.row + ((to.row - from.row) * (column - from.column)) / (to.column - from.column);
+}
+
+function moved(spot: Spot, by: number): Spot {
+  return { ...spot, column: spot.column - by };
+}

@@ -1,0 +1,54 @@
+import type { Emphasis } from '../model/diagram.js';
+import type { Item, Point, Role } from './figure.js';
+import { box, line, text } from './items.js';
+import type { Metrics } from './metrics.js';
+import { across, moved } from './plane.js';
+
+/* The signs of which every diagram and its legend are made. */
+
+/** A message that arrives. */
+export function arrow(from: Point, to: Point, emphasis?: Emphasis, role: Role = 'message'): Item {
+  return { ...line(from, to, role, emphasis), head: true };
+}
+
+/** A lost message ends at a bar. */
+export function stub(from: Point, end: Point, half: number, emphasis?: Emphasis): Item[] {
+  return [line(from, end, 'lost', emphasis), line(...across(from, end, half), 'message', emphasis)];
+}
+
+export function cross(at: Point, radius: number): Item {
+  return { kind: 'cross', at, radius, role: 'crash', emphasis: 'plain' };
+}
+
+export function dot(at: Point, radius: number, emphasis: Emphasis = 'plain'): Item {
+  return { kind: 'dot', at, radius, role: 'compute', emphasis };
+}
+
+/** A value: solid for 1, else hollow. An empty one is to be filled in. */
+export function disc(
+  at: Point,
+  value: string,
+  { pill, small }: Pick<Metrics, 'pill' | 'small'>,
+  emphasis?: Emphasis,
+  width = 2 * pill,
+): Item[] {
+  const isOne = value === '1';
+  const frame = box(at, width, 2 * pill, pill, isOne ? 'one' : 'value', emphasis);
+  const size = Math.max(small, 1.15 * pill);
+  return value === ''
+    ? [frame]
+    : [frame, text(at, 'middle', value, size, isOne ? 'inverse' : 'value')];
+}
+
+/** The ring around something of this size that differs. */
+export function halo(at: Point, width: number, height: number): Item {
+  return box(at, width + 0.3 * height, 1.3 * height, 0.65 * height, 'sign', 'changed');
+}
+
+/** Sees the same, or notices. The sign is made of lines, to be as heavy in every font. */
+export function equality(at: Point, sign: '=' | '≠', radius: number): Item[] {
+  const stroke = (x: number, y: number, down: number): Item =>
+    line(moved(at, -x, down - y), moved(at, x, down + y), 'sign', sign === '=' ? 'lit' : 'changed');
+  const bars = [-0.5, 0.5].map((it) => stroke(radius, 0, it * radius));
+  return sign === '=' ? bars : [...bars, stroke(0.55 * radius, -1.25 * radius, 0)];
+}

@@ -1,0 +1,182 @@
+import type { Diagram } from '../model/diagram.js';
+import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
+import { type Picture, type PictureCell, signOf } from '../model/picture.js';
+import { row, stack, textBlock } from './arrange.js';
+import type { Block, Figure } from './figure.js';
+import { type Geometry, type Room, stretched } from './geometry.js';
+import { group, text } from './items.js';
+import { relationBlock, remarks, type SheetOptions } from './lay-out-picture.js';
+import { layOutPanel, panelsOf } from './layout.js';
+import { METRICS, type Metrics } from './metrics.js';
+
+/** No text has less than 11 units, which are 8.25 points. */
+const SLIDE: Metrics = {
+  ...METRICS.full,
+  font: 13,
+  small: 11,
+  pill: 9,
+  header: 17,
+  edge: 2,
+  pad: 8,
+  dot: 2.4,
+  cross: 4.2,
+  gap: 20,
+};
+const [FONT, GAP, SIGN, LEAST_ROW] = [12, 2, 44, 16];
+
+/**
+ * A picture step by step, in figures that fill a slide. Text keeps its size: what does not fit goes
+ * to a further overlay. Only a diagram of very many processes is higher than the room.
+ */
+export function pictureSlides(
+  picture: Picture,
+  room: Room,
+  legend?: SheetOptions['legend'],
+): readonly Figure[] {
+  const steps = frames(picture);
+  const cells = steps.flatMap((it) => it.cells);
+  const half = (room.width - SIGN) / 2;
+  const isBeside =
+    cells.length > steps.length &&
+    cells.every(({ diagram }) => panels(diagram, { ...room, width: half }).length === 1);
+  const width = isBeside ? half : room.width;
+  const headingOf = (cell: PictureCell): Block => heading(cell, width, isBeside);
+  const words = steps.map((it) => wordsBlock(it, room.width, legend));
+  // Each part has one height in all steps, so that the diagrams stand still.
+  const [top, bottom] = [highest(cells.map(headingOf)), highest(words) + GAP];
+  const rows = Math.max(...cells.map(({ diagram }) => diagram.rows.length));
+  const areWordsApart = top + SLIDE.header + SLIDE.edge + rows * LEAST_ROW + bottom > room.height;
+  const height = room.height - top - (areWordsApart ? 0 : bottom);
+  const isGrowing = picture.cells.length === 1 && steps.length > 1;
+  const draw = (cell: PictureCell): readonly Block[] =>
+    panels(cell.diagram, { width, height })
+      .slice(isGrowing ? -1 : 0)
+      .map((it) => stack([{ ...headingOf(cell), height: top }, layOutPanel(it)], 0, 'centre'));
+  return steps.flatMap((step, i) => {
+    const all = step.cells.flatMap(draw);
+    const sign = isBeside && relationBlock(step.cells[1]!.relation!, 'full', all[1]!.height - top);
+    const pages = sign ? [row([all[0]!, sign, all[1]!], 0)] : all;
+    const blocks = areWordsApart
+      ? [
+          ...pages,
+          ...(words[i]!.height > 0 && (!isGrowing || i === steps.length - 1) ? [words[i]!] : []),
+        ]
+      : pages.map((it) => stack([it, words[i]!], GAP, 'centre'));
+    return blocks.map((it) => ({ ...it, title: step.title, description: '', stroke: 0.9 }));
+  });
+}
+
+/** The fonts of TeX are narrower than `measure` assumes, so a line holds this much more. */
+const TEX = 1.15;
+
+function wordsBlock(picture: Picture, width: number, legend: SheetOptions['legend']): Block {
+  const signs = remarks({ ...picture, caption: undefined, notes: [] }, width, FONT, legend);
+  const words = stack([...signs, ...remarks(picture, TEX * width, FONT, false)], GAP, 'centre');
+  return { ...words, width, items: [group(words.items, { x: (width - words.width) / 2, y: 0 })] };
+}
+
+/** An execution that does not stand beside the one before has its relation in its heading. */
+function heading({ name, relation }: PictureCell, width: number, isBeside: boolean): Block {
+  const { sign = '', witness = '' } = relation && !isBeside ? signOf(relation) : {};
+  const words = `${sign}${witness} ${name ?? ''}`.trim();
+  return words ? textBlock(words, width, FONT + 1, 'name') : stack([], 0, 'left');
+}
+
+function highest(blocks: readonly Block[]): number {
+  return Math.max(...blocks.map((it) => it.height));
+}
+
+/** Of a run that grows, the panels up to the one in which something happened last. */
+function panels(diagram: Diagram, room: Room): readonly Geometry[] {
+  const longest = Math.max(0, ...diagram.arrows.map(({ label = '' }) => label.length));
+  const least = diagram.columns[0]?.kind === 'event' ? Math.min(40, 8 + 3 * longest) : 60;
+  const metrics = stretched(diagram, SLIDE, room, { row: [LEAST_ROW, 72], column: [least, 220] });
+  const all = panelsOf(diagram, metrics, room.width);
+  const partsOf = ({ arrows, marks }: Diagram) => [...arrows, ...marks];
+  if (!partsOf(diagram).some((it) => it.hidden)) return all;
+  return all.slice(
+    0,
+    1 + all.findLastIndex((it) => partsOf(it.diagram).some((part) => !part.hidden)),
+  );
+}
+
+/** The lemmas of a chain as a list: bars would leave no room for readable titles. */
+export function outlineSlides(outline: ChainOutline, { width, height }: Room): readonly Figure[] {
+  const [lines, high] = [outlineLines(outline, 5), 1.4 * FONT];
+  const most = Math.floor(height / high) - 1;
+  const note = text(
+    { x: 0, y: height - high / 2 },
+    'start',
+    `up to 5 levels; ${OPENED_NOTE}`,
+    SLIDE.small,
+    'note',
+  );
+  return Array.from({ length: Math.ceil(lines.length / most) }, (_, page) => {
+    const items = lines
+      .slice(page * most, (page + 1) * most)
+      .flatMap((it, i) => [
+        text({ x: FONT * it.path.length, y: (i + 0.5) * high }, 'start', it.title, FONT, 'name'),
+        text({ x: width, y: (i + 0.5) * high }, 'end', linkCount(it.length), FONT, 'round'),
+      ]);
+    return {
+      title: outline.title,
+      description: '',
+      stroke: 1,
+      width,
+      height,
+      items: [...items, note],
+    };
+  });
+}
+
+/**
+ * A picture step by step, as on slides. A strip shows each execution beside the one before (slides,
+ * Indistinguishability); a rollback shows one domino after the other (slides, The Domino Effect);
+ * a single run without rounds grows message by message.
+ */
+export function frames(picture: Picture): readonly Picture[] {
+  const { cells } = picture;
+  if (picture.links && cells.length > 1) return picture.links();
+  const [first] = cells;
+  if (first !== undefined && cells.length === 1)
+    return grown(first.diagram).map((diagram) => {
+      const name = first.name === picture.title ? undefined : first.name;
+      return { ...picture, cells: [{ ...first, name, diagram }] };
+    });
+  const isRelated = cells.some((cell) => cell.relation !== undefined);
+  if (!isRelated) return cells.map((cell) => ({ ...picture, cells: [cell] }));
+  if (cells.length === 2) return [picture];
+  return cells.slice(1).map((cell, i) => {
+    const before = cells[i]!;
+    const unmarked = { ...before, diagram: withoutChanges(before.diagram), relation: undefined };
+    return { ...picture, cells: [unmarked, cell] };
+  });
+}
+
+/** A run without rounds up to each of its columns in which something new is seen. */
+function grown(diagram: Diagram): readonly Diagram[] {
+  if (diagram.columns.some((column) => column.kind !== 'event')) return [diagram];
+  const events = [...diagram.arrows.map(({ to }) => to), ...diagram.marks.map(({ at }) => at)];
+  const columns = [...new Set(events.map(({ column }) => column))].sort((a, b) => a - b);
+  return columns.length === 0 ? [diagram] : columns.map((column) => until(diagram, column));
+}
+
+/** What has happened up to a column: messages that have arrived by then, or that never will. */
+function until(diagram: Diagram, last: number): Diagram {
+  return {
+    ...diagram,
+    arrows: diagram.arrows.map((arrow) => ({ ...arrow, hidden: arrow.to.column > last })),
+    marks: diagram.marks.map((mark) => ({ ...mark, hidden: mark.at.column > last })),
+  };
+}
+
+/** What changed earlier would distract from what changes now. */
+function withoutChanges(diagram: Diagram): Diagram {
+  const unchanged = <T>(it: T) => ({ ...it, changed: false });
+  return {
+    ...diagram,
+    rows: diagram.rows.map(unchanged),
+    arrows: diagram.arrows.map(unchanged),
+    marks: diagram.marks.map(unchanged),
+  };
+}

@@ -1,0 +1,97 @@
+import { crashRounds, fateIfLost, fates } from '../../events/fates.js';
+import type { Message, Run } from '../../events/run.js';
+
+/** What is different in a run from another one: processes, and messages by their numbers. */
+export interface Changes {
+  readonly values: ReadonlySet<number>;
+  readonly messages: ReadonlySet<number>;
+  readonly crashes: ReadonlySet<number>;
+  /** Processes that omit something else. Left out: none. */
+  readonly omitters?: ReadonlySet<number>;
+}
+
+/**
+ * What is different in `run` from `other`: initial values, and messages that are received in only
+ * one of the runs, or received with another content. A message that is not
+ * received because its receiver crashed is not different. A crash is marked if it changes messages
+ * of several rounds, or if it is there in only one of the runs and changes none.
+ */
+export function changes(run: Run, other: Run): Changes {
+  const processes = run.events.map((_, p) => p);
+  const [fateOf, otherFateOf] = [fatesIn(run), fatesIn(other)];
+  const keys = [run, other].flatMap((it) => it.messages.map((message) => keyOf(message, run)));
+  const changed = new Set(keys.filter((key) => isDifferent(fateOf(key), otherFateOf(key))));
+  const losses = [...changed].map((key) => lossOf(key, [run, other]));
+  const failing = new Set(
+    processes.filter((p) => {
+      const own = losses.filter(({ process }) => process === p);
+      const rounds = new Set(own.filter((it) => it.isCrash).map(({ round }) => round));
+      return rounds.size > 1 || (own.length === 0 && isFaulty(p, run) !== isFaulty(p, other));
+    }),
+  );
+  return {
+    values: new Set(processes.filter((p) => initialValue(run, p) !== initialValue(other, p))),
+    messages: new Set(run.messages.flatMap((it, m) => (changed.has(keyOf(it, run)) ? [m] : []))),
+    crashes: failing,
+    omitters: failing,
+  };
+}
+
+/** The process that loses a message in one of the runs, and whether by its crash. */
+interface Loss {
+  readonly process: number;
+  readonly round: number;
+  readonly isCrash: boolean;
+}
+
+function lossOf(key: number, runs: readonly [Run, Run]): Loss {
+  const n = runs[0].events.length;
+  const [from, to, round] = [Math.floor(key / n) % n, key % n, Math.floor(key / n / n)];
+  const omitted = runs
+    .flatMap((run) => run.messages.filter((it) => keyOf(it, run) === key))
+    .find((it) => it.omitted !== undefined)?.omitted;
+  return {
+    process: omitted === 'receive' ? to : from,
+    round,
+    isCrash: omitted === undefined,
+  };
+}
+
+function initialValue(run: Run, process: number): string | undefined {
+  const event = run.events[process]?.find((it) => it.kind === 'init');
+  return event?.kind === 'init' ? event.value : undefined;
+}
+
+function isFaulty(process: number, { events, omitters = [] }: Run): boolean {
+  return (
+    events[process]?.some(({ kind }) => kind === 'crash') === true ||
+    omitters.some((it) => it.process === process)
+  );
+}
+
+/**
+ * What became of the messages, by round, sender and receiver: `lost`, `unseen`, or what was
+ * received. A message that is not sent at all is as good as lost.
+ */
+function fatesIn(run: Run): (key: number) => string {
+  const [n, crashes] = [run.events.length, crashRounds(run)];
+  const found = new Map<number, string>();
+  for (const [m, it] of fates(run).entries()) {
+    const message = run.messages[m]!;
+    const key = keyOf(message, run);
+    const fate = it === 'received' ? `got ${message.label ?? ''}` : it;
+    const before = found.get(key);
+    found.set(key, before === undefined ? fate : `${before} ${fate}`);
+  }
+  const unsent = (key: number) => fateIfLost(crashes[key % n]!, Math.floor(key / n / n));
+  return (key) => found.get(key) ?? unsent(key);
+}
+
+function isDifferent(one: string, other: string): boolean {
+  return one !== other && one !== 'unseen' && other !== 'unseen';
+}
+
+function keyOf({ from, to, round = 0 }: Message, run: Run): number {
+  const n = run.events.length;
+  return (round * n + from) * n + to;
+}

@@ -1,0 +1,126 @@
+import { groupBy } from '../../collections/groups.js';
+import { fates } from '../../events/fates.js';
+import type { Event, Message, Run } from '../../events/run.js';
+import type { OmissionKind } from '../../kernel/model/model.js';
+import { isFault, OMISSION_KINDS, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
+import { count } from '../../text/count.js';
+import { list } from '../../text/list.js';
+
+/** More processes than this are counted, not listed. */
+const MOST_LISTED = 6;
+
+/** What happens in a run, in words, for readers who do not see the picture. */
+export function describe(run: Run): string {
+  const lost = lostByCrash(run);
+  const events = run.events.flatMap((log, process) =>
+    log.flatMap((event) => eventSentence(process, event, lost.get(process) ?? [])),
+  );
+  const isQuiet = run.events.flat().every((event) => event.kind !== 'crash');
+  return [
+    `${count(run.events.length, 'process')}, ${count(run.messages.length, 'message')}.`,
+    ...valueSentence(run),
+    ...(isQuiet ? ['No process crashes.'] : []),
+    ...events,
+    ...omissionSentences(run),
+  ].join(' ');
+}
+
+export function processWords(all: readonly number[]): string {
+  return all.length > MOST_LISTED ? `${all.length} others` : list(all.map((p) => `p${p}`));
+}
+
+function valueSentence(run: Run): readonly string[] {
+  const values = run.events
+    .map((log) => log.find((event) => event.kind === 'init'))
+    .flatMap((event) => (event === undefined ? [] : [event.value]));
+  return values.length === 0 ? [] : [`Initial values, p0 first: ${values.join(', ')}.`];
+}
+
+/** `lost`: the receivers of the messages that the process loses by its crash. */
+function eventSentence(process: number, event: Event, lost: readonly number[]): readonly string[] {
+  if (event.kind === 'decide') return [`p${process} decides ${event.value}.`];
+  if (event.kind !== 'crash') return [];
+  const round = event.round === undefined ? '' : ` in round ${event.round}`;
+  return [`p${process} crashes${round}${lossWords(lost)}.`];
+}
+
+function lossWords(lost: readonly number[]): string {
+  if (lost.length === 0) return '';
+  return lost.length > MOST_LISTED
+    ? `, and ${lost.length} of its messages are lost`
+    : `, and what it sends to ${processWords(lost)} is lost`;
+}
+
+/** By sender: the receivers that have not crashed themselves. */
+function lostByCrash(run: Run): ReadonlyMap<number, readonly number[]> {
+  const lost = new Map<number, number[]>();
+  for (const [message, fate] of fates(run).entries()) {
+    const { from, to, omitted } = run.messages[message]!;
+    if (fate === 'lost' && omitted === undefined) lost.set(from, [...(lost.get(from) ?? []), to]);
+  }
+  return lost;
+}
+
+/** A sentence for each omission, and for each faulty process that loses no message by it. */
+function omissionSentences({ messages, omitters = [] }: Run): readonly string[] {
+  const omissions = groupBy(
+    messages.flatMap(omissionOf),
+    (it) => `${it.round} ${it.kind} ${it.process}`,
+  );
+  const faulty = new Set(omitters.map(({ process }) => process));
+  for (const [first] of omissions.values()) faulty.delete(first!.process);
+  return [
+    ...[...omissions.values()].map(omissionSentence),
+    ...[...faulty].map((p) => `p${p} is faulty, but omits nothing.`),
+  ];
+}
+
+/** A lost message from the side of the process that omits it. */
+interface Omission {
+  readonly process: number;
+  readonly peer: number;
+  readonly kind: NonNullable<Message['omitted']>;
+  readonly round: number | undefined;
+}
+
+function omissionOf({ from, to, omitted: kind, round }: Message): readonly Omission[] {
+  if (kind === undefined) return [];
+  const [process, peer] = kind === 'receive' ? [to, from] : [from, to];
+  return [{ process, peer, kind, round }];
+}
+
+/** The messages of one round that one process omits. */
+function omissionSentence(omissions: readonly Omission[]): string {
+  const { process, kind, round } = omissions[0]!;
+  const peers = processWords(omissions.map(({ peer }) => peer));
+  if (!isFault(kind)) return `What p${process} sends to ${peers} in round ${round} is lost.`;
+  const direction = kind === 'send' ? 'to' : 'from';
+  return `p${process} ${omissionWords([kind])} ${direction} ${peers} in round ${round}.`;
+}
+
+/** What a process omits. `changed`: in the other execution it omits something else. */
+export interface ShownOmissions {
+  readonly kinds: readonly OmissionKind[];
+  readonly changed: boolean;
+  /** Whether the process keeps a change from the others by what it omits. */
+  readonly hides?: boolean | undefined;
+}
+
+/** `omits to send and to receive`. */
+export function omissionWords(kinds: readonly OmissionKind[]): string {
+  return `omits ${kinds.map((kind) => `to ${kind}`).join(' and ')}`;
+}
+
+/** The meaning of the signs that occur in the diagrams. */
+export function omissionLegend(
+  diagrams: readonly {
+    readonly rows: readonly { readonly omits?: ShownOmissions | undefined }[];
+  }[],
+): readonly string[] {
+  const kinds = new Set(
+    diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.omits?.kinds ?? [])),
+  );
+  return OMISSION_KINDS.filter((kind) => kinds.has(kind)).map(
+    (kind) => `${OMISSION_SIGNS[kind]} ${omissionWords([kind])}`,
+  );
+}

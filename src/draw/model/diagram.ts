@@ -1,0 +1,299 @@
+import { causalPast, type Prefix } from '../../events/causal.js';
+import { crashRounds, type Fate, fates } from '../../events/fates.js';
+import type { Event, Run } from '../../events/run.js';
+import type { OmissionKind } from '../../kernel/model/model.js';
+import { OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
+import { type Column, type Grid, grid, type Spot } from '../layout/grid.js';
+import type { Changes } from './changes.js';
+import type { ShownOmissions } from './describe.js';
+
+/**
+ * `lit` is what the highlighted process has seen, or what a rollback keeps; `muted` is the rest.
+ * `plain`: nothing is highlighted. `changed`: an item of a figure that shows a difference.
+ */
+export type Emphasis = 'plain' | 'lit' | 'muted' | 'changed';
+
+/** The line of a process. */
+export interface Row {
+  readonly process: number;
+  /** The name, if it is not that of the process: several processes can share a line. */
+  readonly name?: string | undefined;
+  readonly value: string | undefined;
+  readonly changed: boolean;
+  readonly emphasis: Emphasis;
+  /** How far the line is lit: up to this spot, or to its end. */
+  readonly lit: Spot | 'end' | undefined;
+  /** Where the process crashes, which can be before this panel. */
+  readonly crash: Spot | 'before' | undefined;
+  readonly omits?: ShownOmissions | undefined;
+  /** From where on the process can tell this execution from the other one. */
+  readonly notices?: Spot | 'before' | undefined;
+  /** Whether a process that is correct in both executions sees the same in the end. */
+  readonly sign?: '=' | '≠' | undefined;
+  /** Dots below the line stand for any number of further processes. */
+  readonly dots?: boolean | undefined;
+}
+
+/** The name of the process, with the signs of what it omits. */
+export function rowName({ process, name = `p${process}`, omits }: Row): string {
+  return name + (omits?.kinds ?? []).map((kind) => OMISSION_SIGNS[kind]).join('');
+}
+
+/** A message. */
+export interface Arrow {
+  /** Its number in the run. */
+  readonly message: number;
+  readonly from: Spot;
+  readonly to: Spot;
+  readonly fate: Fate;
+  /** Whether its sender or its receiver omits it; undefined if it is lost by a crash. */
+  readonly omitted?: OmissionKind | undefined;
+  readonly control: boolean;
+  readonly emphasis: Emphasis;
+  readonly changed: boolean;
+  /** Whether its receiver first hears of a change by it. */
+  readonly tells?: boolean | undefined;
+  readonly label: string | undefined;
+  /** The end that is in another panel. */
+  readonly cut: 'from' | 'to' | undefined;
+  /** The letter by which the parts in several panels are known. */
+  readonly letter?: string | undefined;
+  /** How far a lost message gets, from 0 to 1, if the layout is not to choose. */
+  readonly reach?: number | undefined;
+  /** There is room for it, but it is not drawn yet. */
+  readonly hidden?: boolean | undefined;
+}
+
+/** What a process does at a spot of its line. */
+export interface Mark {
+  readonly kind: 'compute' | 'decide' | 'crash' | 'checkpoint';
+  readonly at: Spot;
+  readonly text: string | undefined;
+  readonly emphasis: Emphasis;
+  readonly changed: boolean;
+  /** Whether this crash keeps a change from the others. */
+  readonly hides?: boolean | undefined;
+  readonly hidden?: boolean | undefined;
+}
+
+/** A space-time diagram on a grid: what stands where. Renderers give it a shape. */
+export interface Diagram {
+  readonly columns: readonly Column[];
+  readonly rows: readonly Row[];
+  readonly arrows: readonly Arrow[];
+  readonly marks: readonly Mark[];
+  readonly labels: boolean;
+  /** The word before the number of a round; default `round`. */
+  readonly roundWord?: string | undefined;
+  /** The recovery line: after which spot it crosses each row, or before or after all of them. */
+  readonly cut: readonly (Spot | 'before' | 'after')[] | undefined;
+  /** What the diagram leaves out. */
+  readonly notes: readonly string[];
+}
+
+/** How to draw a run. By default everything is drawn that can be told apart. */
+export interface DiagramOptions {
+  /** Names of processes, rounds and messages; default true. */
+  readonly labels?: boolean | undefined;
+  /** Initial values; default true. */
+  readonly values?: boolean | undefined;
+  /** The process whose causal past is lit, while the rest is muted. */
+  readonly highlight?: number | undefined;
+  /** The events that a rollback keeps: they are lit, and those that are undone are muted. */
+  readonly kept?: Prefix | undefined;
+  /** Messages that are not received; default `show`. */
+  readonly lost?: 'show' | 'hide' | undefined;
+  /** Only lines, rounds and boxes for the values, to be filled in by hand. */
+  readonly blank?: boolean | undefined;
+  /** What to mark as changed. */
+  readonly changes?: Changes | undefined;
+}
+
+/** If there are more messages than this, only the interesting ones are drawn. */
+export const MOST_MESSAGES = 1500;
+/** A text with more characters than this is shortened, and stands in full below the picture. */
+const LONGEST_TEXT = 16;
+
+/** The diagram of a run, synchronous or not. */
+export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
+  const builder = new DiagramBuilder(run, options);
+  const arrows = options.blank ? [] : builder.arrows();
+  const drawn = builder.interesting(arrows);
+  const rows = run.events.map((log, process) => builder.row(log, process));
+  const marks = options.blank ? [] : builder.marks();
+  const { columns } = builder.grid;
+  const notes = [
+    ...gapNotes(columns),
+    ...crowdNotes(arrows.length - drawn.length),
+    ...builder.fullTexts,
+  ];
+  const labels = options.labels ?? true;
+  return { columns, rows, arrows: drawn, marks, labels, cut: builder.cut(), notes };
+}
+
+class DiagramBuilder {
+  readonly grid: Grid;
+  /** The texts that were shortened, in full. */
+  readonly fullTexts: string[] = [];
+  /** The events that are lit; undefined if nothing is highlighted. */
+  readonly #lit: Prefix | undefined;
+  readonly #fates: readonly Fate[];
+  readonly #seen: ReadonlySet<number>;
+  readonly #crashRounds: readonly number[];
+
+  constructor(
+    readonly run: Run,
+    readonly options: DiagramOptions,
+  ) {
+    const { kept, highlight } = options;
+    this.grid = grid(run);
+    this.#lit = kept ?? (highlight === undefined ? undefined : causalPast(run, highlight));
+    this.#fates = fates(run);
+    this.#crashRounds = crashRounds(run);
+    const lit = run.events.flatMap((log, p) => log.slice(0, this.#lit?.[p] ?? 0));
+    this.#seen = new Set(lit.flatMap((it) => (it.kind === 'receive' ? it.message : [])));
+  }
+
+  row(log: readonly Event[], process: number): Row {
+    const { blank, changes, highlight } = this.options;
+    const value = this.#value(log);
+    const emphasis = this.#emphasis(process === highlight);
+    if (blank)
+      return { process, value, changed: false, emphasis, lit: undefined, crash: undefined };
+    const crash = log.findIndex((event) => event.kind === 'crash');
+    return {
+      process,
+      value,
+      changed: changes?.values.has(process) ?? false,
+      emphasis,
+      lit: this.#litUntil(process, log.length),
+      crash: crash < 0 ? undefined : this.grid.spotOf(process, crash),
+      omits: this.#omissions(process),
+    };
+  }
+
+  #value(log: readonly Event[]): string | undefined {
+    const { blank, values } = this.options;
+    const init = log.find((event) => event.kind === 'init');
+    if (values === false || init === undefined) return undefined;
+    return blank ? '' : this.#short(init.value);
+  }
+
+  #omissions(process: number): Row['omits'] {
+    const { omitters = [] } = this.run;
+    const kinds = omitters.filter((it) => it.process === process).map((it) => it.kind);
+    const changed = this.options.changes?.omitters?.has(process) ?? false;
+    return kinds.length === 0 ? undefined : { kinds, changed };
+  }
+
+  #litUntil(process: number, length: number): Row['lit'] {
+    const count = this.#lit?.[process] ?? 0;
+    if (count === 0) return undefined;
+    return count === length ? 'end' : this.grid.spotOf(process, count - 1);
+  }
+
+  /** After the events that are kept; undefined if no event is undone, except crashes. */
+  cut(): Diagram['cut'] {
+    const { kept } = this.options;
+    if (kept === undefined) return undefined;
+    const { events } = this.run;
+    const isUndone = events.some((log, p) => log.slice(kept[p]).some((it) => it.kind !== 'crash'));
+    if (!isUndone) return undefined;
+    return events.map((log, p) =>
+      kept[p] === log.length ? 'after' : (this.grid.spotOf(p, kept[p]! - 1) ?? 'before'),
+    );
+  }
+
+  arrows(): readonly Arrow[] {
+    const received = this.#spots('receive');
+    return [...this.#spots('send')].flatMap(([message, from]) => {
+      const to = received.get(message) ?? this.grid.targetOf(message, from);
+      return to === undefined ? [] : this.#arrow(message, from, to);
+    });
+  }
+
+  /** Where each message is sent, or received, if that is drawn. */
+  #spots(kind: 'send' | 'receive'): ReadonlyMap<number, Spot> {
+    const spots = new Map<number, Spot>();
+    for (const [process, log] of this.run.events.entries())
+      for (const [index, event] of log.entries()) {
+        if (event.kind !== kind) continue;
+        const spot = this.grid.spotOf(process, index);
+        if (spot !== undefined) spots.set(event.message, spot);
+      }
+    return spots;
+  }
+
+  #arrow(message: number, from: Spot, to: Spot): readonly Arrow[] {
+    const { omitted, label, control = false } = this.run.messages[message]!;
+    const { changes, labels } = this.options;
+    const fate = this.#fates[message]!;
+    if (fate !== 'received' && this.options.lost === 'hide') return [];
+    const emphasis = this.#emphasis(this.#seen.has(message));
+    const changed = changes?.messages.has(message) ?? false;
+    const text = labels === false || label === undefined ? undefined : this.#short(label);
+    const look = { omitted, control, emphasis, changed, label: text, cut: undefined };
+    return [{ message, from, to, fate, ...look }];
+  }
+
+  /**
+   * Of too many messages only those that are lost or changed, and those that a process sends in the
+   * round of its crash.
+   */
+  interesting(arrows: readonly Arrow[]): readonly Arrow[] {
+    if (arrows.length <= MOST_MESSAGES) return arrows;
+    return arrows.filter(({ message, fate, changed }) => {
+      const { from, round } = this.run.messages[message]!;
+      return fate === 'lost' || changed || this.#crashRounds[from] === round;
+    });
+  }
+
+  marks(): readonly Mark[] {
+    return this.run.events.flatMap((log, process) =>
+      log.flatMap((event, index) => this.#mark(event, process, index)),
+    );
+  }
+
+  #mark(event: Event, process: number, index: number): readonly Mark[] {
+    const at = this.grid.spotOf(process, index);
+    const { kind } = event;
+    if (at === undefined || kind === 'init' || kind === 'send' || kind === 'receive') return [];
+    const changed = kind === 'crash' && (this.options.changes?.crashes.has(process) ?? false);
+    const emphasis = this.#emphasis(index < (this.#lit?.[process] ?? 0));
+    return [{ kind, at, text: this.#textOf(event), emphasis, changed }];
+  }
+
+  #textOf(event: Event): string | undefined {
+    if (event.kind === 'decide') return this.#short(event.value);
+    if (event.kind !== 'checkpoint' || this.options.labels === false) return undefined;
+    return event.label === undefined ? undefined : this.#short(event.label);
+  }
+
+  #short(text: string): string {
+    if (text.length <= LONGEST_TEXT) return text;
+    const short = `${text.slice(0, LONGEST_TEXT - 4)}…`;
+    this.fullTexts.push(`${short} in full: ${text}`);
+    return short;
+  }
+
+  #emphasis(isLit: boolean): Emphasis {
+    if (this.#lit === undefined) return 'plain';
+    return isLit ? 'lit' : 'muted';
+  }
+}
+
+function gapNotes(columns: readonly Column[]): readonly string[] {
+  return columns.flatMap((column) =>
+    column.kind === 'gap'
+      ? [
+          `rounds ${column.from} to ${column.to} are not drawn: no process crashes or ` +
+            'decides in them and no message is lost',
+        ]
+      : [],
+  );
+}
+
+function crowdNotes(omitted: number): readonly string[] {
+  if (omitted === 0) return [];
+  return [`${omitted} messages are not drawn: those of processes that do not crash in the round`];
+}

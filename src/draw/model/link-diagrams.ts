@@ -1,0 +1,68 @@
+import { CausalPast } from '../../lower-bound/link/causal-past.js';
+import type { Comparison } from '../../lower-bound/link/comparison.js';
+import { type LinkMarks, linkMarks } from '../../lower-bound/link/link-marks.js';
+import type { LinkReason } from '../../lower-bound/link/link-reason.js';
+import type { Arrow, Diagram } from './diagram.js';
+import { comparedRows, type Decisions, executionDiagram } from './execution-diagram.js';
+import type { Viewport } from './viewport.js';
+
+/** What the pictures of a link show of the messages; `essential`: only what the link is about. */
+export type ShownMessages = 'all' | 'essential';
+
+/** Between this many processes there are too many messages to see the ones that matter. */
+const CROWD = 6;
+
+export function defaultMessages(n: number): ShownMessages {
+  return n < CROWD ? 'all' : 'essential';
+}
+
+/** The two executions of a link, and how they are drawn. */
+export interface LinkDrawing {
+  readonly comparison: Comparison;
+  /** What to mark; undefined: nothing. */
+  readonly reason: LinkReason | undefined;
+  /** The process whose view is lit, usually the witness. */
+  readonly viewer: number | undefined;
+  readonly viewport: Viewport;
+  readonly messages: ShownMessages;
+  readonly decisions?: { readonly before: Decisions; readonly after: Decisions } | undefined;
+}
+
+/** The space-time diagrams of both executions of a link. */
+export function linkDiagrams(drawing: LinkDrawing): readonly [Diagram, Diagram] {
+  const { comparison, viewer, viewport, messages, decisions } = drawing;
+  const { model } = comparison;
+  const marks = drawing.reason && linkMarks(drawing.reason, model.n);
+  const draw = (side: 'first' | 'second', decided: Decisions | undefined): Diagram => {
+    const shown = comparison[side];
+    const past = viewer === undefined ? undefined : new CausalPast(model, shown, viewer);
+    const plain = executionDiagram({ model, shown, marks, past, viewport, decisions: decided });
+    const diagram = marks ? { ...plain, rows: comparedRows(plain, comparison) } : plain;
+    return messages === 'all' ? diagram : withEssentials(diagram, viewer, marks);
+  };
+  return [draw('first', decisions?.before), draw('second', decisions?.after)];
+}
+
+const LEFT_OUT = 'messages that have nothing to do with the change are not drawn';
+
+/**
+ * Leaves the messages that are marked, those that the viewer receives, and those that a process
+ * does not send any more that would tell of the change.
+ */
+function withEssentials(
+  diagram: Diagram,
+  viewer: number | undefined,
+  marks: LinkMarks | undefined,
+): Diagram {
+  const processOf = (row: number): number => diagram.rows[row]!.process;
+  const isEssential = ({ from, to, fate, changed, tells }: Arrow): boolean =>
+    changed ||
+    tells === true ||
+    (fate === 'received' && processOf(to.row) === viewer) ||
+    (fate === 'lost' && (marks?.silent.has(processOf(from.row)) ?? false));
+  const arrows = diagram.arrows.filter(isEssential);
+  const rows = diagram.rows.map((row) =>
+    row.process === viewer ? row : { ...row, lit: undefined, emphasis: 'muted' as const },
+  );
+  return { ...diagram, rows, arrows, notes: [...diagram.notes, LEFT_OUT] };
+}

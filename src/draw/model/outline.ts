@@ -1,0 +1,71 @@
+import { groupedCount } from '../../text/count.js';
+
+/**
+ * A part of a chain, with the title of its lemma, so that a chain can be shown without listing it.
+ * `length` counts links. A single link has no parts.
+ */
+export interface ChainOutline {
+  readonly title: string;
+  readonly length: bigint;
+  readonly parts: () => readonly ChainOutline[];
+}
+
+/** A part that is shown. `isRest`: it stands for several parts in a row that are left out. */
+export interface OutlineEntry extends ChainOutline {
+  readonly isRest?: true;
+}
+
+/** If there are no more parts than this, all are shown; else the first ones and the last ones. */
+const [ALL, FIRST, LAST] = [8, 4, 1];
+
+export function outlineEntries(outline: ChainOutline): readonly OutlineEntry[] {
+  const parts = outline.parts();
+  if (parts.length <= ALL) return parts;
+  const left = parts.slice(FIRST, -LAST);
+  const length = left.reduce((sum, part) => sum + part.length, 0n);
+  const rest = { title: `… ${left.length} more`, length, parts: () => [], isRest: true } as const;
+  return [...parts.slice(0, FIRST), rest, ...parts.slice(-LAST)];
+}
+
+/** Whether an entry has parts that can be shown. */
+export function isOpened(entry: OutlineEntry): boolean {
+  return entry.parts().length > 0;
+}
+
+/**
+ * A line of an outline. `path` says for each level whether it is the last of its siblings there.
+ */
+export interface OutlineLine {
+  readonly title: string;
+  readonly length: bigint;
+  readonly path: readonly boolean[];
+}
+
+/**
+ * The outline as lines, at most `depth` levels deep. Of siblings only the first one that has parts
+ * is opened, since the others are like it.
+ */
+export function outlineLines(
+  outline: ChainOutline,
+  depth: number,
+  path: readonly boolean[] = [],
+): readonly OutlineLine[] {
+  const own = { title: outline.title, length: outline.length, path };
+  if (path.length === depth) return [own];
+  const entries = outlineEntries(outline);
+  const opened = entries.findIndex(isOpened);
+  const below = entries.flatMap((entry, i): readonly OutlineLine[] => {
+    const here = [...path, i === entries.length - 1];
+    if (i === opened) return outlineLines(entry, depth, here);
+    return [{ title: entry.title, length: entry.length, path: here }];
+  });
+  return [own, ...below];
+}
+
+/** Stands below an outline in which not all parts are opened. */
+export const OPENED_NOTE = 'of parts that are alike only the first is opened';
+
+/** `1 link`, `26,166 links`. */
+export function linkCount(length: bigint): string {
+  return groupedCount(length, 'link');
+}

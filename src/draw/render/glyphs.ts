@@ -1,0 +1,98 @@
+import { visible } from '../../text/escape.js';
+import { codePoint } from '../model/label.js';
+
+/** The characters of a text picture. Each of them is one cell wide. */
+export interface Glyphs {
+  readonly send: string;
+  readonly down: string;
+  readonly up: string;
+  readonly lost: string;
+  readonly crash: string;
+  readonly compute: string;
+  readonly checkpoint: string;
+  readonly unseen: string;
+  readonly dashed: string;
+  readonly changed: string;
+  /** Beside the crash that keeps a change from the others, and the message that tells of it. */
+  readonly hides: string;
+  readonly tells: string;
+  readonly heavy: string;
+  /** Replaces the characters of a text that cannot be shown. */
+  readonly text: (text: string) => string;
+  /** Replaces the characters of a finished line that cannot be shown. */
+  readonly line: (line: string) => string;
+}
+
+export const UNICODE: Glyphs = {
+  send: '●',
+  down: '▼',
+  up: '▲',
+  lost: '×',
+  crash: '╳',
+  compute: '•',
+  checkpoint: '▮',
+  unseen: '◦',
+  dashed: '┆',
+  changed: '*',
+  hides: '†',
+  tells: '+',
+  heavy: '━',
+  text: visible,
+  line: (line) => line,
+};
+
+export const ASCII: Glyphs = {
+  send: 'o',
+  down: 'v',
+  up: '^',
+  lost: 'x',
+  crash: 'X',
+  compute: '.',
+  checkpoint: '#',
+  unseen: ',',
+  dashed: ':',
+  changed: '*',
+  hides: '%',
+  tells: '+',
+  heavy: '=',
+  text: asciiText,
+  line: (line) => line.replace(/[\u2500-\u257f]/gu, asciiBox),
+};
+
+function asciiBox(character: string): string {
+  if (/[─╴╶]/u.test(character)) return '-';
+  if (/[━╸╺╼╾]/u.test(character)) return '=';
+  return /[│┃╵╷╹╻╽╿]/u.test(character) ? '|' : '+';
+}
+
+const GREEK = (
+  'alpha beta gamma delta epsilon zeta eta theta iota kappa lambda mu nu xi omicron pi rho sigma ' +
+  'sigma tau upsilon phi chi psi omega'
+).split(' ');
+
+const SPELLED: Readonly<Record<string, string>> = {
+  '→': '->',
+  '·': '.',
+  '⋯': '...',
+  '…': '...',
+  '≈': '~~',
+  '∼': '~',
+  '≁': '!~',
+  '–': '-',
+  '—': '--',
+};
+
+/** Greek letters become their names, other characters that ASCII lacks their codes. */
+function asciiText(text: string): string {
+  return visible(text).replace(
+    /[^ -~]/gu,
+    (character) => SPELLED[character] ?? greekName(character) ?? `<${codePoint(character)}>`,
+  );
+}
+
+function greekName(character: string): string | undefined {
+  const name = GREEK[(character.toLowerCase().codePointAt(0) ?? 0) - 0x3b1];
+  return name === undefined || /\p{Lowercase}/u.test(character)
+    ? name
+    : name.charAt(0).toUpperCase() + name.slice(1);
+}

@@ -1,0 +1,262 @@
+import { escapeXml } from '../../text/escape.js';
+import type {
+  BoxItem,
+  Figure,
+  Item,
+  LineItem,
+  Point,
+  SimpleItem,
+  TextItem,
+} from '../layout/figure.js';
+import { box } from '../layout/items.js';
+import { lookName, lookOf } from '../layout/looks.js';
+import { arrowHead, decimal, moved } from '../layout/plane.js';
+import { labelParts, scriptWidth } from '../model/label.js';
+import { type PictureTheme, pageLook, style } from './svg-style.js';
+
+export interface SvgOptions {
+  /** How much larger than one unit per 96 dpi pixel; default 1. */
+  readonly scale?: number | undefined;
+  /** Default: light. */
+  readonly theme?: PictureTheme | undefined;
+}
+
+/**
+ * A figure as an SVG document that needs no other file, with a title and a description. Equal
+ * groups are written once and used again, because a chain shows the same few rounds again and
+ * again. An id is the fingerprint of its content, so that several documents can stand on one page.
+ */
+export function svg(figure: Figure, { scale = 1, theme = 'light' }: SvgOptions = {}): string {
+  const id = fingerprint(figure.title + figure.description);
+  const [width, height] = [Math.ceil(figure.width), Math.ceil(figure.height)];
+  const paper = box({ x: width / 2, y: height / 2 }, width, height, 0, 'paper');
+  const writer = new Writer(figure.stroke);
+  const body = writer.body([paper, ...figure.items]);
+  const size = `width="${decimal(width * scale)}" height="${decimal(height * scale)}"`;
+  return [
+    '<svg xmlns="http://www.w3.org/2000/svg" xml:space="preserve" role="img" ' +
+      `aria-labelledby="t${id} d${id}" ${size} viewBox="0 0 ${width} ${height}">`,
+    `<title id="t${id}">${escapeXml(figure.title)}</title>`,
+    `<desc id="d${id}">${escapeXml(figure.description)}</desc>`,
+    `<style>${style([...writer.samples.values()], figure.stroke, theme)}</style>`,
+    '<defs>',
+    ...writer.definitions(),
+    '</defs>',
+    ...body,
+    '</svg>',
+    '',
+  ].join('\n');
+}
+
+/** Items as elements of a page, in its colours. All text in them is escaped. */
+export function elements(items: readonly Item[], stroke = 1, origin = ORIGIN): string {
+  const dress = (item: SimpleItem) => `class="${lookName(item)}"${pageLook(item, stroke)}`;
+  return items
+    .map((item) =>
+      item.kind === 'group'
+        ? elements(item.items, stroke, sum(origin, item.at))
+        : element(item, origin, { stroke, dress }),
+    )
+    .join('');
+}
+
+/** `dress` gives the attributes by which an item gets its look. */
+interface Pen {
+  readonly stroke: number;
+  dress(item: SimpleItem): string;
+}
+
+/** A part of a group: an element as it is written in the group's coordinates, or a group in it. */
+type Part =
+  | { readonly item: SimpleItem; readonly element: string }
+  | { readonly group: SharedGroup; readonly at: Point };
+
+interface SharedGroup {
+  readonly id: string;
+  readonly parts: readonly Part[];
+  uses: number;
+}
+
+class Writer implements Pen {
+  /** One item of each look that was written. */
+  readonly samples = new Map<string, SimpleItem>();
+  readonly #groups = new Map<string, SharedGroup>();
+  readonly #known = new Map<readonly Item[], SharedGroup>();
+
+  constructor(readonly stroke: number) {}
+
+  dress(item: SimpleItem): string {
+    const name = lookName(item);
+    this.samples.set(item.kind + name, item);
+    return `class="${name}"`;
+  }
+
+  /** The lines of a figure. Afterwards, `definitions` are the groups to which they refer. */
+  body(items: readonly Item[]): readonly string[] {
+    const parts = this.#parts(items);
+    for (const group of [{ parts }, ...this.#groups.values()])
+      for (const part of group.parts) if ('group' in part) part.group.uses++;
+    return this.#lines(parts, ORIGIN);
+  }
+
+  definitions(): readonly string[] {
+    const shared = [...this.#groups.values()].filter(isShared);
+    return shared.map(
+      (group) => `<g id="${group.id}">${this.#lines(group.parts, ORIGIN).join('')}</g>`,
+    );
+  }
+
+  #parts(items: readonly Item[]): readonly Part[] {
+    return items.flatMap((item): readonly Part[] => {
+      if (item.kind !== 'group') return [{ item, element: element(item, ORIGIN, this) }];
+      return item.items.length === 0 ? [] : [{ group: this.#group(item.items), at: item.at }];
+    });
+  }
+
+  /** Equal contents are one group. The same array need not even be compared. */
+  #group(items: readonly Item[]): SharedGroup {
+    const known = this.#known.get(items) ?? this.#groupOf(this.#parts(items));
+    this.#known.set(items, known);
+    return known;
+  }
+
+  #groupOf(parts: readonly Part[]): SharedGroup {
+    const content = parts
+      .map((part) => ('group' in part ? `{${part.group.id} ${point(part.at)}}` : part.element))
+      .join('');
+    const known = this.#groups.get(content);
+    if (known) return known;
+    const group = { id: `g${fingerprint(content)}`, parts, uses: 0 };
+    this.#groups.set(content, group);
+    return group;
+  }
+
+  /** A group that is used once is written where it stands, in the coordinates around it. */
+  #lines(parts: readonly Part[], at: Point): readonly string[] {
+    return parts.flatMap((part) => {
+      if (!('group' in part)) return [at === ORIGIN ? part.element : element(part.item, at, this)];
+      const { group } = part;
+      const inner = at === ORIGIN ? part.at : sum(at, part.at);
+      return isShared(group) ? [use(group, inner)] : this.#lines(group.parts, inner);
+    });
+  }
+}
+
+const ORIGIN: Point = { x: 0, y: 0 };
+
+function isShared(group: SharedGroup): boolean {
+  return group.uses > 1;
+}
+
+function use({ id }: SharedGroup, at: Point): string {
+  const [x, y] = [decimal(at.x), decimal(at.y)];
+  return `<use href="#${id}"${x === '0' ? '' : ` x="${x}"`}${y === '0' ? '' : ` y="${y}"`}/>`;
+}
+
+/** An item as it is written if its origin is at `origin`. */
+function element(item: SimpleItem, origin: Point, pen: Pen): string {
+  if (item.kind === 'line') return lineElement(item, origin, pen);
+  const kind = pen.dress(item);
+  const at = sum(origin, item.at);
+  if (item.kind === 'text') return textElement(item, kind, at);
+  if (item.kind === 'box') return boxElement(item, kind, at);
+  if (item.kind === 'cross') return crossElement(kind, at, item.radius);
+  const [cx, cy, r] = [at.x, at.y, item.radius].map(decimal);
+  return `<circle ${kind} cx="${cx}" cy="${cy}" r="${r}"/>`;
+}
+
+/** The head of a dashed arrow is solid, and so a path of its own. */
+function lineElement(item: LineItem, origin: Point, pen: Pen): string {
+  const way = (...points: readonly Point[]) =>
+    `M${points.map((it) => point(sum(origin, it))).join('L')}`;
+  const path = (it: LineItem, d: string) => `<path ${pen.dress(it)} d="${d}"/>`;
+  if (!item.head) return path(item, way(item.from, item.to));
+  const corners = arrowHead(item, pen.stroke);
+  const [shaft, head] = [way(item.from, corners[0]!), `${way(...corners)}z`];
+  return lookOf(item).dash
+    ? path(item, shaft) + path({ ...item, role: 'message' }, head)
+    : path(item, shaft + head);
+}
+
+function boxElement({ width, height, corner }: BoxItem, kind: string, { x, y }: Point): string {
+  const at = `x="${decimal(x - width / 2)}" y="${decimal(y - height / 2)}"`;
+  const size = `width="${decimal(width)}" height="${decimal(height)}"`;
+  return `<rect ${kind} ${at} ${size} rx="${decimal(corner)}"/>`;
+}
+
+function crossElement(kind: string, { x, y }: Point, r: number): string {
+  const [left, right, top, bottom] = [x - r, x + r, y - r, y + r].map(decimal);
+  return `<path ${kind} d="M${left},${top}L${right},${bottom}M${left},${bottom}L${right},${top}"/>`;
+}
+
+/**
+ * Renderers centre text differently, so its baseline is set: a third of the font size below the
+ * middle.
+ */
+function textElement(
+  { size, anchor, text, role }: TextItem,
+  kind: string,
+  { x, y }: Point,
+): string {
+  const at = `x="${decimal(x)}" y="${decimal(y + size * 0.34)}"`;
+  const end = anchor === 'start' ? '' : ` text-anchor="${anchor}"`;
+  const content = role === 'bold' ? escapeXml(text) : spans(text, size);
+  return `<text ${kind} ${at} font-size="${decimal(size)}"${end}>${content}</text>`;
+}
+
+/**
+ * The parts of a label one after the other. Text that is set higher or lower moves everything that
+ * follows, so each part first undoes the move before.
+ */
+function spans(label: string, size: number): string {
+  let [height, ahead] = [0, 0];
+  const span = (content: string, font: string, to: number, back = -ahead): string => {
+    const dy = decimal((to - height) * size);
+    [height, ahead] = [to, 0];
+    const attributes = [
+      font,
+      dy === '0' ? '' : ` dy="${dy}"`,
+      back === 0 ? '' : ` dx="${decimal(-back * size)}"`,
+    ].join('');
+    const escaped = escapeXml(content);
+    return attributes === '' ? escaped : `<tspan${attributes}>${escaped}</tspan>`;
+  };
+  const parts = labelParts(label).map((part) => {
+    if (part.kind === 'plain') return span(part.text, '', 0);
+    const { base, below, above } = part;
+    const italic = ' font-style="italic"';
+    const slant = /[a-z]/.test(below + above) ? italic : '';
+    const small = ` font-size="${decimal(0.75 * size)}"${slant}`;
+    // The exponent goes back over the index. What follows must pass the wider one of them.
+    const [low, high] = [0.7 * scriptWidth(below), 0.7 * scriptWidth(above)];
+    const symbol =
+      span(base, italic, 0) +
+      (below && span(below, small, above ? 0.3 : 0.22)) +
+      (above && span(above, small, -0.44, low));
+    ahead = above ? Math.max(0, low - high) : 0;
+    return symbol;
+  });
+  return parts.join('');
+}
+
+function sum(a: Point, b: Point): Point {
+  return moved(a, b.x, b.y);
+}
+
+function point({ x, y }: Point): string {
+  return `${decimal(x)},${decimal(y)}`;
+}
+
+/**
+ * A short name for a text. Two different texts have the same one with a probability of 2^−52
+ * (FNV-1a twice, after Fowler, Noll and Vo).
+ */
+function fingerprint(text: string): string {
+  let [low, high] = [0x811c9dc5, 0x01000193];
+  for (let i = 0; i < text.length; i++) {
+    const unit = text.charCodeAt(i);
+    low = Math.imul(low ^ unit, 0x01000193);
+    high = Math.imul(high ^ unit ^ (low >>> 15), 0x85ebca6b);
+  }
+  return (low >>> 0).toString(36) + ((high >>> 0) & 0xfffff).toString(36);
+}

@@ -1,0 +1,222 @@
+import stringWidth from 'fast-string-width';
+import { isFault, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
+import type { Column } from '../layout/grid.js';
+import { type Arrow, type Diagram, type Mark, type Row, rowName } from '../model/diagram.js';
+import { Canvas } from './canvas.js';
+import type { Glyphs } from './glyphs.js';
+import { eventLanes, type Lanes, roundLanes, Tracks } from './lanes.js';
+
+/** A piece of a text picture, in characters. */
+export interface TextBlock {
+  readonly canvas: Canvas;
+  readonly width: number;
+  readonly height: number;
+  /** The line at which a relation stands beside it. */
+  readonly middle: number;
+}
+
+/**
+ * A diagram in characters. It becomes as many panels as it takes to keep each within `width`
+ * columns of a terminal.
+ */
+export class TextDiagram {
+  /** Everything right of the names and the initial values. */
+  readonly #canvas = new Canvas();
+  readonly #nameWidth: number;
+  readonly #margin: number;
+  /** From one lane to the next. */
+  readonly #step: number;
+  readonly #lanes: Lanes;
+  readonly #tracks: Tracks;
+  readonly #top: number;
+
+  constructor(
+    readonly diagram: Diagram,
+    readonly glyphs: Glyphs,
+    readonly width: number,
+  ) {
+    const { rows, columns, labels } = diagram;
+    const isInRounds = columns.every((column) => column.kind !== 'event');
+    this.#nameWidth = labels
+      ? Math.max(...rows.map((row) => stringWidth(nameOf(row, glyphs)))) + 1
+      : 0;
+    this.#margin = this.#nameWidth + Math.max(...rows.map((row) => valueWidth(row, glyphs)));
+    const roomyWidth = columns.length * (rows.length * 4 + 4) + this.#margin;
+    this.#step = rows.length <= 5 && roomyWidth <= width ? 4 : 3;
+    this.#lanes = (isInRounds ? roundLanes : eventLanes)(diagram, this.#step);
+    this.#tracks = new Tracks(diagram, this.#lanes);
+    this.#top = labels && columns.some((column) => column.kind !== 'event') ? 1 : 0;
+    this.#draw();
+  }
+
+  panels(): readonly TextBlock[] {
+    const { rows } = this.diagram;
+    return panelRanges(this.#lanes, this.width - this.#margin - 1).map(([from, to]) => {
+      const canvas = new Canvas();
+      canvas.place(this.#margin, 0, this.#canvas.slice(from, to + 1));
+      for (const [y, row] of rows.entries()) this.#label(canvas, row, this.#y(y), from === 0);
+      const height = this.#y(rows.length - 1) + 1;
+      return { canvas, width: this.#margin + to - from + 1, height, middle: this.#middle() };
+    });
+  }
+
+  /** Between the lines of two processes. */
+  #middle(): number {
+    const { length } = this.diagram.rows;
+    return length === 1 ? this.#y(0) : this.#y(Math.ceil(length / 2) - 1) + 1;
+  }
+
+  /** Later characters cover earlier ones. */
+  #draw(): void {
+    const { rows, arrows, marks } = this.diagram;
+    if (this.#top > 0) this.#headers();
+    for (const [y, row] of rows.entries()) this.#line(row, y);
+    for (const arrow of arrows) if (arrow.fate === 'received') this.#arrowLine(arrow);
+    for (const arrow of arrows) if (arrow.fate !== 'received') this.#dashedLine(arrow);
+    for (const arrow of arrows) this.#arrowEnds(arrow);
+    for (const mark of marks) this.#mark(mark);
+  }
+
+  #label(canvas: Canvas, row: Row, y: number, isFirst: boolean): void {
+    if (this.diagram.labels) canvas.put(0, y, nameOf(row, this.glyphs));
+    if (!isFirst || row.value === undefined) return;
+    const value = this.glyphs.text(row.value) || '_';
+    canvas.put(this.#nameWidth, y, value + (row.changed ? this.glyphs.changed : ''));
+  }
+
+  /** The line of a process. */
+  #y(row: number): number {
+    return this.#top + this.#tracks.line(row);
+  }
+
+  #headers(): void {
+    const { edges } = this.#lanes;
+    for (const [i, column] of this.diagram.columns.entries()) {
+      const [from, width] = [edges[i]!, edges[i + 1]! - edges[i]!];
+      const text = headerOf(column, width, this.glyphs, this.diagram.roundWord);
+      const indent = Math.floor((width - text.length) / 2);
+      this.#canvas.put(from + Math.min(30, indent), 0, text);
+      if (column.kind === 'gap')
+        for (const y of this.diagram.rows.keys()) this.#canvas.put(from + indent, this.#y(y), text);
+    }
+  }
+
+  #line({ crash, lit }: Row, row: number): void {
+    if (crash === 'before') return;
+    const y = this.#y(row);
+    const end = crash === undefined ? this.#lanes.edges.at(-1)! : this.#crashX(crash);
+    this.#canvas.line(y, 0, end, false);
+    if (lit === undefined) return;
+    this.#canvas.line(y, 0, lit === 'end' ? end : Math.min(end, this.#lanes.x(lit)), true);
+  }
+
+  #crashX(at: Mark['at']): number {
+    return this.#lanes.x(at) + (at.side === 'middle' ? 0 : this.#step - 2);
+  }
+
+  /** Down or up the lane of the sender, and along a track if the receiver has another lane. */
+  #arrowLine(arrow: Arrow): void {
+    const [x, target] = [this.#lanes.x(arrow.from), this.#targetX(arrow)];
+    const [from, to] = [this.#y(arrow.from.row), this.#y(arrow.to.row)];
+    const isHeavy = arrow.emphasis === 'lit';
+    const turn = target === x ? to : this.#top + this.#tracks.track(arrow);
+    this.#canvas.vertical(x, from, turn, isHeavy);
+    this.#canvas.horizontal(turn, x, target, isHeavy);
+    this.#canvas.vertical(target, turn, to, isHeavy);
+  }
+
+  /** Stands only if no other message in the lane gets through, which would be a line anyway. */
+  #dashedLine(arrow: Arrow): void {
+    const x = this.#lanes.x(arrow.from);
+    const [from, to] = [this.#y(arrow.from.row), this.#y(arrow.to.row)];
+    const rows = new Set(this.diagram.rows.map((_, y) => this.#y(y)));
+    for (let y = Math.min(from, to) + 1; y < Math.max(from, to); y++)
+      if (!rows.has(y)) this.#canvas.putBehind(x, y, this.glyphs.dashed);
+  }
+
+  #arrowEnds(arrow: Arrow): void {
+    const { glyphs } = this;
+    const { fate, label } = arrow;
+    const [x, target] = [this.#lanes.x(arrow.from), this.#targetX(arrow)];
+    const [from, to] = [this.#y(arrow.from.row), this.#y(arrow.to.row)];
+    const isDown = to > from;
+    // In a run without rounds, another event can stand at the end of an unreceived message.
+    const isBeside = fate !== 'received' && arrow.to.side === 'middle';
+    const end = isBeside ? to + (isDown ? -1 : 1) : to;
+    this.#canvas.put(x, from, glyphs.send);
+    this.#canvas.put(target, end, endOf(arrow, isDown, glyphs));
+    this.#canvas.put(target + 1, end, markOf(arrow, glyphs));
+    if (label === undefined) return;
+    this.#canvas.put((isDown ? target : x) + 1, Math.max(from, to) - 1, glyphs.text(label));
+  }
+
+  /** In a round a message stays in the lane of its sender. */
+  #targetX({ from, to, fate }: Arrow): number {
+    return this.#lanes.x(to.side === 'middle' && fate === 'received' ? to : from);
+  }
+
+  #mark(mark: Mark): void {
+    const { kind, at, text = '' } = mark;
+    const { glyphs } = this;
+    const x = kind === 'crash' ? this.#crashX(at) : this.#lanes.x(at);
+    const signs = {
+      crash: glyphs.crash + markOf(mark, glyphs),
+      compute: glyphs.compute,
+      decide: `[${glyphs.text(text)}]`,
+      checkpoint: glyphs.checkpoint + glyphs.text(text),
+    };
+    this.#canvas.put(x, this.#y(at.row), signs[kind]);
+  }
+}
+
+/** The name of a process with the signs of what it omits, and a mark if that is changed. */
+function nameOf(row: Row, glyphs: Glyphs): string {
+  return `${glyphs.text(rowName(row))}${row.omits === undefined ? '' : markOf(row.omits, glyphs)}`;
+}
+
+/** What stands beside a change, or beside what spreads or hides it. */
+function markOf(
+  { changed, hides, tells }: Pick<Mark, 'changed' | 'hides'> & Pick<Arrow, 'tells'>,
+  glyphs: Glyphs,
+): string {
+  return changed ? glyphs.changed : hides ? glyphs.hides : tells ? glyphs.tells : '';
+}
+
+function valueWidth({ value }: Row, glyphs: Glyphs): number {
+  return value === undefined ? 0 : Math.max(1, stringWidth(glyphs.text(value))) + 2;
+}
+
+/** The end of a message; the sign of an omission says whether sender or receiver omits it. */
+function endOf({ fate, omitted }: Arrow, isDown: boolean, glyphs: Glyphs): string {
+  if (fate === 'received') return isDown ? glyphs.down : glyphs.up;
+  if (fate === 'unseen') return glyphs.unseen;
+  return isFault(omitted) ? OMISSION_SIGNS[omitted] : glyphs.lost;
+}
+
+function headerOf(column: Column, width: number, glyphs: Glyphs, word = 'round'): string {
+  if (column.kind === 'event') return '';
+  if (column.kind === 'gap') return glyphs.text('…');
+  const full = glyphs.text(`${word} ${column.round}`);
+  return full.length < width ? full : String(column.round);
+}
+
+/**
+ * The panels, each as long as `width` allows. They consist of whole columns, or, if this would
+ * leave half of the width empty, end at a break within a column.
+ */
+function panelRanges(
+  { edges, breaks }: Lanes,
+  width: number,
+): readonly (readonly [from: number, to: number])[] {
+  const end = edges.at(-1)!;
+  const ranges: [number, number][] = [];
+  for (let from = 0, to: number; from < end; from = to) {
+    const isFitting = (at: number) => at > from && at - from <= width;
+    const edge = edges.findLast(isFitting);
+    const isFull = edge !== undefined && (edge === end || edge - from > width / 2);
+    const next = breaks.findLast(isFitting) ?? breaks.find((at) => at > from) ?? end;
+    to = isFull ? edge : next;
+    ranges.push([from, to]);
+  }
+  return ranges.length === 0 ? [[0, 0]] : ranges;
+}

@@ -1,0 +1,231 @@
+import stringWidth from 'fast-string-width';
+import { isFault } from '../../lower-bound/failures/omissions.js';
+import { abbreviated } from '../../text/count.js';
+import { flow } from '../layout/arrange.js';
+import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
+import { omissionLegend } from '../model/describe.js';
+import type { Diagram } from '../model/diagram.js';
+import {
+  type ChainOutline,
+  linkCount,
+  OPENED_NOTE,
+  type OutlineLine,
+  outlineLines,
+} from '../model/outline.js';
+import { type Picture, type PictureCell, signOf } from '../model/picture.js';
+import { Canvas } from './canvas.js';
+import { ASCII, type Glyphs, UNICODE } from './glyphs.js';
+import { type TextBlock, TextDiagram } from './text-diagram.js';
+
+export interface TextOptions {
+  /** The columns of the terminal; default 80. */
+  readonly width?: number | undefined;
+  /** Only ASCII characters; default false. */
+  readonly ascii?: boolean | undefined;
+  /** Say what the signs mean; default true. */
+  readonly legend?: boolean | undefined;
+}
+
+/** Between two diagrams in a row. */
+const GAP = 2;
+
+/** The name of a diagram may be at least this wide, even if the diagram is not. */
+const NARROWEST_NAME = 16;
+
+/**
+ * A picture in characters, for a terminal or a comment in a program. Below it stands what its signs
+ * mean, and what it leaves out.
+ */
+export function text(picture: Picture, options: TextOptions = {}): string {
+  const { width = 80, ascii = false } = options;
+  const glyphs = ascii ? ASCII : UNICODE;
+  const cells = picture.cells.map((cell) => cellBlock(cell, glyphs, width));
+  const rows = flow(cells, width, GAP).map((row) => beside(row).lines());
+  const notes = [
+    ...(picture.caption === undefined ? [] : [picture.caption]),
+    ...picture.notes.map((note) => `(${note})`),
+  ];
+  const signs = options.legend === false ? [] : legend(picture, glyphs);
+  const remarks = [
+    ...notes.flatMap((note) => wrapped(wordsOf(glyphs.text(note)), ' ', width)),
+    ...wrapped(signs.map(glyphs.text), '   ', width),
+  ];
+  const paragraphs = [...rows, ...(remarks.length === 0 ? [] : [remarks])];
+  const lines = paragraphs.flatMap((it, i) => (i === 0 ? it : ['', ...it]));
+  return lines.map((line) => `${glyphs.line(line).trimEnd()}\n`).join('');
+}
+
+/** A diagram under its name, with its relation to the one before on its left. */
+function cellBlock(
+  { diagram, name, relation }: PictureCell,
+  glyphs: Glyphs,
+  width: number,
+): TextBlock {
+  const sign = relation === undefined ? '' : relationText(relation, glyphs);
+  const room = width - sign.length;
+  const panels = new TextDiagram(diagram, glyphs, room).panels();
+  const panelWidth = Math.max(...panels.map((panel) => panel.width));
+  const nameWidth = Math.min(room, Math.max(panelWidth, NARROWEST_NAME));
+  const heading = name === undefined ? [] : wrapped(wordsOf(glyphs.text(name)), ' ', nameWidth);
+  const inner = Math.max(panelWidth, ...heading.map((line) => stringWidth(line)));
+  const canvas = new Canvas();
+  for (const [y, line] of heading.entries())
+    canvas.put(sign.length + Math.floor((inner - stringWidth(line)) / 2), y, line);
+  let y = heading.length;
+  for (const panel of panels) {
+    canvas.place(sign.length, y, panel.canvas);
+    y += panel.height + 1;
+  }
+  const middle = heading.length + panels[0]!.middle;
+  canvas.put(0, middle, sign);
+  return { canvas, width: sign.length + inner, height: y - 1, middle };
+}
+
+function relationText(relation: NonNullable<PictureCell['relation']>, glyphs: Glyphs): string {
+  const { sign, witness } = signOf(relation);
+  return `${glyphs.text(sign)}${witness} `;
+}
+
+/** Blocks in a row, with their lower edges on one line. */
+function beside(blocks: readonly TextBlock[]): Canvas {
+  const canvas = new Canvas();
+  const height = Math.max(...blocks.map((block) => block.height));
+  let x = 0;
+  for (const block of blocks) {
+    canvas.place(x, height - block.height, block.canvas);
+    x += block.width + GAP;
+  }
+  return canvas;
+}
+
+/**
+ * No line begins with a word and a colon, as verdicts do: a name in a note must not look like one.
+ */
+function wordsOf(content: string): readonly string[] {
+  return content.split(/ (?!\S*:(?: |$))/);
+}
+
+/** Lines of at most `width`, broken between words; a longer word has a line for itself. */
+function wrapped(words: readonly string[], space: string, width: number): readonly string[] {
+  const sized = words.map((word) => ({ word, width: stringWidth(word) }));
+  return flow(sized, width, space.length).map((line) => line.map((it) => it.word).join(space));
+}
+
+/** The meaning of each sign that occurs. */
+function legend({ cells }: Picture, glyphs: Glyphs): readonly string[] {
+  const diagrams = cells.map((cell) => cell.diagram);
+  const arrows = diagrams.flatMap((diagram) => diagram.arrows);
+  const marks = diagrams.flatMap((diagram) => diagram.marks);
+  const omissions = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.omits ?? []));
+  const signs = [...marks, ...omissions];
+  const isLost = arrows.some((it) => it.fate === 'lost' && !isFault(it.omitted));
+  return [
+    ...(isLost ? [`${glyphs.lost} lost`] : []),
+    ...omissionLegend(diagrams),
+    ...(arrows.some((it) => it.fate === 'unseen') ? [`${glyphs.unseen} never received`] : []),
+    ...(marks.some((it) => it.kind === 'crash') ? [`${glyphs.crash} crash`] : []),
+    ...(diagrams.some(hasChange) ? [`${glyphs.changed} changed`] : []),
+    ...(signs.some((it) => it.hides && !it.changed) ? [`${glyphs.hides} keeps it hidden`] : []),
+    ...(arrows.some((it) => it.tells && !it.changed) ? [`${glyphs.tells} tells of it`] : []),
+    ...litMeaning(diagrams, glyphs),
+  ];
+}
+
+/** What the heavy lines mean: what a process sees, or what a rollback keeps. */
+function litMeaning(diagrams: readonly Diagram[], { heavy }: Glyphs): readonly string[] {
+  const rows = diagrams.flatMap((diagram) => diagram.rows);
+  const viewers = rows
+    .filter((row) => row.emphasis === 'lit')
+    .map(({ process, name }) => name ?? `p${process}`);
+  if (viewers.length > 0)
+    return [`${heavy.repeat(2)} seen by ${[...new Set(viewers)].join(' and ')}`];
+  return rows.some((row) => row.lit !== undefined) ? [`${heavy.repeat(2)} kept`] : [];
+}
+
+function hasChange({ rows, arrows, marks }: Diagram): boolean {
+  const omissions = rows.flatMap((row) => row.omits ?? []);
+  return [...rows, ...omissions, ...arrows, ...marks].some((it) => it.changed);
+}
+
+/** Deeper levels would not fit on a line. */
+const DEPTH = 10;
+
+/** The lemmas of a chain as an indented list, with the number of links of each. */
+export function textOutline(
+  outline: ChainOutline,
+  { width = 80, ascii = false }: TextOptions = {},
+): string {
+  const glyphs = ascii ? ASCII : UNICODE;
+  const lines = outlineLines(outline, DEPTH);
+  const isDeeper = lines.some((line) => line.path.length === DEPTH && line.length > 1n);
+  const rows = lines.map(({ title, length, path }, i) => ({
+    title: branch(path) + glyphs.text(title),
+    number: glyphs.text(i === 0 ? linkCount(length) : abbreviated(length)),
+  }));
+  const widest = Math.max(...rows.map((row) => stringWidth(row.title) + 2 + row.number.length));
+  const text = [
+    ...rows.map(({ title, number }) => {
+      const room = Math.min(width, widest) - stringWidth(title);
+      return title + number.padStart(Math.max(number.length + 2, room));
+    }),
+    '',
+    `(${OPENED_NOTE})`,
+    ...(isDeeper ? [`(levels below the ${DEPTH}th are not shown)`] : []),
+  ];
+  return `${text.map(glyphs.line).join('\n')}\n`;
+}
+
+function branch(path: OutlineLine['path']): string {
+  if (path.length === 0) return '';
+  const above = path.slice(0, -1).map((isLast) => (isLast ? '   ' : '│  '));
+  return `${above.join('')}${path.at(-1) ? '└─ ' : '├─ '}`;
+}
+
+/** The ring in two lines for each window. Edges that do not follow the ring are listed below. */
+export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): string {
+  const glyphs = ascii ? ASCII : UNICODE;
+  const names = ring.nodes.map((it) => glyphs.text(nodeName(it)));
+  const size = names.length;
+  const others = edgesOf(ring)
+    .filter(({ from, to, isMutual }) => !isMutual || ![1, size - 1].includes(to - from))
+    .map(({ from, to, isMutual }) =>
+      isMutual
+        ? `${names[from]} and ${names[to]} hear each other`
+        : `${names[to]} hears ${names[from]}`,
+    );
+  const all = [
+    ...ring.windows.flatMap(({ title, note, members }) => [
+      glyphs.text(title),
+      ...loop(
+        ring,
+        names.map((name, i) => (members.includes(i) ? `[${name}]` : ` ${name} `)),
+      ),
+      glyphs.text(note),
+      '',
+    ]),
+    '[ ] correct in this window   ── hear each other',
+    ...others,
+  ];
+  return `${all.map(glyphs.line).join('\n')}\n`;
+}
+
+function loop({ nodes }: Ring, cells: readonly string[]): readonly string[] {
+  const size = nodes.length;
+  const half = Math.ceil(size / 2);
+  const width = Math.max(...cells.map((it) => stringWidth(it)));
+  /** The signs between node i and the next one, or blanks where they do not hear each other. */
+  const after = (i: number, signs: string): string => {
+    const next = (i + 1) % size;
+    const isJoined = nodes[i]!.hears.includes(next) && nodes[next]!.hears.includes(i);
+    return isJoined ? signs : ' '.repeat(signs.length);
+  };
+  const cell = (i: number, edge: number): string =>
+    cells[i] + after(edge, '─'.repeat(width + 2 - stringWidth(cells[i]!)));
+  const top = Array.from({ length: half }, (_, i) => cell(i, i));
+  const bottom = Array.from({ length: size - half }, (_, i) => cell(size - 1 - i, size - 2 - i));
+  const rest = '─'.repeat((size % 2) * (width + 2));
+  return [
+    `  ${after(size - 1, '┌──')}${top.join('')}${after(half - 1, '┐')}`.trimEnd(),
+    `  ${after(size - 1, '└──')}${bottom.join('')}${after(half - 1, `${rest}┘`)}`.trimEnd(),
+  ];
+}

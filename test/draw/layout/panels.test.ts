@@ -1,0 +1,42 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { panels } from '../../../src/draw/layout/panels.js';
+import { law } from '../../law.js';
+
+const column = fc.record({ width: fc.integer({ min: 1, max: 5 }), underway: fc.nat({ max: 3 }) });
+
+function edgesOf(columns: readonly { readonly width: number }[]): readonly number[] {
+  const edges = [0];
+  for (const { width } of columns) edges.push(edges.at(-1)! + width);
+  return edges;
+}
+
+/** The least number of panels from a column on: all possible ends are tried. */
+function fewest(edges: readonly number[], room: number, from = 0): number {
+  const last = edges.length - 1;
+  if (from === last) return 0;
+  const ends = edges
+    .map((_, to) => to)
+    .filter((to) => to > from && (to === from + 1 || edges[to]! - edges[from]! <= room));
+  return 1 + Math.min(...ends.map((to) => fewest(edges, room, to)));
+}
+
+law([fc.array(column, { minLength: 1, maxLength: 10 }), fc.integer({ min: 3, max: 12 })])(
+  'panels hold all columns, fit, and are as few as possible',
+  (columns, room) => {
+    const edges = edgesOf(columns);
+    const underway = columns.map((it) => it.underway);
+    const found = panels(edges, underway, room);
+    expect(found.flatMap(([from, to]) => columns.slice(from, to))).toEqual(columns);
+    for (const [from, to] of found)
+      expect(to === from + 1 || edges[to]! - edges[from]! <= room).toBe(true);
+    expect(found).toHaveLength(fewest(edges, room));
+  },
+);
+
+test('a panel ends where the fewest messages are under way', () => {
+  expect(panels([0, 1, 2, 3, 4, 5], [0, 2, 1, 2, 2], 4)).toEqual([
+    [0, 2],
+    [2, 5],
+  ]);
+});

@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import type { Item, SimpleItem } from '../../../src/draw/layout/figure.js';
+import { frames, pictureSlides } from '../../../src/draw/layout/slides.js';
+import { tex } from '../../../src/draw/render/tex.js';
+import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
+import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { chainPicture } from '../../../src/report/pictures/chain-picture.js';
+import { runToEnd } from '../../../src/work.js';
+import { sameview } from '../../cli/sameview.js';
+import { slowTest } from '../../law.js';
+import { PICTURES } from '../examples.js';
+
+const stripOf = (n: number, f: number) =>
+  runToEnd(chainPicture(excerpt(textbook({ n, f, rounds: f }), 2n, 5n), 'strip'));
+
+const flat = (it: Item): SimpleItem[] => (it.kind === 'group' ? it.items.flatMap(flat) : [it]);
+
+slowTest.each([409, 530])(
+  'on a slide of %d units, pictures fit with text of 11 units or more',
+  (width) => {
+    const strips = [stripOf(3, 1), stripOf(5, 3), stripOf(10, 7), stripOf(20, 9)];
+    for (const picture of [...Object.values(PICTURES), ...strips])
+      for (const figure of pictureSlides(picture, { width, height: 273 })) {
+        const sizes = figure.items
+          .flatMap(flat)
+          .flatMap((it) => (it.kind === 'text' ? [it.size] : []));
+        expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
+        expect(Math.max(figure.width / width, figure.height / 273), picture.title).toBeLessThan(
+          1.001,
+        );
+      }
+  },
+);
+
+test('the slide of each link lights the view of its witness in both executions', () => {
+  const lit = frames(stripOf(4, 1)).map(({ cells }) =>
+    cells.map(({ diagram }) => diagram.rows.findIndex((it) => it.lit === 'end')).join(),
+  );
+  expect(lit).toEqual(['2,2', '1,1', '2,2']);
+});
+
+test.each([
+  ['p_{i-1}', '$p_{i-1}$'],
+  ['α^{i+1}_j', '$\\alpha_{j}^{i+1}$'],
+  ['~p_0 ~p_i', '$\\sim_{p_{0}}$ $\\sim$$p_{i}$'],
+  ['a_name is_a_b x_1_y', 'a\\_name is\\_a\\_b x\\_1\\_y'],
+  ['p_{\\bye}', 'p\\_\\{\\textbackslash{}bye\\}'],
+])('the name %s is set as %s', (name, set) => {
+  expect(tex(name)).toBe(set);
+});
+
+test.each(['chain', 'json', 'ndjson'])('the names in a %s file become titles', async (format) => {
+  const { stdout: stdin } = await sameview(`generate -n 3 -f 1 --names --format ${format}`);
+  expect((await sameview('draw - --link 2', { stdin })).stdout).toContain('α_1^0 ~p2 α_2^0');
+});
+
+test('a comment names an execution, with processes as its writer counts them', async () => {
+  const { stdout } = await sameview(['draw', '000 p1@1 # no p1@9!', '--first', '1']);
+  expect(stdout).toMatch(/^ *no p1@9!\n *round 1\np1 /);
+});
+
+test('≈ is drawn only if every link between the ends holds', async () => {
+  const ends = (witness: string) =>
+    sameview('draw - --ends', {
+      stdin: `sameview/chain 1\nn=3 f=1 rounds=1\n000\n~${witness} 000 p0@1-p2\n~p2 000 p0@1\n`,
+    });
+  expect((await ends('p1')).stdout).toContain('≈');
+  expect(await ends('p2')).toMatchObject({
+    stdout: '',
+    stderr: expect.stringContaining('link 1 does not hold'),
+  });
+});
+
+const namesIn = (name: keyof typeof PICTURES) =>
+  frames(PICTURES[name]).map(({ cells }) => cells.map((cell) => cell.name));
+
+test('a strip shows each execution beside the one before', () => {
+  const names = PICTURES.strip.cells.map((cell) => cell.name);
+  expect(namesIn('strip')).toEqual(names.slice(1).map((name, i) => [names[i], name]));
+  expect(frames(PICTURES.strip)[1]!.cells[0]!.diagram.arrows.some((it) => it.changed)).toBe(false);
+});
+
+test('a rollback shows one domino after the other', () => {
+  expect(namesIn('rollback')).toEqual(PICTURES.rollback.cells.map((cell) => [cell.name]));
+});
+
+test('an execution in rounds is one step, and a run without rounds grows until all is seen', () => {
+  expect(frames(PICTURES.execution).length).toBe(1);
+  const seen = frames(PICTURES.domino).map(({ cells }) => {
+    const { arrows, marks } = cells[0]!.diagram;
+    return [...arrows, ...marks].filter((it) => !it.hidden).length;
+  });
+  const { arrows, marks } = PICTURES.domino.cells[0]!.diagram;
+  expect(seen).toEqual([...new Set(seen)].sort((a, b) => a - b));
+  expect(seen.at(-1)).toBe(arrows.length + marks.length);
+});

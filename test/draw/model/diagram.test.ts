@@ -1,0 +1,235 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Geometry } from '../../../src/draw/layout/geometry.js';
+import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
+import { METRICS } from '../../../src/draw/layout/metrics.js';
+import { slice, withLetters } from '../../../src/draw/layout/panels.js';
+import { changes } from '../../../src/draw/model/changes.js';
+import { describe } from '../../../src/draw/model/describe.js';
+import { diagram, rowName } from '../../../src/draw/model/diagram.js';
+import { link, single, strip } from '../../../src/draw/model/picture.js';
+import { svg } from '../../../src/draw/render/svg.js';
+import { text } from '../../../src/draw/render/text.js';
+import { view } from '../../../src/events/view.js';
+import { anyRun } from '../../events/any-run.js';
+import { largest, law, slowTest } from '../../law.js';
+import { run, stretch } from '../examples.js';
+
+law([anyRun])('every message of a run is drawn once, from its sender to its receiver', (any) => {
+  const { arrows } = diagram(any);
+  expect(arrows.map((arrow) => arrow.message).sort((a, b) => a - b)).toEqual([
+    ...any.messages.keys(),
+  ]);
+  for (const { message, from, to } of arrows)
+    expect([from.row, to.row]).toEqual([any.messages[message]!.from, any.messages[message]!.to]);
+});
+
+law([anyRun])(
+  'a message that is cut into panels is drawn in those of its sender and of its receiver',
+  (any) => {
+    const whole = diagram(any);
+    const panels = whole.columns.map((_, column) => slice(whole, column, column + 1));
+    for (const { message, from, to } of whole.arrows) {
+      const parts = panels.flatMap((panel, column) =>
+        panel.arrows
+          .filter((part) => part.message === message)
+          .map((part) => ({ ...part, column })),
+      );
+      expect(parts.map(({ column, cut }) => [column, cut])).toEqual(
+        from.column === to.column
+          ? [[from.column, undefined]]
+          : [
+              [from.column, 'to'],
+              [to.column, 'from'],
+            ],
+      );
+    }
+  },
+);
+
+law([anyRun])('a message that is cut ends where it goes on, under the same letter', (any) => {
+  const whole = diagram(any);
+  const middle = Math.ceil(whole.columns.length / 2);
+  const ranges = [[0, middle] as const, [middle, whole.columns.length] as const];
+  const [before, after] = ranges.map(([from, to]) => slice(withLetters(whole, ranges), from, to));
+  const ends = before!.arrows.flatMap((it) => (it.cut ? [[it.letter, it.to.row]] : []));
+  const starts = after!.arrows.flatMap((it) => (it.cut ? [[it.letter, it.from.row]] : []));
+  expect(ends).toEqual(starts);
+  expect(new Set(ends.map(([letter]) => letter)).size).toBe(ends.length);
+});
+
+test('what a process sends after a decision begins right of the box of the decision', () => {
+  const geometry = new Geometry(
+    diagram({
+      events: [
+        [
+          { kind: 'decide', value: 'a long value' },
+          { kind: 'send', message: 0 },
+        ],
+        [{ kind: 'receive', message: 0 }],
+      ],
+      messages: [{ from: 0, to: 1, lost: false }],
+    }),
+    METRICS.full,
+  );
+  const { at, width } = geometry.decision(geometry.diagram.marks[0]!);
+  const { x } = geometry.point(geometry.diagram.arrows[0]!.from);
+  expect(x).toBeGreaterThanOrEqual(at.x + width / 2);
+});
+
+law([anyRun, fc.nat()])('every message that the highlighted process sees is lit', (any, p) => {
+  const highlight = p % any.events.length;
+  const lit = new Set(
+    diagram(any, { highlight }).arrows.flatMap((arrow) =>
+      arrow.emphasis === 'lit' ? [arrow.message] : [],
+    ),
+  );
+  for (const event of view(any, highlight))
+    if (event.kind === 'receive') expect(lit.has(event.message)).toBe(true);
+});
+
+test(
+  'every message of a run in rounds is drawn: received, lost, or sent to a process that has ' +
+    'crashed',
+  () => {
+    const { arrows, notes } = diagram(run('0101 p0@1-p3 p2@2', 3));
+    const count = (fate: string) => arrows.filter((arrow) => arrow.fate === fate).length;
+    expect([arrows.length, count('received'), count('lost'), count('unseen')]).toEqual([
+      27, 12, 3, 12,
+    ]);
+    expect(notes).toEqual([]);
+  },
+);
+
+test('a message to a process that has crashed looks the same if its sender crashes, too', () => {
+  const fates = (execution: string) =>
+    diagram(run(execution, 2))
+      .arrows.filter(({ to }) => to.row === 0)
+      .map(({ fate }) => fate);
+  expect(fates('0000 p0@1 p3@2-p0,p2')).toEqual(Array(6).fill('unseen'));
+  expect(fates('0000 p0@1 p3@2-p0,p2')).toEqual(fates('0000 p0@1'));
+  expect(describe(run('0000 p0@1 p3@2-p0,p2', 2))).toContain(
+    'p3 crashes in round 2, and what it sends to p2 is lost.',
+  );
+});
+
+test('a blank diagram has lines and room for values, and nothing that tells the answer', () => {
+  const { rows, arrows, marks } = diagram(run('011 p0@1', 1), { blank: true, highlight: 1 });
+  expect([arrows, marks]).toEqual([[], []]);
+  expect(rows.map(({ value, crash, lit, changed }) => [value, crash, lit, changed])).toEqual(
+    Array(3).fill(['', undefined, undefined, false]),
+  );
+});
+
+test('a message that is lost in only one of two executions is marked in both', () => {
+  const [first, second] = [run('0000 p0@1-p3', 1), run('0000 p0@1:p1', 1)];
+  const named = (marked: ReadonlySet<number>, of: typeof first) =>
+    [...marked].map((m) => `p${of.messages[m]!.from}→p${of.messages[m]!.to}`);
+  expect(named(changes(first, second).messages, first)).toEqual(['p0→p2']);
+  expect(named(changes(second, first).messages, second)).toEqual(['p0→p2']);
+  expect(changes(first, second).crashes.size).toBe(0);
+  expect([...changes(first, run('1000 p0@1-p3', 1)).values]).toEqual([0]);
+});
+
+test('a message that another process omits, and the process that omits it, are marked, too', () => {
+  const [sender, receiver, nothing] = [
+    run('0000 p0!1-p3', 1),
+    run('0000 p3?1-p0', 1),
+    run('0000 p0!1-', 1),
+  ];
+  const marked = (one: typeof sender, other: typeof sender) => {
+    const { messages, omitters = new Set() } = changes(one, other);
+    return [
+      [...messages].map((m) => `p${one.messages[m]!.from}→p${one.messages[m]!.to}`),
+      [...omitters],
+    ];
+  };
+  expect(marked(sender, receiver)).toEqual([[], [0, 3]]);
+  expect(marked(sender, nothing)).toEqual([['p0→p3'], []]);
+  expect(marked(nothing, run('0000', 1))).toEqual([[], [0]]);
+});
+
+test('the name of a process says what it omits, but not in a blank diagram', () => {
+  const omitting = run('000 p0!1-p2 p0?1-p1 p2!1-', 1);
+  expect(diagram(omitting).rows.map(rowName)).toEqual(['p0!?', 'p1', 'p2!']);
+  expect(diagram(omitting, { blank: true }).rows.map(rowName)).toEqual(['p0', 'p1', 'p2']);
+});
+
+test('the description has one sentence for each omission, and counts many receivers', () => {
+  const words = (execution: string) =>
+    describe(run(execution, 2)).replace(/^.*?No process crashes\. ?/, '');
+  expect(words('0000 p0!1 p3?2:p1')).toBe(
+    'p0 omits to send to p1, p2 and p3 in round 1. p3 omits to receive from p0 and p2 in round 2.',
+  );
+  expect(words('0000 p2?1-')).toBe('p2 is faulty, but omits nothing.');
+  expect(words('000000000 p0!1')).toBe('p0 omits to send to 8 others in round 1.');
+  expect(words('0000')).toBe('');
+});
+
+test('the caption of a link says which processes see the same', () => {
+  const shown = (execution: string, name: string) => ({ run: run(execution, 1), name });
+  const caption = (differ: readonly number[]) =>
+    link({
+      first: shown('0000', 'α'),
+      second: shown('0000', 'β'),
+      relation: { kind: 'similar', witness: 1 },
+      differ,
+    }).caption;
+  expect(caption([])).toBe('α ~p1 β: p1 sees the same');
+  expect(caption([3])).toBe('α ~p1 β: p1 sees the same; p3 does not');
+  expect(caption([0, 2, 3])).toBe('α ~p1 β: p1 sees the same; p0, p2 and p3 do not');
+  expect(caption([0, 2, 3, 4, 5, 6, 7])).toBe('α ~p1 β: p1 sees the same; 7 others do not');
+});
+
+test('the caption of two executions that are not similar says so', () => {
+  const [first, second] = [run('000', 1), run('000 p0@1', 1)];
+  const caption = (witness: number | undefined) =>
+    link({
+      first: { run: first },
+      second: { run: second },
+      relation: { kind: 'different', witness },
+      differ: [1, 2],
+    }).caption;
+  expect(caption(2)).toBe('first ≁p2 second: p2 sees a difference');
+  expect(caption(undefined)).toBe(
+    'first ≁ second: no process that is correct in both sees the same',
+  );
+});
+
+test('the picture of a hundred processes says how many messages it leaves out', () => {
+  const picture = single({ run: run(`${'0'.repeat(100)} p3@1-p50`, 2), name: 'n = 100' });
+  const { arrows } = picture.cells[0]!.diagram;
+  expect(arrows.length).toBe(99);
+  expect(picture.notes).toEqual([
+    '19602 messages are not drawn: those of processes that do not crash in the round',
+  ]);
+  expect(svg(layOutPicture(picture))).toContain('19602 messages are not drawn');
+});
+
+test('a run of a thousand steps is drawn in panels, with all of its messages', () => {
+  const messages = Array.from({ length: 500 }, (_, m) => ({
+    from: m % 2,
+    to: 1 - (m % 2),
+    lost: false,
+  }));
+  const events = [0, 1].map((p) =>
+    messages.map(({ from }, message) => ({
+      kind: from === p ? ('send' as const) : ('receive' as const),
+      message,
+    })),
+  );
+  const picture = single({ run: { messages, events }, name: 'ping-pong' });
+  const figure = layOutPicture(picture);
+  expect(figure.width).toBeLessThanOrEqual(900);
+  expect(svg(figure).match(/class="sv message head"|<use/g)?.length).toBeGreaterThanOrEqual(40);
+  const lines = text(picture).split('\n');
+  expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
+  expect(text(picture).match(/[▼▲]/g)?.length).toBe(500);
+});
+
+slowTest.each([{ count: 200, bytes: 270_000 }, ...largest({ count: 1806, bytes: 1_500_000 })])(
+  '$count executions for (5,3) take less than $bytes bytes, because equal parts are shared',
+  ({ count, bytes }) => {
+    expect(svg(layOutPicture(strip(stretch(5, 3, count)))).length).toBeLessThan(bytes);
+  },
+);

@@ -1,0 +1,120 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
+import { overview } from '../../../src/draw/layout/overview.js';
+import { outlineSlides, pictureSlides } from '../../../src/draw/layout/slides.js';
+import { tikz } from '../../../src/draw/render/tikz.js';
+import { latex } from '../../../src/exercises/latex.js';
+import { EXERCISES, type ExerciseName, worksheet } from '../../../src/exercises/worksheet.js';
+import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { renderOutline, renderPicture } from '../../../src/report/pictures/render.js';
+import { parseWidth } from '../../../src/report/pictures/width.js';
+import { sharedFolder } from '../../folder.js';
+import { largest, tried } from '../../law.js';
+import { tool } from '../../tool.js';
+import { OUTLINES, PICTURES } from '../examples.js';
+
+/** The ratio of a slide and its width. Only CI tries both. */
+const SHAPES = [['43', 409] as const, ...largest(['169', 530])];
+
+const folder = sharedFolder();
+
+const figures = [
+  ...Object.entries(PICTURES).map(([name, picture]) => [name, layOutPicture(picture)] as const),
+  ...Object.entries(OUTLINES).map(([name, outline]) => [name, overview(outline)] as const),
+];
+
+test('TeX sets every picture as a document with one page, which is as large as the picture', {
+  timeout: 120_000,
+}, (context) => {
+  const pdflatex = tool('LaTeX', context);
+  for (const [name, figure] of tried(figures)) {
+    const log = logOf(pdflatex, ['\\pdfobjcompresslevel=0', tikz(figure, { standalone: true })]);
+    expect(log, name).toContain('(1 page');
+    expect(log, name).not.toMatch(/Overfull|Missing character|undefined/);
+    const width = /MediaBox \[0 0 ([\d.]+)/.exec(
+      readFileSync(join(folder, 'a.pdf'), 'latin1'),
+    )?.[1];
+    expect(Number(width), name).toBeCloseTo((figure.width * 0.75 * 72) / 72.27, 0);
+  }
+});
+
+test('every picture fits on a letter page of an article, also at half and at twice its size', {
+  timeout: 120_000,
+}, (context) => {
+  const pdflatex = tool('LaTeX', context);
+  const pictures = [
+    ...[0.5, 1, 2].flatMap((scale) =>
+      Object.values(PICTURES).map((it) => renderPicture(it, { format: 'tikz', scale })),
+    ),
+    ...['80mm', '\\textwidth', '0.4\\textwidth'].map((text) =>
+      renderPicture(PICTURES.strip, { format: 'tikz', width: parseWidth(text) }),
+    ),
+    ...Object.values(OUTLINES).map((it) => renderOutline(it, { format: 'tikz' })),
+  ];
+  const log = logOf(pdflatex, [
+    '\\documentclass{article}\\usepackage{tikz}\\usetikzlibrary{arrows.meta}',
+    '\\setlength{\\parindent}{0pt}\\begin{document}',
+    ...pictures.map((picture) => `\\clearpage ${picture}\\par`),
+    '\\end{document}',
+  ]);
+  expect(log).toContain(`(${pictures.length} pages`);
+  expect(log).not.toMatch(/Overfull|Missing character|undefined/);
+});
+
+test.for(SHAPES)(
+  'every picture fits on the slides of beamer in the ratio %s',
+  {
+    timeout: 120_000,
+  },
+  ([ratio, width], context) => {
+    const pdflatex = tool('LaTeX', context);
+    const pictures = Object.values(PICTURES);
+    const log = logOf(pdflatex, [
+      `\\documentclass[aspectratio=${ratio}]{beamer}`,
+      '\\usepackage{tikz}\\usetikzlibrary{arrows.meta}',
+      '\\begin{document}',
+      ...pictures.map((picture) => renderPicture(picture, { format: 'beamer' })),
+      ...Object.values(OUTLINES).map((it) => renderOutline(it, { format: 'beamer' })),
+      '\\end{document}',
+    ]);
+    const room = { width, height: 273 };
+    const slides = [
+      ...pictures.flatMap((it) => pictureSlides(it, room)),
+      ...Object.values(OUTLINES).flatMap((it) => outlineSlides(it, room)),
+    ];
+    expect(log).toContain(`(${slides.length} pages`);
+    expect(log).not.toMatch(/Overfull|Missing character|Undefined/);
+  },
+);
+
+/** What TeX says about a document. */
+function logOf(pdflatex: string, lines: readonly string[]): string {
+  rmSync(join(folder, 'a.aux'), { force: true });
+  writeFileSync(join(folder, 'a.tex'), lines.join('\n'));
+  const options = ['-interaction=nonstopmode', '-halt-on-error', '-no-shell-escape', 'a.tex'];
+  return execFileSync(pdflatex, options, { cwd: folder, encoding: 'utf8' });
+}
+
+const ALL = Object.keys(EXERCISES) as readonly ExerciseName[];
+
+const ASKED = { isSolved: false, paper: 'letter' } as const;
+const PEOPLE = ['Jörg', 'Łukasz', 'Zoë’s', '„Wałęsa“', 'Nguyễn', 'Şule', 'Đỗ', 'Ωμέγα'];
+const SOLVED = { isSolved: true, paper: 'a4', naming: { processes: PEOPLE } } as const;
+
+test('TeX sets all exercises for 3 to 8 processes, and solutions, each on one page', {
+  timeout: 300_000,
+}, (context) => {
+  const pdflatex = tool('LaTeX', context);
+  for (const n of [3, ...largest(4, 5, 6, 7), 8]) {
+    const f = Math.min(3, n - 2);
+    const chain = textbook({ n, f, rounds: f });
+    const sheet = worksheet(chain, n, { names: ALL, difficulty: 'hard' });
+    for (const style of n === 3 || n === 8 ? [ASKED, SOLVED] : [ASKED])
+      expect(logOf(pdflatex, [latex(sheet, style)]), `n=${n}`).not.toMatch(
+        /Overfull|Missing character|Undefined/,
+      );
+  }
+});
