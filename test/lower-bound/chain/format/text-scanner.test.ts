@@ -95,13 +95,13 @@ test('a reused buffer does not make the scanner repeat an earlier crash', async 
 law([randomWalks(anyVariant)])('the scanner reads every link that the writer writes', (chain) => {
   const steps = chain.steps.map(({ execution }) => ({ execution, witness: undefined }));
   const scanner = new TextScanner(chain.model.n, 0);
-  const lines = written('chain', { ...chain, steps })
-    .toString()
-    .split('\n')
-    .slice(4, -1);
-  for (const [i, line] of lines.entries()) {
-    expect(scanner.scan(Buffer.from(`${line}\n`), 0)).toBe(line.length);
-    expect(scanner.execution).toEqual(inOrder(steps[i + 1]!.execution));
+  const bytes = written('chain', { ...chain, steps });
+  let end = bytes.indexOf('\n~');
+  for (const { execution } of steps.slice(1)) {
+    const start = end + 1;
+    end = bytes.indexOf('\n', start);
+    expect(scanner.scan(bytes, start)).toBe(end);
+    expect(scanner.execution).toEqual(inOrder(execution));
   }
 });
 
@@ -113,7 +113,11 @@ test.each([
 ])('no line of "generate -n %i %s" needs the plain reader', async (n, options) => {
   const { stdout } = await sameview(`generate -n ${n} ${options} --count 100`);
   const lines = stdout.slice(stdout.indexOf('\n~') + 1).split(/(?<=\n)/);
-  const scanner = new TextScanner(n, 0);
+  const [bytes, scanner] = [Buffer.from(lines.join('')), new TextScanner(n, 0)];
+  let end = -1;
   expect(lines.length).toBeGreaterThanOrEqual(99);
-  expect(lines.filter((line) => scanner.scan(Buffer.from(line), 0) < 0)).toEqual([]);
+  for (const line of lines) {
+    end = scanner.scan(bytes, end + 1);
+    expect(end, line).toBeGreaterThan(0);
+  }
 });

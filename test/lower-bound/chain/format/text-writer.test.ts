@@ -5,6 +5,8 @@ import type { Chain } from '../../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../../src/lower-bound/chain/derivation.js';
 import { excerpt } from '../../../../src/lower-bound/chain/excerpt.js';
 import { readExcerpt } from '../../../../src/lower-bound/chain/format/read-excerpt.js';
+import { TextWriter } from '../../../../src/lower-bound/chain/format/text-writer.js';
+import { type ChainHeading, heading } from '../../../../src/lower-bound/chain/heading.js';
 import { formatExecution } from '../../../../src/lower-bound/chain/notation.js';
 import { short } from '../../../../src/lower-bound/chain/short/short.js';
 import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
@@ -83,6 +85,24 @@ law([fc.constantFrom(...CHAINS), fc.bigInt(0n, 10n ** 40n), fc.nat(300)])(
     const read = await readExcerpt([Buffer.from(stdout)], first, undefined, 1000);
     expect(read.kind === 'excerpt' && read.excerpt.steps.map((it) => it.name)).toEqual(
       excerpt(chain, from + first, to).steps.map((it) => it.name),
+    );
+  },
+);
+
+const titles = fc.uniqueArray(fc.constantFrom(...'abcd'), { minLength: 1 });
+
+law([fc.array(titles, { minLength: 1, maxLength: 20, size: 'max' })], { numRuns: 400 })(
+  'any sequence of nested titles is read back as it was written',
+  async (paths) => {
+    const writer = new TextWriter();
+    writer.begin({ n: 2, f: 0, rounds: 0 });
+    for (const path of paths) {
+      const step = path.reduce<ChainHeading | undefined>((up, it) => heading(it, up), undefined);
+      writer.outlined({ inputs: [0, 0], crashes: [] }, undefined, step);
+    }
+    const read = await readExcerpt([writer.take()], 0n, undefined, 99);
+    expect(read.kind === 'excerpt' && read.excerpt.steps.map((it) => it.name)).toEqual(
+      paths.map((path) => path.join(' · ')),
     );
   },
 );
