@@ -24,13 +24,31 @@ export function copyMessage(message: unknown, depth = 0): unknown {
 }
 
 function copyParts(message: object, depth: number): object {
-  if (Array.isArray(message)) return message.map((part) => copyMessage(part, depth));
-  const prototype: unknown = Object.getPrototypeOf(message);
-  if (prototype !== Object.prototype && prototype !== null) throw new NotData(nameOf(message));
+  // This `map` makes an array of our own realm, wherever the message was made.
+  if (Array.isArray(message))
+    return Array.prototype.map.call(message, (part) => copyMessage(part, depth));
+  if (!isPlainObject(message)) throw new NotData(nameOf(message));
   return Object.fromEntries(
     Object.entries(message).map(([key, part]) => [key, copyMessage(part, depth)]),
   );
 }
+
+/**
+ * Whether an object has no class. It may come from another realm: under Jest, `structuredClone`
+ * returns objects whose prototype is not this realm's `Object.prototype`.
+ */
+export function isPlainObject(object: object): boolean {
+  const prototype: object | null = Object.getPrototypeOf(object);
+  if (prototype === Object.prototype || prototype === null) return true;
+  const made: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
+  return (
+    typeof made === 'function' &&
+    made.prototype === prototype &&
+    sourceOf(made) === sourceOf(Object)
+  );
+}
+
+const sourceOf = (made: unknown): string => Function.prototype.toString.call(made);
 
 function nameOf(message: object): string {
   const made: unknown = message.constructor;

@@ -1,5 +1,5 @@
 import { doubled, Sequences } from '../../../collections/rows.js';
-import { MAX_DEPTH, NotData } from '../message.js';
+import { isPlainObject, MAX_DEPTH, NotData } from '../message.js';
 
 /** What a number stands for is in its two lowest bits. */
 const [PRIMITIVE, INTEGER, LIST, RECORD] = [0, 1, 2, 3];
@@ -65,7 +65,6 @@ export class MessageNumbers {
 function partsOf(data: object): readonly unknown[] {
   if (Array.isArray(data)) {
     if (data.constructor === Array && data.map === Array.prototype.map) return data;
-  } else if ((Object.getPrototypeOf(data) ?? Object.prototype) === Object.prototype)
-    return Object.entries(data);
+  } else if (isPlainObject(data)) return Object.entries(data);
   throw new NotData('an object of a class');
 }

@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import type { Algorithm, Received } from '../../../../src/lower-bound/refute/algorithm.js';
 import { floodset } from '../../../../src/lower-bound/refute/algorithms/floodset.js';
@@ -88,3 +89,24 @@ test.each(['one default set for all', 'messages told apart by identity'])(
     });
   },
 );
+
+test('a message may be a plain object of another realm, as under Jest', () => {
+  type Message = { readonly values: readonly number[] };
+  const foreign: (value: number) => Message = runInNewContext('(it) => ({ values: [it] })');
+  const least: Algorithm<number, Message> = {
+    name: 'the least value',
+    rounds: (_n, f) => f + 1,
+    init: (_p, _n, _f, input) => input,
+    send: foreign,
+    receive: (own, _round, inbox) => Math.min(own, ...inbox.flatMap((it) => it.message.values)),
+    decide: (own) => own,
+  };
+  expect(refute(least, exhaustive(3, 1))).toMatchObject({
+    kind: 'proven',
+    coverage: { kind: 'merged' },
+  });
+  const send = runInNewContext('() => new (class Vote {})()');
+  expect(refute({ ...least, send }, exhaustive(3, 1))).toMatchObject({
+    fault: { code: 'algorithm.message', reason: 'a Vote' },
+  });
+});
