@@ -1,10 +1,11 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { Work } from '../../../work.js';
+import { formatExecution } from '../../chain/notation.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { canonicalExecutions, countCanonical, hasCanonical } from '../canonical.js';
 import { everyExecution, isEnumerable } from '../every-execution.js';
-import { outcomeOf, type Unjudged } from '../fault.js';
+import { NoAnswer, outcomeOf, type Unjudged } from '../fault.js';
 import { CONSENSUS, type Counterexample, counterexample, type Problem } from '../property.js';
 import { randomExecutions } from '../random.js';
 import type { SearchExtent } from '../refutation.js';
@@ -75,6 +76,7 @@ function* judgeMerged(
   if (merged.kind === 'broken') {
     const found = counterexample(outcomeOf(simulator.run(merged.execution)), problem);
     if (found) return { kind: 'found', counterexample: found, coverage };
+    assertCopiesChangeNothing(simulator, problem, merged.execution);
   }
   if (merged.kind === 'limit')
     return spotCheck.kind === 'found' ? { ...spotCheck, coverage } : { kind: 'limit', coverage };
@@ -83,6 +85,25 @@ function* judgeMerged(
   const lastDecisions =
     algorithm.early && failuresOf(model).blamesProcesses ? merged.lastDecisions : undefined;
   return { kind: 'through', coverage, lastDecisions };
+}
+
+/**
+ * Most runs let a relayed message keep its identity, which no network does. If a violation appears
+ * only when every receiver gets its own copy, those runs cannot prove anything.
+ * @throws NoAnswer
+ */
+function assertCopiesChangeNothing(
+  simulator: Simulator,
+  problem: Problem,
+  execution: Execution,
+): void {
+  // The first run of a simulator copies every message for every receiver.
+  const outcome = outcomeOf(simulator.of(simulator.algorithm).runOnce(execution));
+  if (counterexample(outcome, problem) === undefined) return;
+  const reason =
+    `it fails in the execution ${formatExecution(execution)} once each receiver gets its own ` +
+    'copy of a message, so it relies on the identity of received objects';
+  throw new NoAnswer({ code: 'algorithm.not-comparable', reason });
 }
 
 /** Is it what the theorem is about? Uniform agreement is more than agreement. */

@@ -110,3 +110,27 @@ test('a message may be a plain object of another realm, as under Jest', () => {
     fault: { code: 'algorithm.message', reason: 'a Vote' },
   });
 });
+
+test('a violation that shared message objects would hide never ends in "proven"', () => {
+  type Vote = { readonly voter: number; readonly value: number };
+  type State = { readonly p: number; readonly votes: Set<Vote>; readonly news: readonly Vote[] };
+  const counting: Algorithm<State, readonly Vote[]> = {
+    name: 'removes duplicate votes by identity',
+    rounds: (_n, f) => f + 1,
+    init: (p, _n, _f, value) => ({
+      p,
+      votes: new Set([{ voter: p, value }]),
+      news: [{ voter: p, value }],
+    }),
+    send: ({ news }) => news,
+    receive({ p, votes }, _round, inbox) {
+      const heard = new Set(inbox.flatMap(({ message }) => message));
+      const news = [...heard].filter((vote) => vote.voter !== p && !votes.has(vote));
+      return { p, votes: new Set([...votes, ...news]), news };
+    },
+    decide: ({ votes }) => (2 * [...votes].filter((it) => it.value).length > votes.size ? 1 : 0),
+  };
+  expect(refute(counting, exhaustive(3, 1))).toMatchObject({
+    fault: { code: 'algorithm.not-comparable', reason: expect.stringContaining('identity') },
+  });
+});
