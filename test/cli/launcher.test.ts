@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { emptyFolder, ROOT } from '../folder.js';
@@ -13,6 +13,9 @@ const [SCRIPT, CACHE] = [
 beforeEach(() => {
   for (const path of ['bin', 'package.json', 'dist/cli', 'dist/build.json'])
     cpSync(join(ROOT, path), join(folder, path), { recursive: true });
+  // The copies keep their modes, and the project may be read-only.
+  for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
+    chmodSync(join(folder, path), 0o755);
 });
 
 function check() {
