@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtemp, readlink, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve as resolvePath } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { reasonOf, unwritable } from '../commands/framework/files.js';
 import { usageError } from '../commands/framework/refusal.js';
@@ -30,10 +30,12 @@ export class ChromiumPage {
 
   private constructor(path: string, profile: string, signal: AbortSignal, isBoxed: boolean) {
     const options = [`--user-data-dir=${profile}`, ...(isBoxed ? [] : ['--no-sandbox'])];
-    this.#process = spawn(path, [...ARGUMENTS, ...options, 'about:blank'], {
+    this.#process = spawn(resolvePath(path), [...ARGUMENTS, ...options, 'about:blank'], {
       stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
-      // Without a home, Chromium would leave its settings among the temporary files.
-      env: { HOME: profile, ...process.env },
+      // Chromium keeps its settings and temporary files in the profile, which we remove. TMPDIR is
+      // relative because it holds a socket, whose path is limited to about 100 bytes.
+      cwd: profile,
+      env: { HOME: profile, ...process.env, TMPDIR: '.' },
       detached: process.platform !== 'win32',
     });
     this.#ended = new Promise((_, reject) => {
@@ -128,11 +130,13 @@ function endGroup(leader: number): void {
 
 /**
  * Removes the socket by which other browsers would find the one with this profile, and its folder.
- * Chromium leaves both when a signal ends it. Asked to end by itself, it takes twice as long.
+ * Chromium leaves both when a signal ends it, and some builds ignore TMPDIR. A clean shutdown would
+ * take twice as long.
  */
 async function removeSocket(profile: string): Promise<void> {
-  const socket = await readlink(join(profile, 'SingletonSocket')).catch(() => undefined);
-  if (socket === undefined) return;
+  const link = await readlink(join(profile, 'SingletonSocket')).catch(() => undefined);
+  if (link === undefined) return;
+  const socket = resolvePath(profile, link);
   const folder = dirname(socket);
   for (const it of [socket, join(folder, 'SingletonCookie')]) await rm(it, { force: true });
   await rmdir(folder).catch(() => undefined);

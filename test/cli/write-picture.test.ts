@@ -36,9 +36,13 @@ test('a picture leaves no temporary file, finished or interrupted', async (conte
   const draw = () => new Running(['draw', '000', '-o', 'c.png'], folder);
   expect([await draw().status, readdirSync(temporary)]).toEqual([0, []]);
   const drawing = draw();
-  // Chromium is ready to draw soon after it has its socket.
-  const isOpen = () => readdirSync(temporary, { recursive: true }).join().includes('Singleton');
-  await vi.waitUntil(isOpen, { interval: 5, timeout: 50_000 });
+  // Chromium creates this folder for its socket, and only later records where it is.
+  const files = () => readdirSync(temporary, { recursive: true }).join();
+  await vi.waitFor(() => expect(files()).toMatch(/org\.chromium|com\.google|Singleton/), {
+    interval: 1,
+    timeout: 50_000,
+  });
+  expect(readdirSync(temporary)).toEqual([expect.stringMatching(/^sameview-/)]);
   const { status } = await drawing.interrupt('SIGTERM');
   expect([status, readdirSync(temporary)]).toEqual(['SIGTERM', []]);
 });
