@@ -19,7 +19,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
   'test/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
   'test/commands/shard/result-file.test.ts',
-  'test/lower-bound/refute/{isolate,misbehaving}.test.ts',
+  'test/isolation/{isolate,misbehaving}.test.ts',
   // These try every command or every format with many inputs.
   'test/cli/{formats,help,hostile-text,line-ends,refusals}.test.ts',
   'test/commands/reporters/commands.test.ts',
@@ -28,8 +28,8 @@ export const SLOW_FILES: readonly string[] = [
   'test/rejects/generated.test.ts',
   // These compare long searches with slow oracles, or measure memory.
   'test/lower-bound/chain/format/{fuzz,memory,ndjson}.test.ts',
-  'test/lower-bound/refute/exhaustive/{histories,merging,rare-states}.test.ts',
-  'test/lower-bound/refute/{bundled,check,coin,literature,message-loss,table-runner}.test.ts',
+  'test/refute/**/{histories,merging,rare-states}.test.ts',
+  'test/refute/**/{bundled,check,coin,literature,message-loss,table-runner}.test.ts',
   'test/lower-bound/similarity-graph/{exports,failures,pseudospheres,survey,table}.test.ts',
   'test/lower-bound/failures/{failure-kinds,message-loss}.test.ts',
   'test/kernel/proof/any-round.test.ts',

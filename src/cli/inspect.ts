@@ -1,12 +1,12 @@
 import * as inspector from 'node:inspector';
 import { usageError } from '../commands/framework/refusal.js';
+import { loadForDebugger } from '../isolation/load/load.js';
 import type { Execution } from '../kernel/model/execution.js';
-import { COINS, withCoin } from '../lower-bound/refute/coin.js';
-import { guarded } from '../lower-bound/refute/guarded.js';
-import { modelOf } from '../lower-bound/refute/judged-model.js';
-import { loadForDebugger } from '../lower-bound/refute/load.js';
-import type { ReplaySetting } from '../lower-bound/refute/replay.js';
-import { Simulator } from '../lower-bound/refute/simulator.js';
+import { COINS, withCoin } from '../refute/algorithm/coin.js';
+import { guarded } from '../refute/algorithm/guarded.js';
+import { modelOf } from '../refute/algorithm/judged-model.js';
+import type { ReplaySetting } from '../refute/replay.js';
+import { Simulator } from '../refute/simulator/simulator.js';
 import type { Io } from './io.js';
 
 /** A client that connects can run any code, so the address cannot be chosen. */

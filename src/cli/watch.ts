@@ -4,9 +4,9 @@ import { setTimeout } from 'node:timers/promises';
 import type { CommandHost } from '../commands/framework/host.js';
 import { usageError } from '../commands/framework/refusal.js';
 import { respond } from '../commands/framework/respond.js';
-import { isFile } from '../lower-bound/refute/import-module.js';
-import { moduleGraph } from '../lower-bound/refute/module-graph.js';
-import { sourceOf } from '../lower-bound/refute/reference.js';
+import { moduleGraph } from '../isolation/load/module-graph.js';
+import { sourceOf } from '../isolation/load/reference.js';
+import { isFile } from '../isolation/node/import-module.js';
 import { visible } from '../text/escape.js';
 import type { Io } from './io.js';
 

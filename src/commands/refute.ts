@@ -1,11 +1,11 @@
 import { Option } from '@commander-js/extra-typings';
 import { type SvgOptions, svg } from '../draw/render/svg.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
+import { sourceOf } from '../isolation/load/reference.js';
 import { provableRounds } from '../lower-bound/chain/provable.js';
-import { ordinaryExecution } from '../lower-bound/refute/overview.js';
-import { sourceOf } from '../lower-bound/refute/reference.js';
-import type { Judgement, Refuted, TooSlow } from '../lower-bound/refute/refutation.js';
-import type { Method } from '../lower-bound/refute/refute.js';
+import type { Judgement, Refuted, TooSlow } from '../refute/refutation.js';
+import type { Method } from '../refute/refute.js';
+import { ordinaryExecution } from '../refute/search/overview.js';
 import { repetitionOf, runCommand } from '../report/refute/again.js';
 import { judgementAnswer } from '../report/refute/answer.js';
 import { isVacuous } from '../report/refute/judgement.js';

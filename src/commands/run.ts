@@ -1,9 +1,9 @@
 import { Option } from '@commander-js/extra-typings';
 import type { Picture } from '../draw/model/picture.js';
+import { replayIsolated } from '../isolation/isolate.js';
+import { sourceOf } from '../isolation/load/reference.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
-import { replayIsolated } from '../lower-bound/refute/isolate.js';
-import { sourceOf } from '../lower-bound/refute/reference.js';
-import type { Replayed } from '../lower-bound/refute/replay.js';
+import type { Replayed } from '../refute/replay.js';
 import { outcomePicture } from '../report/pictures/outcome-picture.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';

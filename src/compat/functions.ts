@@ -1,4 +1,5 @@
 import type { TextSource } from '../input/input.js';
+import type * as loading from '../isolation/load/load.js';
 import * as similarities from '../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Execution } from '../kernel/model/execution.js';
@@ -11,13 +12,12 @@ import { parseShardResult, type ReadShardResult } from '../lower-bound/chain/sha
 import * as expanding from '../lower-bound/proof/expand.js';
 import * as proofs from '../lower-bound/proof/format/read.js';
 import type { ProofResult } from '../lower-bound/proof/format/result.js';
-import type { Algorithm } from '../lower-bound/refute/algorithm.js';
-import type { Limits } from '../lower-bound/refute/limits.js';
-import type * as loading from '../lower-bound/refute/load.js';
-import type { Recorder } from '../lower-bound/refute/recorder.js';
-import type { Refutation } from '../lower-bound/refute/refutation.js';
-import * as refuting from '../lower-bound/refute/refute.js';
-import type { Replay, ReplaySetting } from '../lower-bound/refute/replay.js';
+import type { Algorithm } from '../refute/algorithm/algorithm.js';
+import type { Limits } from '../refute/algorithm/limits.js';
+import type { Recorder } from '../refute/algorithm/recorder.js';
+import type { Refutation } from '../refute/refutation.js';
+import * as refuting from '../refute/refute.js';
+import type { Replay, ReplaySetting } from '../refute/replay.js';
 import type { Instance } from '../replication/protocol/instance.js';
 import * as replaying from '../replication/protocol/run-recorder.js';
 import * as stepping from '../replication/protocol/step.js';
@@ -85,7 +85,7 @@ export async function refuteIsolated(
   request: EarlierRequest,
   limits: EarlierLimits,
 ): Promise<Refutation> {
-  const { refuteIsolated: judge } = await import('../lower-bound/refute/isolate.js');
+  const { refuteIsolated: judge } = await import('../isolation/isolate.js');
   return judge(reference, directory, todaysRequest(request), todaysLimits(limits));
 }
 
@@ -96,13 +96,13 @@ export async function replayIsolated(
   setting: ReplaySetting & { readonly execution: Execution },
   limits: EarlierLimits,
 ): Promise<Replay> {
-  const { replayIsolated: run } = await import('../lower-bound/refute/isolate.js');
+  const { replayIsolated: run } = await import('../isolation/isolate.js');
   return run(reference, directory, setting, todaysLimits(limits));
 }
 
 /** @deprecated Now in sameview/refute. */
 export const loadAlgorithm: typeof loading.loadAlgorithm = async (...args) =>
-  (await import('../lower-bound/refute/load.js')).loadAlgorithm(...args);
+  (await import('../isolation/load/load.js')).loadAlgorithm(...args);
 
 /** Says which processes can tell two executions apart. See {@link similarities.similarity}. */
 export function similarity(...args: Parameters<typeof similarities.similarity>) {

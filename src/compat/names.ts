@@ -27,6 +27,27 @@ export {
   /** @deprecated Now in sameview/refute. */ CODES,
   /** @deprecated Now in sameview/refute. */ type Code,
 } from '../input/codes.js';
+export type {
+  /** @deprecated Now in sameview/refute. */ AlgorithmFault,
+  /** @deprecated Now in sameview/refute. */ Counterexample,
+  /** @deprecated Now in sameview/refute. */ Decision,
+  /** @deprecated Now Demand in sameview/refute. */ Demand as Property,
+  /** @deprecated Now in sameview/refute. */ Judgement,
+  /** @deprecated Now in sameview/refute. */ Loaded,
+  /** @deprecated Now in sameview/refute. */ NoModel,
+  /** @deprecated Now in sameview/refute. */ NotFound,
+  /** @deprecated Now in sameview/refute. */ Outcome,
+  /** @deprecated Now in sameview/refute. */ Proven,
+  /** @deprecated Now in sameview/refute. */ Received,
+  /** @deprecated Now in sameview/refute. */ Refuted,
+  /** @deprecated Now in sameview/refute. */ Replay,
+  /** @deprecated Now in sameview/refute. */ Replayed,
+  /** @deprecated Now in sameview/refute. */ Shrunk,
+  /** @deprecated Now in sameview/refute. */ Tipping,
+  /** @deprecated Now in sameview/refute. */ TooSlow,
+  /** @deprecated Now in sameview/refute. */ Unjudged,
+  /** @deprecated Now in sameview/refute. */ Violation,
+} from '../isolation/index.js';
 export {
   /** @deprecated Now in sameview/kernel. */ type Case,
   /** @deprecated Now in sameview/kernel. */ type Cause,
@@ -139,42 +160,21 @@ export {
 } from '../lower-bound/index.js';
 export {
   /** @deprecated Now in sameview/refute. */ bundled,
-} from '../lower-bound/refute/bundled.js';
+} from '../refute/bundled/bundled.js';
+export {
+  /** @deprecated Now in sameview/refute. */ diagnose,
+} from '../refute/diagnose.js';
 export {
   /** @deprecated Now in sameview/refute. */ canonicalExecutions,
   /** @deprecated Now in sameview/refute. */ countCanonical,
-} from '../lower-bound/refute/canonical.js';
-export {
-  /** @deprecated Now in sameview/refute. */ diagnose,
-} from '../lower-bound/refute/diagnose.js';
+} from '../refute/executions/canonical.js';
 export {
   /** @deprecated Now in sameview/refute. */ explainRefutation,
   /** @deprecated Now in sameview/refute. */ explainViolation,
-} from '../lower-bound/refute/explanation.js';
-export type {
-  /** @deprecated Now in sameview/refute. */ AlgorithmFault,
-  /** @deprecated Now in sameview/refute. */ Counterexample,
-  /** @deprecated Now in sameview/refute. */ Decision,
-  /** @deprecated Now Demand in sameview/refute. */ Demand as Property,
-  /** @deprecated Now in sameview/refute. */ Judgement,
-  /** @deprecated Now in sameview/refute. */ Loaded,
-  /** @deprecated Now in sameview/refute. */ NoModel,
-  /** @deprecated Now in sameview/refute. */ NotFound,
-  /** @deprecated Now in sameview/refute. */ Outcome,
-  /** @deprecated Now in sameview/refute. */ Proven,
-  /** @deprecated Now in sameview/refute. */ Received,
-  /** @deprecated Now in sameview/refute. */ Refuted,
-  /** @deprecated Now in sameview/refute. */ Replay,
-  /** @deprecated Now in sameview/refute. */ Replayed,
-  /** @deprecated Now in sameview/refute. */ Shrunk,
-  /** @deprecated Now in sameview/refute. */ Tipping,
-  /** @deprecated Now in sameview/refute. */ TooSlow,
-  /** @deprecated Now in sameview/refute. */ Unjudged,
-  /** @deprecated Now in sameview/refute. */ Violation,
-} from '../lower-bound/refute/index.js';
+} from '../refute/explanation.js';
 export {
   /** @deprecated Now in sameview/refute. */ replay,
-} from '../lower-bound/refute/replay.js';
+} from '../refute/replay.js';
 export {
   /** @deprecated Now BACK_OFFS in sameview/replication. */ BACK_OFFS as PATIENCE,
   /** @deprecated Now BackOff in sameview/replication. */ type BackOff as Patience,

@@ -2,8 +2,8 @@ import { type Captured, capture, type QuietHost } from '../commands/framework/ca
 import { EXIT } from '../commands/framework/host.js';
 import { MemoryFiles } from '../commands/framework/memory-files.js';
 import type { PageAssets } from '../explorer/html.js';
-import { serveAlgorithm } from './algorithm-worker.js';
-import { place } from './node/place.js';
+import { serveAlgorithm } from '../isolation/browser/algorithm-worker.js';
+import { place } from '../isolation/browser/place.js';
 import type { FileRemark, ProgramInput, ProgramOutput, ProgramScripts } from './program.js';
 
 /* The script of every worker of the playground: it judges an algorithm, or answers a pipeline. */

@@ -1,27 +1,27 @@
 import { relative, resolve } from 'node:path';
+import { performIsolatedTask } from '../isolation/isolate.js';
+import { largestModel, type Task } from '../isolation/job/task.js';
+import { loadAlgorithm } from '../isolation/load/load.js';
+import { readReference } from '../isolation/load/reference.js';
+import { isFile } from '../isolation/node/import-module.js';
+import { performInThisThread } from '../isolation/node/in-this-thread.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { modelFault } from '../kernel/model/model.js';
 import { explainExecutionFault } from '../lower-bound/chain/explain-execution.js';
 import { formatExecution, parseExecution } from '../lower-bound/chain/notation.js';
-import type { AlgorithmCheck } from '../lower-bound/refute/algorithm.js';
-import { type Algorithm, shapeFault } from '../lower-bound/refute/algorithm.js';
-import { withChecks } from '../lower-bound/refute/guarded.js';
-import { isFile } from '../lower-bound/refute/import-module.js';
-import { performIsolatedTask } from '../lower-bound/refute/isolate.js';
-import { loadAlgorithm } from '../lower-bound/refute/load.js';
-import { unreached } from '../lower-bound/refute/reach.js';
-import { readReference } from '../lower-bound/refute/reference.js';
-import type { Refutation, Refuted } from '../lower-bound/refute/refutation.js';
-import type { Method, Request } from '../lower-bound/refute/refute.js';
-import type { Replay, Replayed } from '../lower-bound/refute/replay.js';
-import { largestModel, type Task } from '../lower-bound/refute/task.js';
+import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
+import { type Algorithm, shapeFault } from '../refute/algorithm/algorithm.js';
+import { withChecks } from '../refute/algorithm/guarded.js';
+import { unreached } from '../refute/reach.js';
+import type { Refutation, Refuted } from '../refute/refutation.js';
+import type { Method, Request } from '../refute/refute.js';
+import type { Replay, Replayed } from '../refute/replay.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { type Repetition, repetitionOf, runCommand } from '../report/refute/again.js';
 import { renderDecisions } from '../report/refute/decisions.js';
 import { faultDiagnostic, renderJudgement } from '../report/refute/judgement.js';
 import { PLAIN } from '../report/style.js';
 import { shellOf } from '../text/shell.js';
-import { performInThisThread } from './in-this-thread.js';
 
 /** What is expected of an algorithm. Only `n` and `f` must be given. */
 export interface Expectation<State = unknown>

@@ -9,6 +9,6 @@ export {
   always,
   type RoundSnapshot,
   sometimes,
-} from '../lower-bound/refute/algorithm.js';
+} from '../refute/algorithm/algorithm.js';
 export { executions } from './executions.js';
 export { type Expectation, expectCorrect, NotCorrect } from './expect-correct.js';

@@ -23,7 +23,7 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`recover`': ['rollback-recovery/recovery.ts', 'events/format/read.ts'],
   '`replicate trace`': ['replication/trace/check.ts'],
   '`replicate explore`': ['replication/search/explore.ts'],
-  '`refute`, `run`': ['lower-bound/refute/judge.ts', 'lower-bound/refute/isolate.ts'],
+  '`refute`, `run`': ['isolation/job/judge.ts', 'isolation/isolate.ts'],
 };
 
 const ROWS = new Map(

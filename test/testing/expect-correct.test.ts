@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { eig } from '../../src/lower-bound/refute/algorithms/eig.js';
-import { floodset } from '../../src/lower-bound/refute/algorithms/floodset.js';
+import { eig } from '../../src/refute/bundled/eig.js';
+import { floodset } from '../../src/refute/bundled/floodset.js';
 import { always, expectCorrect, NotCorrect, sometimes } from '../../src/testing/index.js';
 import { shellOf, shellWord } from '../../src/text/shell.js';
 
 test('an algorithm that is correct passes, also from its file', async () => {
   await expectCorrect(floodset, { n: 4, f: 2 });
-  const url = new URL('../lower-bound/refute/literature/ring.cjs', import.meta.url);
+  const url = new URL('../refute/literature/ring.cjs', import.meta.url);
   await expectCorrect(url, { n: 3, f: 0 });
 });
 
@@ -30,7 +30,7 @@ test('one that cannot be judged fails with the reason', async () => {
 });
 
 test('the export that a URL names is judged, and no other one', async () => {
-  const url = new URL('../lower-bound/refute/modules/number%231.mjs', import.meta.url);
+  const url = new URL('../isolation/modules/number%231.mjs', import.meta.url);
   const size = { n: 2, f: 1 };
   await expect(expectCorrect(new URL('#two', url), size)).rejects.toThrow('refuted: number two');
   await expect(expectCorrect(`${url}#none`, size)).rejects.toThrow('exports no "none"');

@@ -50,8 +50,8 @@ const ENTRIES = Object.values(exports).flatMap(
 const LIBRARY = [
   ...ENTRIES.filter((it) => !PROGRAM.includes(it)),
   'src/cli/check-worker.ts',
-  'src/lower-bound/refute/host.ts',
-  'src/lower-bound/refute/worker.ts',
+  'src/isolation/node/host.ts',
+  'src/isolation/node/worker.ts',
 ];
 
 export async function buildCode(): Promise<void> {

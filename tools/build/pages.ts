@@ -20,14 +20,14 @@ import { origin } from './origin.js';
 const IN_BROWSER: Readonly<Record<string, string>> = {
   'node:crypto': 'crypto.ts',
   'node:events': 'commander.ts',
-  'node:fs': 'place.ts',
+  'node:fs': '../../isolation/browser/place.ts',
   'node:module': 'module.ts',
   'node:path': 'path.ts',
   'node:path/posix': 'path.ts',
   'node:process': 'commander.ts',
   'node:util': 'values.ts',
-  './import-module.js': 'import-module.ts',
-  './own-process.js': 'own-process.ts',
+  '../node/import-module.js': '../../isolation/browser/import-module.ts',
+  './node/own-process.js': '../../isolation/browser/own-process.ts',
 };
 
 /**
@@ -37,7 +37,7 @@ const IN_BROWSER: Readonly<Record<string, string>> = {
 const standIns: Plugin = {
   name: 'stand-ins for Node',
   setup: ({ onLoad, onResolve }) => {
-    onResolve({ filter: /^node:|^\.\/./ }, ({ path }) => {
+    onResolve({ filter: /^node:|^\.\.?\/./ }, ({ path }) => {
       const isOfNode = path.startsWith('node:');
       const file = IN_BROWSER[path] ?? (isOfNode ? 'nothing.ts' : undefined);
       if (file === undefined) return undefined;

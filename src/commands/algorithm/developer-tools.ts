@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import type { ReplaySetting } from '../../lower-bound/refute/replay.js';
+import type { ReplaySetting } from '../../refute/replay.js';
 
 /** What only a shell can do for the author of an algorithm. */
 export interface DeveloperTools {

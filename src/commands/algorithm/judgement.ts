@@ -1,10 +1,10 @@
-import type { Unjudged } from '../../lower-bound/refute/fault.js';
-import { refuteIsolated } from '../../lower-bound/refute/isolate.js';
-import type { NoModel, Setting } from '../../lower-bound/refute/judged-model.js';
-import type { Limits, SearchProgress } from '../../lower-bound/refute/limits.js';
-import { sourceOf } from '../../lower-bound/refute/reference.js';
-import type { Judgement, TooSlow } from '../../lower-bound/refute/refutation.js';
-import type { Request } from '../../lower-bound/refute/refute.js';
+import { refuteIsolated } from '../../isolation/isolate.js';
+import { sourceOf } from '../../isolation/load/reference.js';
+import type { Unjudged } from '../../refute/algorithm/fault.js';
+import type { NoModel, Setting } from '../../refute/algorithm/judged-model.js';
+import type { Limits, SearchProgress } from '../../refute/algorithm/limits.js';
+import type { Judgement, TooSlow } from '../../refute/refutation.js';
+import type { Request } from '../../refute/refute.js';
 import { runCommand } from '../../report/refute/again.js';
 import { faultDiagnostic } from '../../report/refute/judgement.js';
 import { groupedCount } from '../../text/count.js';

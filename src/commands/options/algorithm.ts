@@ -5,8 +5,8 @@ import {
   Option,
   type OptionValues,
 } from '@commander-js/extra-typings';
-import { bundled } from '../../lower-bound/refute/bundled.js';
-import { DEMANDS, VALIDITIES, type Validity } from '../../lower-bound/refute/property.js';
+import { DEMANDS, VALIDITIES, type Validity } from '../../refute/algorithm/property.js';
+import { bundled } from '../../refute/bundled/bundled.js';
 import { agreementOption, valuesOption } from './model.js';
 import { numberBetween, wholeNumber } from './number.js';
 import { offering } from './offered.js';

@@ -1,10 +1,10 @@
+import type { TranslatedModule } from '../../isolation/load/module-graph.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
 import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
-import type { TranslatedModule } from '../../lower-bound/refute/module-graph.js';
-import type { Demands } from '../../lower-bound/refute/problem.js';
+import type { Demands } from '../../refute/simulator/problem.js';
 
 /** The largest model whose board can still be read and touched. */
 export const MOST_EXPLORED = { n: 10, rounds: 60 };

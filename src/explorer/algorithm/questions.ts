@@ -1,16 +1,16 @@
 import type { Model } from '../../kernel/model/model.js';
 import { crashRound, type MessageSlot } from '../../lower-bound/failures/delivery.js';
-import type { Algorithm } from '../../lower-bound/refute/algorithm.js';
-import { COINS, withCoin } from '../../lower-bound/refute/coin.js';
-import { describeAtLength } from '../../lower-bound/refute/describe.js';
-import { diagnose } from '../../lower-bound/refute/diagnose.js';
-import { brokenProperty, explainViolation } from '../../lower-bound/refute/explanation.js';
-import { failureAfter, MOST_AFTER } from '../../lower-bound/refute/failure-after.js';
-import { problemFor } from '../../lower-bound/refute/problem.js';
-import { refuting } from '../../lower-bound/refute/refute.js';
-import { replay } from '../../lower-bound/refute/replay.js';
-import { Simulator } from '../../lower-bound/refute/simulator.js';
-import { type TracedRound, trace } from '../../lower-bound/refute/trace.js';
+import type { Algorithm } from '../../refute/algorithm/algorithm.js';
+import { COINS, withCoin } from '../../refute/algorithm/coin.js';
+import { describeAtLength } from '../../refute/algorithm/describe.js';
+import { diagnose } from '../../refute/diagnose.js';
+import { failureAfter, MOST_AFTER } from '../../refute/exhaustive/failure-after.js';
+import { brokenProperty, explainViolation } from '../../refute/explanation.js';
+import { refuting } from '../../refute/refute.js';
+import { replay } from '../../refute/replay.js';
+import { problemFor } from '../../refute/simulator/problem.js';
+import { Simulator } from '../../refute/simulator/simulator.js';
+import { type TracedRound, trace } from '../../refute/simulator/trace.js';
 import {
   coinWords,
   lookedWords,

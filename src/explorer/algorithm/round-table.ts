@@ -2,7 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { crashRound, lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import type { TracedRound } from '../../lower-bound/refute/trace.js';
+import type { TracedRound } from '../../refute/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
 import { textButton } from '../browser/controls.js';
 import { each, fill, h, headRow } from '../browser/dom.js';

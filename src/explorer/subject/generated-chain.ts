@@ -4,13 +4,6 @@ import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { STRATEGIES, type Strategy } from '../../lower-bound/chain/strategy.js';
-import {
-  brokenProperty,
-  explainRefutation,
-  explainViolation,
-} from '../../lower-bound/refute/explanation.js';
-import type { Outcome } from '../../lower-bound/refute/outcome.js';
-import type { Refuted } from '../../lower-bound/refute/refutation.js';
 import { NONE } from '../../lower-bound/similarity-graph/execution-tree.js';
 import { facetOf } from '../../lower-bound/similarity-graph/facet-of.js';
 import { notationOf } from '../../lower-bound/similarity-graph/outline.js';
@@ -20,6 +13,9 @@ import {
   shortestPath,
   similarityGraph,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
+import type { Outcome } from '../../refute/algorithm/outcome.js';
+import { brokenProperty, explainRefutation, explainViolation } from '../../refute/explanation.js';
+import type { Refuted } from '../../refute/refutation.js';
 import { impossibility } from '../../report/chain/conclusion.js';
 import { sentence } from '../../text/sentence.js';
 import { LimitReached, runToEnd } from '../../work.js';

@@ -2,8 +2,8 @@ import { type Picture, single } from '../../draw/model/picture.js';
 import type { Message, Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Outcome } from '../../lower-bound/refute/outcome.js';
-import type { TracedRound } from '../../lower-bound/refute/trace.js';
+import type { Outcome } from '../../refute/algorithm/outcome.js';
+import type { TracedRound } from '../../refute/simulator/trace.js';
 
 /** With more processes, or longer texts, there is no room for messages beside their arrows. */
 const [MOST_LABELLED, LONGEST_LABEL] = [5, 12];

@@ -1,9 +1,9 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import type { Demands } from '../../lower-bound/refute/problem.js';
-import { CONSENSUS, nameOfProperty } from '../../lower-bound/refute/property.js';
-import type { Refuted } from '../../lower-bound/refute/refutation.js';
+import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
+import type { Refuted } from '../../refute/refutation.js';
+import type { Demands } from '../../refute/simulator/problem.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
 
 /** All that it takes to run an algorithm in an execution again. */

@@ -1,14 +1,10 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import {
-  brokenProperty,
-  explainUncounted,
-  explainViolation,
-} from '../../lower-bound/refute/explanation.js';
-import { unreached } from '../../lower-bound/refute/reach.js';
-import type { Judgement, Refuted } from '../../lower-bound/refute/refutation.js';
-import type { Replayed } from '../../lower-bound/refute/replay.js';
-import type { UncountedAnswer } from '../../lower-bound/refute/uncounted-answer.js';
+import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
+import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
+import { unreached } from '../../refute/reach.js';
+import type { Judgement, Refuted } from '../../refute/refutation.js';
+import type { Replayed } from '../../refute/replay.js';
 import { count } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import type { Style } from '../style.js';

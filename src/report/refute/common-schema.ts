@@ -1,5 +1,5 @@
 import { headerSchema, modelSchema } from '../../lower-bound/chain/format/schema.js';
-import { VALIDITIES } from '../../lower-bound/refute/property.js';
+import { VALIDITIES } from '../../refute/algorithm/property.js';
 
 /** What the JSON Schemas of `sameview/refutation` and `sameview/run-result` share. */
 export const DIALECT = headerSchema.$schema;

@@ -1,9 +1,9 @@
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
-import type { Reachability } from '../../lower-bound/refute/algorithm.js';
-import { propertyName } from '../../lower-bound/refute/explanation.js';
-import type { DecisionRounds, ProvenOverview } from '../../lower-bound/refute/overview.js';
-import type { Judgement } from '../../lower-bound/refute/refutation.js';
+import type { Reachability } from '../../refute/algorithm/algorithm.js';
+import { propertyName } from '../../refute/explanation.js';
+import type { Judgement } from '../../refute/refutation.js';
+import type { DecisionRounds, ProvenOverview } from '../../refute/search/overview.js';
 import { grouped, groupedCount } from '../../text/count.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';

@@ -1,20 +1,15 @@
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { explainRefutation, explainViolation } from '../../lower-bound/refute/explanation.js';
-import type { Outcome } from '../../lower-bound/refute/outcome.js';
-import type { ProvenOverview } from '../../lower-bound/refute/overview.js';
+import type { Outcome } from '../../refute/algorithm/outcome.js';
 import {
   type Counterexample,
   nameOfProperty,
   type Violation,
-} from '../../lower-bound/refute/property.js';
-import type {
-  Judgement,
-  NotFound,
-  Refuted,
-  SearchExtent,
-} from '../../lower-bound/refute/refutation.js';
-import type { Replayed } from '../../lower-bound/refute/replay.js';
-import type { Trials } from '../../lower-bound/refute/trials.js';
+} from '../../refute/algorithm/property.js';
+import { explainRefutation, explainViolation } from '../../refute/explanation.js';
+import type { Judgement, NotFound, Refuted, SearchExtent } from '../../refute/refutation.js';
+import type { Replayed } from '../../refute/replay.js';
+import type { ProvenOverview } from '../../refute/search/overview.js';
+import type { Trials } from '../../refute/search/trials.js';
 import { exactNumber } from '../../text/json.js';
 import { earliestGoal } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';

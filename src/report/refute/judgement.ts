@@ -3,19 +3,19 @@ import type { Model } from '../../kernel/model/model.js';
 import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
-import { diagnose } from '../../lower-bound/refute/diagnose.js';
+import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
+import type { Outcome } from '../../refute/algorithm/outcome.js';
+import { type Counterexample, correct } from '../../refute/algorithm/property.js';
+import { diagnose } from '../../refute/diagnose.js';
 import {
   brokenProperty,
   explainRefutation,
   explainViolation,
   propertyName,
-} from '../../lower-bound/refute/explanation.js';
-import type { AlgorithmFault } from '../../lower-bound/refute/fault.js';
-import type { Outcome } from '../../lower-bound/refute/outcome.js';
-import { type Counterexample, correct } from '../../lower-bound/refute/property.js';
-import { unreached } from '../../lower-bound/refute/reach.js';
-import type { Judgement, NotFound, Proven, Refuted } from '../../lower-bound/refute/refutation.js';
-import type { Tipping } from '../../lower-bound/refute/tipping.js';
+} from '../../refute/explanation.js';
+import { unreached } from '../../refute/reach.js';
+import type { Judgement, NotFound, Proven, Refuted } from '../../refute/refutation.js';
+import type { Tipping } from '../../refute/search/tipping.js';
 import { abbreviated, count, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { crashes } from '../chain/conclusion.js';

@@ -1,4 +1,4 @@
-import type { TracedMessage, TracedRound, TracedStep } from '../../lower-bound/refute/trace.js';
+import type { TracedMessage, TracedRound, TracedStep } from '../../refute/simulator/trace.js';
 import { count } from '../../text/count.js';
 import { columns } from '../table.js';
 

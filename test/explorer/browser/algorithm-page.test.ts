@@ -10,7 +10,7 @@ test('a reader changes a run of a module, finds a failure, and passes it on', as
   const name = '</script><!--<script><b>ring';
   writeFileSync(
     `${folder}/mine.ts`,
-    `import ring from '${process.cwd()}/test/lower-bound/refute/literature/ring.cjs';
+    `import ring from '${process.cwd()}/test/refute/literature/ring.cjs';
     import assert from 'node:assert/strict';
     assert.equal(ring.rounds(3), 2);
     export default { ...ring, name: '${name}' as string };`,

@@ -1,8 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { parseXml } from '@rgrove/parse-xml';
 import { describe, expect, test } from 'vitest';
-import { CONSENSUS } from '../../../src/lower-bound/refute/property.js';
-import { refute } from '../../../src/lower-bound/refute/refute.js';
 import {
   csv,
   dot,
@@ -10,6 +8,8 @@ import {
 } from '../../../src/lower-bound/similarity-graph/export/outline-formats.js';
 import { outline } from '../../../src/lower-bound/similarity-graph/outline.js';
 import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
+import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
+import { refute } from '../../../src/refute/refute.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
 import { sharedFolder } from '../../folder.js';
 import { largest } from '../../law.js';

@@ -1,10 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { loadAlgorithm } from '../../../src/isolation/load/load.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import type { Step } from '../../../src/lower-bound/chain/chain.js';
-import type { Algorithm } from '../../../src/lower-bound/refute/algorithm.js';
-import { loadAlgorithm } from '../../../src/lower-bound/refute/load.js';
 import { algorithmModule } from '../../../src/lower-bound/similarity-graph/export/algorithm.js';
 import { ruleOf } from '../../../src/lower-bound/similarity-graph/rule.js';
 import {
@@ -14,6 +13,7 @@ import {
   similarityGraph,
 } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import type { Survey } from '../../../src/lower-bound/similarity-graph/survey.js';
+import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { runToEnd } from '../../../src/work.js';
 import { check } from '../../kernel/chain/judged.js';
 

@@ -1,0 +1,58 @@
+import { dirname, isAbsolute, join, resolve } from 'pathe';
+import { transform } from 'sucrase';
+import { readableText } from '../../input/bytes.js';
+import * as refute from '../index.js';
+import { existsSync, place } from './place.js';
+
+type Exports = Readonly<Record<string, unknown>>;
+
+/** Packages that a module may import. */
+const PACKAGES: Readonly<Record<string, Exports>> = { sameview: refute, 'sameview/refute': refute };
+
+/** Runs a user's module in JavaScript or TypeScript, whose file is in memory. */
+export async function importModule(path: string, directory: string): Promise<Exports> {
+  return load(isFile(path) ? resolve(directory, path) : path, new Map());
+}
+
+/** A bare word is a package, unless it ends like a source file. */
+export function isFile(path: string): boolean {
+  return /^\.\.?[/\\]|\.[cm]?[jt]sx?$/.test(path) || isAbsolute(path);
+}
+
+/** Each module runs once, even where two import each other. */
+function load(id: string, known: Map<string, { exports: Exports }>): Exports {
+  const ours = PACKAGES[id];
+  if (ours !== undefined) return ours;
+  const file = fileOf(id);
+  const before = known.get(file);
+  if (before !== undefined) return before.exports;
+  const module = { exports: {} };
+  known.set(file, module);
+  const near = (name: string) =>
+    load(name.startsWith('.') ? join(dirname(file), name) : name, known);
+  new Function('module', 'exports', 'require', translated(file))(module, module.exports, near);
+  return module.exports;
+}
+
+function fileOf(id: string): string {
+  const file = [id, `${id}.ts`, `${id}.js`, id.replace(/\.js$/, '.ts')].find(existsSync);
+  if (file === undefined || !isAbsolute(id)) throw new Error(`Cannot find module '${id}'`);
+  return file;
+}
+
+/** Finds and translates modules, but runs none. */
+export async function moduleReader() {
+  const find = (name: string, from: string) =>
+    fileOf(name.startsWith('.') ? join(dirname(from), name) : name);
+  return { find, toCommonJs: translated };
+}
+
+/** Without its types, and as a function that an older module system would call. */
+function translated(file: string): string {
+  const { code } = transform(readableText(place.files.get(file)!), {
+    transforms: ['typescript', 'imports'],
+    filePath: file,
+    production: true,
+  });
+  return `'use strict';${code}\n//# sourceURL=${file}`;
+}

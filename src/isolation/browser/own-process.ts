@@ -1,0 +1,54 @@
+import type { Limits } from '../../refute/algorithm/limits.js';
+import type { CurrentCall } from '../../refute/algorithm/recorder.js';
+import { performConfirmed } from '../job/confirm.js';
+import { stopped, type Task, type TaskResult } from '../job/task.js';
+import type { AlgorithmInput, AlgorithmMessage } from './algorithm-worker.js';
+import { place } from './place.js';
+
+/** A page has no processes: a worker does the task, and others confirm what it found. */
+export async function performInProcess(task: Task, limits: Limits): Promise<TaskResult> {
+  return performConfirmed(task, limits, performInThread);
+}
+
+const LOOK_EVERY_MS = 50;
+
+/** Does a task in a new worker, which loads the module anew, and ends it. */
+async function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
+  // A page that is a file has no right to the address of its own script here.
+  const address = URL.createObjectURL(new Blob([place.script]));
+  const worker = new Worker(address);
+  try {
+    return await answerOf(worker, task, limits);
+  } finally {
+    worker.terminate();
+    URL.revokeObjectURL(address);
+  }
+}
+
+/** The first answer counts. Without one, the algorithm has as much time as its limits say. */
+function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResult> {
+  const { timeout, log, progress, signal } = limits;
+  let last: CurrentCall | undefined;
+  // The time that our own code takes to start does not count.
+  let since = Number.POSITIVE_INFINITY;
+  return new Promise((resolve, reject) => {
+    const timer = setInterval(() => {
+      if (performance.now() - since > timeout) resolve(stopped('algorithm.time', last ?? {}));
+    }, LOOK_EVERY_MS);
+    signal?.addEventListener('abort', () => reject(signal.reason));
+    worker.onerror = ({ message }) => resolve(stopped('algorithm.exited', last ?? {}, message));
+    worker.onmessage = ({ data }: MessageEvent<AlgorithmMessage>) => {
+      since = performance.now();
+      if (data.kind === 'printed') log?.(data.text);
+      else if (data.kind === 'begun') {
+        last = data.current;
+        progress?.(data.begun);
+      } else if (data.kind === 'answer') {
+        clearInterval(timer);
+        resolve(data.answer);
+      }
+    };
+    const input: AlgorithmInput = { task, files: place.files };
+    worker.postMessage(input);
+  });
+}

@@ -1,0 +1,80 @@
+import type { Execution } from '../kernel/model/execution.js';
+import { type Model, modelFault } from '../kernel/model/model.js';
+import type { Algorithm } from '../refute/algorithm/algorithm.js';
+import { modelOf } from '../refute/algorithm/judged-model.js';
+import type { Limits } from '../refute/algorithm/limits.js';
+import { bundled } from '../refute/bundled/bundled.js';
+import { countCanonical, hasCanonical } from '../refute/executions/canonical.js';
+import type { Refutation } from '../refute/refutation.js';
+import type { Method, Request } from '../refute/refute.js';
+import type { Replay, ReplaySetting } from '../refute/replay.js';
+import { beyondProof } from '../refute/search/refute-along-proof.js';
+import { runToEnd } from '../work.js';
+import { performing } from './job/judge.js';
+import { largestModel, type Task, type TaskResult } from './job/task.js';
+
+/**
+ * `refute` for the algorithm that `reference` names, in a process of its own. A counterexample is
+ * confirmed before it is answered.
+ */
+export async function refuteIsolated(
+  reference: string,
+  directory: string,
+  request: Request,
+  limits: Limits,
+): Promise<Refutation> {
+  const job = { kind: 'refute', setting: request } as const;
+  return (await performIsolatedTask({ reference, directory, job }, limits)) as Refutation;
+}
+
+/** `replay` for the algorithm that `reference` names, in a process of its own. */
+export async function replayIsolated(
+  reference: string,
+  directory: string,
+  { execution, ...run }: ReplaySetting & { readonly execution: Execution },
+  limits: Limits,
+): Promise<Replay> {
+  const setting = { ...run, n: execution.inputs.length };
+  const job = { kind: 'replay', execution, setting } as const;
+  return (await performIsolatedTask({ reference, directory, job }, limits)) as Replay;
+}
+
+/** Either of the two. */
+export async function performIsolatedTask(
+  task: Task,
+  limits: Limits,
+): Promise<Exclude<TaskResult, { kind: 'bug' }>> {
+  const fault = modelFault(largestModel(task.job));
+  if (fault) return { kind: 'no-model', fault };
+  limits.signal?.throwIfAborted();
+  const known = bundled.get(task.reference);
+  if (known && isSmall(known, task.job, limits)) return runToEnd(performing(known, task.job));
+  const { performInProcess } = await import('./node/own-process.js');
+  const answer = await performInProcess({ ...task, isBundled: known !== undefined }, limits);
+  if (answer.kind === 'bug') throw new Error(answer.error);
+  return answer;
+}
+
+/**
+ * True if the job of a bundled algorithm is a few small executions: these take about as long as
+ * starting a process, and stay far below the limits.
+ */
+function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Limits): boolean {
+  const model = modelOf(algorithm, job.setting);
+  if ('kind' in model) return true;
+  if (model.n > 5 || model.rounds > 6 || timeout < 1000 || memory < 256) return false;
+  if (job.kind === 'replay') return job.setting.trials === undefined;
+  const { method, properties, smallest, agreement = 1 } = job.setting;
+  if (isTiny(model) && isShort(method)) return true;
+  return !method && !properties && !smallest && agreement === 1 && !beyondProof('', model, 1);
+}
+
+/** True if the model has at most a thousand executions that differ. */
+function isTiny(model: Model): boolean {
+  return hasCanonical(model) && model.n <= 3 && countCanonical(model) <= 1000;
+}
+
+function isShort(method: Method | undefined): boolean {
+  if (method?.kind === 'random') return method.limit !== undefined && method.limit <= 100;
+  return method?.kind !== 'proof';
+}

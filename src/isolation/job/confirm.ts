@@ -1,0 +1,39 @@
+import { isDeepStrictEqual } from 'node:util';
+import { nondeterminism } from '../../refute/algorithm/fault.js';
+import type { Limits } from '../../refute/algorithm/limits.js';
+import type { Outcome } from '../../refute/algorithm/outcome.js';
+import type { Refuted } from '../../refute/refutation.js';
+import type { Task, TaskResult } from './task.js';
+
+/**
+ * Does a task, and runs each counterexample that it finds again. If a process then decides
+ * otherwise, its decisions do not depend on its view alone: the algorithm is faulty, not refuted.
+ * @param perform does a task in a new thread, which loads the module anew
+ */
+export async function performConfirmed(
+  task: Task,
+  limits: Limits,
+  perform: (task: Task, limits: Limits) => Promise<TaskResult>,
+): Promise<TaskResult> {
+  const answer = await perform(task, limits);
+  if (answer.kind !== 'refuted' || task.isBundled) return answer;
+  const begun = { executions: answer.runs, states: 0, unit: 'executions', isFound: true } as const;
+  const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
+  const sizes = typeof answer.smallest === 'string' ? [answer] : [answer, answer.smallest];
+  for (const refuted of sizes)
+    for (const outcome of counterexamplesOf(refuted)) {
+      const { execution } = outcome;
+      const setting = { ...refuted.model, coin: refuted.coin };
+      const again = await perform({ ...task, job: { kind: 'replay', execution, setting } }, quiet);
+      if (again.kind !== 'replayed') return again;
+      const fault = nondeterminism(outcome, { ...again.outcome, execution });
+      if (fault) return { kind: 'faulty', fault };
+    }
+  return answer;
+}
+
+/** As found, and made smaller where that is another one. */
+function counterexamplesOf({ counterexample, shrunk }: Refuted): readonly Outcome[] {
+  const isSame = isDeepStrictEqual(counterexample.execution, shrunk.counterexample.execution);
+  return isSame ? [counterexample] : [counterexample, shrunk.counterexample];
+}

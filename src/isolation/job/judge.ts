@@ -1,0 +1,145 @@
+import { inspect, types } from 'node:util';
+import type { Algorithm } from '../../refute/algorithm/algorithm.js';
+import { describe } from '../../refute/algorithm/describe.js';
+import type { Recorder } from '../../refute/algorithm/recorder.js';
+import type { Refutation } from '../../refute/refutation.js';
+import { refuting } from '../../refute/refute.js';
+import { type Replay, replaying } from '../../refute/replay.js';
+import { runToEnd, type Work } from '../../work.js';
+import type { Loaded } from '../load/load.js';
+import { stopped, type Task, type TaskResult } from './task.js';
+
+/**
+ * Judges a loaded algorithm in the thread in which its module ran. A judge whose own tools were
+ * changed cannot be believed; `changedBuiltIn` names such a tool.
+ */
+export function judge(
+  it: Loaded,
+  job: Task['job'],
+  recorder: Recorder,
+  changedBuiltIn: () => string | undefined,
+): TaskResult {
+  const verdict = changedFault(changedBuiltIn()) ?? judgeLoaded(it, job, recorder);
+  return changedFault(changedBuiltIn()) ?? verdict;
+}
+
+/** Does a job in this thread, in steps. */
+export function performing(
+  algorithm: Algorithm,
+  job: Task['job'],
+  recorder?: Recorder,
+): Work<Refutation | Replay> {
+  return job.kind === 'refute'
+    ? refuting(algorithm, job.setting, recorder)
+    : replaying(algorithm, job.execution, job.setting, recorder);
+}
+
+function judgeLoaded(it: Loaded, job: Task['job'], recorder: Recorder): TaskResult {
+  if (it.kind === 'faulty') return it;
+  try {
+    return runToEnd(performing(it.algorithm, job, recorder));
+  } catch (error) {
+    // We throw errors only: whatever else comes here was thrown by a trap of the algorithm.
+    if (types.isNativeError(error)) return { kind: 'bug', error: inspect(error) };
+    return stopped('algorithm.exited', recorder, describe(error));
+  }
+}
+
+function changedFault(name: string | undefined): TaskResult | undefined {
+  return name === undefined
+    ? undefined
+    : { kind: 'faulty', fault: { code: 'algorithm.built-in-changed', name } };
+}
+
+/** The objects of the language that our own code uses while an algorithm is judged. */
+const NAMES = [
+  'Object',
+  'Function',
+  'Array',
+  'Map',
+  'Set',
+  'WeakMap',
+  'WeakSet',
+  'Number',
+  'BigInt',
+  'String',
+  'Symbol',
+  'RegExp',
+  'Math',
+  'JSON',
+  'Reflect',
+  'Promise',
+  'Error',
+  'TypeError',
+  'RangeError',
+  'Int32Array',
+  'Uint8Array',
+  'Uint32Array',
+  'Float64Array',
+  'BigUint64Array',
+  'ArrayBuffer',
+  'SharedArrayBuffer',
+  'Atomics',
+] as const;
+
+/** What stood in one field of an object: a function, or how the field is read. */
+interface Field {
+  readonly owner: object;
+  readonly key: PropertyKey;
+  readonly value: unknown;
+  readonly name: string;
+}
+
+/**
+ * Remembers the built-in functions of this thread. The returned function names one that was changed
+ * since, as in `Array.prototype.push`. A new field counts only where every object inherits it. The
+ * check itself uses nothing that could have been changed.
+ */
+export function watchBuiltIns(): () => string | undefined {
+  const { getOwnPropertyDescriptor, ownKeys } = Reflect;
+  const fields = [...owners()].flatMap(([name, owner]) => fieldsOf(owner, name));
+  const root = Object.prototype;
+  const inherited = ownKeys(root).length;
+  return () => {
+    for (let i = 0; i < fields.length; i++) {
+      const { owner, key, value, name } = fields[i]!;
+      const now = getOwnPropertyDescriptor(owner, key);
+      if (now === undefined || (now.get ?? now.value) !== value) return name;
+    }
+    return ownKeys(root).length === inherited ? undefined : 'Object.prototype';
+  };
+}
+
+function* owners(): Generator<readonly [string, object]> {
+  const known: Readonly<Record<string, unknown>> = globalThis;
+  for (const name of NAMES) {
+    const owner = known[name] as (object & { readonly prototype?: object }) | undefined;
+    // A web page has no SharedArrayBuffer.
+    if (owner === undefined) continue;
+    yield [name, owner];
+    if (owner.prototype !== undefined) yield [`${name}.prototype`, owner.prototype];
+  }
+  const typed = Object.getPrototypeOf(Int32Array) as { readonly prototype: object };
+  yield ['TypedArray', typed];
+  yield ['TypedArray.prototype', typed.prototype];
+  for (const iterated of [[], new Map(), new Set(), '', (function* () {})()])
+    yield* prototypesOf(iterated[Symbol.iterator]());
+}
+
+function* prototypesOf(iterator: object): Generator<readonly [string, object]> {
+  let it: object = Object.getPrototypeOf(iterator);
+  for (; it !== Object.prototype; it = Object.getPrototypeOf(it)) yield ['Iterator.prototype', it];
+}
+
+/** Only functions, without `prepareStackTrace`: any module may change how stack traces look. */
+function fieldsOf(owner: object, name: string): readonly Field[] {
+  const own = Reflect.ownKeys(owner).map((key) => {
+    const { get, value } = Reflect.getOwnPropertyDescriptor(owner, key)!;
+    return { owner, key, value: get ?? value, name: `${name}.${String(key)}` };
+  });
+  const whole = { owner: globalThis, key: name, value: Reflect.get(globalThis, name), name };
+  const isGlobal = whole.value === owner;
+  return [...own, ...(isGlobal ? [whole] : [])].filter(
+    ({ key, value }) => typeof value === 'function' && key !== 'prepareStackTrace',
+  );
+}

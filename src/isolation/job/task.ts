@@ -1,0 +1,62 @@
+import type { MessagePort } from 'node:worker_threads';
+import type { Execution } from '../../kernel/model/execution.js';
+import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
+import type { StoppedFault, Unjudged } from '../../refute/algorithm/fault.js';
+import { modelWith, type Setting } from '../../refute/algorithm/judged-model.js';
+import type { CurrentCall } from '../../refute/algorithm/recorder.js';
+import type { Refutation } from '../../refute/refutation.js';
+import type { Request } from '../../refute/refute.js';
+import type { Replay, ReplaySetting } from '../../refute/replay.js';
+import type { Translations } from '../node/import-module.js';
+
+/** What to do with the algorithm that `reference` names, as seen from `directory`. */
+export interface Task {
+  readonly reference: string;
+  readonly directory: string;
+  /** A bundled algorithm keeps nothing in its module, so loading it anew would show nothing. */
+  readonly isBundled?: boolean;
+  readonly job:
+    | { readonly kind: 'refute'; readonly setting: Request }
+    | {
+        readonly kind: 'replay';
+        readonly execution: Execution;
+        readonly setting: Setting & ReplaySetting;
+      };
+}
+
+/** `bug`: an exception that is ours, not the algorithm's. */
+export type TaskResult = Refutation | Replay | { readonly kind: 'bug'; readonly error: string };
+
+/**
+ * What the thread is started with. `cells` are those of its recorder, shared. Its messages go
+ * through `port`, which the thread takes away before it loads the module.
+ */
+export interface WorkerInput {
+  readonly task: Task;
+  readonly cells: Int32Array;
+  readonly port: MessagePort;
+  readonly translations: Translations;
+}
+
+/** What the thread says. `written`: what the module printed has been handed over. */
+export type ThreadMessage =
+  | { readonly kind: 'translated'; readonly translations: Translations }
+  | { readonly kind: 'answer'; readonly answer: TaskResult }
+  | { readonly kind: 'written' };
+
+/** The fault of an algorithm that had to be stopped, or stopped itself, in its last known call. */
+export function stopped(
+  code: StoppedFault['code'],
+  { execution, call }: { readonly [Part in keyof CurrentCall]?: CurrentCall[Part] | undefined },
+  error?: string,
+): Unjudged {
+  return {
+    kind: 'faulty',
+    fault: { code, execution, call, ...(error !== undefined && { error }) },
+  };
+}
+
+/** The model with as many rounds as the algorithm may say that it takes. */
+export function largestModel({ setting }: Task['job']): Model {
+  return modelWith(setting, setting.rounds ?? MAX_ROUNDS);
+}

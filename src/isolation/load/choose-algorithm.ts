@@ -1,0 +1,69 @@
+import { basename } from 'node:path';
+import { type Algorithm, FUNCTIONS, shapeFault } from '../../refute/algorithm/algorithm.js';
+import { isCheck } from '../../refute/simulator/invariant.js';
+import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
+import type { Exports } from '../node/import-module.js';
+
+/** An algorithm that a module exports, or why it is not clear which, and what to write. */
+export type Choice =
+  | { readonly algorithm: Algorithm }
+  | { readonly reason: string; readonly hint: string };
+
+const WHAT_TO_WRITE =
+  `write export default { name: 'mine', ${FUNCTIONS.join(', ')} }, ` +
+  'or export these functions one by one';
+
+const CHECKS_BESIDE: Choice = {
+  reason: 'the module exports "checks", but its algorithm has none',
+  hint: 'put them into the algorithm, as in { …, checks }; with checks: [] it runs without them',
+};
+
+/**
+ * The export called `name`. Without a name: the default export, the export `algorithm`, the five
+ * functions exported one by one, or the only export that is an algorithm.
+ * @param path what the module is called; an algorithm without a name is called after it
+ */
+export function chooseAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
+  const choice = findAlgorithm(module, name, path);
+  const hasNoChecks = 'algorithm' in choice && choice.algorithm.checks === undefined;
+  return hasNoChecks && exportsChecks(module) ? CHECKS_BESIDE : choice;
+}
+
+function exportsChecks(module: Exports): boolean {
+  // Unless the default export is an algorithm itself, it holds the exports of CommonJS.
+  const { init, checks } = Object(module['default']);
+  const beside: unknown = module['checks'] ?? (init === undefined ? checks : undefined);
+  return [beside, ...Object.values(Object(beside))].some(isCheck);
+}
+
+function findAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
+  // What a CommonJS module exports is all in its default export.
+  const all: Exports = { ...(Object(module['default']) as Exports), ...module };
+  const algorithms = Object.keys(all).filter((it) => isAlgorithm(all[it]));
+  if (name !== undefined) return exportCalled(name, all, algorithms);
+  const main = module['default'] ?? module['algorithm'] ?? all;
+  const named =
+    typeof main === 'object' ? { name: basename(path).replace(/\.\w+$/, ''), ...main } : main;
+  const found = [main, named, algorithms.length === 1 && all[algorithms[0]!]].find(isAlgorithm);
+  if (found !== undefined) return { algorithm: found };
+  const reason =
+    algorithms.length === 0
+      ? `the module exports no algorithm: ${shapeFault(named)}`
+      : `the module exports several algorithms: ${list(algorithms)}`;
+  const hint =
+    algorithms.length === 0 ? WHAT_TO_WRITE : `choose one, as in ${path}#${algorithms[0]}`;
+  return { reason, hint };
+}
+
+function exportCalled(name: string, all: Exports, algorithms: readonly string[]): Choice {
+  const it = all[name];
+  if (isAlgorithm(it)) return { algorithm: it };
+  const hint = algorithms.length === 0 ? WHAT_TO_WRITE : `it exports ${list(algorithms)}`;
+  if (it === undefined) return { reason: `the module exports no ${quote(name)}`, hint };
+  return { reason: `${quote(name)} is not an algorithm: ${shapeFault(it)}`, hint };
+}
+
+function isAlgorithm(candidate: unknown): candidate is Algorithm {
+  return shapeFault(candidate) === undefined;
+}

@@ -1,0 +1,91 @@
+import { types } from 'node:util';
+import type { Algorithm } from '../../refute/algorithm/algorithm.js';
+import { describe, safeSnippet } from '../../refute/algorithm/describe.js';
+import type { AlgorithmFault, Unjudged } from '../../refute/algorithm/fault.js';
+import { guarded } from '../../refute/algorithm/guarded.js';
+import { bundled } from '../../refute/bundled/bundled.js';
+import { closest } from '../../text/closest.js';
+import { quote } from '../../text/json.js';
+import { importModule, isFile, type Translations } from '../node/import-module.js';
+import { chooseAlgorithm } from './choose-algorithm.js';
+import { readReference, sourceOf } from './reference.js';
+
+/** An algorithm, or why there is none. */
+export type Loaded = { readonly kind: 'loaded'; readonly algorithm: Algorithm } | Unjudged;
+
+/**
+ * Loads what `reference` names: a bundled algorithm (`floodset`), a JavaScript or TypeScript file
+ * (`./mine.ts`, or its URL), or what an installed package exports (`their-package/consensus`), with
+ * `#name` for one of several exports. Without it: the default export, the export `algorithm`, the
+ * only export that is an algorithm, or the module itself. Loading runs the module's code.
+ * @param directory from which files and packages are looked up
+ * @param translations of its sources, as far as they are known; the others are added
+ */
+export async function loadAlgorithm(
+  reference: string,
+  directory: string,
+  translations: Translations = new Map(),
+): Promise<Loaded> {
+  return load(reference, directory, translations, guarded);
+}
+
+/** The same for a debugger, which needs the module's own functions. */
+export function loadForDebugger(reference: string, directory: string): Promise<Loaded> {
+  return load(reference, directory, new Map(), (it) => it);
+}
+
+async function load(
+  reference: string,
+  directory: string,
+  translations: Translations,
+  wrap: (algorithm: Algorithm) => Algorithm,
+): Promise<Loaded> {
+  const known = bundled.get(reference);
+  if (known) return { kind: 'loaded', algorithm: known };
+  try {
+    const { path, name } = readReference(reference, directory);
+    const choice = chooseAlgorithm(await importModule(path, directory, translations), name, path);
+    if ('reason' in choice)
+      return { kind: 'faulty', fault: { code: 'algorithm.shape', ...choice } };
+    return { kind: 'loaded', algorithm: wrap(choice.algorithm) };
+  } catch (error) {
+    return { kind: 'faulty', fault: unloadable(error, sourceOf(reference, directory)) };
+  }
+}
+
+/** A name that is not a file's can be mistyped; then the names that there are help most. */
+function unloadable(error: unknown, path: string): AlgorithmFault {
+  const code = 'algorithm.unloadable';
+  const reason = reasonOf(error);
+  if (isFile(path) && /^Cannot find (module|package) '[^./]/.test(reason))
+    return { code, reason, hint: MISSING_IMPORT };
+  if (isFile(path) || !/^Cannot find (module|package) /.test(reason) || !reason.includes(path))
+    return { code, reason };
+  const names = [...bundled.keys()];
+  const meant = closest(path, names);
+  return {
+    code,
+    reason: `there is no algorithm and no package called ${quote(path)}`,
+    hint:
+      `${meant === undefined ? '' : `did you mean ${meant}? `}` +
+      `A file begins with ./, as in ./mine.ts; these names are known: ${names.join(', ')}`,
+  };
+}
+
+const MISSING_IMPORT =
+  'install the package; or, if it is an alias, add it to "paths" in the tsconfig.json beside or ' +
+  'above the file (aliases of a bundler or test runner are not read)';
+
+/** Without where it was required from, which is us. */
+function reasonOf(error: unknown): string {
+  if (!types.isNativeError(error)) return describe(error);
+  return safeSnippet(() =>
+    error.message
+      .split('\n')
+      .slice(0, 2)
+      .join(' ')
+      .replace(/\s*Require stack:.*/, '')
+      .replace(/\s+/g, ' ')
+      .trim(),
+  );
+}

@@ -1,0 +1,52 @@
+import { join, resolve } from 'node:path';
+import { isFile, moduleReader } from '../node/import-module.js';
+
+/** A module as CommonJS. `imports` has the index of the module that each name leads to. */
+export interface TranslatedModule {
+  readonly file: string;
+  readonly code: string;
+  readonly imports: Readonly<Record<string, number>>;
+}
+
+/** A module, which comes first, and all that it imports by a fixed name, except for sameview. */
+export interface ModuleGraph {
+  readonly modules: readonly TranslatedModule[];
+  /** Imports that are no file: those of Node, or mistakes. */
+  readonly missing: readonly { readonly name: string; readonly from: string }[];
+}
+
+/** Comments and strings are matched, too, so that a `require` inside of them is passed over. */
+const REQUIRE = /\brequire\((["'])(.+?)\1\)|^\s*\/\*[\s\S]*?\*\/|\/\/.*|"[^"\n]*"|'[^'\n]*'/gm;
+
+/** Reads a module and its imports, as far as they are `wanted`, and runs none of them. */
+export async function moduleGraph(
+  path: string,
+  directory: string,
+  wanted: (file: string) => boolean = () => true,
+): Promise<ModuleGraph> {
+  const id = isFile(path) ? resolve(directory, path) : path;
+  const reader = await moduleReader(id, directory);
+  const modules: (TranslatedModule & { imports: Record<string, number> })[] = [];
+  const indices = new Map<string, number>();
+  const missing: { name: string; from: string }[] = [];
+  const indexOf = (name: string, from: string): number | undefined => {
+    try {
+      const file = reader.find(name, from);
+      if (!indices.has(file) && wanted(file))
+        indices.set(file, modules.push({ file, code: reader.toCommonJs(file), imports: {} }) - 1);
+      return indices.get(file);
+    } catch {
+      missing.push({ name, from });
+      return undefined;
+    }
+  };
+  indexOf(id, join(directory, 'sameview'));
+  // The list grows during this loop.
+  for (const { file, code, imports } of modules)
+    for (const [, , name] of code.matchAll(REQUIRE)) {
+      const index =
+        name === undefined || /^sameview(\/|$)/.test(name) ? undefined : indexOf(name, file);
+      if (index !== undefined) imports[name!] = index;
+    }
+  return { modules, missing };
+}

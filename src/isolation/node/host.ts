@@ -1,0 +1,153 @@
+import { writeSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import {
+  MessageChannel,
+  type MessagePort,
+  receiveMessageOnPort,
+  Worker,
+} from 'node:worker_threads';
+import { describe } from '../../refute/algorithm/describe.js';
+import type { Limits } from '../../refute/algorithm/limits.js';
+import { type CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
+import { performConfirmed } from '../job/confirm.js';
+import type { Task, TaskResult, ThreadMessage, WorkerInput } from '../job/task.js';
+import { largestModel, stopped } from '../job/task.js';
+import { endGroup, endMarked, MARK } from './end-processes.js';
+import {
+  type HostInput,
+  type HostReport,
+  REPORTS,
+  readHostLine,
+  reportLine,
+} from './host-report.js';
+import type { Translations } from './import-module.js';
+
+/*
+ * The watchdog: the main thread of the child process that own-process.ts starts. The algorithm runs
+ * in another thread, so it can neither block the watchdog nor read the secret of its reports.
+ */
+
+const WORKER = createRequire(import.meta.url).resolve('#refute-worker');
+
+const LOOK_EVERY_MS = 20;
+
+/** A report holds a whole execution, so not every look is reported. */
+const LOOKS_PER_REPORT = 3;
+
+/**
+ * Mebibytes for young objects, which are mostly messages. With room for a whole execution they are
+ * seldom collected, which saves a fifth of the time.
+ */
+const YOUNG = 192;
+
+/** Mebibytes for the thread itself. */
+const THREAD = 64;
+
+/** Translated sources, for the next thread: translating takes longer than all the rest. */
+const translations: Translations = new Map();
+
+/** The last call of the algorithm that the watchdog has seen. */
+let current: CurrentCall | undefined;
+
+const mark = process.env[MARK];
+
+let input = '';
+process.stdin
+  .setEncoding('latin1')
+  .on('data', (text: string) => {
+    input += text;
+    if (text.endsWith('\n')) void serve(readHostLine(input));
+  })
+  // The program that could stop this process is gone.
+  .on('close', endAll);
+
+/** Ends this process and all that the algorithm started. */
+function endAll(): void {
+  if (mark !== undefined) endMarked(mark);
+  endGroup(process.pid);
+}
+
+async function serve({ task, secret, timeout, memory }: HostInput): Promise<void> {
+  const tell = (report: HostReport) => {
+    try {
+      writeSync(REPORTS, reportLine(secret, report));
+    } catch {
+      // The algorithm closed the pipe, so no report can be sent any more.
+      process.kill(process.pid, 'SIGTERM');
+    }
+  };
+  const limits: Limits = {
+    timeout,
+    memory,
+    log: (text) => tell({ kind: 'printed', text }),
+    progress: (begun) => tell({ kind: 'progress', begun, current }),
+  };
+  const answer = await performConfirmed(task, limits, performInThread).catch(
+    (error: Error): TaskResult => ({ kind: 'bug', error: String(error.stack) }),
+  );
+  tell({ kind: 'answer', answer });
+}
+
+/** Does a task in a new thread. A thread that exceeds a limit ends with this process. */
+function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
+  const recorder = Recorder.sized(largestModel(task.job));
+  const { port1, port2: port } = new MessageChannel();
+  const worker = new Worker(WORKER, {
+    workerData: { task, cells: recorder.cells, port, translations } satisfies WorkerInput,
+    transferList: [port],
+    resourceLimits: { maxOldGenerationSizeMb: limits.memory, maxYoungGenerationSizeMb: YOUNG },
+    stdout: true,
+    stderr: true,
+    execArgv: [],
+  });
+  for (const output of [worker.stdout, worker.stderr])
+    output.on('data', (text: Buffer) => limits.log?.(String(text)));
+  return Promise.race([answerOf(worker, port1, recorder), watch(worker, recorder, limits)]);
+}
+
+/** The first answer counts. What the module posts itself goes to another port, and is ignored. */
+function answerOf(worker: Worker, port: MessagePort, recorder: Recorder): Promise<TaskResult> {
+  let answer: TaskResult | undefined;
+  let failure: TaskResult | undefined;
+  const hear = (message: ThreadMessage): void => {
+    if (message.kind === 'answer') answer ??= message.answer;
+    else if (message.kind === 'translated')
+      for (const [source, code] of message.translations) translations.set(source, code);
+    else void worker.terminate();
+  };
+  port.on('message', hear);
+  worker.on('error', (error?: { readonly code?: string }) => {
+    failure ??=
+      error?.code === 'ERR_WORKER_OUT_OF_MEMORY'
+        ? stopped('algorithm.memory', recorder)
+        : stopped('algorithm.exited', recorder, describe(error));
+  });
+  return new Promise((resolve) =>
+    worker.once('exit', () => {
+      // A thread can end before its last messages are heard.
+      for (let rest = receiveMessageOnPort(port); rest; rest = receiveMessageOnPort(port))
+        hear(rest.message);
+      // What it printed has arrived by now, and is handed on before the answer.
+      setImmediate(resolve, answer ?? failure ?? stopped('algorithm.exited', recorder));
+    }),
+  );
+}
+
+/** Resolves if one execution takes too long, or the process too much memory, buffers included. */
+function watch(worker: Worker, recorder: Recorder, limits: Limits): Promise<TaskResult> {
+  const mostBytes = process.memoryUsage.rss() + (limits.memory + YOUNG + THREAD) * 2 ** 20;
+  let [looks, activity, since] = [0, 0, performance.now()];
+  return new Promise((resolve) => {
+    const timer = setInterval(() => {
+      const now = performance.now();
+      if (recorder.activity !== activity) [activity, since] = [recorder.activity, now];
+      if (now - since > limits.timeout) resolve(stopped('algorithm.time', recorder));
+      if (process.memoryUsage.rss() > mostBytes)
+        resolve(stopped('algorithm.memory', recorder.current ?? {}));
+      if (++looks % LOOKS_PER_REPORT !== 0) return;
+      current = recorder.current ?? current;
+      limits.progress?.(recorder.begun);
+    }, LOOK_EVERY_MS);
+    worker.once('exit', () => clearInterval(timer));
+  });
+}

@@ -1,0 +1,83 @@
+import { createContext, Script } from 'node:vm';
+import { MessageChannel } from 'node:worker_threads';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Algorithm } from '../../refute/algorithm/algorithm.js';
+import type { Limits } from '../../refute/algorithm/limits.js';
+import { Recorder } from '../../refute/algorithm/recorder.js';
+import type { Refutation } from '../../refute/refutation.js';
+import type { Replay } from '../../refute/replay.js';
+import type { Work } from '../../work.js';
+import { performing } from '../job/judge.js';
+import { largestModel, stopped, type Task } from '../job/task.js';
+
+/** Milliseconds of work before timers get their turn. */
+const SLICE = 20;
+
+/** A test may have replaced the other clocks, and the timers. */
+const now = () => process.uptime() * 1000;
+
+/**
+ * Does a job in slices, so that the test runner's timers and the signal are heard. V8 ends a slice
+ * that takes longer than the time limit, also in a loop that never ends.
+ */
+export async function performInThisThread(
+  algorithm: Algorithm,
+  job: Task['job'],
+  limits: Limits,
+  patience = limits.timeout,
+): Promise<Refutation | Replay> {
+  const recorder = new TimedRecorder(Recorder.sized(largestModel(job)).cells);
+  const work = performing(algorithm, job, recorder);
+  const [script, context] = [new Script('slice()'), createContext({ slice: () => slice(work) })];
+  const timeout = Math.min(Math.ceil(1.25 * patience) + SLICE, 2 ** 31);
+  try {
+    for (;;) {
+      await nextTurn();
+      limits.signal?.throwIfAborted();
+      const result: Refutation | Replay | undefined = script.runInContext(context, { timeout });
+      if (result !== undefined) return result;
+    }
+  } catch (error) {
+    if (Object(error).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    if (now() - recorder.lastActive >= limits.timeout) return stopped('algorithm.time', recorder);
+    // The slice was long because of many executions. What V8 has ended cannot be continued.
+    return performInThisThread(algorithm, job, limits, 4 * timeout);
+  }
+}
+
+function slice<T>(work: Work<T>): T | undefined {
+  for (const end = now() + SLICE; now() < end; ) {
+    const step = work.next();
+    if (step.done) return step.value;
+  }
+  return undefined;
+}
+
+/** Waits for a message, not for a port to close: on Windows, closing would never let timers run. */
+async function nextTurn(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+  await new Promise((resolve) => {
+    port1.once('message', resolve);
+    port2.postMessage(undefined);
+  });
+  port1.close();
+}
+
+class TimedRecorder extends Recorder {
+  lastActive = now();
+
+  override begin(execution: Execution): void {
+    super.begin(execution);
+    this.lastActive = now();
+  }
+
+  override noteStep(): void {
+    super.noteStep();
+    if (this.activity % 16 === 0) this.lastActive = now();
+  }
+
+  override beginState(): void {
+    super.beginState();
+    this.lastActive = now();
+  }
+}

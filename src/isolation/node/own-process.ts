@@ -1,0 +1,100 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { createRequire } from 'node:module';
+import type { Readable } from 'node:stream';
+import type { StoppedFault } from '../../refute/algorithm/fault.js';
+import type { Limits } from '../../refute/algorithm/limits.js';
+import type { CurrentCall } from '../../refute/algorithm/recorder.js';
+import { stopped, type Task, type TaskResult } from '../job/task.js';
+import { endGroup, endMarked, MARK } from './end-processes.js';
+import { type HostReport, hostLine, REPORTS, ReportReader } from './host-report.js';
+
+/** The built process, also where this file runs from its source. */
+const HOST = createRequire(import.meta.url).resolve('#refute-host');
+
+/** Milliseconds beyond the time limit after which a process that says nothing is ended. */
+const SILENCE = 10_000;
+
+/** Node fires a longer timer at once. */
+const LONGEST_TIMER = 2 ** 31 - 1;
+
+/** How a process ends for which there is no more memory: by the system, or by V8. */
+const OUT_OF_MEMORY: readonly unknown[] = ['SIGKILL', 'SIGABRT', 'SIGTRAP', 'SIGILL'];
+
+/** How V8 begins what it prints when it gives up. */
+const LAST_WORDS = /\s*(<--- Last few GCs|#\s+# Fatal|FATAL ERROR:)/;
+
+/** Does a task in a new process; at the end, all that the algorithm started there ends, too. */
+export async function performInProcess(task: Task, limits: Limits): Promise<TaskResult> {
+  limits.signal?.throwIfAborted();
+  const mark = randomBytes(16).toString('hex');
+  // It leads a group of its own, so that the group can be ended.
+  const child = spawn(process.execPath, [HOST], {
+    detached: true,
+    env: { ...process.env, [MARK]: mark },
+    stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
+    windowsHide: true,
+  });
+  try {
+    logRest(child, limits.log);
+    return await answerOf(child, task, limits);
+  } finally {
+    if (child.pid !== undefined) endGroup(child.pid);
+    endMarked(mark);
+    for (const stream of child.stdio) stream?.destroy();
+  }
+}
+
+/** The first answer counts. */
+function answerOf(child: ChildProcess, task: Task, limits: Limits): Promise<TaskResult> {
+  const { timeout, memory, log, progress, signal } = limits;
+  const reader = new ReportReader(randomBytes(16).toString('hex'));
+  let last: CurrentCall | undefined;
+  return new Promise((resolve, reject) => {
+    const hear = (report: HostReport) => {
+      if (report.kind === 'answer') resolve(report.answer);
+      else if (report.kind === 'printed') log?.(report.text);
+      else {
+        progress?.(report.begun);
+        last = report.current;
+      }
+    };
+    reportsOf(child).on('data', (text: string) => reader.push(text).forEach(hear));
+    endOf(child, timeout).then((code) => resolve(stopped(code, last ?? {})), reject);
+    signal?.addEventListener('abort', () => reject(signal.reason), { once: true });
+    const line = hostLine({ task, timeout, memory, secret: reader.secret });
+    child.stdin?.on('error', () => undefined).write(line);
+  });
+}
+
+function reportsOf(child: ChildProcess): Readable {
+  return (child.stdio[REPORTS] as Readable).setEncoding('latin1');
+}
+
+/** What did not come through a thread: from processes that the algorithm started, for example. */
+function logRest({ stdout, stderr }: ChildProcess, log: Limits['log']): void {
+  for (const output of [stdout, stderr]) {
+    let isDying = false;
+    output?.setEncoding('utf8').on('data', (text: string) => {
+      const end = text.search(LAST_WORDS);
+      if (!isDying && end !== 0) log?.(end < 0 ? text : text.slice(0, end));
+      isDying ||= end >= 0;
+    });
+  }
+}
+
+/** Why there will be no answer: the process ended, or says nothing any more. */
+async function endOf(child: ChildProcess, timeout: number): Promise<StoppedFault['code']> {
+  const reports = reportsOf(child);
+  const silent = new Promise<'algorithm.time'>((resolve) => {
+    const timer = setTimeout(resolve, Math.min(timeout + SILENCE, LONGEST_TIMER), 'algorithm.time');
+    reports.on('data', () => timer.refresh()).on('close', () => clearTimeout(timer));
+  });
+  const exited = Promise.all([once(child, 'exit'), once(reports, 'close')]);
+  return Promise.race([silent, exited.then(([[, signal]]) => codeOf(signal))]);
+}
+
+function codeOf(signal: unknown): StoppedFault['code'] {
+  return OUT_OF_MEMORY.includes(signal) ? 'algorithm.memory' : 'algorithm.exited';
+}

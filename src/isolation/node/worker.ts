@@ -1,0 +1,29 @@
+import { workerData } from 'node:worker_threads';
+import { Recorder } from '../../refute/algorithm/recorder.js';
+import { judge, watchBuiltIns } from '../job/judge.js';
+import type { ThreadMessage, WorkerInput } from '../job/task.js';
+import { loadAlgorithm } from '../load/load.js';
+
+/*
+ * The thread in which a user's code runs: it does its one task and answers once. See host.ts.
+ *
+ * The module shares this thread with its judge. So whatever the answer depends on is taken out of
+ * its reach before it loads, and nothing is awaited between the judgement and the answer. That
+ * stops mistakes and simple tricks, but not code that attaches a debugger to its own thread.
+ */
+
+const { task, cells, port, translations } = workerData as WorkerInput;
+for (const key of Object.keys(workerData)) Reflect.deleteProperty(workerData, key);
+const say: (message: ThreadMessage) => void = port.postMessage.bind(port);
+const changedBuiltIn = watchBuiltIns();
+
+const loaded = await loadAlgorithm(task.reference, task.directory, translations);
+say({ kind: 'translated', translations });
+say({ kind: 'answer', answer: judge(loaded, task.job, new Recorder(cells), changedBuiltIn) });
+await Promise.all([written(process.stdout), written(process.stderr)]);
+say({ kind: 'written' });
+
+/** Resolves once everything that the code printed has been read. */
+function written(output: NodeJS.WriteStream): Promise<void> {
+  return new Promise((resolve) => output.write('', () => resolve()));
+}

@@ -1,0 +1,78 @@
+import {
+  type Failures,
+  isWithin,
+  MAX_ROUNDS,
+  type Model,
+  type ModelFault,
+  modelFault,
+} from '../../kernel/model/model.js';
+import { normalizeModel } from '../../lower-bound/chain/variant.js';
+import type { Algorithm } from './algorithm.js';
+import { describe, GivesPromise, safeSnippet } from './describe.js';
+import type { AlgorithmFault, Unjudged } from './fault.js';
+
+/** n, f or the rounds are out of range. */
+export interface NoModel {
+  readonly kind: 'no-model';
+  readonly fault: ModelFault;
+}
+
+/** What an algorithm is judged in; it is told `n` and `f` alone. */
+export interface Setting {
+  readonly n: number;
+  readonly f: number;
+  /** Runs the algorithm for this many rounds; undefined: as many as it says itself. */
+  readonly rounds?: number | undefined;
+  /** Left out: crashes. */
+  readonly failures?: Failures | undefined;
+  /** How many values can be proposed; left out: one more than may be decided, so 0 and 1. */
+  readonly values?: number | undefined;
+  readonly agreement?: number | undefined;
+  /** For an algorithm that uses the common coin: from 0 to below 1. Left out: some fixed ones. */
+  readonly coin?: number | undefined;
+}
+
+/**
+ * The model in which an algorithm is judged: with its own number of rounds, unless `rounds` cuts
+ * it.
+ */
+export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel | Unjudged {
+  const model = normalizeModel(modelWith(setting, setting.rounds ?? 0));
+  const fault = modelFault(model);
+  if (fault) return { kind: 'no-model', fault };
+  const unsupported = sizeFault(algorithm, model);
+  if (unsupported) return { kind: 'faulty', fault: unsupported };
+  const own = setting.rounds ?? ownRounds(algorithm, model.n, model.f);
+  return typeof own === 'number' ? { ...model, rounds: own } : { kind: 'faulty', fault: own };
+}
+
+/** The model of the setting with this many rounds, whatever the setting says. */
+export function modelWith(setting: Setting, rounds: number): Model {
+  const { n, f, failures = 'crash', agreement = 1, values = agreement + 1 } = setting;
+  return { n, f, rounds, failures, values };
+}
+
+function sizeFault(algorithm: Algorithm, { n, f }: Model): AlgorithmFault | undefined {
+  const code = 'algorithm.size';
+  try {
+    const answer = algorithm.supportsSize ? algorithm.supportsSize(n, f) : true;
+    if (answer === true) return undefined;
+    const needs = typeof answer === 'string' ? `: it needs ${safeSnippet(() => answer)}` : '';
+    return { code, reason: `${algorithm.name} is not meant for n=${n}, f=${f}${needs}` };
+  } catch (error) {
+    return { code, reason: `supportsSize(${n}, ${f}) throws ${describe(error)}` };
+  }
+}
+
+function ownRounds(algorithm: Algorithm, n: number, f: number): number | AlgorithmFault {
+  try {
+    const found: unknown = algorithm.rounds(n, f);
+    return typeof found === 'number' && isWithin(found, 0, MAX_ROUNDS)
+      ? found
+      : { code: 'algorithm.rounds', found: describe(found) };
+  } catch (error) {
+    const found =
+      error instanceof GivesPromise ? error.message : `an exception: ${describe(error)}`;
+    return { code: 'algorithm.rounds', found };
+  }
+}

@@ -1,0 +1,197 @@
+import type { Execution, Value } from '../../kernel/model/execution.js';
+import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
+import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
+import type { Outcome } from './outcome.js';
+
+/**
+ * What consensus demands. Agreement: no two correct processes decide differently. Uniform
+ * agreement: no two processes at all, also not one that decides and crashes later, or that omits.
+ * Validity: whatever is decided is allowed by the inputs. Termination: every correct process
+ * decides by the last round.
+ */
+export type Demand = 'agreement' | 'validity' | 'termination' | 'uniform';
+
+/** A property that the algorithm brings along. */
+export interface OwnProperty {
+  readonly name: string;
+  readonly holds: Predicate;
+  /** What it demands of the rounds, besides. */
+  readonly invariant?: RoundInvariant;
+}
+
+/** A demand on every round, as a merged search and as a single run ask it. */
+export interface RoundInvariant {
+  /** @param snapshot makes copies of the states */
+  readonly holdsAfter: (round: number, snapshot: () => RoundSnapshot) => boolean;
+  /** Runs the algorithm, and finds the first round in which it does not hold. */
+  readonly violationIn: (execution: Execution) => Violation | undefined;
+}
+
+/** Every demand, in the order in which they are looked at. */
+export const DEMANDS: readonly Demand[] = ['agreement', 'validity', 'termination', 'uniform'];
+
+/**
+ * What may be decided. `proposed`: what some process proposes. `unanimous`: where all propose the
+ * same, that; otherwise anything. `commit` (1 is "yes", or to commit; 0 is "no", or to abort): 1
+ * only if all say yes, and 0 only if a process says no or fails, or a message is lost. `weak`: as
+ * `unanimous`, but only where nothing fails; this is all that a chain needs.
+ */
+export type Validity = (typeof VALIDITIES)[number];
+
+export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak'] as const;
+
+/** What an algorithm is to solve. */
+export interface Problem {
+  /** What it is held to, in the order in which it is looked at. */
+  readonly properties: readonly (Demand | OwnProperty)[];
+  /** This many different values may be decided: 1 in consensus, k in k-set agreement. */
+  readonly agreement: number;
+  readonly validity: Validity;
+  /** A merged search leaves out the executions for which this is false in some round. */
+  readonly within?: RoundInvariant['holdsAfter'];
+}
+
+/** Consensus as the theorem means it. */
+export const CONSENSUS: Problem = {
+  properties: ['agreement', 'validity', 'termination'],
+  agreement: 1,
+  validity: 'proposed',
+};
+
+/**
+ * How one execution breaks a property: `processes` decide as many different values, `process`
+ * decides what it may not, or not at all; of a property of one's own, `reason` is what it says.
+ */
+export type Violation =
+  | { readonly property: 'agreement' | 'uniform'; readonly processes: readonly number[] }
+  | {
+      readonly property: 'validity';
+      readonly validity: Validity;
+      readonly process: number;
+      readonly value: Value;
+    }
+  | { readonly property: 'termination'; readonly process: number }
+  | {
+      readonly property: 'own';
+      readonly name: string;
+      readonly reason: string | undefined;
+      /** Of an invariant: the first round after which it does not hold. */
+      readonly round?: number;
+    };
+
+/** An execution in which an algorithm breaks a property. */
+export interface Counterexample extends Outcome {
+  readonly violation: Violation;
+}
+
+/** The first property of the problem that the outcome breaks. */
+export function counterexample(outcome: Outcome, problem: Problem): Counterexample | undefined {
+  const violation = violationIn(summaryOf(outcome), problem, outcome.execution);
+  const { execution, decisions } = outcome;
+  return violation && { execution, decisions, violation };
+}
+
+/** Without the execution, invariants are left out. */
+export function violationIn(
+  summary: Summary,
+  problem: Problem,
+  execution?: Execution,
+): Violation | undefined {
+  for (const property of problem.properties) {
+    const violation =
+      typeof property === 'string'
+        ? VIOLATIONS[property](summary, problem)
+        : (ownViolation(summary, property) ??
+          (execution && property.invariant?.violationIn(execution)));
+    if (violation) return violation;
+  }
+  return undefined;
+}
+
+/** The problem with only the property that a counterexample breaks. */
+export function narrowedTo({ violation }: Counterexample, problem: Problem): Problem {
+  const broken = problem.properties.find((it) => nameOfProperty(it) === nameOfProperty(violation));
+  return { ...problem, properties: [broken!] };
+}
+
+/** The name by which a property, or the one that is violated, is asked for. */
+export function nameOfProperty(it: Demand | OwnProperty | Violation): string {
+  if (typeof it === 'string') return it;
+  return 'name' in it ? it.name : it.property;
+}
+
+const VIOLATIONS: Readonly<
+  Record<Demand, (summary: Summary, problem: Problem) => Violation | undefined>
+> = {
+  agreement: (summary, { agreement }) =>
+    disagreement(summary, 'agreement', agreement, (p) => summary.isCorrect[p]!),
+  uniform: (summary, { agreement }) => disagreement(summary, 'uniform', agreement, () => true),
+  validity: (summary, { validity }) => {
+    const process = summary.decisions.findIndex(
+      (value) => value !== undefined && !ALLOWS[validity](summary, value),
+    );
+    return process < 0
+      ? undefined
+      : { property: 'validity', validity, process, value: summary.decisions[process]! };
+  },
+  termination: ({ decisions, isCorrect }) => {
+    const process = isCorrect.findIndex((it, p) => it && decisions[p] === undefined);
+    return process < 0 ? undefined : { property: 'termination', process };
+  },
+};
+
+const ALLOWS: Readonly<Record<Validity, (summary: Summary, value: Value) => boolean>> = {
+  proposed: ({ inputs }, value) => inputs.includes(value),
+  unanimous: ({ inputs }, value) => inputs.includes(value) || new Set(inputs).size > 1,
+  commit: (summary, value) =>
+    value === 1
+      ? summary.inputs.every((it) => it === 1)
+      : value === 0 && (summary.inputs.includes(0) || hasFailure(summary)),
+  weak: (summary, value) => hasFailure(summary) || ALLOWS.unanimous(summary, value),
+};
+
+function hasFailure({ isCorrect, isMessageLost = false }: Summary): boolean {
+  return isMessageLost || isCorrect.includes(false);
+}
+
+/** One process for each different value, where they are too many. */
+function disagreement(
+  { decisions }: Summary,
+  property: 'agreement' | 'uniform',
+  most: number,
+  counts: (process: number) => boolean,
+): Violation | undefined {
+  const deciding = new Map<Value, number>();
+  for (const [p, value] of decisions.entries())
+    if (value !== undefined && counts(p) && !deciding.has(value)) deciding.set(value, p);
+  if (deciding.size <= most) return undefined;
+  return { property, processes: [...deciding.values()].slice(0, most + 1) };
+}
+
+function ownViolation(summary: Summary, { name, holds }: OwnProperty): Violation | undefined {
+  const answer = holds(summary);
+  if (answer === true) return undefined;
+  return { property: 'own', name, reason: typeof answer === 'string' ? answer : undefined };
+}
+
+export function summaryOf({ execution, decisions }: Outcome): Summary {
+  const faulty = faultyIn(execution);
+  const isMessageLost = execution.omissions?.some((it) => !isFault(it.kind) && it.peers.length > 0);
+  return {
+    ...(isMessageLost && { isMessageLost }),
+    inputs: execution.inputs,
+    decisions: decisions.map((decision) => decision?.value),
+    isCorrect: execution.inputs.map((_, p) => !faulty.has(p)),
+  };
+}
+
+/** The processes that neither crash nor omit, in increasing order. */
+export function correct(outcome: Outcome): readonly number[] {
+  return summaryOf(outcome).isCorrect.flatMap((isCorrect, p) => (isCorrect ? [p] : []));
+}
+
+/** The processes whose decisions make a violation. */
+export function involved(violation: Violation): readonly number[] {
+  if (violation.property === 'own') return [];
+  return 'process' in violation ? [violation.process] : violation.processes;
+}

@@ -1,0 +1,152 @@
+import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { OMISSION_KINDS, withFailures } from '../../lower-bound/failures/omissions.js';
+import type { Call } from './fault.js';
+import type { SearchProgress } from './limits.js';
+
+const FUNCTIONS = ['init', 'send', 'receive', 'decide'] as const;
+/** Cells for omissions, at most: 64 MiB. */
+const MOST_OF_OMISSIONS = 1 << 24;
+const [RUNS, STATES, STEPS, FOUND, VERSION, FUNCTION, PROCESS, ROUND, EXECUTION] = [
+  0, 1, 2, 3, 4, 5, 6, 7, 8,
+];
+
+/** Which call of which execution; undefined where many executions are run at once. */
+export interface CurrentCall {
+  readonly execution: Execution | undefined;
+  readonly call: Call;
+}
+
+/**
+ * What the simulator is doing right now, in memory that another thread can read: when an algorithm
+ * loops for ever, nothing else shows in which execution and in which call.
+ */
+export class Recorder {
+  constructor(readonly cells: Int32Array) {}
+
+  /** Memory for any execution of the model, up to a limit of omissions; shared between threads. */
+  static sized(model: Model): Recorder {
+    const { n, rounds } = model;
+    const { blamesProcesses, mostFailing, omits } = failuresOf(model);
+    const omissions = omits.length * (blamesProcesses ? mostFailing(model) : n) * rounds * (n + 4);
+    const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MOST_OF_OMISSIONS);
+    // A web page has no memory that its threads share.
+    const Memory = typeof SharedArrayBuffer === 'undefined' ? ArrayBuffer : SharedArrayBuffer;
+    return new Recorder(new Int32Array(new Memory(4 * cells)));
+  }
+
+  /** How many executions and states were begun. */
+  get runs(): number {
+    return this.cells[RUNS]! + this.cells[STATES]!;
+  }
+
+  /** Changes as long as there is something new: an execution, a state, or a way to a state. */
+  get activity(): number {
+    return this.runs + this.cells[STEPS]!;
+  }
+
+  /** What the search has begun. */
+  get begun(): SearchProgress {
+    const { cells } = this;
+    const isState = cells[EXECUTION] === 0 && cells[STATES]! > 0;
+    return {
+      executions: cells[RUNS]!,
+      states: cells[STATES]!,
+      unit: isState ? 'states' : 'executions',
+      isFound: cells[FOUND] === 1,
+    };
+  }
+
+  begin({ inputs, crashes, omissions = [] }: Execution): void {
+    const { cells } = this;
+    Atomics.add(cells, VERSION, 1);
+    let i = EXECUTION;
+    cells[i++] = inputs.length;
+    for (const input of inputs) cells[i++] = input;
+    cells[i++] = crashes.length;
+    for (const { process, round, reaches } of crashes) {
+      cells[i++] = process;
+      cells[i++] = round;
+      cells[i++] = reaches.length;
+      for (const q of reaches) cells[i++] = q;
+    }
+    cells[i++] = omissions.length;
+    for (const { process, round, kind, peers } of omissions) {
+      cells[i++] = process;
+      cells[i++] = round;
+      cells[i++] = OMISSION_KINDS.indexOf(kind);
+      cells[i++] = peers.length;
+      for (const q of peers) cells[i++] = q;
+    }
+    if (i > cells.length)
+      throw new RangeError('an execution with more omissions than there is room for');
+    cells[RUNS] = cells[RUNS]! + 1;
+    Atomics.add(cells, VERSION, 1);
+  }
+
+  /** Begins another state, to which many executions come. */
+  beginState(): void {
+    Atomics.add(this.cells, VERSION, 1);
+    this.cells[EXECUTION] = 0;
+    this.cells[STATES] = this.cells[STATES]! + 1;
+    Atomics.add(this.cells, VERSION, 1);
+  }
+
+  /** Notes a way from one state to another: from one alone there can be millions. */
+  noteStep(): void {
+    this.cells[STEPS] = (this.cells[STEPS]! + 1) | 0;
+  }
+
+  /** Notes that an execution breaks a property. */
+  noteFound(): void {
+    this.cells[FOUND] = 1;
+  }
+
+  enter(called: Call['function'], process: number, round: number): void {
+    const { cells } = this;
+    cells[FUNCTION] = FUNCTIONS.indexOf(called);
+    cells[PROCESS] = process;
+    cells[ROUND] = round;
+  }
+
+  /** The function that was called last; undefined before the first execution. */
+  get call(): Call | undefined {
+    const { cells } = this;
+    if (this.runs === 0) return undefined;
+    return {
+      function: FUNCTIONS[cells[FUNCTION]!]!,
+      process: cells[PROCESS]!,
+      round: cells[ROUND]!,
+    };
+  }
+
+  /**
+   * What the other thread is doing, read while it goes on; undefined before the first execution,
+   * and while a new one is being written down: then `VERSION` is odd, or changes.
+   */
+  get current(): CurrentCall | undefined {
+    const version = Atomics.load(this.cells, VERSION);
+    if (version % 2 !== 0) return undefined;
+    const { execution, call } = this;
+    const isWhole = Atomics.load(this.cells, VERSION) === version;
+    return isWhole && call ? { execution, call } : undefined;
+  }
+
+  /** The execution that was begun last; undefined before the first, and for a state. */
+  get execution(): Execution | undefined {
+    if (this.cells[EXECUTION] === 0) return undefined;
+    let i = EXECUTION;
+    const next = () => this.cells[i++]!;
+    const inputs = Array.from({ length: next() }, next);
+    const crashes = Array.from({ length: next() }, (): Crash => {
+      const [process, round] = [next(), next()];
+      return { process, round, reaches: Array.from({ length: next() }, next) };
+    });
+    const omissions = Array.from({ length: next() }, (): Omission => {
+      const [process, round, kind] = [next(), next(), OMISSION_KINDS[next()]!];
+      return { process, round, kind, peers: Array.from({ length: next() }, next) };
+    });
+    return withFailures(inputs, crashes, omissions);
+  }
+}

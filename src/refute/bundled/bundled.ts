@@ -1,0 +1,41 @@
+import type { Algorithm } from '../algorithm/algorithm.js';
+import { absentIsZero } from './absent-is-zero.js';
+import { earlyFloodset } from './early-floodset.js';
+import { eig } from './eig.js';
+import { floodmin } from './floodmin.js';
+import { floodset } from './floodset.js';
+import { forgetfulFloodset } from './forgetful-floodset.js';
+import { handshake } from './handshake.js';
+import { hastyFloodset } from './hasty-floodset.js';
+import { majority } from './majority.js';
+import { ownTieBreak } from './own-tie-break.js';
+import { ownValue } from './own-value.js';
+import { randomThreshold } from './random-threshold.js';
+import { rotatingCoordinator } from './rotating-coordinator.js';
+import { silentDecider } from './silent-decider.js';
+import { staleFloodset } from './stale-floodset.js';
+import { threePhaseCommit } from './three-phase-commit.js';
+import { twoPhaseCommit } from './two-phase-commit.js';
+import { waitsForAll } from './waits-for-all.js';
+
+/** The algorithms that come with the tool, by the names under which they are called. */
+export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm>([
+  ['floodset', floodset],
+  ['floodmin', floodmin],
+  ['eig', eig],
+  ['early-floodset', earlyFloodset],
+  ['rotating-coordinator', rotatingCoordinator],
+  ['two-phase-commit', twoPhaseCommit],
+  ['three-phase-commit', threePhaseCommit],
+  ['own-value', ownValue],
+  ['majority', majority],
+  ['stale-floodset', staleFloodset],
+  ['forgetful-floodset', forgetfulFloodset],
+  ['own-tie-break', ownTieBreak],
+  ['hasty-floodset', hastyFloodset],
+  ['silent-decider', silentDecider],
+  ['absent-is-zero', absentIsZero],
+  ['waits-for-all', waitsForAll],
+  ['handshake', handshake],
+  ['random-threshold', randomThreshold],
+]);

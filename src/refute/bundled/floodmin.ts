@@ -1,0 +1,20 @@
+import type { Value } from '../../kernel/model/execution.js';
+import type { Algorithm } from '../algorithm/algorithm.js';
+
+/**
+ * Every process sends the smallest value it has heard of, and decides it. After ⌊f/k⌋ + 1 rounds at
+ * most k different ones are left: in one of the rounds fewer than k processes crash (Chaudhuri,
+ * Herlihy, Lynch and Tuttle 2000). For consensus that is FloodSet, in f + 1 rounds.
+ */
+export const floodmin: Algorithm<Value, Value> = {
+  name: 'FloodMin',
+  rounds: (_n, f) => f + 1,
+  init: (_p, _n, _f, input) => input,
+  send: (least) => least,
+  receive(least, _round, inbox) {
+    let all = least;
+    for (const { message } of inbox) all = Math.min(all, message);
+    return all;
+  },
+  decide: (least) => least,
+};

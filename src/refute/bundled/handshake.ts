@@ -1,0 +1,27 @@
+import type { Algorithm } from '../algorithm/algorithm.js';
+
+interface State {
+  readonly others: number;
+  /** It wants to attack, and no confirmation has been missing so far. */
+  readonly isReady: boolean;
+}
+
+/**
+ * The generals' handshake: 1 is to attack. In round 1 each general says that it is ready, and in
+ * each later round it confirms the messages of the round before. It attacks if none was missing.
+ * However many rounds there are, the last message is not confirmed.
+ */
+export const handshake: Algorithm<State, string> = {
+  name: 'handshake',
+  rounds: () => 3,
+  init: (_p, n, _f, input) => ({ others: n - 1, isReady: input === 1 }),
+  send({ isReady }, round) {
+    if (!isReady) return undefined;
+    return round === 1 ? 'ready' : 'confirmed';
+  },
+  receive: ({ others, isReady }, _round, inbox) => ({
+    others,
+    isReady: isReady && inbox.length === others,
+  }),
+  decide: ({ isReady }) => (isReady ? 1 : 0),
+};

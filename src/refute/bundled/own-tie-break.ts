@@ -1,0 +1,35 @@
+import type { Value } from '../../kernel/model/execution.js';
+import type { Algorithm } from '../algorithm/algorithm.js';
+
+/** Per process what it proposes, null where that is not known yet. */
+type Votes = readonly (Value | null)[];
+
+interface State {
+  readonly own: Value;
+  readonly votes: Votes;
+}
+
+/** Wrong: all learn the same votes and take the majority, but on a tie their own value. */
+export const ownTieBreak: Algorithm<State, Votes> = {
+  name: 'majority, own value on a tie',
+  rounds: (_n, f) => f + 1,
+  init: (p, n, _f, input) => ({
+    own: input,
+    votes: new Array<Value | null>(n).fill(null).with(p, input),
+  }),
+  send: ({ votes }) => votes,
+  receive: ({ own, votes }, _round, inbox) => ({
+    own,
+    votes: inbox.reduce(
+      (all, { message }) => all.map((vote, q) => vote ?? message[q] ?? null),
+      votes,
+    ),
+  }),
+  decide({ own, votes }) {
+    const lead = votes.reduce<number>(
+      (sum, vote) => sum + (vote === 1 ? 1 : vote === 0 ? -1 : 0),
+      0,
+    );
+    return lead === 0 ? own : lead > 0 ? 1 : 0;
+  },
+};

@@ -1,0 +1,192 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import {
+  crashRound,
+  delivering,
+  lossAt,
+  type MessageSlot,
+} from '../../lower-bound/failures/delivery.js';
+import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
+import { list } from '../../text/list.js';
+import { NoAnswer } from '../algorithm/fault.js';
+import type { Outcome } from '../algorithm/outcome.js';
+import {
+  type Counterexample,
+  counterexample,
+  involved,
+  narrowedTo,
+  type Problem,
+} from '../algorithm/property.js';
+import type { Simulator } from '../simulator/simulator.js';
+
+/** This many lost messages are delivered on trial, and this many are named in a sentence. */
+const [MOST_TRIED, MOST_NAMED] = [24, 3];
+
+/** What the algorithm does if one lost message arrives after all. */
+interface Experiment {
+  readonly slot: MessageSlot;
+  readonly outcome: Outcome;
+}
+
+/**
+ * Why a counterexample goes wrong, in sentences. Each "because" was tried: the algorithm does
+ * something else without a failure that it names.
+ */
+export function causesOf(
+  simulator: Simulator,
+  problem: Problem,
+  found: Counterexample,
+  sent: readonly MessageSlot[],
+): readonly string[] {
+  const { execution, violation } = found;
+  const processes = involved(violation);
+  const isDirect = ({ to }: MessageSlot) => Number(processes.includes(to));
+  const lost = sent.filter(
+    (it) => it.round < crashRound(execution, it.to) && lossAt(execution, it),
+  );
+  const experiments = lost
+    .toSorted((a, b) => isDirect(b) - isDirect(a) || b.round - a.round)
+    .slice(0, MOST_TRIED)
+    .flatMap((slot) => {
+      const outcome = simulator.observe(delivering(execution, slot));
+      return outcome.kind === 'ran' ? [{ slot, outcome }] : [];
+    });
+  const broken = narrowedTo(found, problem);
+  const cures = experiments.filter(({ outcome }) => holdsIn(outcome, broken));
+  const causes = processes.flatMap(
+    (p) => causeFor(p, found, sent, cures.length > 0 ? cures : experiments) ?? [],
+  );
+  if (causes.length > 0) return causes;
+  if (cures[0])
+    return [
+      `It breaks because ${lossWords(execution, [cures[0].slot])}; with that message it holds.`,
+    ];
+  const byCrash = causesByCrash(simulator, broken, found, sent);
+  if (byCrash.length > 0) return byCrash;
+  if (lost.length > 0) return [`In this execution ${lossWords(execution, lost)}.`];
+  const faulty = [...faultyIn(execution)].map((p) => `p${p}`);
+  return [
+    faulty.length === 0
+      ? 'No process fails, and every message that is sent arrives.'
+      : `Every message that is sent to a running process arrives; faulty: ${list(faulty)}.`,
+    ...processes.flatMap((p) => unheardBy(p, found, sent)),
+  ];
+}
+
+/** A crash also matters by what the process would have sent in later rounds. */
+function causesByCrash(
+  simulator: Simulator,
+  broken: Problem,
+  found: Counterexample,
+  sent: readonly MessageSlot[],
+): readonly string[] {
+  const { execution, violation } = found;
+  for (const [i, { process, round }] of execution.crashes.slice(0, MOST_TRIED).entries()) {
+    const outcome = simulator.observe({ ...execution, crashes: execution.crashes.toSpliced(i, 1) });
+    if (outcome.kind === 'faulty' || !holdsIn(outcome, broken)) continue;
+    const crashed = `p${process} crashed in round ${round} and sent nothing after it`;
+    const changed = involved(violation).filter((p) => decided(outcome, p) !== decided(found, p));
+    if (changed.length === 0) return [`It breaks because ${crashed}; without that crash it holds.`];
+    return changed.map((p) => {
+      const instead = decided(outcome, p);
+      const [origin] = unheard(instead, p, execution, sent);
+      const cause = origin
+        ? `p${origin.process}'s ${instead} never reached it: ${crashed}`
+        : `${crashed}; without that crash it decides ${instead}`;
+      return `p${p} decides ${decided(found, p)} because ${cause}.`;
+    });
+  }
+  return [];
+}
+
+function holdsIn(outcome: Outcome, problem: Problem): boolean {
+  try {
+    return counterexample(outcome, problem) === undefined;
+  } catch (error) {
+    // The counterexample stands, whatever a property does in another execution.
+    if (error instanceof NoAnswer) return false;
+    throw error;
+  }
+}
+
+function causeFor(
+  p: number,
+  found: Outcome,
+  sent: readonly MessageSlot[],
+  experiments: readonly Experiment[],
+): string | undefined {
+  const { execution } = found;
+  const changing = experiments.filter(({ outcome }) => decided(outcome, p) !== decided(found, p));
+  if (changing[0] === undefined) return undefined;
+  const { slot, outcome } = changing[0];
+  const instead = decided(outcome, p);
+  const head = `p${p} decides ${decided(found, p)} because`;
+  const proposers = unheard(instead, p, execution, sent);
+  const carries = ({ heard }: Proposer, it: MessageSlot) => heard[it.from]! < it.round;
+  const origin = proposers.find((it) => carries(it, slot));
+  if (origin === undefined)
+    return `${head} ${lossWords(execution, [slot])}; with that message it decides ${instead}.`;
+  const slots = changing
+    .map((it) => it.slot)
+    .filter((it) => it.to === slot.to && carries(origin, it));
+  const losses = lossWords(execution, slots);
+  return `${head} p${origin.process}'s ${instead} never reached it: ${losses}.`;
+}
+
+/** The values that others decide, and that no messages could have brought to `p`. */
+function unheardBy(
+  p: number,
+  found: Counterexample,
+  sent: readonly MessageSlot[],
+): readonly string[] {
+  return involved(found.violation).flatMap((q) => {
+    const value = decided(found, q);
+    const [origin] = q === p ? [] : unheard(value, p, found.execution, sent);
+    return origin ? [`No messages lead from p${origin.process}'s ${value} to p${p} in time.`] : [];
+  });
+}
+
+/** `heard`: for each process, after which round messages from the proposer have led to it. */
+interface Proposer {
+  readonly process: number;
+  readonly heard: readonly number[];
+}
+
+/** Those that propose a value, if messages lead from none of them to `receiver`. */
+function unheard(
+  value: number | string,
+  receiver: number,
+  execution: Execution,
+  sent: readonly MessageSlot[],
+): readonly Proposer[] {
+  const arriving = sent.filter((it) => !lossAt(execution, it));
+  const proposers = execution.inputs.flatMap((input, process) => {
+    if (input !== value) return [];
+    const heard = execution.inputs.map((_, p) => (p === process ? 0 : Number.POSITIVE_INFINITY));
+    for (const { from, to, round } of arriving)
+      if (heard[from]! < round) heard[to] = Math.min(heard[to]!, round);
+    return [{ process, heard }];
+  });
+  return proposers.some(({ heard }) => Number.isFinite(heard[receiver])) ? [] : proposers;
+}
+
+function decided({ decisions }: Outcome, p: number): number | string {
+  return decisions[p]?.value ?? 'nothing';
+}
+
+function lossWords(execution: Execution, slots: readonly MessageSlot[]): string {
+  const clauses = slots
+    .toSorted((a, b) => a.round - b.round)
+    .map((slot) => {
+      const { from, to, round } = slot;
+      const kind = lossAt(execution, slot);
+      if (kind === 'crash') return `p${from} crashed in round ${round} before sending to p${to}`;
+      if (!isFault(kind)) return `p${from}'s message to p${to} was lost in round ${round}`;
+      return kind === 'send'
+        ? `p${from} omitted to send to p${to} in round ${round}`
+        : `p${to} omitted to receive from p${from} in round ${round}`;
+    });
+  const rest = clauses.length - MOST_NAMED;
+  return list(
+    rest > 1 ? [...clauses.slice(0, MOST_NAMED), `${rest} more messages were lost`] : clauses,
+  );
+}

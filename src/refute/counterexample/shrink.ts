@@ -1,0 +1,211 @@
+import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
+import { withFailures } from '../../lower-bound/failures/omissions.js';
+import {
+  type Counterexample,
+  counterexample,
+  narrowedTo,
+  type Problem,
+} from '../algorithm/property.js';
+import { audience } from '../executions/canonical.js';
+import type { Simulator } from '../simulator/simulator.js';
+
+/**
+ * `minimal`: no single failure, round or lost message less still breaks the property; false where
+ * `limit` runs were not enough to know.
+ */
+export interface Shrunk {
+  readonly counterexample: Counterexample;
+  readonly runs: number;
+  readonly minimal: boolean;
+}
+
+/**
+ * A simpler execution that breaks the same property: fewest crashes and omissions; then the
+ * earliest rounds; then the fewest lost messages; then the fewest processes that propose otherwise
+ * than the rest. Each step is greedy, large pieces first, so the end is a local minimum.
+ * Each attempt is run once, so the caller must repeat the result.
+ * @param limit at most this many executions are run
+ */
+export function shrink(
+  simulator: Simulator,
+  problem: Problem,
+  found: Counterexample,
+  limit: number,
+): Shrunk {
+  const same = narrowedTo(found, problem);
+  let smallest = found;
+  const shrinker = new Shrinker(simulator, found.execution, limit, (execution) => {
+    const outcome = simulator.runOnce(execution);
+    const smaller = outcome.kind === 'ran' ? counterexample(outcome, same) : undefined;
+    smallest = smaller ?? smallest;
+    return smaller !== undefined;
+  });
+  const minimal = shrinker.toTheEnd();
+  const decided = simulator.run(tidy(shrinker.current));
+  const again = decided.kind === 'ran' ? counterexample(decided, same) : undefined;
+  return { counterexample: again ?? smallest, runs: shrinker.runs, minimal };
+}
+
+/** The same for any other way to fail, such as an exception. */
+export function shrinkExecution(
+  simulator: Simulator,
+  execution: Execution,
+  stillFails: (execution: Execution) => boolean,
+  limit: number,
+): Execution {
+  const shrinker = new Shrinker(simulator, execution, limit, stillFails);
+  shrinker.toTheEnd();
+  const tidied = tidy(shrinker.current);
+  return stillFails(tidied) ? tidied : shrinker.current;
+}
+
+class Shrinker {
+  runs = 0;
+
+  constructor(
+    readonly simulator: Simulator,
+    public current: Execution,
+    readonly limit: number,
+    readonly stillFails: (execution: Execution) => boolean,
+  ) {}
+
+  /** False where the limit was reached before. */
+  toTheEnd(): boolean {
+    for (let before: Execution | undefined; before !== this.current && this.runs < this.limit; ) {
+      before = this.current;
+      this.#dropCrashes();
+      this.#dropOmissions();
+      this.#mergeIntoCrashes();
+      this.#crashEarlier();
+      this.#deliverMore();
+      this.#omitLess();
+      this.#evenInputs();
+    }
+    return this.runs < this.limit;
+  }
+
+  #dropCrashes(): void {
+    const crashes = () => this.current.crashes;
+    this.#inPieces(crashes, (piece) => ({
+      ...this.current,
+      crashes: crashes().filter((crash) => !piece.includes(crash)),
+    }));
+  }
+
+  /**
+   * What a process omits to send in the round in which it crashes may as well be lost by its crash.
+   */
+  #mergeIntoCrashes(): void {
+    for (const crash of this.current.crashes) {
+      const own = this.#omissions.find(
+        (it) => it.kind === 'send' && it.process === crash.process && it.round === crash.round,
+      );
+      if (own === undefined) continue;
+      const reaches = crash.reaches.filter((q) => !own.peers.includes(q));
+      const others = this.#omissions.filter((it) => it !== own);
+      this.#try(this.#omitting(others, this.#with({ ...crash, reaches })));
+    }
+  }
+
+  #dropOmissions(): void {
+    this.#inPieces(
+      () => this.#omissions,
+      (piece) => this.#omitting(this.#omissions.filter((omission) => !piece.includes(omission))),
+    );
+  }
+
+  #omitLess(): void {
+    for (let i = 0; i < this.#omissions.length; i++) {
+      const peers = () => this.#omissions[i]?.peers ?? [];
+      this.#inPieces(peers, (piece) => {
+        const milder = { ...this.#omissions[i]!, peers: peers().filter((q) => !piece.includes(q)) };
+        return this.#omitting(this.#omissions.with(i, milder));
+      });
+    }
+  }
+
+  get #omissions(): readonly Omission[] {
+    return this.current.omissions ?? [];
+  }
+
+  #omitting(omissions: readonly Omission[], { inputs, crashes } = this.current): Execution {
+    return withFailures(inputs, crashes, omissions);
+  }
+
+  #crashEarlier(): void {
+    for (const { process } of this.current.crashes) {
+      for (let crash = this.#crashOf(process); crash.round > 1; crash = this.#crashOf(process)) {
+        if (!this.#try(this.#with({ ...crash, round: crash.round - 1 }))) break;
+      }
+    }
+  }
+
+  #deliverMore(): void {
+    for (const { process } of this.current.crashes) {
+      const lost = () => lostTo(this.current, this.#crashOf(process));
+      this.#inPieces(lost, (piece) => {
+        const crash = this.#crashOf(process);
+        return this.#with({ ...crash, reaches: [...crash.reaches, ...piece] });
+      });
+    }
+  }
+
+  #evenInputs(): void {
+    const { inputs } = this.current;
+    const usual = 2 * inputs.filter((value) => value === 1).length > inputs.length ? 1 : 0;
+    for (const [p, value] of inputs.entries()) {
+      const execution = this.current;
+      if (value !== usual) this.#try({ ...execution, inputs: execution.inputs.with(p, usual) });
+    }
+  }
+
+  /**
+   * Tries to do without pieces of a list, first halves, in the end one by one. The list is read
+   * anew after every success.
+   */
+  #inPieces<T>(list: () => readonly T[], without: (piece: readonly T[]) => Execution): void {
+    let items = list();
+    for (let size = items.length; size >= 1; size = Math.floor(size / 2)) {
+      for (let from = 0; this.runs < this.limit && from < items.length; ) {
+        if (this.#try(without(items.slice(from, from + size)))) items = list();
+        else from += size;
+      }
+    }
+  }
+
+  #crashOf(process: number): Crash {
+    return this.current.crashes.find((crash) => crash.process === process)!;
+  }
+
+  #with(crash: Crash): Execution {
+    const crashes = this.current.crashes.map((it) => (it.process === crash.process ? crash : it));
+    return { ...this.current, crashes };
+  }
+
+  #try(execution: Execution): boolean {
+    if (this.runs >= this.limit || !this.simulator.allows(execution)) return false;
+    this.runs++;
+    if (!this.stillFails(execution)) return false;
+    this.current = execution;
+    return true;
+  }
+}
+
+/** The processes that would have noticed a message of the crash, but do not receive it. */
+function lostTo(execution: Execution, crash: Crash): readonly number[] {
+  return audience(execution, crash).filter((q) => !crash.reaches.includes(q));
+}
+
+/** The same execution to every process, with the crashes written in the shorter way. */
+function tidy(execution: Execution): Execution {
+  return { ...execution, crashes: execution.crashes.map((crash) => tidyCrash(execution, crash)) };
+}
+
+function tidyCrash(execution: Execution, crash: Crash): Crash {
+  const reached = audience(execution, crash).filter((q) => crash.reaches.includes(q));
+  const lost = lostTo(execution, crash);
+  const isReached = (q: number) => q !== crash.process && !lost.includes(q);
+  const reaches =
+    reached.length <= lost.length ? reached : [...execution.inputs.keys()].filter(isReached);
+  return { ...crash, reaches };
+}

@@ -1,0 +1,70 @@
+import type { Execution, Value } from '../../kernel/model/execution.js';
+import { type Decision, isValue } from '../algorithm/outcome.js';
+import type { Problem } from '../algorithm/property.js';
+import type { Simulator } from '../simulator/simulator.js';
+import { runWatched } from '../simulator/watched.js';
+
+/**
+ * An answer of `decide` that does not count. `counts` is the decision that was made before;
+ * undefined where only the answer after the last round is one.
+ */
+export interface UncountedAnswer {
+  readonly execution: Execution;
+  readonly process: number;
+  readonly answer: Decision;
+  readonly counts: Decision | undefined;
+}
+
+/** The most executions that are searched for such answers. */
+const MOST = 50;
+
+/**
+ * Looks for an answer that does not count: of an algorithm that is `early`, another one than its
+ * first; of every other one, an answer before the last round, which matters for uniform agreement
+ * alone. These executions are run for this alone: `decide` is asked after every round, and may
+ * change the state.
+ */
+export function uncountedAnswer(
+  simulator: Simulator,
+  { properties }: Problem,
+  executions: Iterable<Execution>,
+): UncountedAnswer | undefined {
+  if (!simulator.algorithm.early && !properties.includes('uniform')) return undefined;
+  let looked = 0;
+  for (const execution of executions) {
+    const found = uncountedIn(simulator, execution);
+    if (found !== undefined || ++looked === MOST) return found;
+  }
+  return undefined;
+}
+
+function uncountedIn(simulator: Simulator, execution: Execution): UncountedAnswer | undefined {
+  const { algorithm, model } = simulator;
+  let first: (Decision | undefined)[] = [];
+  let found: UncountedAnswer | undefined;
+  runWatched(simulator, execution, {
+    stepped(process, round, _, state) {
+      if (round === 0 && process === 0) first = [];
+      const value = valueIn(state);
+      if (value === undefined || found !== undefined) return;
+      const answer = { value, round };
+      const counts = first[process];
+      first[process] ??= answer;
+      const isUncounted = algorithm.early
+        ? (counts ?? answer).value !== value
+        : round < model.rounds;
+      if (isUncounted) found = { execution, process, answer, counts };
+    },
+  });
+  return found;
+
+  function valueIn(state: unknown): Value | undefined {
+    try {
+      const value: unknown = algorithm.decide(state);
+      return isValue(value, model) ? value : undefined;
+    } catch {
+      // An algorithm need not be able to answer when its answer does not count.
+      return undefined;
+    }
+  }
+}

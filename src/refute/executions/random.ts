@@ -1,0 +1,155 @@
+import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
+import type { Model, OmissionKind } from '../../kernel/model/model.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { withFailures } from '../../lower-bound/failures/omissions.js';
+import { Random } from '../../random.js';
+
+/**
+ * Executions drawn at random without end; the same seed draws the same ones. Every other one is
+ * shaped like those of the proof. Of the rest the number of the faulty is uniform, not the
+ * execution: most executions have many crashes with half of the messages lost, and little that is
+ * worth seeing happens in those.
+ */
+export function* randomExecutions(model: Model, seed: number): Generator<Execution, never> {
+  const random = new Random(seed);
+  const betweenCorrect = failuresOf(model).lossOf(false, false);
+  if (betweenCorrect) for (;;) yield losingMessages(model, betweenCorrect, random);
+  for (;;) {
+    yield likeInTheProof(model, random);
+    yield anyExecution(model, random);
+  }
+}
+
+/**
+ * A value that one process proposes is passed on secretly: it crashes and reaches only the next,
+ * which crashes a round later and reaches only the next, and so on. With more than two values
+ * several can be passed on at the same time, as in the proof for k-set agreement.
+ */
+function likeInTheProof(model: Model, random: Random): Execution {
+  const { n, f, rounds, values = 2 } = model;
+  const { mostAtOnce } = failuresOf(model);
+  const secrets = mostAtOnce < 2 ? 1 : 1 + random.below(Math.min(values - 1, mostAtOnce));
+  const most = Math.min(Math.floor(Math.min(f, n - 1) / secrets), rounds);
+  const length = random.below(2) === 0 ? most : random.below(most + 1);
+  const start = 1 + random.below(rounds - length + 1);
+  const order = random.shuffled(Array.from({ length: n }, (_, p) => p));
+  const [usual, ...others] = random.shuffled(Array.from({ length: values }, (_, value) => value));
+  // Process number i of the order belongs to secret i mod `secrets`, and passes it on to number
+  // i + `secrets`.
+  const inputs = order.map((_, p) => {
+    const place = order.indexOf(p);
+    return place < secrets ? others[place]! : usual!;
+  });
+  const crashes = order.slice(0, length * secrets).map((process, i): Crash => {
+    const next = order[i + secrets];
+    const round = start + Math.floor(i / secrets);
+    return { process, round, reaches: next === undefined ? [] : [next] };
+  });
+  return { inputs, crashes };
+}
+
+function anyExecution(model: Model, random: Random): Execution {
+  const { n, rounds } = model;
+  const { allowed, mostFailing, omits } = failuresOf(model);
+  const processes = Array.from({ length: n }, (_, p) => p);
+  const inputs = anyInputs(model, random);
+  const count = rounds === 0 ? 0 : random.below(mostFailing(model) + 1);
+  const crashes = random
+    .shuffled(processes)
+    .slice(0, count)
+    .map((process): Crash => {
+      const reached = random.below(n);
+      return {
+        process,
+        round: 1 + random.below(rounds),
+        reaches: processes.filter((q) => q !== process && random.below(n) < reached),
+      };
+    });
+  const execution = { inputs, crashes };
+  return allowed(omits.length === 0 ? execution : omitting(execution, model, random), model);
+}
+
+/** More omissions of one process seldom show anything new. */
+const MOST_OMISSIONS = 8;
+
+/** Most processes that would crash omit something instead; a third of these crash, too. */
+function omitting({ inputs, crashes }: Execution, model: Model, random: Random): Execution {
+  const omissions = crashes.flatMap(({ process }) =>
+    random.below(4) === 0 ? [] : omissionsOf(process, model, random),
+  );
+  const kept = crashes.filter(
+    ({ process }) => !omissions.some((it) => it.process === process) || random.below(3) === 0,
+  );
+  return withFailures(inputs, kept, omissions);
+}
+
+function omissionsOf(process: number, model: Model, random: Random): readonly Omission[] {
+  const { n, rounds } = model;
+  const times = Array.from({ length: rounds }, (_, i) =>
+    failuresOf(model).omits.map((kind) => ({ process, round: i + 1, kind })),
+  ).flat();
+  const others = Array.from({ length: n }, (_, q) => q).filter((q) => q !== process);
+  const count = 1 + random.below(Math.min(MOST_OMISSIONS, times.length));
+  return random
+    .shuffled(times)
+    .slice(0, count)
+    .map((it) => ({
+      ...it,
+      peers: random.below(2) === 0 ? others : random.shuffled(others).slice(0, random.below(n)),
+    }));
+}
+
+function anyInputs({ n, values = 2 }: Model, random: Random): readonly number[] {
+  const usual = random.below(values);
+  const unusual = random.below(n + 1);
+  return Array.from({ length: n }, () =>
+    random.below(n) < unusual ? random.below(values) : usual,
+  );
+}
+
+/** An execution loses at most this many messages, so that the recorder has room for it. */
+const MOST_LOST = 1 << 22;
+
+/**
+ * Independent losses seldom hide anything for long. So the network keeps one trouble for some
+ * rounds, and then has another one.
+ */
+function losingMessages(model: Model, kind: OmissionKind, random: Random): Execution {
+  const inputs = anyInputs(model, random);
+  const processes = [...inputs.keys()];
+  const duration = 1 + random.below(model.rounds + 1);
+  const omissions: Omission[] = [];
+  let isLost = trouble(inputs, random);
+  for (let round = 1; round <= model.rounds; round++) {
+    if (random.below(duration) === 0) isLost = trouble(inputs, random);
+    let left = Math.min(failuresOf(model).mostLost(model), Math.floor(MOST_LOST / model.rounds));
+    for (const process of random.shuffled(processes)) {
+      if (left === 0) break;
+      const lost = processes.filter((to) => to !== process && isLost(process, to));
+      const peers = random
+        .shuffled(lost)
+        .slice(0, left)
+        .sort((p, q) => p - q);
+      left -= peers.length;
+      if (peers.length > 0) omissions.push({ process, round, kind, peers });
+    }
+  }
+  return withFailures(inputs, [], omissions);
+}
+
+type Trouble = (from: number, to: number) => boolean;
+
+/** None; a process is not heard, or hears nothing; a value is not heard; a partition; noise. */
+function trouble(inputs: readonly number[], random: Random): Trouble {
+  const victim = random.below(inputs.length);
+  const sides = inputs.map(() => random.below(2));
+  const rate = random.fraction();
+  return random.pick<Trouble>([
+    () => false,
+    (from) => from === victim,
+    (_, to) => to === victim,
+    (from, to) => inputs[from] === inputs[victim] && inputs[to] !== inputs[victim],
+    (from, to) => sides[from] !== sides[to],
+    () => random.fraction() < rate,
+  ])!;
+}

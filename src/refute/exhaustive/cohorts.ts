@@ -1,0 +1,108 @@
+import { Sequences } from '../../collections/rows.js';
+import type { Model } from '../../kernel/model/model.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import type { Outbox, StepTables } from '../tables/step-tables.js';
+
+/**
+ * Processes that are alike before a round: they stand alike, and are correct so far or all faulty.
+ * Only in an anonymous algorithm can a cohort have more than one member.
+ */
+export interface Cohort {
+  readonly isFaulty: boolean;
+  readonly count: number;
+  /** Where its first member stands in the state; the others follow. */
+  readonly position: number;
+  readonly outbox: Outbox;
+}
+
+/** A process in a state: 0 where it has crashed, else its standing and whether it is faulty. */
+export type Member = number;
+
+export function memberOf(standing: number, isFaulty: boolean): Member {
+  return 1 + 2 * standing + (isFaulty ? 1 : 0);
+}
+
+export function standingOf(member: Member): number {
+  return (member - 1) >> 1;
+}
+
+export function isFaulty(member: Member): boolean {
+  return member === 0 || (member - 1) % 2 === 1;
+}
+
+/** The cohorts of a state, in the order of their members, with what these send in `round`. */
+export function cohortsOf(
+  members: Int32Array,
+  round: number,
+  tables: StepTables,
+): readonly Cohort[] {
+  const cohorts: Cohort[] = [];
+  for (let position = 0, next = 0; position < members.length; position = next) {
+    const member = members[position]!;
+    next = position + 1;
+    if (tables.isAnonymous) while (members[next] === member) next++;
+    if (member === 0) continue;
+    const outbox = tables.send(standingOf(member), position, round);
+    cohorts.push({ isFaulty: isFaulty(member), count: next - position, position, outbox });
+  }
+  return cohorts;
+}
+
+/** The failures of a round, by cohort: how many crash, and how many of the others begin to omit. */
+export interface Failing {
+  readonly crashing: readonly number[];
+  readonly omitting: readonly number[];
+  /** How many become faulty in this round. */
+  readonly cost: number;
+}
+
+/**
+ * All ways for members of the cohorts to fail in a round, when `budget` more may become faulty;
+ * those in which the first cohorts fail come first.
+ */
+export class FailureChoices {
+  readonly #known: (readonly Failing[])[] = [];
+  readonly #keys = new Sequences();
+  readonly #key: Int32Array;
+  readonly #mayOmit: boolean;
+  readonly #mostCrashes: number;
+
+  constructor(model: Model) {
+    const { omits, mostAtOnce } = failuresOf(model);
+    this.#key = new Int32Array(model.n + 1);
+    this.#mayOmit = omits.length > 0;
+    this.#mostCrashes = mostAtOnce;
+  }
+
+  for(cohorts: readonly Cohort[], budget: number): readonly Failing[] {
+    const key = this.#key;
+    let end = 0;
+    key[end++] = budget;
+    for (const { isFaulty, count } of cohorts) key[end++] = isFaulty ? -count : count;
+    const number = this.#keys.intern(key, 0, end);
+    this.#known[number] ??= [...this.#choose(cohorts, budget, this.#mostCrashes)];
+    return this.#known[number];
+  }
+
+  *#choose(cohorts: readonly Cohort[], budget: number, most: number): Generator<Failing> {
+    const [cohort, ...rest] = cohorts;
+    if (cohort === undefined) {
+      yield { crashing: [], omitting: [], cost: 0 };
+      return;
+    }
+    const price = cohort.isFaulty ? 0 : 1;
+    const mostCrash = Math.min(cohort.count, most, price === 0 ? most : budget);
+    for (let crash = mostCrash; crash >= 0; crash--) {
+      const left = budget - crash * price;
+      const mostOmit = this.#mayOmit && !cohort.isFaulty ? Math.min(left, cohort.count - crash) : 0;
+      for (let omit = mostOmit; omit >= 0; omit--) {
+        for (const others of this.#choose(rest, left - omit, most - crash))
+          yield {
+            crashing: [crash, ...others.crashing],
+            omitting: [omit, ...others.omitting],
+            cost: crash * price + omit + others.cost,
+          };
+      }
+    }
+  }
+}

@@ -1,0 +1,215 @@
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import type { StepTables } from '../tables/step-tables.js';
+import type { Cohort, Failing } from './cohorts.js';
+
+/** How a process can stand after a round, depending on what it hears in it. */
+export interface NextStandings {
+  readonly standings: readonly number[];
+  /** For each standing, what leads there: see `Reception`. */
+  readonly heard: readonly number[];
+  /** With message loss: how many messages each way loses. Only the first way loses none. */
+  readonly losses?: readonly number[];
+}
+
+/**
+ * Members of one cohort that take their step in a round, and are alike correct or faulty. Each of
+ * them stands in any of its ways afterwards, whatever the others do, unless all together lose
+ * more messages than a round may.
+ */
+export interface Receivers extends NextStandings {
+  readonly cohort: number;
+  readonly isFaulty: boolean;
+  readonly count: number;
+}
+
+/**
+ * One round from one state. Once it is settled which processes fail, what a process hears does not
+ * depend on what the others hear, so the ways of each cohort are found for themselves.
+ *
+ * How many messages a process hears from each cohort is written as one number, with a digit for
+ * each cohort that goes up to its count.
+ */
+export class Reception {
+  readonly #omitsSends: boolean;
+  readonly #omitsReceipts: boolean;
+  readonly #weights: readonly number[];
+  /** For each cohort, by the least that it hears. */
+  readonly #ways: readonly NextStandings[][];
+
+  /** @param inbox room for a number for each process */
+  constructor(
+    readonly tables: StepTables,
+    readonly round: number,
+    readonly cohorts: readonly Cohort[],
+    readonly inbox: Int32Array,
+  ) {
+    const failures = failuresOf(tables.model);
+    this.#omitsSends = failures.lossOf(true, false) !== undefined;
+    this.#omitsReceipts = failures.lossOf(false, true) !== undefined;
+    let weight = 1;
+    this.#weights = cohorts.map(({ count }) => {
+      const own = weight;
+      weight *= count + 1;
+      return own;
+    });
+    this.#ways = cohorts.map(() => []);
+  }
+
+  /** The processes that take a step although these fail, and how they can stand after it. */
+  receivers({ crashing, omitting }: Failing): readonly Receivers[] {
+    const { cohorts } = this;
+    const certain = cohorts.map(({ isFaulty, count }, g) => {
+      if (!this.#omitsSends) return count - crashing[g]!;
+      return isFaulty ? 0 : count - crashing[g]! - omitting[g]!;
+    });
+    const all: Receivers[] = [];
+    for (let cohort = 0; cohort < cohorts.length; cohort++) {
+      const running = cohorts[cohort]!.count - crashing[cohort]!;
+      const faulty = cohorts[cohort]!.isFaulty ? running : omitting[cohort]!;
+      if (running > faulty) {
+        certain[cohort]!--;
+        const { standings, heard } = this.#waysOf(cohort, certain);
+        certain[cohort]!++;
+        all.push({ cohort, isFaulty: false, count: running - faulty, standings, heard });
+      }
+      if (faulty > 0) {
+        // If it does not omit receipts, it omits sends: then only correct senders are certain.
+        const least = this.#omitsReceipts ? certain.map(() => 0) : certain;
+        const { standings, heard } = this.#waysOf(cohort, least);
+        all.push({ cohort, isFaulty: true, count: faulty, standings, heard });
+      }
+    }
+    return all;
+  }
+
+  /** The same where no process fails, but the round loses up to `most` messages. */
+  receiversLosing(most: number): readonly Receivers[] {
+    return this.cohorts.map(({ count }, cohort) => ({
+      cohort,
+      isFaulty: false,
+      count,
+      ...this.#waysLosing(cohort, most),
+    }));
+  }
+
+  /** The way that loses nothing, and for each standing the way that loses fewest messages. */
+  #waysLosing(cohort: number, most: number): NextStandings {
+    const weights = this.#weights;
+    const all = this.cohorts.reduce((sum, { count }, g) => sum + count * weights[g]!, 0);
+    const ways = { standings: [] as number[], heard: [] as number[], losses: [] as number[] };
+    // A breadth-first search: the loop also visits what it adds.
+    const lossesOf = new Map([[all - weights[cohort]!, 0]]);
+    for (const [heard, lost] of lossesOf) {
+      this.tables.recorder.noteStep();
+      const digits = this.digitsOf(heard);
+      const standing = this.#next(cohort, digits);
+      if (!ways.standings.includes(standing, 1)) {
+        ways.standings.push(standing);
+        ways.heard.push(heard);
+        ways.losses.push(lost);
+      }
+      for (const [g, digit] of digits.entries())
+        if (digit > 0 && lost < most) lossesOf.set(heard - weights[g]!, lost + 1);
+    }
+    return ways;
+  }
+
+  /** How many messages of each cohort the number stands for. */
+  digitsOf(heard: number): readonly number[] {
+    return this.cohorts.map(({ count }, g) => Math.floor(heard / this.#weights[g]!) % (count + 1));
+  }
+
+  /** The ways of a member of `cohort` that hears at least this many messages of each. */
+  #waysOf(cohort: number, least: number[]): NextStandings {
+    const number = least.reduce((sum, digit, g) => sum + digit * this.#weights[g]!, 0);
+    return this.#waysFrom(cohort, number, least);
+  }
+
+  #waysFrom(cohort: number, number: number, digits: number[]): NextStandings {
+    const known = this.#ways[cohort]![number];
+    if (known) return known;
+    let ways: NextStandings = { standings: [this.#next(cohort, digits)], heard: [number] };
+    for (let g = 0; g < digits.length; g++) {
+      const { count } = this.cohorts[g]!;
+      if (digits[g] === (g === cohort ? count - 1 : count)) continue;
+      digits[g]!++;
+      ways = union(this.#waysFrom(cohort, number + this.#weights[g]!, digits), ways);
+      digits[g]!--;
+    }
+    this.#ways[cohort]![number] = ways;
+    return ways;
+  }
+
+  #next(cohort: number, heard: readonly number[]): number {
+    const { tables, cohorts, inbox } = this;
+    const { position: to, outbox: own } = cohorts[cohort]!;
+    for (let from = 0; from < inbox.length; from++) inbox[from] = 0;
+    let size = 0;
+    for (let g = 0; g < cohorts.length; g++) {
+      const { position, outbox } = cohorts[g]!;
+      if (!tables.isAnonymous) inbox[position] = heard[g] === 0 ? 0 : tables.messageIn(outbox, to);
+      else inbox.fill(tables.messageIn(outbox, to), size, size + heard[g]!);
+      size += heard[g]!;
+    }
+    if (tables.isAnonymous) inbox.sort().reverse();
+    return tables.receive(tables.standingAfter(own), this.round, inbox, to);
+  }
+}
+
+/** One of the two where that has all the standings of the other. */
+function union(a: NextStandings, b: NextStandings): NextStandings {
+  let both: { standings: number[]; heard: number[] } | undefined;
+  for (let i = 0; i < b.standings.length; i++) {
+    if (a.standings.includes(b.standings[i]!)) continue;
+    both ??= { standings: a.standings.slice(), heard: a.heard.slice() };
+    both.standings.push(b.standings[i]!);
+    both.heard.push(b.heard[i]!);
+  }
+  return both ?? a;
+}
+
+/**
+ * All ways for the receivers to stand after a round: for each process in turn, which of its ways it
+ * takes. Those of one cohort are alike, so among them only the numbers count. The list is the same
+ * each time, changed.
+ */
+export function* nextStateCounts(receivers: readonly Receivers[]): Generator<readonly number[]> {
+  const picks: number[] = [];
+  const last: number[] = [];
+  const isFirst: boolean[] = [];
+  for (const { count, standings } of receivers)
+    for (let i = 0; i < count; i++) {
+      picks.push(0);
+      last.push(standings.length - 1);
+      isFirst.push(i === 0);
+    }
+  for (;;) {
+    yield picks;
+    let slot = picks.length - 1;
+    while (slot >= 0 && picks[slot] === last[slot]) slot--;
+    if (slot < 0) return;
+    picks[slot]!++;
+    for (let next = slot + 1; next < picks.length; next++)
+      picks[next] = isFirst[next] ? 0 : picks[next - 1]!;
+  }
+}
+
+/** The same for ways that lose messages, at most `most` together. */
+export function picksLosing(
+  receivers: readonly Receivers[],
+  most: number,
+): Generator<readonly number[]> {
+  const slots = receivers.flatMap((it) => new Array<Receivers>(it.count).fill(it));
+  const picks = slots.map(() => 0);
+  return from(0, most);
+
+  function* from(slot: number, left: number): Generator<readonly number[]> {
+    const losses = slots[slot]?.losses;
+    if (losses === undefined) return yield picks;
+    const first = slots[slot] === slots[slot - 1] ? picks[slot - 1]! : 0;
+    for (let pick = first; pick < losses.length && losses[pick]! <= left; pick++) {
+      picks[slot] = pick;
+      yield* from(slot + 1, left - losses[pick]!);
+    }
+  }
+}

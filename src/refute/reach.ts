@@ -1,0 +1,59 @@
+import type { Work } from '../work.js';
+import type { Reachability } from './algorithm/algorithm.js';
+import { NoAnswer } from './algorithm/fault.js';
+import { CONSENSUS } from './algorithm/property.js';
+import { shrink } from './counterexample/shrink.js';
+import { randomExecutions } from './executions/random.js';
+import { judgeAll } from './exhaustive/judge-all.js';
+import type { Judgement } from './refutation.js';
+import { searching } from './search/search.js';
+import { checksOf, propertyOfCheck } from './simulator/invariant.js';
+import type { Simulator } from './simulator/simulator.js';
+
+/** Where to look: in this many random executions, and then in all, up to this many states. */
+interface Effort {
+  readonly random: number;
+  readonly seed: number;
+  readonly states?: number;
+}
+
+/** Looks for an execution for each `sometimes` of the algorithm. @throws NoAnswer */
+export function* reachAll(
+  simulator: Simulator,
+  { random, seed, states }: Effort,
+): Work<readonly Reachability[]> {
+  const all: Reachability[] = [];
+  for (const check of checksOf(simulator.algorithm).filter(({ kind }) => kind === 'sometimes')) {
+    const { name } = check;
+    const never = { ...CONSENSUS, properties: [propertyOfCheck(check, simulator)] };
+    const some = randomExecutions(simulator.model, seed);
+    const drawn = yield* searching(simulator, some, never, random);
+    const result =
+      drawn.kind === 'limit' && states !== undefined
+        ? yield* judgeAll(simulator, never, states)
+        : drawn;
+    if (result.kind === 'faulty') throw new NoAnswer(result.fault);
+    if (result.kind === 'found') {
+      const { execution } = shrink(simulator, never, result.counterexample, 200).counterexample;
+      all.push({ name, status: 'reached', execution });
+    } else all.push({ name, status: result.kind === 'through' ? 'never' : 'not-seen' });
+  }
+  return all;
+}
+
+/** Adds what one more coin reaches. No number of coins shows that something never happens. */
+export function withCoinReached(
+  before: readonly Reachability[] | undefined,
+  now: readonly Reachability[],
+  coin: number,
+): readonly Reachability[] {
+  return now.map((it, i) => {
+    if (before?.[i]?.status === 'reached') return before[i];
+    return it.status === 'reached' ? { ...it, coin } : { ...it, status: 'not-seen' };
+  });
+}
+
+/** Those that no execution is known to reach. */
+export function unreached({ sometimes = [] }: Judgement): readonly Reachability[] {
+  return sometimes.filter(({ status }) => status !== 'reached');
+}

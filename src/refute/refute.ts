@@ -1,0 +1,302 @@
+import { textbook } from '../lower-bound/chain/textbook.js';
+import { runToEnd, type Work } from '../work.js';
+import type { Algorithm, Reachability } from './algorithm/algorithm.js';
+import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
+import { answered, faultWithCoin, NoAnswer, outcomeOf, type Unjudged } from './algorithm/fault.js';
+import { guarded } from './algorithm/guarded.js';
+import { modelOf, type Setting } from './algorithm/judged-model.js';
+import { CONSENSUS, type Counterexample, type Problem } from './algorithm/property.js';
+import type { Recorder } from './algorithm/recorder.js';
+import { causesOf } from './counterexample/cause.js';
+import { shrink } from './counterexample/shrink.js';
+import { uncountedAnswer } from './counterexample/uncounted-answer.js';
+import { randomExecutions } from './executions/random.js';
+import { simplestFault, throwingExecution } from './exhaustive/exception.js';
+import { judgeAll } from './exhaustive/judge-all.js';
+import { reachAll, unreached, withCoinReached } from './reach.js';
+import type {
+  Judgement,
+  NotFound,
+  Proven,
+  Refutation,
+  Refuted,
+  TooSlow,
+  WhereFound,
+} from './refutation.js';
+import { executionsIn, overviewOf } from './search/overview.js';
+import { beyondProof, type NotByProof, refuteAlongProof } from './search/refute-along-proof.js';
+import { searching } from './search/search.js';
+import { samplesAlong } from './search/tipping.js';
+import { trialsAlongChain } from './search/trials.js';
+import { type Demands, named, problemFor } from './simulator/problem.js';
+import { Simulator } from './simulator/simulator.js';
+import { isNoted, runNotingSent } from './simulator/watched.js';
+import { smallestSize } from './smallest.js';
+
+/**
+ * How to look for a counterexample. `proof`: where the proof of the lower bound finds one, which
+ * needs rounds ≤ min(f, n−2), and for k-set agreement ⌊min(f, n−k−1)/k⌋. `exhaustive`: everywhere.
+ * `random`: in executions drawn at random.
+ */
+export type Method =
+  /**
+   * With `samples`, it also says what is decided in this many executions along the chain. With
+   * `trials`, how often each execution of the chain fails with this many coins from `seed`.
+   */
+  | {
+      readonly kind: 'proof';
+      readonly samples?: number;
+      readonly trials?: number;
+      readonly seed?: number;
+    }
+  /** `limit`: the most states, or executions where these cannot be merged; default: all. */
+  | { readonly kind: 'exhaustive'; readonly limit?: number | undefined }
+  /** `limit`: how many executions, default 10,000. The same seed draws the same ones; default 1. */
+  | {
+      readonly kind: 'random';
+      readonly limit?: number | undefined;
+      readonly seed?: number | undefined;
+    };
+
+/** What to refute an algorithm for. Only `n` and `f` must be given. */
+export interface Request extends Setting, Demands {
+  /**
+   * Default: where the proof finds a counterexample. Where the proof does not apply, or where
+   * `properties` are given, in all executions, up to 100,000 states.
+   */
+  readonly method?: Method;
+  /** How many executions may be run to make the counterexample smaller; default 1000. */
+  readonly shrinkLimit?: number;
+  /** Whether to look for the smallest n and f for which the method refutes it, too; default no. */
+  readonly smallest?: boolean;
+  /** Whether to add the causes of a counterexample; default no. */
+  readonly explain?: boolean;
+  /** Whether to add an ordinary run and counts of early decisions to a proof; default no. */
+  readonly overview?: boolean;
+}
+
+/**
+ * Looks for an execution in which `algorithm` breaks consensus, or whatever else is asked of it,
+ * among `n` processes of which at most `f` fail.
+ */
+export function refute(algorithm: Algorithm, request: Request, recorder?: Recorder): Refutation {
+  return runToEnd(refuting(algorithm, request, recorder));
+}
+
+/** The same in steps. */
+export function* refuting(
+  algorithm: Algorithm,
+  request: Request,
+  recorder?: Recorder,
+): Work<Refutation> {
+  const its = guarded(algorithm);
+  const model = modelOf(its, request);
+  if ('kind' in model) return model;
+  const found = yield* answered(refuteWithTrials(new Simulator(its, model, recorder), request));
+  if (found.kind !== 'refuted' || !request.smallest) return found;
+  const judgeSmaller = (n: number, f: number) => {
+    // What the proof finds in a moment must not wait for searches of hundreds of sizes.
+    const isByProof = found.found.method === 'proof' && (request.method !== undefined || n > 4);
+    const method = isByProof && { method: { kind: 'proof' } as const };
+    const smaller = { ...request, ...method, n, f, smallest: false, overview: false };
+    return refuting(its, smaller, recorder);
+  };
+  return { ...found, ...(yield* smallestSize(model, judgeSmaller)) };
+}
+
+function* refuteWithTrials(simulator: Simulator, request: Request): Work<Refutation> {
+  const inquiry = { simulator, problem: problemFor(simulator, request), request };
+  const trials = trialsFor(inquiry);
+  if (trials && 'kind' in trials) return { ...trials, ...subjectOf(inquiry) };
+  const found = yield* simulator.algorithm.usesCoin
+    ? refuteWithCoins(inquiry)
+    : refuteWithCoin(inquiry, undefined);
+  return trials && found.kind === 'refuted' ? { ...found, trials } : found;
+}
+
+/** Undefined if the request asks for no trials, or there is no chain. */
+function trialsFor({ simulator, problem, request: { method } }: Inquiry) {
+  if (method?.kind !== 'proof' || method.trials === undefined) return undefined;
+  if (beyondProof(simulator.algorithm.name, simulator.model, problem.agreement)) return undefined;
+  const consensus = { ...problem, properties: CONSENSUS.properties };
+  return trialsAlongChain(simulator, consensus, { count: method.trials, seed: method.seed ?? 1 });
+}
+
+/** Searches with one coin after the other. What holds for these coins is not proven. */
+function* refuteWithCoins(inquiry: Inquiry): Work<Refutation> {
+  const coins = inquiry.request.coin === undefined ? COINS : [checkedCoin(inquiry.request.coin)];
+  const all: NotFound[] = [];
+  let sometimes: readonly Reachability[] | undefined;
+  for (const coin of coins) {
+    const found = yield* refuteWithCoin(inquiry, coin);
+    if (found.kind === 'refuted') return { ...found, coin };
+    if (found.kind === 'faulty') return faultWithCoin(found, coin);
+    if (found.kind === 'too-slow') return found;
+    all.push(found.kind === 'proven' ? unproven(found) : found);
+    sometimes = found.sometimes && withCoinReached(sometimes, found.sometimes, coin);
+  }
+  const { isComplete = false, ...last } = all.findLast((it) => !it.isComplete) ?? all.at(-1)!;
+  return { ...last, ...(sometimes && { sometimes }), coins, isCompleteForCoins: isComplete };
+}
+
+function unproven({ coverage, lastDecisions: _, ...judged }: Proven): NotFound {
+  return { ...judged, kind: 'not-found', looked: coverage, isComplete: true };
+}
+
+/** The searches below throw NoAnswer if the algorithm misbehaves. */
+type Searched = Judgement | TooSlow;
+
+function* refuteWithCoin(
+  { simulator, request }: Inquiry,
+  coin: number | undefined,
+): Work<Searched | Unjudged> {
+  const plain = simulator.of(withCoin(simulator.algorithm, () => coin));
+  const found = yield* answered(
+    plain.withTables((it) =>
+      refuteIn({ simulator: it, problem: problemFor(it, request), request }),
+    ),
+  );
+  if (found.kind !== 'faulty') return found;
+  return { ...found, fault: simplestFault(plain, found.fault, request.shrinkLimit ?? 1000) };
+}
+
+function* refuteIn(inquiry: Inquiry): Work<Searched> {
+  const { simulator, request } = inquiry;
+  const found = yield* refuteByMethod(inquiry);
+  if (found.kind !== 'proven' && found.kind !== 'not-found') return found;
+  const sometimes = yield* reachAll(simulator, effortOf(request.method));
+  const judged = sometimes.length === 0 ? found : { ...found, sometimes };
+  if (judged.kind !== 'proven') return judged;
+  if (unreached(judged).length > 0) return unproven(judged);
+  const isShown = request.overview && !simulator.algorithm.usesCoin;
+  return isShown ? { ...judged, overview: yield* overviewOf(simulator) } : judged;
+}
+
+/** A `sometimes` is looked for as far as a counterexample is. */
+function effortOf(method: Method | undefined) {
+  if (method?.kind === 'random') return { random: method.limit ?? DRAWN, seed: method.seed ?? 1 };
+  const states = method?.kind === 'exhaustive' ? method.limit : MOST_STATES;
+  return { random: 500, seed: 1, states: states ?? Number.POSITIVE_INFINITY };
+}
+
+function* refuteByMethod(inquiry: Inquiry): Work<Searched> {
+  const { method } = inquiry.request;
+  switch (method?.kind) {
+    case undefined:
+      return yield* refuteWithBestMethod(inquiry);
+    case 'proof':
+      return refuteByProof(inquiry, method.samples);
+    case 'exhaustive':
+      return yield* refuteExhaustively(inquiry, method.limit ?? Number.POSITIVE_INFINITY);
+    case 'random':
+      return yield* refuteAtRandom(inquiry, method.limit ?? DRAWN, method.seed ?? 1);
+  }
+}
+
+/** An algorithm, and what the caller wants to know about it. */
+interface Inquiry {
+  readonly simulator: Simulator;
+  readonly problem: Problem;
+  readonly request: Request;
+}
+
+/** The most states that are searched if the caller did not ask for all executions. */
+const MOST_STATES = 100_000;
+
+/** How many random executions are tried by default. */
+const DRAWN = 10_000;
+
+/** By the proof, or where that does not help, in all executions. */
+function* refuteWithBestMethod(inquiry: Inquiry): Work<Searched> {
+  const byProof =
+    inquiry.request.properties === undefined ? refuteByProof(inquiry) : OTHER_PROPERTIES;
+  if (byProof.kind !== 'too-slow') return byProof;
+  return { ...(yield* refuteExhaustively(inquiry, MOST_STATES)), notByProof: byProof.because };
+}
+
+const OTHER_PROPERTIES: NotByProof = {
+  kind: 'too-slow',
+  because: 'the proof does not say which property breaks',
+};
+
+/** The proof is about agreement, validity and termination, whatever else is asked. */
+function refuteByProof(asked: Inquiry, samples?: number): Refuted | TooSlow {
+  const { model } = asked.simulator;
+  const problem = { ...asked.problem, properties: CONSENSUS.properties };
+  const inquiry = { ...asked, problem };
+  const caught = refuteAlongProof(inquiry.simulator, problem);
+  if ('because' in caught) return { ...caught, ...subjectOf(inquiry) };
+  const { tipping } = caught;
+  const refuted = refutedIn(inquiry, { method: 'proof', tipping }, caught.counterexample);
+  if (samples === undefined) return refuted;
+  const along = samplesAlong(inquiry.simulator, textbook(model), samples);
+  return { ...refuted, found: { method: 'proof', tipping, samples: along } };
+}
+
+function* refuteExhaustively(inquiry: Inquiry, limit: number): Work<Judgement> {
+  const all = yield* judgeAll(inquiry.simulator, inquiry.problem, limit);
+  if (all.kind === 'faulty') return yield* refuteUnmerged(inquiry, limit, all);
+  const { coverage } = all;
+  const executions = executionsIn(inquiry.simulator.model);
+  if (all.kind === 'found')
+    return refutedIn(inquiry, { method: 'exhaustive', coverage, executions }, all.counterexample);
+  const judged = { ...judgedIn(inquiry), executions };
+  return all.kind === 'limit'
+    ? { kind: 'not-found', ...judged, looked: coverage }
+    : { kind: 'proven', ...judged, coverage, lastDecisions: all.lastDecisions };
+}
+
+/** Where not all executions can be searched, an exception or a counterexample still says more. */
+function* refuteUnmerged(inquiry: Inquiry, limit: number, { fault }: Unjudged): Work<Judgement> {
+  const throwing = yield* throwingExecution(inquiry.simulator, limit);
+  if (throwing) outcomeOf(inquiry.simulator.observe(throwing));
+  const drawn = yield* refuteAtRandom(inquiry, Math.min(limit, 1000), 1);
+  if (drawn.kind === 'not-found') throw new NoAnswer(fault);
+  return drawn;
+}
+
+function* refuteAtRandom(inquiry: Inquiry, limit: number, seed: number): Work<Judgement> {
+  const executions = randomExecutions(inquiry.simulator.model, seed);
+  const result = yield* searching(inquiry.simulator, executions, inquiry.problem, limit);
+  const { tried } = result;
+  if (result.kind === 'found')
+    return refutedIn(inquiry, { method: 'random', tried, seed }, result.counterexample);
+  const looked = { kind: 'random', tried, seed } as const;
+  return { kind: 'not-found', ...judgedIn(inquiry), looked, executions: undefined };
+}
+
+function subjectOf({ simulator: { algorithm, model }, problem }: Inquiry) {
+  return { algorithm: algorithm.name, model, problem: named(problem) };
+}
+
+function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
+  const { simulator, problem } = inquiry;
+  const some = counterexample ? [counterexample.execution] : randomExecutions(simulator.model, 1);
+  return { ...subjectOf(inquiry), uncounted: uncountedAnswer(simulator, problem, some) };
+}
+
+function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Counterexample): Refuted {
+  const { simulator, problem, request } = inquiry;
+  simulator.recorder.noteFound();
+  const { runs } = simulator;
+  const shrunk = shrink(simulator, problem, counterexample, request.shrinkLimit ?? 1000);
+  outcomeOf(simulator.repeat(shrunk.counterexample));
+  // A simulator's first run hands out messages that share nothing: that may change a decision.
+  for (const { execution } of [counterexample, shrunk.counterexample])
+    outcomeOf(simulator.of(simulator.algorithm).run(execution));
+  return {
+    kind: 'refuted',
+    ...judgedIn(inquiry, shrunk.counterexample),
+    found,
+    runs,
+    counterexample,
+    shrunk,
+    smallest: 'not-asked',
+    ...(request.explain && isNoted(simulator) && explained(inquiry, shrunk.counterexample)),
+  };
+}
+
+function explained({ simulator, problem }: Inquiry, found: Counterexample) {
+  const { sent = [] } = runNotingSent(simulator, found.execution);
+  return { sent, causes: causesOf(simulator, problem, found, sent) };
+}

@@ -1,0 +1,123 @@
+import type { Execution, ExecutionFault } from '../kernel/model/execution.js';
+import type { Model } from '../kernel/model/model.js';
+import { PackedExecution } from '../kernel/model/packed-execution.js';
+import type { MessageSlot } from '../lower-bound/failures/delivery.js';
+import { runToEnd, type Work } from '../work.js';
+import type { Algorithm } from './algorithm/algorithm.js';
+import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
+import { answered, faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
+import { guarded } from './algorithm/guarded.js';
+import { modelOf, type NoModel, type Setting } from './algorithm/judged-model.js';
+import type { Outcome } from './algorithm/outcome.js';
+import { counterexample, type Violation } from './algorithm/property.js';
+import type { Recorder } from './algorithm/recorder.js';
+import { causesOf } from './counterexample/cause.js';
+import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
+import { runTrials, type Trials } from './search/trials.js';
+import { type Demands, type NamedProblem, named, problemFor } from './simulator/problem.js';
+import { Simulator } from './simulator/simulator.js';
+import { type TracedRound, trace } from './simulator/trace.js';
+import { runNotingSent } from './simulator/watched.js';
+
+/** What an algorithm does in one execution, and each property of the problem that this breaks. */
+export interface Replayed {
+  readonly kind: 'replayed';
+  readonly algorithm: string;
+  readonly model: Model;
+  readonly problem: NamedProblem;
+  readonly outcome: Outcome;
+  readonly violations: readonly Violation[];
+  /** `decide` also answers where that does not count. */
+  readonly uncounted: UncountedAnswer | undefined;
+  /** What happened, round by round; undefined if the caller did not ask for it. */
+  readonly trace: readonly TracedRound[] | undefined;
+  /** The common coin of this outcome, if the algorithm uses one. */
+  readonly coin?: number;
+  /** With trials, the outcome is that of the first one that fails, or else of the last one. */
+  readonly trials?: Trials;
+  /** The messages that were sent, also lost ones; left out in very large executions. */
+  readonly sent?: readonly MessageSlot[];
+  /** With `explain`: why the first violation happens, in sentences. */
+  readonly causes?: readonly string[];
+}
+
+/** What to run an algorithm in, and whether to note every step. */
+export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
+  /** Whether to find the causes of a violation. That runs similar executions, too. */
+  readonly explain?: boolean | undefined;
+  readonly isTraced?: boolean | undefined;
+  /** Counts the failures with this many coins, drawn from `seed` (default 1). */
+  readonly trials?: number | undefined;
+  readonly seed?: number | undefined;
+}
+
+/** `no-execution`: it is not an execution of the model. */
+export type Replay =
+  | Replayed
+  | { readonly kind: 'no-execution'; readonly model: Model; readonly fault: ExecutionFault }
+  | NoModel
+  | Unjudged;
+
+/** Runs an algorithm in one execution; how many processes there are is read off its inputs. */
+export function replay(
+  algorithm: Algorithm,
+  execution: Execution,
+  setting: ReplaySetting,
+  recorder?: Recorder,
+): Replay {
+  return runToEnd(replaying(algorithm, execution, setting, recorder));
+}
+
+/** The same in steps. */
+export function* replaying(
+  algorithm: Algorithm,
+  execution: Execution,
+  setting: ReplaySetting,
+  recorder?: Recorder,
+): Work<Replay> {
+  const its = guarded(algorithm);
+  const model = modelOf(its, { ...setting, n: execution.inputs.length });
+  if ('kind' in model) return model;
+  const fault = new PackedExecution(model).load(execution);
+  if (fault) return { kind: 'no-execution', model, fault };
+  return yield* answered(replayIn(new Simulator(its, model, recorder), execution, setting));
+}
+
+function* replayIn(given: Simulator, execution: Execution, setting: ReplaySetting): Work<Replay> {
+  const { algorithm: its, model } = given;
+  const { trials: count, seed = 1 } = setting;
+  const counted =
+    count === undefined
+      ? undefined
+      : runTrials(given, execution, (it) => problemFor(it, setting), { count, seed });
+  const coin = its.usesCoin ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0]) : undefined;
+  const simulator = given.of(withCoin(its, () => coin));
+  const problem = problemFor(simulator, setting);
+  const { trial, sent } = runNotingSent(simulator, execution);
+  yield 1;
+  if (trial.kind === 'faulty') return faultWithCoin(trial, coin);
+  const outcome = outcomeOf(trial);
+  const violations = problem.properties.flatMap(
+    (it) => counterexample(outcome, { ...problem, properties: [it] })?.violation ?? [],
+  );
+  const [violation] = violations;
+  const causes =
+    setting.explain &&
+    violation &&
+    sent &&
+    causesOf(simulator, problem, { ...outcome, violation }, sent);
+  return {
+    kind: 'replayed',
+    algorithm: its.name,
+    model,
+    problem: named(problem),
+    outcome,
+    violations,
+    ...(sent && { sent }),
+    ...(causes && { causes }),
+    ...(coin !== undefined && { coin }),
+    ...(counted && { trials: counted.trials }),
+    uncounted: uncountedAnswer(simulator, problem, [execution]),
+    trace: setting.isTraced ? trace(simulator, execution) : undefined,
+  };
+}

@@ -1,0 +1,70 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
+import type { Work } from '../../work.js';
+import { outcomeOf } from '../algorithm/fault.js';
+import type { Outcome } from '../algorithm/outcome.js';
+import { correct } from '../algorithm/property.js';
+import { canonicalExecutions, countCanonical, hasCanonical } from '../executions/canonical.js';
+import { countExecutions, everyExecution } from '../executions/every-execution.js';
+import { randomExecutions } from '../executions/random.js';
+import type { Simulator } from '../simulator/simulator.js';
+import { runNotingSent } from '../simulator/watched.js';
+
+/** What a proven algorithm does, so that a reader sees that the proof is not empty. */
+export interface ProvenOverview {
+  /** A run without failures, and the messages that are sent in it. */
+  readonly example: Outcome;
+  readonly sent?: readonly MessageSlot[] | undefined;
+  /** Of an algorithm that may decide early. */
+  readonly decisionRounds?: DecisionRounds;
+}
+
+/** In how many executions the last correct process decides after each round. */
+export interface DecisionRounds {
+  /** The executions were too many, so random ones were counted. */
+  readonly isSample: boolean;
+  readonly executions: number;
+  /** By round, from 0. In the remaining executions some correct process does not decide. */
+  readonly byRound: readonly number[];
+}
+
+/** A merged state does not know how many executions lead to it, so executions are run to count. */
+const [MOST_COUNTED, SAMPLE] = [20_000, 2000];
+
+/** @throws NoAnswer if the algorithm misbehaves */
+export function* overviewOf(simulator: Simulator): Work<ProvenOverview> {
+  const { trial, sent } = runNotingSent(simulator, ordinaryExecution(simulator.model));
+  const shown = { example: outcomeOf(trial), sent };
+  return simulator.algorithm.early
+    ? { ...shown, decisionRounds: yield* countDecisions(simulator) }
+    : shown;
+}
+
+/** Nothing fails; p0 proposes 0, and the others 1. */
+export function ordinaryExecution({ n }: Model): Execution {
+  return { inputs: Array.from({ length: n }, (_, p) => Math.min(p, 1)), crashes: [] };
+}
+
+/** How many executions a proof covers; undefined where counting would take long. */
+export function executionsIn(model: Model): bigint | undefined {
+  if (!hasCanonical(model)) return countExecutions(model);
+  return model.n <= 30 && model.rounds <= 40 ? countCanonical(model) : undefined;
+}
+
+function* countDecisions(simulator: Simulator): Work<DecisionRounds> {
+  const { model } = simulator;
+  const isSample = (executionsIn(model) ?? Number.POSITIVE_INFINITY) > MOST_COUNTED;
+  const all = hasCanonical(model) ? canonicalExecutions(model) : everyExecution(model);
+  const byRound = new Array<number>(model.rounds + 1).fill(0);
+  let executions = 0;
+  for (const execution of isSample ? randomExecutions(model, 1) : all) {
+    const outcome = outcomeOf(simulator.observe(execution));
+    const rounds = correct(outcome).map((p) => outcome.decisions[p]?.round ?? Number.NaN);
+    const last = Math.max(...rounds);
+    if (last >= 0) byRound[last]!++;
+    yield ++executions;
+    if (isSample && executions === SAMPLE) break;
+  }
+  return { isSample, executions, byRound };
+}

@@ -1,0 +1,118 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import type { Simplex } from '../../kernel/set-agreement/verdict.js';
+import { provableRounds } from '../../lower-bound/chain/provable.js';
+import { textbook } from '../../lower-bound/chain/textbook.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { notProvable } from '../../lower-bound/set-agreement/provable.js';
+import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
+import { count } from '../../text/count.js';
+import { LimitReached, runToEnd } from '../../work.js';
+import { CONSENSUS, type Problem } from '../algorithm/property.js';
+import type { Simulator } from '../simulator/simulator.js';
+import { searching } from './search.js';
+import { type FailurePoint, tippingPoint } from './tipping.js';
+
+/** The proof does not say where the algorithm fails, and `because` says why. */
+export interface NotByProof {
+  readonly kind: 'too-slow';
+  readonly because: string;
+}
+
+/**
+ * Runs an algorithm where the proof of the lower bound says that it fails: along the chain, or for
+ * k-set agreement in the simplices.
+ * @throws NoAnswer
+ */
+export function refuteAlongProof(
+  simulator: Simulator,
+  problem: Problem,
+): FailurePoint | NotByProof {
+  const { algorithm, model } = simulator;
+  const because = beyondProof(algorithm.name, model, problem.agreement);
+  if (because !== undefined) return { kind: 'too-slow', because };
+  const consensus = { ...problem, properties: CONSENSUS.properties };
+  return problem.agreement > 1
+    ? catchInSimplices(simulator, consensus)
+    : tippingPoint(simulator, textbook(model), consensus);
+}
+
+/**
+ * Why the proof is not about an algorithm that takes the rounds of this model; undefined where it
+ * is.
+ */
+export function beyondProof(
+  algorithm: string,
+  model: Model,
+  agreement: number,
+): string | undefined {
+  const { n, f, rounds, values = 2 } = model;
+  if (values <= agreement)
+    return `there are only ${values} values, and agreement allows ${agreement} different decisions`;
+  if (agreement > 1) return notProvable({ ...model, agreement })?.message;
+  const most = provableRounds(model);
+  const kind = failuresOf(model);
+  if (rounds <= most) return kind.unbuilt('textbook', model);
+  if (!kind.blamesProcesses) return kind.consensus.reason(model);
+  return most < 0
+    ? 'the theorem is about 2 processes or more'
+    : `${algorithm} takes ${count(rounds, 'round')} for n=${n}, f=${f}; the theorem is about at ` +
+        `most min(f, n−2) = ${most}`;
+}
+
+function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint | NotByProof {
+  const simplices = simplicesFor(simulator, problem);
+  if (simplices instanceof LimitReached)
+    return { kind: 'too-slow', because: `the proof is too large: ${simplices.message}` };
+  const executions = simplices.flatMap(({ execution, processes }) => [
+    execution,
+    ...processes.map((p) => withoutUnheard(execution, p, simulator.model)),
+  ]);
+  const found = runToEnd(searching(simulator, executions, problem, Number.POSITIVE_INFINITY));
+  if (found.kind === 'found') return { counterexample: found.counterexample };
+  if (problem.validity !== 'proposed')
+    return {
+      kind: 'too-slow',
+      because: 'the theorem is about algorithms that decide only proposed values',
+    };
+  throw new Error('no simplex has a process for each of k + 1 decisions');
+}
+
+/** Making them can take longer than an execution may, so the recorder hears of each step. */
+function simplicesFor(
+  { model, recorder }: Simulator,
+  { agreement }: Problem,
+): readonly Simplex[] | LimitReached {
+  try {
+    const work = subdivision({ ...model, agreement });
+    for (let step = work.next(); ; step = work.next()) {
+      if (step.done) return step.value;
+      recorder.noteStep();
+    }
+  } catch (error) {
+    if (error instanceof LimitReached) return error;
+    throw error;
+  }
+}
+
+/**
+ * The execution in which all processes of which `process` hears nothing propose the same as it
+ * does. It sees no difference, so there it must decide a value that it has heard of.
+ */
+function withoutUnheard(execution: Execution, process: number, model: Model): Execution {
+  const pattern = new PackedExecution(model);
+  pattern.load(execution);
+  let heard = new Set([process]);
+  for (let round = model.rounds; round >= 1; round--)
+    heard = new Set(
+      execution.inputs.flatMap((_, q) =>
+        heard.has(q) || [...heard].some((p) => pattern.hears(p, q, round)) ? [q] : [],
+      ),
+    );
+  const { inputs } = execution;
+  return {
+    ...execution,
+    inputs: inputs.map((value, q) => (heard.has(q) ? value : inputs[process]!)),
+  };
+}

@@ -1,0 +1,254 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { has } from '../../kernel/model/process-set.js';
+import type { Work } from '../../work.js';
+import type { Algorithm } from '../algorithm/algorithm.js';
+import { describe, GivesPromise, ThrownByAlgorithm } from '../algorithm/describe.js';
+import { type MisbehaviourFault, nondeterminism } from '../algorithm/fault.js';
+import { mutableCopy, NotData, sameData } from '../algorithm/message.js';
+import { type Decision, isValue, type Outcome } from '../algorithm/outcome.js';
+import { Recorder } from '../algorithm/recorder.js';
+import { FEWEST_PROCESSES, TableRunner } from '../tables/table-runner.js';
+import { Mailbox } from './mailbox.js';
+
+/** An algorithm's run in one execution: what it decided, or how it broke the rules of the model. */
+export type Trial =
+  | ({ readonly kind: 'ran' } & Outcome)
+  | { readonly kind: 'faulty'; readonly fault: MisbehaviourFault };
+
+/**
+ * What the algorithm is handed: frozen messages, or copies of its own that are looked at
+ * afterwards.
+ */
+type Inboxes = 'frozen' | 'compared';
+
+/** Gets the real states; undefined for a process that has crashed. */
+export type RoundObserver = (
+  round: number,
+  states: readonly unknown[],
+  decisions: Outcome['decisions'],
+) => void;
+
+/**
+ * Runs one algorithm in executions of one model. Every execution is run twice: an algorithm that
+ * does not decide alike both times is not deterministic, and no argument about views is of use for
+ * it.
+ */
+export class Simulator {
+  readonly #early: boolean;
+  #pattern: PackedExecution;
+  readonly #states: unknown[];
+  #runs = 0;
+  #tables: TableRunner | undefined;
+  #hasUsedTables = false;
+
+  /** @throws where `model` is not a model: ask `modelFault` first */
+  constructor(
+    readonly algorithm: Algorithm,
+    readonly model: Model,
+    readonly recorder: Recorder = Recorder.sized(model),
+  ) {
+    this.#early = algorithm.early === true;
+    this.#pattern = new PackedExecution(model);
+    this.#states = new Array(model.n).fill(undefined);
+  }
+
+  /** A new simulator with the same model and recorder. */
+  of(algorithm: Algorithm): Simulator {
+    return new Simulator(algorithm, this.model, this.recorder);
+  }
+
+  /**
+   * Does `work` with a simulator that looks up the first run of each execution in tables, where
+   * that is sound. The repetition is always a real run. If it contradicts the tables, the work is
+   * done again without them.
+   */
+  *withTables<T>(work: (simulator: Simulator) => Work<T>): Work<T> {
+    const { algorithm, model, recorder } = this;
+    const simulator = this.of(algorithm);
+    if (model.n >= FEWEST_PROCESSES)
+      simulator.#tables = new TableRunner(algorithm, model, recorder);
+    try {
+      return yield* work(simulator);
+    } catch (error) {
+      if (error instanceof TablesDiffer) return yield* work(this.of(algorithm));
+      throw error;
+    }
+  }
+
+  /** How many executions were run; the repetition does not count. */
+  get runs(): number {
+    return this.#runs;
+  }
+
+  /** True for an execution of the model. */
+  allows(execution: Execution): boolean {
+    if (this.#pattern.load(execution) === undefined) return true;
+    this.#pattern = new PackedExecution(this.model);
+    return false;
+  }
+
+  /** @throws RangeError if `execution` is not valid in the model: ask `allows` first */
+  run(execution: Execution): Trial {
+    const once = this.runOnce(execution);
+    return once.kind === 'faulty' ? once : this.repeat(once);
+  }
+
+  /** The same without the repetition, for an outcome on which nothing rests but where to look. */
+  runOnce(execution: Execution): Trial {
+    this.#begin(execution);
+    if (++this.#runs === 1) return this.#try(execution, 'compared');
+    const decisions = this.#tables?.run(this.#pattern);
+    if (decisions === undefined) {
+      this.#tables = undefined;
+      return this.#try(execution, 'frozen');
+    }
+    this.#hasUsedTables = true;
+    return { kind: 'ran', execution, decisions };
+  }
+
+  /** Runs an execution again; the fault where the outcome is another one now. */
+  repeat(outcome: Outcome): Trial {
+    this.#begin(outcome.execution);
+    const again = this.#try(outcome.execution, 'frozen');
+    const fault = again.kind === 'faulty' ? again.fault : nondeterminism(outcome, again);
+    if (fault && this.#hasUsedTables) throw new TablesDiffer();
+    return fault ? { kind: 'faulty', fault } : again;
+  }
+
+  /** Runs an execution exactly once, without tables, and shows `observer` the end of each round. */
+  observe(execution: Execution, observer?: RoundObserver): Trial {
+    this.#begin(execution);
+    return this.#attempt(execution, 'frozen', observer);
+  }
+
+  #begin(execution: Execution): void {
+    const fault = this.#pattern.load(execution);
+    if (fault) throw new RangeError(`not an execution of the model: ${fault.code}`);
+    this.recorder.begin(execution);
+  }
+
+  /**
+   * A frozen inbox that the algorithm tries to change makes it throw: whether that was it shows
+   * with one that it can change.
+   */
+  #try(execution: Execution, inboxes: Inboxes): Trial {
+    const trial = this.#attempt(execution, inboxes);
+    if (trial.kind === 'ran') return trial;
+    const { fault } = trial;
+    const isSuspect = fault.code === 'algorithm.threw' && fault.call.function === 'receive';
+    const closer = isSuspect ? this.#attempt(execution, 'compared') : trial;
+    return closer.kind === 'faulty' ? closer : trial;
+  }
+
+  #attempt(execution: Execution, inboxes: Inboxes, observer?: RoundObserver): Trial {
+    try {
+      return { kind: 'ran', execution, decisions: this.#simulate(execution, inboxes, observer) };
+    } catch (error) {
+      return { kind: 'faulty', fault: this.#faultOf(error, execution) };
+    }
+  }
+
+  #faultOf(error: unknown, execution: Execution): MisbehaviourFault {
+    const call = this.recorder.call!;
+    if (error instanceof GivesPromise) return { code: 'algorithm.async', execution, call };
+    if (error instanceof InboxChanged) return { code: 'algorithm.inbox-changed', execution, call };
+    if (error instanceof NotData)
+      return { code: 'algorithm.message', execution, call, reason: error.message };
+    if (error instanceof NoDecision)
+      return { code: 'algorithm.decision', execution, call, found: error.message };
+    const stack = error instanceof ThrownByAlgorithm ? error.frames : [];
+    const { model } = this;
+    return { code: 'algorithm.threw', execution, call, error: describe(error), stack, model };
+  }
+
+  #simulate(
+    execution: Execution,
+    inboxes: Inboxes,
+    observer?: RoundObserver,
+  ): readonly (Decision | undefined)[] {
+    const { model } = this;
+    const decisions: (Decision | undefined)[] = new Array(model.n).fill(undefined);
+    this.#init(execution);
+    for (let round = 0; round <= model.rounds; round++) {
+      const computing = this.#computing(round);
+      if (round > 0) this.#receive(round, computing, this.#deliver(round, computing), inboxes);
+      if (this.#early || round === model.rounds) this.#ask(round, computing, decisions);
+      observer?.(
+        round,
+        this.#states.map((it, p) => (this.#pattern.computes(p, round) ? it : undefined)),
+        decisions,
+      );
+    }
+    return decisions;
+  }
+
+  #init({ inputs }: Execution): void {
+    const { n, f } = this.model;
+    for (let p = 0; p < n; p++) {
+      this.recorder.enter('init', p, 0);
+      this.#states[p] = this.algorithm.init(p, n, f, inputs[p]!);
+    }
+  }
+
+  #computing(round: number): readonly number[] {
+    const computing: number[] = [];
+    for (let p = 0; p < this.model.n; p++) if (this.#pattern.computes(p, round)) computing.push(p);
+    return computing;
+  }
+
+  /** All messages of the round that reach a process that takes its step. */
+  #deliver(round: number, computing: readonly number[]): Mailbox {
+    const { algorithm, recorder } = this;
+    const pattern = this.#pattern;
+    const mailbox = new Mailbox(this.model.n, computing);
+    for (const q of this.#computing(round - 1)) {
+      const state = this.#states[q];
+      const isWhole = pattern.computes(q, round) && !has(pattern.omitted, q);
+      const others = isWhole
+        ? computing.toSpliced(computing.indexOf(q), 1)
+        : computing.filter((p) => pattern.hears(p, q, round));
+      recorder.enter('send', q, round);
+      mailbox.send(q, others, (to) => algorithm.send(state, round, to));
+    }
+    return mailbox;
+  }
+
+  #receive(round: number, computing: readonly number[], mailbox: Mailbox, inboxes: Inboxes): void {
+    for (const p of computing) {
+      this.recorder.enter('receive', p, round);
+      this.#states[p] = this.#receiveOwn(p, round, mailbox, inboxes);
+    }
+  }
+
+  /** The algorithm gets a list of its own, and the list is looked at afterwards. */
+  #receiveOwn(p: number, round: number, mailbox: Mailbox, inboxes: Inboxes): unknown {
+    const isFrozen = inboxes === 'frozen';
+    const own = isFrozen
+      ? mailbox.inbox(p)
+      : mailbox.inbox(p).map(({ from, message }) => ({ from, message: mutableCopy(message) }));
+    try {
+      return this.algorithm.receive(this.#states[p], round, own);
+    } finally {
+      const isUnchanged = isFrozen ? mailbox.isInbox(p, own) : sameData(own, mailbox.inbox(p));
+      // biome-ignore lint/correctness/noUnsafeFinally: a changed inbox explains what it threw
+      if (!isUnchanged) throw new InboxChanged();
+    }
+  }
+
+  #ask(round: number, computing: readonly number[], decisions: (Decision | undefined)[]): void {
+    for (const p of computing) {
+      if (decisions[p] !== undefined) continue;
+      this.recorder.enter('decide', p, round);
+      const value: unknown = this.algorithm.decide(this.#states[p]);
+      if (value === undefined) continue;
+      if (!isValue(value, this.model)) throw new NoDecision(describe(value));
+      decisions[p] = { value, round };
+    }
+  }
+}
+
+class TablesDiffer extends Error {}
+class InboxChanged extends Error {}
+class NoDecision extends Error {}

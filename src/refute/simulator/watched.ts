@@ -1,0 +1,77 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
+import type { Algorithm, Received } from '../algorithm/algorithm.js';
+import { Simulator, type Trial } from './simulator.js';
+
+/** Is told what each function of an algorithm was given and what it gave. Round 0 is `init`. */
+export interface Watcher {
+  readonly sent?: (process: number, round: number, to: number, message: unknown) => void;
+  readonly stepped?: (
+    process: number,
+    round: number,
+    inbox: readonly Received<unknown>[],
+    state: unknown,
+  ) => void;
+  readonly answered?: (process: number, round: number, answer: unknown) => void;
+}
+
+/**
+ * Runs an algorithm in one execution and tells `watcher` each step. An execution is run twice, so
+ * the watcher is told everything twice, from `init` on.
+ */
+export function runWatched(
+  { algorithm, model, recorder }: Simulator,
+  execution: Execution,
+  watcher: Watcher,
+): Trial {
+  const watched: Algorithm = {
+    ...algorithm,
+    init(p, n, f, input) {
+      const state = algorithm.init(p, n, f, input);
+      watcher.stepped?.(p, 0, [], state);
+      return state;
+    },
+    send(state, round, to) {
+      const message = algorithm.send(state, round, to);
+      watcher.sent?.(recorder.call!.process, round, to, message);
+      return message;
+    },
+    receive(state, round, inbox) {
+      const after = algorithm.receive(state, round, inbox);
+      watcher.stepped?.(recorder.call!.process, round, inbox, after);
+      return after;
+    },
+    decide(state) {
+      const answer = algorithm.decide(state);
+      const { process, round } = recorder.call!;
+      watcher.answered?.(process, round, answer);
+      return answer;
+    },
+  };
+  return new Simulator(watched, model, recorder).run(execution);
+}
+
+/** Among more processes, or with more messages, executions are neither drawn nor explained. */
+const MOST = { processes: 64, messages: 100_000 };
+
+/** Runs an execution, and lists the messages that were sent, also lost ones, round by round. */
+export function runNotingSent(
+  simulator: Simulator,
+  execution: Execution,
+): { readonly trial: Trial; readonly sent?: readonly MessageSlot[] } {
+  if (!isNoted(simulator)) return { trial: simulator.run(execution) };
+  let sent: MessageSlot[] = [];
+  const trial = runWatched(simulator, execution, {
+    stepped(_, round) {
+      if (round === 0) sent = [];
+    },
+    sent(from, round, to, message) {
+      if (message !== undefined) sent.push({ from, to, round });
+    },
+  });
+  return { trial, sent };
+}
+
+export function isNoted({ model: { n, rounds } }: Simulator): boolean {
+  return n <= MOST.processes && n * n * rounds <= MOST.messages;
+}

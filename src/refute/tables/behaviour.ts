@@ -1,0 +1,329 @@
+import { inspect } from 'node:util';
+import { IntList } from '../../collections/int-list.js';
+import { Rows } from '../../collections/rows.js';
+import type { Value } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Work } from '../../work.js';
+import type { Algorithm, Received } from '../algorithm/algorithm.js';
+import { copyMessage, sameData } from '../algorithm/message.js';
+import type { Recorder } from '../algorithm/recorder.js';
+import { MOST_REPEATED, type Outbox, StepTables } from './step-tables.js';
+import type { PackedDecision } from './tally.js';
+import { isObject, Values } from './values.js';
+
+/** What a process sends in a round. */
+interface Sent {
+  /** The number of the message to each process, 0 where there is none. */
+  readonly messages: Int32Array;
+  /** How it stands afterwards: `send` may change the state. */
+  readonly standing: number;
+}
+
+/**
+ * It tells processes apart, or the order in which their messages arrive, or finding that out would
+ * take too long.
+ */
+export class NotAnonymous extends Error {}
+
+interface TableOptions {
+  /** Inboxes come in the order of a real run, so an anonymous algorithm may depend on it. */
+  readonly keepsOrder?: boolean;
+  /** Only receipts are anonymous: each process begins and sends for itself. See `Lockstep`. */
+  readonly keepsNumbers?: boolean;
+  /** States are kept after the last round, too. */
+  readonly keepsLast?: boolean;
+  /** See `Values`. */
+  readonly mostParts?: number;
+}
+
+/** Whether the algorithm is asked for the first or the second time. */
+type Time = 0 | 1;
+
+/**
+ * Tables in which equal states are one. Each function of the algorithm is asked for each different
+ * argument, and gets a copy of its own; where it answers with a state that is an object it is asked
+ * twice, as `Values` wants it.
+ *
+ * In an anonymous algorithm no process makes use of its own number or of those of others, nor of
+ * the order of its messages. All of that is checked in every call.
+ */
+export class Behaviour extends StepTables {
+  readonly #standings = new Rows(2);
+  readonly #begun: { readonly p: number; readonly input: Value; readonly standing: number }[] = [];
+  readonly #sends = new Rows(3);
+  readonly #sendKey = new Int32Array(3);
+  readonly #sent = new IntList();
+  readonly #receipts: Rows;
+  readonly #received = new IntList();
+  /** The messages as they arrive, for each of the two times that a receipt is asked. */
+  readonly #entries = [new Map<number, Received<unknown>[]>(), new Map()] as const;
+  readonly #key: Int32Array;
+  readonly #kept = { all: 0, new: 0 };
+  #isSenderRead = false;
+  /** Everything was asked twice: an object that belongs to the module was met. */
+  #isModuleKnown = false;
+
+  constructor(
+    algorithm: Algorithm,
+    model: Model,
+    isAnonymous: boolean,
+    recorder: Recorder,
+    readonly options: TableOptions = {},
+  ) {
+    super(algorithm, model, isAnonymous, recorder, new Values(options.mostParts));
+    this.#key = new Int32Array(model.n + 2);
+    this.#receipts = new Rows(this.#key.length);
+  }
+
+  /** How many steps of a process the algorithm has computed. A send is tried for each sender. */
+  get answers(): number {
+    return this.#received.size + this.#sent.size * this.model.n;
+  }
+
+  /** Of the receipts whose states are kept, the share that gave a new standing. */
+  get shareOfNew(): number {
+    return this.#kept.new / this.#kept.all;
+  }
+
+  decisionOf(standing: number): PackedDecision {
+    return this.#standings.cell(standing, 1);
+  }
+
+  isStanding(standing: number, state: unknown, round: number, decided: PackedDecision): boolean {
+    return this.#standingOf(state, round, decided) === standing;
+  }
+
+  numberOfMessage(message: unknown): number {
+    return this.values.numberOf(copyMessage(message));
+  }
+
+  copyOfMessage(number: number): unknown {
+    return this.values.copyOf(number);
+  }
+
+  /** The standing of a process that comes to `state` in `round`, and has decided that before. */
+  #standingOf(state: unknown, round: number, decided: PackedDecision): number {
+    const decision = this.decide(state, round, decided);
+    return this.#intern(this.#isOver(round) ? 0 : this.values.numberOf(state), decision);
+  }
+
+  #intern(state: number, decision: PackedDecision): number {
+    return this.#standings.intern(Int32Array.of(state, decision));
+  }
+
+  /** The same for a state that no call has made before: `make` gives another one at each call. */
+  #newStanding(make: (time: Time) => unknown, round: number, decided: PackedDecision): number {
+    const state = make(0);
+    if (!isObject(state) || this.#isOver(round) || this.#isModuleKnown)
+      return this.#standingOf(state, round, decided);
+    const decision = this.decide(state, round, decided);
+    const again = make(1);
+    this.decide(again, round, decided);
+    return this.#intern(this.values.numberOfAnswer(state, again), decision);
+  }
+
+  get #isOneForAll(): boolean {
+    return this.isAnonymous && !this.options.keepsNumbers;
+  }
+
+  #isOver(round: number): boolean {
+    return round === this.model.rounds && !this.options.keepsLast;
+  }
+
+  begin(process: number, input: Value): number {
+    const p = this.#isOneForAll ? 0 : process;
+    const known = this.#begun.find((it) => it.p === p && it.input === input);
+    if (known) return known.standing;
+    const standing = this.#begin(p, input);
+    this.#begun.push({ p, input, standing });
+    return standing;
+  }
+
+  send(standing: number, sender: number, round: number): Outbox {
+    const process = this.#isOneForAll ? 0 : sender;
+    const key = this.#sendKey;
+    key[0] = standing;
+    key[1] = process;
+    key[2] = round;
+    const call = this.#sends.intern(key);
+    if (call === this.#sent.size) {
+      const sent = this.#send(standing, process, round);
+      this.#sent.push(this.addOutbox(sent.standing, sent.messages));
+    }
+    return this.#sent.at(call);
+  }
+
+  receive(standing: number, round: number, inbox: Int32Array, process: number): number {
+    const key = this.#key;
+    key[0] = standing;
+    key[1] = round;
+    for (let from = 0; from < inbox.length; from++) key[2 + from] = inbox[from]!;
+    const call = this.#receipts.intern(key);
+    if (call === this.#received.size) {
+      this.recorder.enter('receive', process, round);
+      this.recorder.noteStep();
+      const { size } = this.#standings;
+      this.#received.push(this.#receive(standing, round, inbox));
+      if (!this.#isOver(round)) {
+        this.#kept.all++;
+        this.#kept.new += this.#standings.size - size;
+      }
+    }
+    return this.#received.at(call);
+  }
+
+  *isRepeatable(): Work<boolean> {
+    this.#isModuleKnown = true;
+    const step = Math.ceil(this.#receipts.size / MOST_REPEATED);
+    for (let call = this.#receipts.size - 1; call >= 0; call -= step) {
+      const [standing, round, ...inbox] = this.#receipts.row(call);
+      if (this.#receive(standing!, round!, Int32Array.from(inbox)) !== this.#received.at(call))
+        return false;
+      this.recorder.noteStep();
+      if (call % (64 * step) < step) yield 0;
+    }
+    for (let call = this.#sends.size - 1; call >= 0; call--) {
+      const [standing, process, round] = this.#sends.row(call);
+      const { messages, standing: after } = this.#send(standing!, process!, round!);
+      const before = this.#sent.at(call);
+      this.recorder.noteStep();
+      if (call % 64 === 0) yield 0;
+      if (after !== this.standingAfter(before) || !this.hasMessages(before, messages)) return false;
+    }
+    return this.#begun.every(({ p, input, standing }) => this.#begin(p, input) === standing);
+  }
+
+  #begin(p: number, input: Value): number {
+    if (!this.#isOneForAll) return this.#beginAs(p, input);
+    const standing = this.#beginAs(0, input);
+    for (let q = 1; q < this.model.n; q++)
+      if (this.#beginAs(q, input) !== standing) throw new NotAnonymous();
+    return standing;
+  }
+
+  #beginAs(p: number, input: Value): number {
+    const { n, f } = this.model;
+    this.recorder.enter('init', p, 0);
+    return this.#newStanding(() => this.algorithm.init(p, n, f, input), 0, 0);
+  }
+
+  #send(standing: number, process: number, round: number): Sent {
+    const { model } = this;
+    const sent = this.#sendAs(process, standing, round);
+    if (!this.#isOneForAll) return sent;
+    const message = sent.messages[1] ?? 0;
+    for (let p = 0; p < model.n; p++) {
+      const { messages, standing: after } = p === 0 ? sent : this.#sendAs(p, standing, round);
+      if (after !== sent.standing || messages.some((it, to) => to !== p && it !== message))
+        throw new NotAnonymous();
+    }
+    return { messages: sent.messages.fill(message), standing: sent.standing };
+  }
+
+  #sendAs(process: number, standing: number, round: number): Sent {
+    this.recorder.enter('send', process, round);
+    const messages = new Int32Array(this.model.n);
+    const make = () => this.#sendFrom(this.stateOf(standing), process, round, messages);
+    const state = make();
+    const number =
+      isObject(state) && !this.#isModuleKnown
+        ? this.values.numberOfAnswer(state, make())
+        : this.values.numberOf(state);
+    return { messages, standing: this.#intern(number, this.decisionOf(standing)) };
+  }
+
+  /** Asks for the message to every other process in turn, as in a run; gives the state back. */
+  #sendFrom(state: unknown, process: number, round: number, messages: Int32Array): unknown {
+    const { algorithm, model } = this;
+    let [last, copy, number]: [unknown, unknown, number] = [undefined, undefined, 0];
+    for (let to = 0; to < model.n; to++) {
+      if (to === process) continue;
+      const message = algorithm.send(state, round, to);
+      // Most algorithms send the same object to all processes.
+      if (message !== last || !sameData(message, copy)) {
+        [last, copy] = [message, copyMessage(message)];
+        number = this.values.numberOf(copy);
+      }
+      messages[to] = number;
+    }
+    return state;
+  }
+
+  #receive(standing: number, round: number, inbox: Int32Array): number {
+    if (!this.isAnonymous) return this.#receiveInOrder(standing, round, inbox);
+    const messages = inbox.filter((message) => message !== 0);
+    const orders = this.options.keepsOrder ? [messages] : ordersOf(messages);
+    const after = orders.map((order) => this.#receiveInOrder(standing, round, order));
+    if (this.#isSenderRead || after.length === 0 || after.some((it) => it !== after[0]))
+      throw new NotAnonymous();
+    return after[0]!;
+  }
+
+  #receiveInOrder(standing: number, round: number, inbox: Int32Array): number {
+    const make = (time: Time) => {
+      const received: Received<unknown>[] = [];
+      for (let from = 0; from < inbox.length; from++)
+        if (inbox[from] !== 0) received.push(this.#entry(inbox[from]!, from, time));
+      return this.deliver(this.stateOf(standing), round, received);
+    };
+    return this.#newStanding(make, round, this.decisionOf(standing));
+  }
+
+  stateOf(standing: number): unknown {
+    return this.values.copyOf(this.#standings.cell(standing, 0));
+  }
+
+  /** A message as it arrives from a process. It is frozen, so it is made once. */
+  #entry(message: number, from: number, time: Time): Received<unknown> {
+    const entries = this.#entries[time].get(message) ?? [];
+    this.#entries[time].set(message, entries);
+    entries[from] ??= this.#newEntry(this.values.copyOf(message), from);
+    return entries[from];
+  }
+
+  #newEntry(message: unknown, from: number): Received<unknown> {
+    if (!this.isAnonymous) return Object.freeze({ from, message });
+    const noteReading = () => {
+      this.#isSenderRead = true;
+      return from;
+    };
+    return Object.freeze({
+      get from() {
+        return noteReading();
+      },
+      message,
+      // A text of the entry has the sender in it, but is made without reading an accessor.
+      get [inspect.custom]() {
+        noteReading();
+        return undefined;
+      },
+    });
+  }
+}
+
+/** Longer lists of orders are not written out. */
+const MOST_ORDERS = 2000;
+
+/** All different orders of a list of numbers; none where they are more than 2000. */
+export function ordersOf(list: Int32Array): readonly Int32Array[] {
+  const orders: Int32Array[] = [];
+  for (let next: Int32Array | undefined = list.toSorted(); next; next = nextOrder(next)) {
+    if (orders.length === MOST_ORDERS) return [];
+    orders.push(next);
+  }
+  return orders;
+}
+
+/** The next order in the lexicographic sense (Knuth 7.2.1.2, algorithm L). */
+function nextOrder(order: Int32Array): Int32Array | undefined {
+  let low = order.length - 2;
+  while (low >= 0 && order[low]! >= order[low + 1]!) low--;
+  if (low < 0) return undefined;
+  let high = order.length - 1;
+  while (order[high]! <= order[low]!) high--;
+  const next = order.slice();
+  next[low] = order[high]!;
+  next[high] = order[low]!;
+  next.subarray(low + 1).reverse();
+  return next;
+}

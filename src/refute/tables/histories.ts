@@ -1,0 +1,329 @@
+import { IntList } from '../../collections/int-list.js';
+import { Rows } from '../../collections/rows.js';
+import type { Value } from '../../kernel/model/execution.js';
+import type { Work } from '../../work.js';
+import type { Received } from '../algorithm/algorithm.js';
+import { NotData } from '../algorithm/message.js';
+import { MessageNumbers } from './message-numbers.js';
+import { RepeatSample } from './repeat-sample.js';
+import { MOST_REPEATED, type Outbox, StepTables } from './step-tables.js';
+import type { PackedDecision } from './tally.js';
+import { sharedObjects } from './values.js';
+
+/**
+ * A history is the history before, and the inbox. Before round 1 it is `START`, the process and its
+ * input. A decision after the last round is kept in the same table, behind `END`.
+ */
+const [START, END] = [-1, -2];
+const UNSENT = -1;
+
+/** A state that was computed this often is stored. Storing costs about as much as these runs. */
+const MOST_REPLAYS = 4;
+
+/** States of many small objects take longer to copy than to compute, and are never stored. */
+const FEWEST_PARTS_PER_OBJECT = 4;
+
+/** This many histories take turns when they are asked again. */
+const SIDE_BY_SIDE = 32;
+
+/** This many messages are kept as objects. */
+const MOST_ENTRIES = 1 << 12;
+
+/**
+ * Tables for an algorithm that keeps all that it hears. Its states are large and seldom equal, so
+ * they are not compared. A standing is a process's history: its input, and its inbox in each round.
+ * So nothing is merged but equal views. Where the state is needed, the process is run again with
+ * all calls of a real run: from `init`, or from a copy of a state that is needed often. @lemma L1
+ */
+export class Histories extends StepTables {
+  /** Tells whether comparing states would pay after all. */
+  readonly sample = new RepeatSample();
+  readonly #messages = new MessageNumbers();
+  readonly #key = new Int32Array(Math.max(this.model.n, 2) + 1);
+  readonly #histories = new Rows(this.#key.length);
+  readonly #decisions = new IntList();
+  readonly #outboxes = new IntList();
+  /** For the state after sending: how often it was computed, or −1 − its number in `values`. */
+  readonly #stored = new IntList();
+  /** The standing after the last round, by decision. */
+  readonly #ends: number[] = [];
+  readonly #sent = new Int32Array(this.model.n);
+  readonly #entries = new Map<number, Received<unknown>>();
+  /** For each process the state that has sent last. The first receipt after that takes it. */
+  readonly #spare: ({ readonly history: number; readonly state: unknown } | undefined)[] = [];
+
+  constructor({ algorithm, model, recorder, values }: StepTables) {
+    super(algorithm, model, false, recorder, values);
+  }
+
+  get size(): number {
+    return this.#histories.size;
+  }
+
+  begin(process: number, input: Value): number {
+    return this.#standingOf(this.#start(process, input), 0);
+  }
+
+  #start(process: number, input: Value): number {
+    this.#key.fill(0).set([START, process, input]);
+    return this.#enter(process, 0, 0);
+  }
+
+  send(history: number, sender: number, round: number): Outbox {
+    if (this.#outboxes.at(history) === UNSENT) {
+      const state = this.#replay(history, sender, round - 1);
+      for (const it of sharedObjects(state, this.#replay(history, sender, round - 1)))
+        this.values.numberOfAnswer(it, it);
+      this.#outboxes.set(history, this.addOutbox(history, this.#sendFrom(state, sender, round)));
+      this.#spare[sender] = { history, state };
+    }
+    return this.#outboxes.at(history);
+  }
+
+  receive(history: number, round: number, inbox: Int32Array, process: number): number {
+    return this.#standingOf(this.#extend(history, round, inbox, process), round);
+  }
+
+  #extend(history: number, round: number, inbox: Int32Array, process: number): number {
+    this.#key[0] = history;
+    this.#key[2] = 0;
+    for (let from = 0; from < inbox.length; from++) this.#key[1 + from] = inbox[from]!;
+    return this.#enter(process, round, this.decisionOf(history));
+  }
+
+  decisionOf(history: number): PackedDecision {
+    return this.#decisions.at(history);
+  }
+
+  stateOf(history: number): unknown {
+    return this.#replay(history, ...this.#placeOf(history), true);
+  }
+
+  isStanding(history: number, state: unknown, round: number, decided: PackedDecision): boolean {
+    if (this.decide(state, round, decided) !== this.decisionOf(history)) return false;
+    if (round === this.model.rounds) return true;
+    return this.values.numberOf(state) === this.values.numberOf(this.stateOf(history));
+  }
+
+  numberOfMessage(message: unknown): number {
+    return this.#messages.numberOf(message);
+  }
+
+  copyOfMessage(number: number): unknown {
+    return this.#messages.copyOf(number);
+  }
+
+  /**
+   * A process that runs alone finds in a variable of the module what it has put there. In a real
+   * run others come between its steps. So here histories take turns: once with a process that
+   * hears only 0, and once with another that hears only 1.
+   */
+  *isRepeatable(): Work<boolean> {
+    const others = [this.#unanimous(0, 0), this.#unanimous(this.model.n - 1, 1)];
+    const step = Math.ceil(this.size / MOST_REPEATED);
+    for (let history = this.size - 1; history >= 0; ) {
+      const some: number[] = [];
+      for (; history >= 0 && some.length < SIDE_BY_SIDE; history -= step)
+        if (this.#histories.cell(history, 0) !== END) some.push(history);
+      if (!others.every((other) => this.#repeatInTurns([...some, other]))) return false;
+      yield 0;
+    }
+    return true;
+  }
+
+  /** The whole history of a process if all propose `input`, and nothing fails. */
+  #unanimous(process: number, input: Value): number {
+    let all = Array.from({ length: this.model.n }, (_, p) => this.#start(p, input));
+    for (let round = 1; round <= this.model.rounds; round++) {
+      const outboxes = all.map((it, p) => this.send(it, p, round));
+      const inboxOf = (p: number) => Int32Array.from(outboxes, (it) => this.messageIn(it, p));
+      all = all.map((it, p) => this.#extend(it, round, inboxOf(p), p));
+    }
+    return all[process]!;
+  }
+
+  #repeatInTurns(histories: readonly number[]): boolean {
+    const runs = histories.map((it) => this.#askAgain(it));
+    // The loop also visits what it adds.
+    for (const run of runs) {
+      const { done, value } = run.next();
+      if (value === false) return false;
+      if (!done) runs.push(run);
+    }
+    return true;
+  }
+
+  /** Runs a history from `init`. After each call it says whether the tables have that answer. */
+  *#askAgain(history: number): Generator<boolean, undefined> {
+    const path: number[] = [];
+    for (let at = history; at !== START; at = this.#histories.cell(at, 0)) path.unshift(at);
+    const process = this.#histories.cell(path[0]!, 1);
+    this.recorder.noteStep();
+    let state = this.#init(process, this.#histories.cell(path[0]!, 2));
+    for (const [round, at] of path.entries()) {
+      if (round > 0) state = this.#receiveIn(state, at, process, round, false);
+      yield true;
+      yield this.decide(state, round, this.#decidedBefore(at)) === this.decisionOf(at);
+      const outbox = this.#outboxes.at(at);
+      if (at !== history) this.#sendUnread(state, process, round + 1);
+      yield at !== history ||
+        outbox === UNSENT ||
+        this.hasMessages(outbox, this.#sendFrom(state, process, round + 1));
+    }
+  }
+
+  /** The number of the history in `#key`. Its state is made only if it must decide now. */
+  #enter(process: number, round: number, decided: PackedDecision): number {
+    const history = this.#histories.intern(this.#key);
+    const isOver = round === this.model.rounds;
+    if (history === this.#decisions.size) {
+      this.recorder.noteStep();
+      const isNeeded = isOver || this.isAsked(round, decided);
+      const state = isNeeded ? this.#arrive(history, process, round, false) : undefined;
+      this.#add(this.decide(state, round, decided));
+      if (!isOver && this.sample.wants(round))
+        this.sample.add(round, process, this.#numberOfState(history));
+    }
+    return history;
+  }
+
+  #standingOf(history: number, round: number): number {
+    return round === this.model.rounds ? this.#endWith(this.decisionOf(history)) : history;
+  }
+
+  #numberOfState(history: number): number {
+    return this.values.numberOfAnswer(this.stateOf(history), this.stateOf(history));
+  }
+
+  #endWith(decision: PackedDecision): number {
+    if (this.#ends[decision] === undefined) {
+      this.#key.fill(0).set([END, decision]);
+      this.#ends[decision] = this.#histories.intern(this.#key);
+      this.#add(decision);
+    }
+    return this.#ends[decision];
+  }
+
+  #add(decision: PackedDecision): void {
+    this.#decisions.push(decision);
+    this.#outboxes.push(UNSENT);
+    this.#stored.push(0);
+  }
+
+  #placeOf(history: number): [process: number, round: number] {
+    let [first, round] = [history, 0];
+    for (; this.#histories.cell(first, 0) !== START; round++)
+      first = this.#histories.cell(first, 0);
+    return [this.#histories.cell(first, 1), round];
+  }
+
+  #decidedBefore(history: number): PackedDecision {
+    const before = this.#histories.cell(history, 0);
+    return before === START ? 0 : this.decisionOf(before);
+  }
+
+  /** The state at the end of the round. `isApart`: it shares no message with another state. */
+  #replay(history: number, process: number, round: number, isApart = false): unknown {
+    const state = this.#arrive(history, process, round, isApart);
+    if (this.decide(state, round, this.#decidedBefore(history)) !== this.decisionOf(history))
+      throw new Error('it decides differently on the same view');
+    return state;
+  }
+
+  /** The same before it is asked for its decision, which may change it. */
+  #arrive(history: number, process: number, round: number, isApart: boolean): unknown {
+    if (round === 0) {
+      const [input, last] = [this.#histories.cell(history, 2), this.model.n - 1];
+      const state = this.#init(process, input);
+      // As in a real run, the last process overwrites what `init` has left in the module.
+      if (process !== last) this.#init(last, input === 0 ? 1 : 0);
+      return state;
+    }
+    const state = this.#afterSending(this.#histories.cell(history, 0), process, round, isApart);
+    return this.#receiveIn(state, history, process, round, isApart);
+  }
+
+  #init(process: number, input: Value): unknown {
+    this.recorder.enter('init', process, 0);
+    return this.algorithm.init(process, this.model.n, this.model.f, input);
+  }
+
+  #receiveIn(state: unknown, history: number, process: number, round: number, isApart: boolean) {
+    const inbox: Received<unknown>[] = [];
+    for (let from = 0; from < this.model.n; from++) {
+      const message = this.#histories.cell(history, 1 + from);
+      if (message !== 0)
+        inbox.push(isApart ? this.#newEntry(message, from) : this.#entry(message, from, round));
+    }
+    this.recorder.enter('receive', process, round);
+    return this.deliver(state, round, inbox);
+  }
+
+  #afterSending(history: number, process: number, round: number, isApart: boolean): unknown {
+    const spare = this.#spare[process];
+    if (spare?.history === history && !isApart) {
+      this.#spare[process] = undefined;
+      return spare.state;
+    }
+    const stored = this.#stored.at(history);
+    if (stored < 0) return this.values.copyOf(-1 - stored);
+    this.#stored.set(history, stored + 1);
+    const { partsRead, objectsRead } = this.values;
+    if (stored < MOST_REPLAYS || partsRead < FEWEST_PARTS_PER_OBJECT * objectsRead)
+      return this.#replaySending(history, process, round, isApart);
+    const state = this.#replaySending(history, process, round, true);
+    const again = this.#replaySending(history, process, round, true);
+    this.#stored.set(history, -1 - this.values.numberOfAnswer(state, again));
+    return state;
+  }
+
+  #replaySending(history: number, process: number, round: number, isApart: boolean): unknown {
+    const state = this.#replay(history, process, round - 1, isApart);
+    this.#sendUnread(state, process, round);
+    return state;
+  }
+
+  #sendUnread(state: unknown, process: number, round: number): void {
+    this.recorder.enter('send', process, round);
+    for (let to = 0; to < this.model.n; to++)
+      if (to !== process) this.algorithm.send(state, round, to);
+  }
+
+  /** The message to each process, in a list that the next call overwrites. See `Mailbox.send`. */
+  #sendFrom(state: unknown, process: number, round: number): Int32Array {
+    this.recorder.enter('send', process, round);
+    let last: unknown;
+    let number = 0;
+    for (let to = 0; to < this.model.n; to++) {
+      const message = to === process ? last : this.algorithm.send(state, round, to);
+      if (message !== last) {
+        this.#assertUnchanged(last, number);
+        last = message;
+        number = this.#messages.numberOf(message);
+      }
+      this.#sent[to] = to === process ? 0 : number;
+    }
+    this.#assertUnchanged(last, number);
+    return this.#sent;
+  }
+
+  #assertUnchanged(message: unknown, number: number): void {
+    if (this.#messages.numberOf(message) !== number)
+      throw new NotData('an object that changes after it was sent');
+  }
+
+  /** Sender and round are part of the key, so no process receives one object twice. */
+  #entry(message: number, from: number, round: number): Received<unknown> {
+    const key = (message * this.model.rounds + round) * this.model.n + from;
+    const known = this.#entries.get(key);
+    if (known) return known;
+    if (this.#entries.size === MOST_ENTRIES) this.#entries.clear();
+    const entry = this.#newEntry(message, from);
+    this.#entries.set(key, entry);
+    return entry;
+  }
+
+  #newEntry(message: number, from: number): Received<unknown> {
+    return Object.freeze({ from, message: this.#messages.copyOf(message) });
+  }
+}

@@ -1,0 +1,85 @@
+import { Rows } from '../../collections/rows.js';
+import type { Value } from '../../kernel/model/execution.js';
+import type { Work } from '../../work.js';
+import { type Behaviour, NotAnonymous } from './behaviour.js';
+import { type Outbox, StepTables } from './step-tables.js';
+import type { PackedDecision } from './tally.js';
+
+/**
+ * Anonymous tables for an algorithm whose processes behave alike, even if they keep their numbers.
+ * A standing here is a list: how p0, p1 … would each stand after the same input and messages. Every
+ * step is taken by all of them, and all must send and decide the same. So it does not matter which
+ * one takes the step in an execution.
+ */
+export class Lockstep extends StepTables {
+  readonly #standings = new Rows(this.model.n);
+  readonly #outboxes = new Map<number, Outbox>();
+
+  /** @param each anonymous tables with `keepsNumbers` */
+  constructor(readonly each: Behaviour) {
+    super(each.algorithm, each.model, true, each.recorder, each.values);
+  }
+
+  begin(_process: number, input: Value): number {
+    return this.#standingOf((p) => this.each.begin(p, input));
+  }
+
+  send(standing: number, _sender: number, round: number): Outbox {
+    const key = standing * this.model.rounds + round;
+    const outbox = this.#outboxes.get(key) ?? this.#send(standing, round);
+    this.#outboxes.set(key, outbox);
+    return outbox;
+  }
+
+  receive(standing: number, round: number, inbox: Int32Array): number {
+    return this.#standingOf((p) => this.each.receive(this.#as(p, standing), round, inbox, p));
+  }
+
+  decisionOf(standing: number): PackedDecision {
+    return this.each.decisionOf(this.#as(0, standing));
+  }
+
+  stateOf(standing: number, process: number): unknown {
+    return this.each.stateOf(this.#as(process, standing));
+  }
+
+  isStanding(standing: number, state: unknown, round: number, decided: number, p: number): boolean {
+    return this.each.isStanding(this.#as(p, standing), state, round, decided);
+  }
+
+  numberOfMessage(message: unknown): number {
+    return this.each.numberOfMessage(message);
+  }
+
+  copyOfMessage(number: number): unknown {
+    return this.each.copyOfMessage(number);
+  }
+
+  isRepeatable(): Work<boolean> {
+    return this.each.isRepeatable();
+  }
+
+  #as(process: number, standing: number): number {
+    return this.#standings.cell(standing, process);
+  }
+
+  #standingOf(step: (process: number) => number): number {
+    const all = new Int32Array(this.model.n).map((_, p) => step(p));
+    const decision = this.each.decisionOf(all[0]!);
+    if (all.some((it) => this.each.decisionOf(it) !== decision)) throw new NotAnonymous();
+    return this.#standings.intern(all);
+  }
+
+  #send(standing: number, round: number): Outbox {
+    const { each, model } = this;
+    const messages = new Set<number>();
+    const after = this.#standingOf((p) => {
+      const outbox = each.send(this.#as(p, standing), p, round);
+      for (let to = 0; to < model.n; to++) if (to !== p) messages.add(each.messageIn(outbox, to));
+      return each.standingAfter(outbox);
+    });
+    const [message = 0] = messages;
+    if (messages.size > 1) throw new NotAnonymous();
+    return this.addOutbox(after, new Int32Array(model.n).fill(message));
+  }
+}

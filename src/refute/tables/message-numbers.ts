@@ -1,0 +1,70 @@
+import { doubled, Sequences } from '../../collections/rows.js';
+import { isPlainObject, MAX_DEPTH, NotData } from '../algorithm/message.js';
+
+/** What a number stands for is in its two lowest bits. */
+const [PRIMITIVE, INTEGER, LIST, RECORD] = [0, 1, 2, 3];
+
+/**
+ * Numbers messages by what arrives of them, which is what `copyMessage` reads. Unlike a state, a
+ * message has no identity, lock or hidden field, so this takes a fraction of the time of `Values`.
+ * Undefined is number 0.
+ */
+export class MessageNumbers {
+  readonly #primitives = new Map<unknown, number>([[undefined, 0]]);
+  readonly #items: unknown[] = [undefined];
+  readonly #lists = new Sequences();
+  /** The parts of all lists that are not yet numbered, one after the other. */
+  #parts = new Int32Array(1 << 10);
+
+  /** @throws NotData unless it consists of primitives, plain objects, and arrays without holes */
+  numberOf(message: unknown): number {
+    return this.#numberOf(message, 0, 0);
+  }
+
+  /** A frozen copy in objects of its own. */
+  copyOf(number: number): unknown {
+    const kind = number & 3;
+    if (kind === INTEGER) return number >> 2;
+    if (kind === PRIMITIVE) return this.#items[number >> 2];
+    const lists = this.#lists;
+    const parts: unknown[] = [];
+    for (let i = 0, length = lists.lengthOf(number >> 2); i < length; i++)
+      parts.push(this.copyOf(lists.cell(number >> 2, i)));
+    // An array that has grown has room to spare.
+    return Object.freeze(kind === LIST ? parts.slice() : Object.fromEntries(parts as never));
+  }
+
+  #numberOf(data: unknown, start: number, depth: number): number {
+    if (typeof data === 'number' && Object.is((data << 2) >> 2, data)) return (data << 2) | INTEGER;
+    if (typeof data !== 'object' || data === null) return this.#numberOfPrimitive(data);
+    if (depth > MAX_DEPTH) throw new NotData('data that is nested too deep');
+    const list = partsOf(data);
+    const end = start + list.length;
+    while (end > this.#parts.length) this.#parts = doubled(this.#parts);
+    for (let i = 0; i < end - start; i++) {
+      const part = list[i];
+      if (part === undefined && !(i in list)) throw new NotData('an array with a hole');
+      const number = this.#numberOf(part, end, depth + 1);
+      this.#parts[start + i] = number;
+    }
+    return (this.#lists.intern(this.#parts, start, end) << 2) | (list === data ? LIST : RECORD);
+  }
+
+  /** A map takes −0 for 0, but 0 does not come here. */
+  #numberOfPrimitive(data: unknown): number {
+    const known = this.#primitives.get(data);
+    if (known !== undefined) return known;
+    if (typeof data === 'function' || typeof data === 'symbol') throw new NotData(typeof data);
+    const number = (this.#items.push(data) - 1) << 2;
+    this.#primitives.set(data, number);
+    return number;
+  }
+}
+
+/** An array itself, or the entries of an object. */
+function partsOf(data: object): readonly unknown[] {
+  if (Array.isArray(data)) {
+    if (data.constructor === Array && data.map === Array.prototype.map) return data;
+  } else if (isPlainObject(data)) return Object.entries(data);
+  throw new NotData('an object of a class');
+}

@@ -1,0 +1,30 @@
+import { Rows } from '../../collections/rows.js';
+
+/** The first histories of a round differ in few messages. All of these are in the sample. */
+const FIRST = 16;
+
+/**
+ * Estimates how many histories lead to the same state. Of N histories of a round it takes about
+ * 2√N. If k of them lead to each state, about 2(k−1) of these repeat one before, whatever N is.
+ */
+export class RepeatSample {
+  readonly #rounds: { seen: number; next: number; repeats: number }[] = [];
+  readonly #states = new Rows(3);
+  /** The most repeats in one round. */
+  repeats = 0;
+
+  /** Counts a new history, and says whether its state is to be added. */
+  wants(round: number): boolean {
+    this.#rounds[round] ??= { seen: 0, next: 0, repeats: 0 };
+    const counts = this.#rounds[round];
+    if (++counts.seen < counts.next) return false;
+    if (counts.seen >= FIRST) counts.next = counts.seen + Math.sqrt(counts.seen);
+    return true;
+  }
+
+  add(round: number, process: number, state: number): void {
+    const { size } = this.#states;
+    if (this.#states.intern(Int32Array.of(round, process, state)) < size)
+      this.repeats = Math.max(this.repeats, ++this.#rounds[round]!.repeats);
+  }
+}

@@ -1,0 +1,111 @@
+import { IntList } from '../../collections/int-list.js';
+import type { Value } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Work } from '../../work.js';
+import type { Algorithm, Received } from '../algorithm/algorithm.js';
+import { isSameList } from '../algorithm/message.js';
+import type { Recorder } from '../algorithm/recorder.js';
+import { type PackedDecision, packDecision } from './tally.js';
+import type { Values } from './values.js';
+
+/** The number of all that a process sends in a round. */
+export type Outbox = number;
+
+/** Asking again takes as long as the first time, so of more answers only this many are repeated. */
+export const MOST_REPEATED = 20_000;
+
+/**
+ * An algorithm as tables of its steps, which are filled when they are asked. A process's standing
+ * is a number for its state and what it has decided; after the last round it is the decision alone.
+ * Messages are numbers, too; 0 is no message.
+ */
+export abstract class StepTables {
+  /** Of each outbox the standing after it, and the message to each process. */
+  readonly #outboxes = new IntList();
+
+  constructor(
+    readonly algorithm: Algorithm,
+    readonly model: Model,
+    readonly isAnonymous: boolean,
+    readonly recorder: Recorder,
+    readonly values: Values,
+  ) {}
+
+  /** How a process stands before the first round. */
+  abstract begin(process: number, input: Value): number;
+
+  abstract send(standing: number, sender: number, round: number): Outbox;
+
+  /**
+   * @param standing the one after sending
+   * @param inbox the message from each process; in an anonymous algorithm the same numbers in
+   * decreasing order, unless the tables keep the order
+   * @param process one that receives this, for reports of what the algorithm is doing
+   */
+  abstract receive(standing: number, round: number, inbox: Int32Array, process: number): number;
+
+  /** What a process in this standing has decided, 0 where it has not. */
+  abstract decisionOf(standing: number): PackedDecision;
+
+  /** A state of this standing that belongs to the caller. */
+  abstract stateOf(standing: number, process: number): unknown;
+
+  /** Does a process stand so that comes to `state` in `round`, having `decided` before? */
+  abstract isStanding(
+    standing: number,
+    state: unknown,
+    round: number,
+    decided: PackedDecision,
+    process: number,
+  ): boolean;
+
+  abstract numberOfMessage(message: unknown): number;
+
+  /** A frozen copy that shares no object with another one. */
+  abstract copyOfMessage(number: number): unknown;
+
+  /**
+   * Asks again, the last first. False where an answer is another one now: then what the algorithm
+   * does depends on more than its arguments.
+   */
+  abstract isRepeatable(): Work<boolean>;
+
+  /** How the sender stands afterwards: `send` may change the state. */
+  standingAfter(outbox: Outbox): number {
+    return this.#outboxes.at(outbox);
+  }
+
+  messageIn(outbox: Outbox, to: number): number {
+    return this.#outboxes.at(outbox + 1 + to);
+  }
+
+  protected addOutbox(standing: number, messages: Int32Array): Outbox {
+    const outbox = this.#outboxes.size;
+    this.#outboxes.push(standing);
+    for (let to = 0; to < messages.length; to++) this.#outboxes.push(messages[to]!);
+    return outbox;
+  }
+
+  protected hasMessages(outbox: Outbox, messages: Int32Array): boolean {
+    return messages.every((it, to) => it === this.messageIn(outbox, to));
+  }
+
+  /** Whether a run asks a process for its decision after this round. */
+  protected isAsked(round: number, decided: PackedDecision): boolean {
+    return decided === 0 && (round === this.model.rounds || this.algorithm.early === true);
+  }
+
+  protected decide(state: unknown, round: number, decided: PackedDecision): PackedDecision {
+    return this.isAsked(round, decided)
+      ? packDecision(this.algorithm.decide(state), round, this.model)
+      : decided;
+  }
+
+  /** The algorithm gets a list of its own, which is looked at afterwards. */
+  protected deliver(state: unknown, round: number, inbox: readonly Received<unknown>[]): unknown {
+    const own = inbox.slice();
+    const after = this.algorithm.receive(state, round, own);
+    if (!isSameList(own, inbox)) throw new Error('it changes its inbox');
+    return after;
+  }
+}

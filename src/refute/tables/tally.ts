@@ -1,0 +1,164 @@
+import { sizeOf } from '../../collections/bits.js';
+import { Interned } from '../../collections/interned.js';
+import { MAX_VALUES, type Model } from '../../kernel/model/model.js';
+import type { RoundSnapshot, Summary } from '../algorithm/algorithm.js';
+import { type Decision, isValue } from '../algorithm/outcome.js';
+import { type Problem, violationIn } from '../algorithm/property.js';
+
+/** All that counts of an execution when it is judged, as one number. */
+export type Tally = number;
+
+/** Judges executions of which nothing is kept but a tally. */
+export interface Judge {
+  readonly begin: (inputs: readonly number[]) => Tally;
+  /** Adds what a process has decided when it crashes, or in the end. */
+  readonly add: (tally: Tally, p: number, decision: PackedDecision, isCorrect: boolean) => Tally;
+  /** Adds that the network has lost a message. */
+  readonly lose: (tally: Tally) => Tally;
+  readonly isBroken: (tally: Tally, failures: number) => boolean;
+  /** Sees each state of every round, with the processes in their places; undefined if crashed. */
+  readonly visit?: (
+    tally: Tally,
+    round: number,
+    processes: readonly (VisitedProcess | undefined)[],
+  ) => 'broken' | 'skip' | 'go';
+}
+
+/** A running process in a state of the merged search. `state` makes a copy. */
+export interface VisitedProcess {
+  readonly state: () => unknown;
+  readonly decision: PackedDecision;
+  readonly isFaulty: boolean;
+}
+
+export function judgeOf(problem: Problem): Judge {
+  return hasCustomProperty(problem) ? byProcesses(problem) : byValues(problem);
+}
+
+/** Is there a property of one's own? Such a one may tell processes apart. */
+export function hasCustomProperty({ within, properties }: Problem): boolean {
+  return within !== undefined || properties.some((it) => typeof it !== 'string');
+}
+
+/* For the demands it is enough to know which values are proposed, which ones correct processes
+ * decide, which ones any process does, whether a correct one decides nothing, and whether a message
+ * is lost. */
+
+const VALUES = (1 << MAX_VALUES) - 1;
+const [BY_CORRECT, BY_ANY, UNDECIDED] = [MAX_VALUES, 2 * MAX_VALUES, 3 * MAX_VALUES];
+const LOST = 1 << (UNDECIDED + 1);
+
+function byValues({ properties, agreement, validity }: Problem): Judge {
+  const [isUniform, isValid] = [properties.includes('uniform'), properties.includes('validity')];
+  const [agrees, ends] = [properties.includes('agreement'), properties.includes('termination')];
+  return {
+    begin: (inputs) => inputs.reduce((values, value) => values | (1 << value), 0),
+    add(tally, _p, decision, isCorrect) {
+      if (decision === 0) return isCorrect ? tally | (1 << UNDECIDED) : tally;
+      const value = unpackDecision(decision)!.value;
+      return tally | (1 << (BY_ANY + value)) | (isCorrect ? 1 << (BY_CORRECT + value) : 0);
+    },
+    lose: (tally) => (validity === 'commit' || validity === 'weak' ? tally | LOST : tally),
+    isBroken(tally, failures) {
+      const [proposed, decided] = [tally & VALUES, (tally >> BY_ANY) & VALUES];
+      return (
+        (agrees && sizeOf((tally >> BY_CORRECT) & VALUES) > agreement) ||
+        (isUniform && sizeOf(decided) > agreement) ||
+        (ends && ((tally >> UNDECIDED) & 1) === 1) ||
+        (isValid && (decided & ~allowed(proposed, failures > 0 || (tally & LOST) !== 0)) !== 0)
+      );
+    },
+  };
+
+  /** The values that may be decided where `proposed` are. */
+  function allowed(proposed: number, hasFailure: boolean): number {
+    if (validity === 'proposed') return proposed;
+    if (validity === 'weak' && hasFailure) return VALUES;
+    if (validity !== 'commit') return sizeOf(proposed) === 1 ? proposed : VALUES;
+    const [no, yes] = [1, 2];
+    const isRefused = (proposed & no) !== 0 || hasFailure;
+    return (proposed === yes ? yes : 0) | (isRefused ? no : 0);
+  }
+}
+
+/** All that a snapshot says beyond the running processes. */
+interface Past extends Omit<Summary, 'isMessageLost'> {
+  readonly isMessageLost?: boolean | undefined;
+  /** Only checks can see this. */
+  readonly decidedAfter?: RoundSnapshot['decidedAfter'] | undefined;
+}
+
+/**
+ * A property of one's own may ask for anything, so everything is kept. The tally is part of a
+ * state, so executions merge only if no property or check can tell them apart.
+ */
+function byProcesses(problem: Problem): Judge {
+  const pasts = new Interned<Past>((it) => JSON.stringify(it));
+  const invariants = problem.properties.flatMap((it) =>
+    typeof it === 'string' ? [] : (it.invariant ?? []),
+  );
+  const seesRounds = invariants.length > 0 || problem.within !== undefined;
+  const visit: Judge['visit'] = (tally, round, processes) => {
+    const snapshot = () => snapshotOf(pasts.item(tally), round, processes);
+    if (problem.within?.(round, snapshot) === false) return 'skip';
+    return invariants.every((it) => it.holdsAfter(round, snapshot)) ? 'go' : 'broken';
+  };
+  return {
+    ...(seesRounds && { visit }),
+    begin: (inputs) =>
+      pasts.numberOf({
+        inputs: [...inputs],
+        decisions: inputs.map(() => undefined),
+        decidedAfter: seesRounds ? inputs.map(() => undefined) : undefined,
+        isCorrect: inputs.map(() => false),
+      }),
+    add(tally, p, packed, isCorrect) {
+      const [past, decision] = [pasts.item(tally), unpackDecision(packed)];
+      return pasts.numberOf({
+        inputs: past.inputs,
+        decisions: past.decisions.with(p, decision?.value),
+        decidedAfter: past.decidedAfter?.with(p, decision?.round),
+        isCorrect: past.isCorrect.with(p, isCorrect),
+        isMessageLost: past.isMessageLost,
+      });
+    },
+    lose: (tally) => pasts.numberOf({ ...pasts.item(tally), isMessageLost: true }),
+    isBroken(tally) {
+      const { inputs, decisions, isCorrect, isMessageLost } = pasts.item(tally);
+      const summary = { inputs, decisions, isCorrect, ...(isMessageLost && { isMessageLost }) };
+      return violationIn(summary, problem) !== undefined;
+    },
+  };
+}
+
+function snapshotOf(
+  { inputs, decisions, decidedAfter = [], isMessageLost = false }: Past,
+  round: number,
+  processes: readonly (VisitedProcess | undefined)[],
+): RoundSnapshot {
+  const running = processes.map((it) => it && unpackDecision(it.decision));
+  return {
+    round,
+    states: processes.map((it) => it?.state()),
+    correct: processes.flatMap((it, p) => (it?.isFaulty === false ? [p] : [])),
+    inputs: [...inputs],
+    decisions: running.map((it, p) => it?.value ?? decisions[p]),
+    decidedAfter: running.map((it, p) => it?.round ?? decidedAfter[p]),
+    isMessageLost,
+  };
+}
+
+/** A decision as one number; 0 where there is none. */
+export type PackedDecision = number;
+
+/** @throws RangeError where the answer of `decide` is not a value of the model */
+export function packDecision(answer: unknown, round: number, model: Model): PackedDecision {
+  if (answer === undefined) return 0;
+  if (!isValue(answer, model)) throw new RangeError('not a decision');
+  return 1 + answer + MAX_VALUES * round;
+}
+
+export function unpackDecision(packed: PackedDecision): Decision | undefined {
+  if (packed === 0) return undefined;
+  return { value: (packed - 1) % MAX_VALUES, round: Math.floor((packed - 1) / MAX_VALUES) };
+}

@@ -1,0 +1,198 @@
+import { doubled, Sequences } from '../../collections/rows.js';
+import { type Kind, kindOf, type Lock, locked, lockOf, Opaque } from './kind.js';
+
+/**
+ * Numbers the states and messages of an algorithm, so that two have the same number only if no
+ * function of its module can tell them apart. This is what allows to merge executions.
+ *
+ * What can a function learn of an object? What it holds, in which order, which parts are one and
+ * the same object, whether parts share memory, its class, and whether it is locked: all of that
+ * makes the number. And whether it is one that the module itself keeps, such as `const ALONE = {}`.
+ * An object that a call has made is not one of these: no other code has it. So the module is asked
+ * twice, with copies that have no object in common. What is in both answers was not made for either
+ * of them: it belongs to the module, is numbered by its identity, and is never copied.
+ *
+ * What cannot be read (a private field, a proxy) is refused, and so is a module that changes what
+ * belongs to it.
+ *
+ * A value that is kept as it is has an even number, an object that is kept by its parts an odd one.
+ * Undefined is number 0.
+ */
+export class Values {
+  /** Primitive values, functions, and objects that belong to the module. */
+  readonly #kept = new Map<unknown, number>();
+  readonly #items: unknown[] = [];
+  /** What the objects that belong to the module held when they were met, in other numbers. */
+  readonly #constants = new Map<object, number>();
+  #contents: Values | undefined;
+  /** Each object as its kind, its lock, and the numbers of its parts. */
+  readonly #objects = new Sequences();
+  readonly #kinds: Kind[] = [];
+  /** The objects of the value that is being numbered, in the order in which they were met. */
+  #met = new Map<object, number>();
+  /** The parts of all objects that are not yet numbered, one after the other. */
+  #parts = new Int32Array(1 << 10);
+  #end = 0;
+
+  /** Parts and characters of the value that is being numbered. */
+  #size = 0;
+  /** How many objects, and parts of them, were read so far: a measure of the time spent here. */
+  objectsRead = 0;
+  partsRead = 0;
+
+  /** @param mostParts a value with more parts and characters is refused */
+  constructor(readonly mostParts = Number.POSITIVE_INFINITY) {
+    this.numberOf(undefined);
+  }
+
+  /** @throws Opaque where the value holds a private field or the like */
+  numberOf(value: unknown): number {
+    this.#size = 0;
+    if (!isObject(value)) return this.#numberOfKept(value);
+    this.#met = new Map();
+    this.#end = 0;
+    return this.#numberOfObject(value);
+  }
+
+  /**
+   * The number of an answer of the module; `again` is what it answered to the same question, asked
+   * with copies.
+   * @throws Opaque where the answers differ, or cannot be numbered
+   */
+  numberOfAnswer(answer: unknown, again: unknown): number {
+    const number = this.numberOf(answer);
+    const objects = this.#met;
+    const other = this.numberOf(again);
+    const constants = isObject(answer) ? [...this.#met.keys()].filter((it) => objects.has(it)) : [];
+    if (constants.length > 0) {
+      this.#contents ??= new Values();
+      for (const it of constants) {
+        this.#constants.set(it, this.#contents.numberOf(it));
+        this.#keep(it);
+      }
+      return this.numberOfAnswer(answer, again);
+    }
+    if (number === other) return number;
+    const last = typeof this.#items.at(-1);
+    throw new Opaque(last === 'function' || last === 'symbol' ? `a ${last}` : 'something random');
+  }
+
+  /** Does everything that belongs to the module hold what it held at first? */
+  get isModuleUnchanged(): boolean {
+    return [...this.#constants].every(([it, held]) => this.#contents!.numberOf(it) === held);
+  }
+
+  #count(parts: number): void {
+    this.#size += parts;
+    if (this.#size > this.mostParts) throw new Opaque('too many parts');
+  }
+
+  #numberOfKept(value: unknown): number {
+    if (typeof value === 'string') this.#count(value.length);
+    // A map takes −0 for 0, but an algorithm may not.
+    const key = Object.is(value, -0) ? MINUS_ZERO : value;
+    return this.#kept.get(key) ?? this.#keep(value, key);
+  }
+
+  #keep(value: unknown, key = value): number {
+    const number = 2 * this.#items.length;
+    this.#items.push(value);
+    this.#kept.set(key, number);
+    return number;
+  }
+
+  #numberOfObject(object: object): number {
+    const constant = this.#constants.size > 0 ? this.#kept.get(object) : undefined;
+    if (constant !== undefined) return constant;
+    const before = this.#met.get(object);
+    if (before !== undefined) return -1 - before;
+    this.#met.set(object, this.#met.size);
+    const kind = kindOf(object);
+    this.#kinds[kind.number] = kind;
+    const lock = lockOf(object);
+    const content = kind.read(object, lock);
+    this.#count(content.length);
+    this.objectsRead++;
+    this.partsRead += content.length;
+    const start = this.#end;
+    const end = start + 1 + content.length;
+    while (end > this.#parts.length) this.#parts = doubled(this.#parts);
+    this.#end = end;
+    this.#parts[start] = 4 * kind.number + lock;
+    for (let i = 0; i < content.length; i++) {
+      const part = content[i];
+      const number = isObject(part) ? this.#numberOfObject(part) : this.#numberOfKept(part);
+      this.#parts[start + 1 + i] = number;
+    }
+    this.#end = start;
+    return 2 * this.#objects.intern(this.#parts, start, end) + 1;
+  }
+
+  /** The value itself, or a copy of its own where it is an object that a call has made. */
+  copyOf(number: number): unknown {
+    return number % 2 === 0 ? this.#items[number / 2] : this.#copy(number, []);
+  }
+
+  /** @param met the copies of the objects that were met before in the same value */
+  #copy(number: number, met: object[]): object {
+    if (number < 0) return met[-1 - number]!;
+    const objects = this.#objects;
+    const head = objects.cell(number >> 1, 0);
+    const kind = this.#kinds[head >> 2]!;
+    const content = {
+      length: objects.lengthOf(number >> 1) - 1,
+      copy: (i: number) => {
+        const part = objects.cell(number >> 1, i + 1);
+        return part >= 0 && part % 2 === 0 ? this.#items[part / 2] : this.#copy(part, met);
+      },
+    };
+    const place = met.push(UNFINISHED) - 1;
+    const object = kind.make(content);
+    met[place] = object;
+    kind.fill?.(object, content);
+    return locked(object, (head & 3) as Lock);
+  }
+}
+
+const MINUS_ZERO = Symbol('-0');
+const UNFINISHED = {};
+
+export function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
+
+/**
+ * The objects that two runs have put at the same place of their states, and that can change.
+ * It reads only values, so it takes a fraction of the time of `Values`.
+ */
+export function sharedObjects(state: unknown, again: unknown): readonly object[] {
+  const shared: object[] = [];
+  // The loop also visits what it adds.
+  const twins = new Map<object, unknown>(isObject(state) ? [[state, again]] : []);
+  for (const [one, other] of twins) {
+    if (!isObject(other)) continue;
+    if (one === other && !hasFixedParts(one)) {
+      shared.push(one);
+      continue;
+    }
+    const [parts, others] = [partsOf(one), partsOf(other)];
+    for (let i = 0; i < parts.length; i++) {
+      const part = parts[i];
+      if (isObject(part)) twins.set(part, others[i]);
+    }
+  }
+  return shared;
+}
+
+/** True for a message. A frozen map can still change, and so can the parts of a frozen object. */
+function hasFixedParts(object: object): boolean {
+  const isPlain = Array.isArray(object) || Object.getPrototypeOf(object) === Object.prototype;
+  return isPlain && Object.isFrozen(object);
+}
+
+function partsOf(object: object): readonly unknown[] {
+  if (Array.isArray(object)) return object;
+  if (object instanceof Map) return [...object.keys(), ...object.values()];
+  if (object instanceof Set) return [...object];
+  return ArrayBuffer.isView(object) ? [object.buffer] : Object.values(object);
+}

@@ -1,0 +1,222 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test, vi } from 'vitest';
+import { refuteIsolated, replayIsolated } from '../../src/isolation/isolate.js';
+import { loadAlgorithm } from '../../src/isolation/load/load.js';
+import { length } from '../../src/lower-bound/chain/derivation.js';
+import { textbook } from '../../src/lower-bound/chain/textbook.js';
+import type { Limits } from '../../src/refute/algorithm/limits.js';
+import { diagnose } from '../../src/refute/diagnose.js';
+import type { Refutation } from '../../src/refute/refutation.js';
+import { refute } from '../../src/refute/refute.js';
+import { largest } from '../law.js';
+import { x } from '../notation.js';
+import { byProof, exhaustive } from '../refute/request.js';
+
+const MODULES = fileURLToPath(new URL('modules', import.meta.url));
+const LIMITS: Limits = { timeout: 20_000, memory: 1024 };
+
+const judged = (reference: string, limits: Partial<Limits> = {}) =>
+  refuteIsolated(reference, MODULES, exhaustive(3, 1, ['validity']), { ...LIMITS, ...limits });
+
+test.each([20, ...largest(60)])('the chain for n=%i is bisected within 1 GiB', async (n) => {
+  const model = { n, f: n - 2, rounds: n - 2 };
+  const refutation = await refuteIsolated(
+    'floodset',
+    MODULES,
+    { ...model, shrinkLimit: 0 },
+    LIMITS,
+  );
+  if (refutation.kind !== 'refuted') throw new Error(`not refuted: ${refutation.kind}`);
+  const links = length(textbook(model).derivation);
+  expect(refutation.runs).toBeLessThanOrEqual(links.toString(2).length + 2);
+  expect(refutation.counterexample.violation.property).toBe('agreement');
+});
+
+test('one that loops for ever is stopped, and told with the call and the execution', async () => {
+  let timeout = 150;
+  // On a busy machine the time may be up before the module is loaded: then it gets more.
+  const attempt = async () => {
+    timeout *= 2;
+    expect(await judged('./bad.mjs#loops', { timeout })).toEqual({
+      kind: 'faulty',
+      fault: {
+        code: 'algorithm.time',
+        execution: expect.objectContaining({ inputs: expect.any(Array) }),
+        call: { function: 'receive', process: expect.any(Number), round: 1 },
+      },
+    });
+  };
+  await vi.waitFor(attempt, { timeout: 50_000 });
+});
+
+const IN_RECEIVE = {
+  execution: { inputs: expect.any(Array) },
+  call: { function: 'receive', round: 1 },
+};
+
+test.each([
+  ['fills the heap', 'hoards', { code: 'algorithm.memory', ...IN_RECEIVE }],
+  ['fills memory outside the heap', 'buffers', { code: 'algorithm.memory' }],
+  ['makes V8 give up', 'aborts', { code: 'algorithm.memory' }],
+  ['ends its thread', 'leaves', { code: 'algorithm.exited', ...IN_RECEIVE }],
+])('an algorithm that %s is reported', async (_, name, fault) => {
+  expect(await judged(`./bad.mjs#${name}`, { memory: 64 })).toMatchObject({ fault });
+});
+
+test('one that waits for another process is stopped, and that process, too', async () => {
+  let timeout = 150;
+  let printed = '';
+  const attempt = async () => {
+    timeout *= 2;
+    const refutation = await judged('./bad.mjs#waits', {
+      timeout,
+      log: (text) => (printed += text),
+    });
+    expect(refutation).toMatchObject({ kind: 'faulty', fault: { code: 'algorithm.time' } });
+    expect(printed).toMatch(/^\d+$/m);
+  };
+  await vi.waitFor(attempt, { timeout: 50_000 });
+  await vi.waitFor(() => expect(isRunning(Number.parseInt(printed, 10))).toBe(false));
+});
+
+test.runIf(process.platform === 'linux')(
+  'a process that leaves the group of the algorithm ends with it, too',
+  async () => {
+    let printed = '';
+    const run = { execution: x('01'), f: 1 };
+    const log = (text: string) => (printed += text);
+    await replayIsolated('./bad.mjs#detaches', MODULES, run, { ...LIMITS, log });
+    const started = printed.trim().split('\n').map(Number);
+    expect(started).toHaveLength(4);
+    await vi.waitFor(() => expect(started.filter(isRunning)).toEqual([]));
+  },
+);
+
+test.each(['waits', 'detachesAndWaits'])(
+  'when the tool itself is killed, the algorithm and its processes end: %s',
+  async (name) => {
+    const tool = spawn(process.execPath, [
+      fileURLToPath(new URL('../../bin/sameview.js', import.meta.url)),
+      ...['run', join(MODULES, `bad.mjs#${name}`), '000', '-f', '1', '--timeout', '1000'],
+    ]);
+    const [printed] = await once(tool.stderr, 'data');
+    tool.kill('SIGKILL');
+    const first = Number.parseInt(printed, 10);
+    await vi.waitFor(() => expect(isRunning(first)).toBe(false), { timeout: 50_000 });
+  },
+);
+
+test('an algorithm cannot answer in the place of its judge', async () => {
+  expect(await answerTo('./forges.mjs')).toBe('refuted: forges');
+});
+
+test('a counterexample that goes otherwise in a new thread refutes nothing', async () => {
+  const judged = refuteIsolated('./shared-default.mjs', MODULES, byProof(4, 2, 2), LIMITS);
+  expect(await judged).toMatchObject({
+    kind: 'faulty',
+    fault: {
+      code: 'algorithm.not-deterministic',
+      execution: x('1111'),
+      process: 0,
+      decisions: ['0 after round 2', '1 after round 2'],
+    },
+  });
+});
+
+test('a module that loads for ever has no execution to tell', async () => {
+  const fault = { code: 'algorithm.time', execution: undefined, call: undefined };
+  expect(await judged('./stuck.mjs', { timeout: 300 })).toEqual({ kind: 'faulty', fault });
+});
+
+test('a changed inbox is noticed even where writing to it does not throw', async () => {
+  expect(await answerTo('./required.cjs')).toMatch(/^algorithm.inbox-changed/);
+});
+
+test('what it prints goes where it is wanted', async () => {
+  let printed = '';
+  await replayIsolated(
+    './bad.mjs#talks',
+    MODULES,
+    { execution: x('01'), f: 1, rounds: undefined },
+    { ...LIMITS, log: (text) => (printed += text) },
+  );
+  expect(printed).toBe('hello from p0\nhello from p1\n'.repeat(2));
+});
+
+test('it can be called off', async () => {
+  const signal = AbortSignal.timeout(100);
+  await expect(judged('./stuck.mjs', { signal })).rejects.toMatchObject({ name: 'TimeoutError' });
+});
+
+test('a replay refuses an execution that the model does not allow', async () => {
+  const run = { execution: x('000 p0@4'), f: 1, rounds: undefined };
+  expect(await replayIsolated('floodset', MODULES, run, LIMITS)).toMatchObject({
+    kind: 'no-execution',
+    fault: { code: 'execution.round-range' },
+  });
+  expect(await replayIsolated('floodset', MODULES, { ...run, f: 4 }, LIMITS)).toMatchObject({
+    kind: 'no-model',
+    fault: { code: 'model.faulty' },
+  });
+});
+
+/** An ended process keeps its number until its parent asks how it ended. */
+function isRunning(id: number): boolean {
+  try {
+    process.kill(id, 0);
+    return !/^\d+ \(.*\) Z/.test(readFileSync(`/proc/${id}/stat`, 'utf8'));
+  } catch {
+    return false;
+  }
+}
+
+async function answerTo(reference: string): Promise<string> {
+  return wordsOf(await refuteIsolated(reference, MODULES, byProof(3, 1), LIMITS));
+}
+
+function wordsOf(answer: Refutation): string {
+  if (answer.kind === 'faulty') return `${answer.fault.code}: ${diagnose(answer.fault).message}`;
+  return 'algorithm' in answer ? `${answer.kind}: ${answer.algorithm}` : answer.kind;
+}
+
+test.each([
+  ['everyIsTrue', /^algorithm.built-in-changed: the module changes Array\.prototype\.every, /],
+  ['noMap', /^algorithm.built-in-changed: the module changes Map, /],
+  ['mapForgets', /^algorithm.built-in-changed: the module changes Map\.prototype\.get, /],
+  ['toJson', /^algorithm.built-in-changed: the module changes Object\.prototype, /],
+  ['exits', /^algorithm.exited: init for p0, in the execution 000, ends the process/],
+])('an algorithm that damages its thread gets its true answer: %s', async (name, answer) => {
+  expect(await answerTo(`./hostile.mjs#${name}`)).toMatch(answer);
+});
+
+test.each([
+  [
+    'throwsGetters',
+    /^algorithm.threw: init for p0 throws (Error: do not look|something .* shown), /,
+  ],
+  ['throwsProxy', /^algorithm.threw: init for p0 throws something that cannot be shown, in /],
+  ['throwsMuch', /^algorithm.threw: init for p0 throws Error: (much ){98}muc…, in /],
+  ['throwsLines', /^algorithm.threw: init for p0 throws Error: one ␛\[2Jrefuted: two, in /],
+  ['throwsText', /^algorithm.threw: init for p0 throws \{ toString: \[Function: fail\], /],
+  ['decidesProxy', /^algorithm.decision: .* gives something that cannot be shown, in /],
+  ['sendsProxy', /^algorithm.threw: send for p0 in round 1 throws Error: do not look, /],
+  ['forgesLine', /^refuted: mine proven: ␛\[32mall$/],
+  ['changesItself', /^refuted: hostile$/],
+])('so does one that gives hostile values: %s', async (name, answer) => {
+  const loaded = await loadAlgorithm(`./hostile.mjs#${name}`, MODULES);
+  const result = loaded.kind === 'faulty' ? loaded : refute(loaded.algorithm, byProof(3, 1));
+  // An answer must be able to leave its thread.
+  expect(wordsOf(structuredClone(result))).toMatch(answer);
+});
+
+test('an answer counts even if the algorithm ends its thread right afterwards', async () => {
+  expect(await answerTo('./leaves-early.mjs')).toBe('refuted: leaves early');
+});
+
+test('an algorithm may be given all the time that it needs', async () => {
+  expect((await judged('./whole.mjs', { timeout: Number.POSITIVE_INFINITY })).kind).toBe('proven');
+});

@@ -1,0 +1,126 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { chooseAlgorithm } from '../../src/isolation/load/choose-algorithm.js';
+import { loadAlgorithm } from '../../src/isolation/load/load.js';
+import { inStrictMode } from '../../src/isolation/node/import-module.js';
+import { shapeFault } from '../../src/refute/algorithm/algorithm.js';
+import { floodset } from '../../src/refute/bundled/floodset.js';
+import { sharedFolder } from '../folder.js';
+
+const MODULES = fileURLToPath(new URL('modules', import.meta.url));
+
+test.each([
+  ['floodset', 'FloodSet'],
+  ['./typed.ts', 'typed'],
+  ['typed.ts', 'typed'],
+  ['./typed.ts#other', 'other'],
+  [`${pathToFileURL(MODULES)}/typed.ts`, 'typed'],
+  [`${pathToFileURL(MODULES)}/typed.ts#other`, 'other'],
+  ['./whole.mjs', 'the module itself'],
+  ['./number#1.mjs', 'number one'],
+  ['number#1.mjs#two', 'number two'],
+  [`${pathToFileURL(MODULES)}/number%231.mjs#two`, 'number two'],
+  ['./parts.ts', 'parts'],
+  [`${MODULES}/required.cjs`, 'required'],
+])('%s is an algorithm called %s', async (reference, name) => {
+  const loaded = await loadAlgorithm(reference, MODULES);
+  expect(loaded.kind === 'loaded' && loaded.algorithm.name).toBe(name);
+});
+
+test.each([
+  ['./nowhere.ts', 'algorithm.unloadable', /^Cannot find module .*nowhere\.ts'$/],
+  ['no-such-package', 'algorithm.unloadable', /^there is no algorithm and no package called "no-s/],
+  ['./broken.ts', 'algorithm.unloadable', /^this module does not load$/],
+  ['./typed.ts#none', 'algorithm.shape', /^"none" is not an algorithm: it is a number, not an/],
+  ['./typed.ts#nothing', 'algorithm.shape', /^the module exports no "nothing"$/],
+  ['file:///%', 'algorithm.unloadable', /./],
+  ['unknown://folder/consensus.ts', 'algorithm.unloadable', /./],
+  [
+    'fast-check',
+    'algorithm.shape',
+    /^the module exports no algorithm: it has no function "rounds"$/,
+  ],
+])('%s is refused: %s', async (reference, code, reason) => {
+  const loaded = await loadAlgorithm(reference, MODULES);
+  if (loaded.kind === 'loaded') throw new Error('it is loaded');
+  expect(loaded.fault.code).toBe(code);
+  expect('reason' in loaded.fault && loaded.fault.reason).toMatch(reason);
+});
+
+test('a mistyped name gets a suggestion, and the list', async () => {
+  expect(await loadAlgorithm('floodet', MODULES)).toMatchObject({
+    fault: {
+      reason: 'there is no algorithm and no package called "floodet"',
+      hint: expect.stringMatching(/^did you mean floodset\? .*: floodset, floodmin, eig, /),
+    },
+  });
+});
+
+describe('the shape of an algorithm', () => {
+  test.each([
+    [null, 'it is null, not an object'],
+    [() => 0, 'it is a function, not an object'],
+    [{ ...floodset, name: 7 }, 'it has no "name"'],
+    [{ ...floodset, decide: undefined }, 'it has no function "decide"'],
+    [{ ...floodset, early: 'yes' }, '"early" is not true or false'],
+    [floodset, undefined],
+  ])('%o', (candidate, fault) => {
+    expect(shapeFault(candidate)).toBe(fault);
+  });
+});
+
+const { name: _, ...parts } = floodset;
+const { send: __, ...four } = parts;
+
+test.each([
+  ['the default export', { default: floodset, other: parts }, 'FloodSet'],
+  ['the export "algorithm"', { algorithm: floodset, other: floodset }, 'FloodSet'],
+  ['the only export that is one', { other: floodset, more: 7 }, 'FloodSet'],
+  ['functions exported one by one', parts, 'mine'],
+  ['one without a name', { default: parts }, 'mine'],
+  ['one of several in CommonJS', { default: { one: floodset } }, 'FloodSet'],
+])('%s is taken as the algorithm', (_, module, name) => {
+  const choice = chooseAlgorithm(module, undefined, './some/mine.ts');
+  expect('algorithm' in choice && choice.algorithm.name).toBe(name);
+});
+
+const both = { one: floodset, two: floodset };
+
+test.each([
+  [both, undefined, 'exports several algorithms: one and two', 'choose one, as in ./mine.ts#one'],
+  [both, 'three', 'the module exports no "three"', 'it exports one and two'],
+  [{ ...both, two: 7 }, 'two', '"two" is not an algorithm: it is a number, not', 'it exports one'],
+  [four, undefined, 'exports no algorithm: it has no function "send"', 'export default {'],
+  [{}, undefined, 'the module exports no algorithm: it has no function "rounds"', 'one by one'],
+])('where it is not clear, it says what to write: %#', (module, name, reason, hint) => {
+  const choice = chooseAlgorithm(module, name, './mine.ts');
+  expect('reason' in choice && choice.reason).toContain(reason);
+  expect('hint' in choice && choice.hint).toContain(hint);
+});
+
+const folder = sharedFolder();
+beforeAll(() => {
+  mkdirSync(join(folder, 'node_modules/old'), { recursive: true });
+  const code =
+    '#!/usr/bin/env node\nmodule.exports = (function () { return this === undefined; })();';
+  for (const file of [
+    'mine.cjs',
+    'later.cjs',
+    'node_modules/old/one.js',
+    'node_modules/old/two.js',
+  ])
+    writeFileSync(join(folder, file), code);
+});
+
+test('CommonJS is strict while an algorithm loads, but not the packages that it uses', async () => {
+  const load = createRequire(join(folder, 'any.js'));
+  const isStrict = (from: string, file: string) =>
+    inStrictMode(join(folder, from), async () => load(file));
+  expect(await isStrict('mine.cjs', './mine.cjs')).toBe(true);
+  expect(await isStrict('mine.cjs', 'old/one.js')).toBe(false);
+  expect(await isStrict('node_modules/old', 'old/two.js')).toBe(true);
+  expect(load('./later.cjs')).toBe(false);
+});

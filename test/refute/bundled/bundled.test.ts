@@ -1,0 +1,127 @@
+import { expect, test } from 'vitest';
+import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import { CONSENSUS, DEMANDS } from '../../../src/refute/algorithm/property.js';
+import { bundled } from '../../../src/refute/bundled/bundled.js';
+import { floodmin } from '../../../src/refute/bundled/floodmin.js';
+import { countCanonical } from '../../../src/refute/executions/canonical.js';
+import type { Refutation } from '../../../src/refute/refutation.js';
+import { type Request, refute } from '../../../src/refute/refute.js';
+import { largest } from '../../law.js';
+import { everyLoss } from '../../oracle/every-loss.js';
+import { isBroken, run } from '../../oracle/run.js';
+import { byProof, exhaustive } from '../request.js';
+
+const RIGHT = ['floodset', 'floodmin', 'eig', 'early-floodset', 'rotating-coordinator'];
+
+test.each(RIGHT.flatMap((name) => [3, ...largest(4)].map((n) => ({ name, n }))))(
+  '$name solves consensus in every execution with n=$n, f=2',
+  ({ name, n }) => {
+    const refutation = refute(bundled.get(name)!, exhaustive(n, 2));
+    expect(refutation).toMatchObject({
+      kind: 'proven',
+      coverage: { kind: 'merged' },
+      executions: countCanonical({ n, f: 2, rounds: 3 }),
+    });
+  },
+);
+
+/** The simplest counterexample with n=4, f=2, and what it breaks. */
+const WRONG = [
+  ['own-value', '0111', 'agreement'],
+  ['majority', '0011 p0@1-p1', 'agreement'],
+  ['stale-floodset', '0111 p0@1:p1 p1@2:p2', 'agreement'],
+  ['forgetful-floodset', '0111 p0@1:p1 p2@1-', 'agreement'],
+  ['own-tie-break', '0011', 'agreement'],
+  ['hasty-floodset', '0111 p0@1-p3', 'agreement'],
+  ['silent-decider', '0111 p0@1:p1 p1@3:p2', 'agreement'],
+  ['absent-is-zero', '1111 p0@1', 'validity'],
+  ['waits-for-all', '1111 p0@1', 'termination'],
+] as const;
+
+test.each(WRONG)('%s fails in %s: %s', (name, execution, property) => {
+  expect(simplest(refute(bundled.get(name)!, exhaustive(4, 2)))).toEqual([execution, property]);
+});
+
+const COMMIT = ['two-phase-commit', 'three-phase-commit'];
+
+test('two-phase commit blocks where its coordinator crashes, three-phase commit does not', () => {
+  const judge = (name: string) =>
+    simplest(refute(bundled.get(name)!, { ...exhaustive(4, 2, DEMANDS), validity: 'commit' }));
+  expect(COMMIT.map(judge)).toEqual([['1111 p0@1-', 'termination'], ['proven']]);
+});
+
+test.each([[5, 2, 2], ...largest([7, 4, 2], [7, 3, 3])] as const)(
+  'with n=%i, f=%i FloodMin solves k-set agreement for k=%i in ⌊f/k⌋+1 rounds, and not in fewer',
+  (n, f, agreement) => {
+    const rounds = Math.floor(f / agreement) + 1;
+    const judge = (request: Request) =>
+      refute(floodmin, { ...request, agreement, shrinkLimit: 0 }).kind;
+    expect([
+      judge({ ...exhaustive(n, f), rounds }),
+      judge({ ...exhaustive(n, f), rounds: rounds - 1 }),
+      judge(byProof(n, f, rounds - 1)),
+    ]).toEqual(['proven', 'refuted', 'refuted']);
+  },
+);
+
+test.each([1, 2, 3, 10])('a handshake of %i rounds fails if its last message is lost', (rounds) => {
+  const generals = { n: 2, f: 1, rounds, failures: 'message-loss' } as const;
+  const requests: readonly Request[] = [
+    generals,
+    { ...generals, validity: 'commit', method: { kind: 'exhaustive' } },
+    { ...generals, validity: 'commit', method: { kind: 'random' } },
+  ];
+  for (const request of requests)
+    expect(simplest(refute(bundled.get('handshake')!, request))).toEqual([
+      expect.stringMatching(`^11 p[01]/${rounds}(-p[01])?$`),
+      'agreement',
+    ]);
+});
+
+test.each([0, 1, 2, 3])(
+  'in %i rounds, one of L+1 thresholds fails in every execution',
+  (rounds) => {
+    const model = { n: 2, f: 1, rounds, failures: 'message-loss' } as const;
+    const algorithm = bundled.get('random-threshold')!;
+    const thresholds = 2 * 3 ** rounds + 1;
+    const fixed = Array.from(
+      { length: thresholds },
+      (_, i): Algorithm => ({
+        ...algorithm,
+        init: (p, n, f, input) => algorithm.init(p, n, f, input, (i + 0.5) / thresholds),
+      }),
+    );
+    const weak = { ...CONSENSUS, validity: 'weak' } as const;
+    for (const it of everyLoss(model))
+      expect(fixed.filter((one) => isBroken(it, run(one, it, model), weak))).toHaveLength(1);
+  },
+);
+
+test('nothing is bundled that is not tried here', () => {
+  expect([...bundled.keys()].sort()).toEqual(
+    [...RIGHT, ...COMMIT, 'handshake', 'random-threshold', ...WRONG.map(([name]) => name)].sort(),
+  );
+});
+
+test('early-deciding FloodSet agrees, but not uniformly', () => {
+  const refutation = refute(bundled.get('early-floodset')!, exhaustive(4, 2, ['uniform']));
+  expect(simplest(refutation)).toEqual(['0111 p0@1:p1 p1@2', 'uniform']);
+});
+
+test.each([...RIGHT, 'stale-floodset', 'hasty-floodset', 'silent-decider', 'waits-for-all'])(
+  '%s cut to f rounds is refuted along the chain',
+  (name) => {
+    expect(refute(bundled.get(name)!, byProof(5, 3, 3)).kind).toBe('refuted');
+  },
+);
+
+test.each(['own-value', 'majority'])('%s is too fast as it is', (name) => {
+  expect(refute(bundled.get(name)!, byProof(3, 1)).kind).toBe('refuted');
+});
+
+function simplest(refutation: Refutation): readonly string[] {
+  if (refutation.kind !== 'refuted') return [refutation.kind];
+  const { execution, violation } = refutation.shrunk.counterexample;
+  return [formatExecution(execution), violation.property];
+}

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
+import { floodset } from '../../src/refute/bundled/floodset.js';
+import { randomThreshold } from '../../src/refute/bundled/random-threshold.js';
+import type { Refuted } from '../../src/refute/refutation.js';
+import { refute } from '../../src/refute/refute.js';
+import { type Replayed, replay } from '../../src/refute/replay.js';
+import { x } from '../notation.js';
+
+type Init = Algorithm<number>['init'];
+
+/** FloodSet begins with the wrong value if the coin is high. */
+const unlucky: Init = (_p, _n, _f, input, chance: number) => 1 << (chance > 0.8 ? 0 : input);
+
+const judged = (change: Partial<Algorithm<number, number>>, coin?: number) =>
+  refute({ ...floodset, ...change }, { n: 3, f: 1, coin });
+
+test.each<[string, Partial<Algorithm<number, number>>]>([
+  ['a fifth parameter', { init: unlucky }],
+  ['a default value', { init: (p, n, f, input, coin = 0) => unlucky(p, n, f, input, coin) }],
+  ['usesCoin', { usesCoin: true, init: (...all) => unlucky(...all) }],
+])('an algorithm is refuted with its coin, and never proven: %s', (_, change) => {
+  expect(judged(change)).toMatchObject({ kind: 'refuted', coin: 0.999999 });
+  expect(judged(change, 0)).toMatchObject({ kind: 'not-found', coins: [0] });
+});
+
+test('an algorithm that reads the coin unannounced gets no verdict', () => {
+  expect(judged({ init: (...all) => unlucky(...all) })).toMatchObject({
+    fault: { error: expect.stringContaining('usesCoin: true') },
+  });
+});
+
+test.each<[string, Init]>([
+  ['hands on all arguments', (...all) => floodset.init(...all)],
+  ['keeps a constant in a fifth parameter', (_p, _n, _f, input, one = 1) => one << input],
+])('an init that %s takes no coin', (_, init) => {
+  expect(judged({ init }).kind).toBe('proven');
+});
+
+test('a coin is less than 1', () => {
+  expect(() => judged({ init: unlucky }, 1)).toThrow(RangeError);
+});
+
+test('a fault comes with its coin', () => {
+  const init: Init = (_p, _n, _f, input, coin) => 1 << (coin === 0 ? 7 : input);
+  expect(judged({ init })).toMatchObject({ fault: { code: 'algorithm.decision', coin: 0 } });
+});
+
+test('trials fail as often as the coin says, also the first trial of small seeds', () => {
+  const failures = (trials: number, seed: number) =>
+    (replay({ ...floodset, init: unlucky }, x('11'), { f: 0, trials, seed }) as Replayed).trials!
+      .failures;
+  expect(failures(2000, 1) / 2000).toBeCloseTo(0.2, 1);
+  expect([...new Array(1000).keys()].filter((seed) => failures(1, seed)).length / 1000).toBeCloseTo(
+    0.2,
+    1,
+  );
+});
+
+test('along the chain, each coin of the best algorithm fails exactly once', () => {
+  const method = { kind: 'proof', trials: 200 } as const;
+  const request = { n: 2, f: 1, failures: 'message-loss', validity: 'weak', method } as const;
+  const { along, worst } = (refute(randomThreshold, request) as Refuted).trials!;
+  expect([along.length, along.reduce((sum, it) => sum + it)]).toEqual([19, 200]);
+  expect(along[worst.index]).toBe(Math.max(...along));
+  expect(refute(randomThreshold, { ...request, rounds: 8 }).kind).toBe('too-slow');
+});

@@ -1,0 +1,196 @@
+import { expect, test, vi } from 'vitest';
+import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
+import { eig } from '../../../src/refute/bundled/eig.js';
+import { MergedSearch } from '../../../src/refute/exhaustive/merged-search.js';
+import { Histories } from '../../../src/refute/tables/histories.js';
+import { sharedObjects } from '../../../src/refute/tables/values.js';
+import { law } from '../../law.js';
+import { isBroken, run } from '../../oracle/run.js';
+import { exhaust, searchBy } from '../exhaustive/by-tables.js';
+import { aDraw, inStyle } from '../exhaustive/styles.js';
+
+const MODEL = { n: 4, f: 2, rounds: 3 };
+const SMALL = { n: 3, f: 1, rounds: 2 };
+
+/** The search as users get it, and whether the one by histories has ended it. */
+function searched(algorithm: Algorithm, model = MODEL) {
+  const spy = vi.spyOn(MergedSearch.prototype, 'run');
+  const end = exhaust(algorithm, model, CONSENSUS);
+  const { tables, states } = spy.mock.contexts.at(-1) as MergedSearch;
+  spy.mockRestore();
+  const isLast = end.kind !== 'unfit' && end.extent.states === states;
+  return { end, tables, isReplayed: isLast && tables instanceof Histories };
+}
+
+test('an algorithm that keeps all that it hears is searched by histories', () => {
+  expect(searched(eig)).toMatchObject({
+    end: { kind: 'through', extent: { states: 9291 } },
+    isReplayed: true,
+  });
+});
+
+test('a mistake in one view is found, although no inputs in order lead to it', () => {
+  const view = '=1,/0=0,/2=0,/0/2=0,/0/3=1';
+  const slipping: typeof eig = {
+    ...eig,
+    decide: (state) => (state.all.join() === view ? 1 : eig.decide(state)),
+  };
+  const { end, isReplayed } = searched(slipping);
+  if (end.kind !== 'broken') throw new Error(end.kind);
+  expect([end.execution.inputs, isReplayed]).toEqual([[0, 1, 0, 1], true]);
+  expect(isBroken(end.execution, run(slipping, end.execution, MODEL), CONSENSUS)).toBe(true);
+});
+
+test('states that merge only in later rounds are compared after all', () => {
+  const vectors: Algorithm<readonly number[], readonly number[]> = {
+    name: 'floods a long vector',
+    rounds: () => 3,
+    init: (p, _n, _f, input) =>
+      new Array(200)
+        .fill(2)
+        .with(p, input)
+        .with(-1, 2 + p),
+    send: (known) => known.slice(0, 4),
+    receive: (known, _round, inbox) =>
+      known.map((it, p) => (p < 4 ? Math.min(it, ...inbox.map((m) => m.message[p]!)) : it)),
+    decide: (known) => Math.min(...known),
+  };
+  const short: typeof vectors = {
+    ...vectors,
+    init: (...it) => vectors.init(...it).toSpliced(4, 195),
+  };
+  const model = { ...MODEL, f: 1 };
+  const { end, tables } = searched(vectors, model);
+  expect([end, tables instanceof Histories]).toEqual([searchBy('states', short, model), true]);
+});
+
+law([aDraw], { numRuns: 40 })('with lost messages, both tables give the same verdict', (draw) => {
+  const model = { ...SMALL, failures: 'message-loss' } as const;
+  const algorithm = inStyle(draw, 2);
+  const { kind } = searchBy('states', algorithm, model);
+  expect(searchBy('histories', algorithm, model).kind).toBe(kind);
+});
+
+test('equal messages of different senders or rounds are different objects', () => {
+  const counting: Algorithm<readonly object[], object> = {
+    name: 'counts objects',
+    rounds: () => 2,
+    init: () => [],
+    send: () => ({}),
+    receive: (all, _round, inbox) => [...all, ...inbox.map((it) => it.message)],
+    decide: (all) => (new Set(all).size === all.length ? 0 : undefined),
+  };
+  const problem = { ...CONSENSUS, properties: ['termination'] } as const;
+  expect(searchBy('histories', counting, SMALL, problem).kind).toBe('through');
+});
+
+test('an algorithm that answers differently later, or changes its module, is not proven', () => {
+  let calls = 0;
+  const aging: typeof eig = {
+    ...eig,
+    send: ({ fresh }, round) => (round === 2 ? [...fresh, `${calls++}`] : fresh),
+  };
+  expect(searchBy('histories', aging, SMALL)).toMatchObject({
+    reason: expect.stringContaining('asked again'),
+  });
+  const shared = { starts: 0 };
+  const sharing: typeof eig = {
+    ...eig,
+    init(...given) {
+      shared.starts++;
+      return { ...eig.init(...given), shared };
+    },
+  };
+  expect(searchBy('histories', sharing, SMALL)).toMatchObject({
+    reason: expect.stringContaining('module'),
+  });
+});
+
+test('a message that changes after it was sent is refused', () => {
+  const changing: typeof eig = {
+    ...eig,
+    send: ({ fresh }, _, to) => Object.assign(fresh, [`${to}`]),
+  };
+  expect(() => searchBy('histories', changing, SMALL)).toThrow('changes after it was sent');
+});
+
+test('a stored state keeps the identity of what `send` has put into it', () => {
+  const SENT = { a: 0, b: 0 };
+  const marking: Algorithm<
+    { mark?: object; readonly isKept: boolean; readonly p: number },
+    number
+  > = {
+    name: 'marks its state',
+    rounds: () => 2,
+    init: (p) => ({ p, isKept: true }),
+    send: (state) => Object.assign(state, { mark: SENT }).p,
+    receive: ({ p, mark, isKept }) => ({ p, isKept: isKept && mark === SENT }),
+    decide: ({ isKept }) => (isKept ? 0 : undefined),
+  };
+  const problem = { ...CONSENSUS, properties: ['termination'] } as const;
+  expect(searchBy('histories', marking, SMALL, problem).kind).toBe('through');
+});
+
+/** EIG with states of many small objects, which are never stored. */
+const padded: typeof eig = {
+  ...eig,
+  receive: (...given) => ({ ...eig.receive(...given), pad: Array.from({ length: 9 }, () => []) }),
+};
+
+/** Only p1 hears of a 0, in the last round and on one path. Random executions miss this. */
+const isLate = (all: readonly string[]) =>
+  all.filter((it) => it.endsWith('=0')).join() === '/0/2/3=0';
+
+test('an id in a variable of the module is the last one, as in a real run', () => {
+  let me = 0;
+  const confused: typeof eig = {
+    ...padded,
+    init(p, ...rest) {
+      me = p;
+      return eig.init(p, ...rest);
+    },
+    decide: (state) => (isLate(state.all) && me === 3 ? 1 : eig.decide(state)),
+  };
+  expect(searchBy('histories', confused, MODEL).kind).toBe('broken');
+});
+
+test('an algorithm that carries a variable of the module between rounds is not proven', () => {
+  let first: number | undefined;
+  const confused: typeof eig = {
+    ...padded,
+    receive(state, round, inbox) {
+      const next = padded.receive(state, round, inbox);
+      if (round === 1) first = eig.decide(next);
+      return next;
+    },
+    decide: (state) => (isLate(state.all) && first === 0 ? 1 : eig.decide(state)),
+  };
+  expect(searchBy('histories', confused, MODEL).kind).not.toBe('through');
+});
+
+test.each<[string, (log: Set<number>) => object]>([
+  ['a part of a frozen object', (log) => Object.freeze({ logs: Object.freeze([log]) })],
+  ['a frozen set', Object.freeze],
+])('%s can be a variable of the module', (_, holding) => {
+  const log = new Set<number>();
+  const held = holding(log);
+  expect(sharedObjects({ held }, { held })).toEqual([log]);
+});
+
+test('an object of the module that only a few states hold and change is noticed', () => {
+  const log: number[] = [];
+  const held = Object.freeze({ log });
+  const logging: typeof eig = {
+    ...padded,
+    receive(state, round, inbox) {
+      const next = padded.receive(state, round, inbox);
+      if (round !== 2 || next.all.join() !== '=1,/0=1,/2=1,/0/2=1,/0/3=0') return next;
+      log.push(state.process);
+      return { ...next, notes: new Map([[round, held]]) };
+    },
+  };
+  expect(searchBy('histories', logging, MODEL)).toMatchObject({
+    reason: expect.stringContaining('module'),
+  });
+});
