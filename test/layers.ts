@@ -6,6 +6,8 @@ import ts from 'typescript';
 
 const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
+const PACKAGE = JSON.parse(readFileSync(join(SRC, '../package.json'), 'utf8'));
+
 /**
  * The layers, the lowest first. A module is a folder or a file directly in `src`. It imports from
  * lower layers only. `docs/explanation/architecture.md` says what is in each.
@@ -78,6 +80,8 @@ function literal(node: ts.Node | undefined): string | undefined {
 
 /** The source file that a specifier means, from `src` on; a package keeps its name. */
 function targetOf(file: string, specifier: string): string {
+  const mapped = Object(PACKAGE.imports[specifier]).default as string | undefined;
+  if (mapped !== undefined) return mapped.replace('./src/', '');
   if (!specifier.startsWith('.')) return specifier;
   return join(dirname(file), specifier).replace(/\.js$/, '.ts');
 }

@@ -1,12 +1,13 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { platform } from '#platform';
 import type { CommandHost } from '../commands/framework/host.js';
 import { usageError } from '../commands/framework/refusal.js';
 import { respond } from '../commands/framework/respond.js';
 import { moduleGraph } from '../isolation/load/module-graph.js';
+import { isFile } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
-import { isFile } from '../isolation/node/import-module.js';
 import { visible } from '../text/escape.js';
 import type { Io } from './io.js';
 
@@ -46,7 +47,8 @@ const CHANGED = new Error('the module has changed');
 
 /** With an import that is missing, the files that it could mean: one of them may be created. */
 async function importsOf(source: string): Promise<readonly string[]> {
-  const { modules, missing } = await moduleGraph(
+  const { modules, missing } = moduleGraph(
+    platform,
     source,
     process.cwd(),
     (file) => !file.includes('node_modules'),

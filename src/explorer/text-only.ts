@@ -1,9 +1,13 @@
 import { type Invalid, invalid } from '../input/diagnostic.js';
-import type { Reader } from '../input/reader.js';
+import type { ChainReader, ChainSink } from '../lower-bound/chain/format/result.js';
 
 /** Stands in the editor's script for the reader of chains in JSON, which needs much more code. */
-class NoJson implements Reader<Invalid> {
+class NoJson implements ChainReader {
   readonly limit = Number.POSITIVE_INFINITY;
+
+  readonly linkSyntax = undefined;
+
+  skip(): void {}
 
   write(): Invalid {
     return this.end();
@@ -19,4 +23,4 @@ class NoJson implements Reader<Invalid> {
   }
 }
 
-export { NoJson as JsonReader };
+export const JsonReader: new (sink: ChainSink) => ChainReader = NoJson;

@@ -1,3 +1,4 @@
+import { platform } from '#platform';
 import type { Execution } from '../kernel/model/execution.js';
 import { type Model, modelFault } from '../kernel/model/model.js';
 import type { Algorithm } from '../refute/algorithm/algorithm.js';
@@ -49,8 +50,10 @@ export async function performIsolatedTask(
   limits.signal?.throwIfAborted();
   const known = bundled.get(task.reference);
   if (known && isSmall(known, task.job, limits)) return runToEnd(performing(known, task.job));
-  const { performInProcess } = await import('./node/own-process.js');
-  const answer = await performInProcess({ ...task, isBundled: known !== undefined }, limits);
+  const answer = await platform.performSupervised(
+    { ...task, isBundled: known !== undefined },
+    limits,
+  );
   if (answer.kind === 'bug') throw new Error(answer.error);
   return answer;
 }

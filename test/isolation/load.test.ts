@@ -124,3 +124,18 @@ test('CommonJS is strict while an algorithm loads, but not the packages that it 
   expect(await isStrict('node_modules/old', 'old/two.js')).toBe(true);
   expect(load('./later.cjs')).toBe(false);
 });
+
+describe('in a folder where sameview is not installed', () => {
+  const folder = sharedFolder();
+
+  test.each(['checked.mjs', 'checked.ts'])('%s can import sameview/refute', async (file) => {
+    writeFileSync(
+      join(folder, file),
+      `import { always, bundled } from 'sameview/refute';
+      export default { ...bundled.get('floodset'), checks: [always('mine', () => true)] };`,
+    );
+    expect(await loadAlgorithm(file, folder)).toMatchObject({
+      algorithm: { name: 'FloodSet', checks: [{ kind: 'always', name: 'mine' }] },
+    });
+  });
+});

@@ -14,10 +14,11 @@ import { origin } from './origin.js';
  */
 
 /**
- * What the program takes from Node, and what runs an algorithm, is something else in a browser:
- * these files take their places.
+ * Stand-ins for Node's built-in modules, in src/playground/node. `nothing.ts` stands for a module
+ * whose users never run in a page, or check for it first. The scenarios test that in a browser.
  */
-const IN_BROWSER: Readonly<Record<string, string>> = {
+const STAND_INS: Readonly<Record<string, string>> = {
+  'node:buffer': 'nothing.ts',
   'node:crypto': 'crypto.ts',
   'node:events': 'commander.ts',
   'node:fs': '../../isolation/browser/place.ts',
@@ -25,24 +26,20 @@ const IN_BROWSER: Readonly<Record<string, string>> = {
   'node:path': 'path.ts',
   'node:path/posix': 'path.ts',
   'node:process': 'commander.ts',
+  'node:url': 'nothing.ts',
   'node:util': 'values.ts',
-  '../node/import-module.js': '../../isolation/browser/import-module.ts',
-  './node/own-process.js': '../../isolation/browser/own-process.ts',
+  'node:vm': 'nothing.ts',
+  'node:zlib': 'nothing.ts',
 };
 
-/**
- * What a stand-in lacks is undefined, and shows where the program runs: the scenarios are tested in
- * a browser.
- */
+/** Any other built-in module fails the build, unless a package such as commander imports it. */
 const standIns: Plugin = {
   name: 'stand-ins for Node',
   setup: ({ onLoad, onResolve }) => {
-    onResolve({ filter: /^node:|^\.\.?\/./ }, ({ path }) => {
-      const isOfNode = path.startsWith('node:');
-      const file = IN_BROWSER[path] ?? (isOfNode ? 'nothing.ts' : undefined);
-      if (file === undefined) return undefined;
-      const found = resolve('src/playground/node', file);
-      return isOfNode ? { path: found, namespace: 'node' } : { path: found };
+    onResolve({ filter: /^node:/ }, ({ path, importer }) => {
+      const file = STAND_INS[path] ?? (importer.includes('node_modules') && 'nothing.ts');
+      if (!file) return { errors: [{ text: `${path} is not available in a browser` }] };
+      return { path: resolve('src/playground/node', file), namespace: 'node' };
     });
     onLoad({ filter: /./, namespace: 'node' }, ({ path }) => ({
       contents: `module.exports = require(${JSON.stringify(path)})`,
@@ -63,18 +60,6 @@ const OPTIONS = {
 } satisfies BuildOptions;
 
 const bundles: Metafile[] = [];
-
-/** The editor's script reads chains as text only. */
-const textOnly: Plugin = {
-  name: 'no JSON',
-  setup: ({ onResolve }) => {
-    onResolve({ filter: /^\.\/json\.js$/ }, ({ importer }) =>
-      importer === resolve('src/lower-bound/chain/format/read.ts')
-        ? { path: resolve('src/explorer/text-only.ts') }
-        : undefined,
-    );
-  },
-};
 
 /** Of the glossary, a page shows the headings and the first two columns of the tables. */
 const glossary: Plugin = {
@@ -109,7 +94,7 @@ async function explorerAssets(): Promise<Assets> {
     bundled('src/explorer/browser/page.ts', { plugins: [glossary] }),
     bundled('src/explorer/browser/steps-script.ts', { plugins: [glossary] }),
     bundled('src/explorer/browser/page.css'),
-    bundled('src/explorer/browser/editor-script.ts', { plugins: [textOnly] }),
+    bundled('src/explorer/browser/editor-script.ts', { conditions: ['text-only'] }),
     algorithmScript(),
   ]);
   return { script, steps, style, editor, algorithm };

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { platform } from '#platform';
 import { assertModule } from '../../explorer/algorithm/assert.js';
 import { type AlgorithmSubject, MOST_EXPLORED } from '../../explorer/algorithm/place.js';
 import { explorerPage } from '../../explorer/html.js';
@@ -48,7 +49,7 @@ export async function algorithmPage(
     options.run === undefined ? execution : executionIn(model, options.run),
   );
   const assets = await context.pageAssets();
-  const code = tooLarge(model) ?? (await codeOf(reference, context.files.directory));
+  const code = tooLarge(model) ?? codeOf(reference, context.files.directory);
   if (code instanceof Refusal) {
     if (chain === undefined) throw code;
     await context.note(`The page shows only the chain: ${visible(code.message)}.\n`);
@@ -116,10 +117,10 @@ function tooLarge(model: Model): Refusal | undefined {
   );
 }
 
-async function codeOf(reference: string, directory: string) {
+function codeOf(reference: string, directory: string) {
   if (bundled.has(reference)) return { modules: [], exported: undefined };
   const { path, name } = readReference(reference, directory);
-  const { modules, missing } = await moduleGraph(path, directory);
+  const { modules, missing } = moduleGraph(platform, path, directory);
   const refusal = (file: string, what: string) => {
     const message = `${basename(file)} ${what}, so it cannot run in a page`;
     return new Refusal(

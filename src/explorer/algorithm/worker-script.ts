@@ -1,5 +1,5 @@
 import { chooseAlgorithm } from '../../isolation/load/choose-algorithm.js';
-import type { Exports } from '../../isolation/node/import-module.js';
+import type { Exports } from '../../isolation/load/modules.js';
 import { type Algorithm, always, sometimes } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';

@@ -2,9 +2,9 @@ import { dirname, isAbsolute, join, resolve } from 'pathe';
 import { transform } from 'sucrase';
 import { readableText } from '../../input/bytes.js';
 import * as refute from '../index.js';
+import { type Exports, isFile } from '../load/modules.js';
+import type { ModuleReader } from '../platform.js';
 import { existsSync, place } from './place.js';
-
-type Exports = Readonly<Record<string, unknown>>;
 
 /** Packages that a module may import. */
 const PACKAGES: Readonly<Record<string, Exports>> = { sameview: refute, 'sameview/refute': refute };
@@ -12,11 +12,6 @@ const PACKAGES: Readonly<Record<string, Exports>> = { sameview: refute, 'samevie
 /** Runs a user's module in JavaScript or TypeScript, whose file is in memory. */
 export async function importModule(path: string, directory: string): Promise<Exports> {
   return load(isFile(path) ? resolve(directory, path) : path, new Map());
-}
-
-/** A bare word is a package, unless it ends like a source file. */
-export function isFile(path: string): boolean {
-  return /^\.\.?[/\\]|\.[cm]?[jt]sx?$/.test(path) || isAbsolute(path);
 }
 
 /** Each module runs once, even where two import each other. */
@@ -41,7 +36,7 @@ function fileOf(id: string): string {
 }
 
 /** Finds and translates modules, but runs none. */
-export async function moduleReader() {
+export function moduleReader(): ModuleReader {
   const find = (name: string, from: string) =>
     fileOf(name.startsWith('.') ? join(dirname(from), name) : name);
   return { find, toCommonJs: translated };

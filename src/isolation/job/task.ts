@@ -7,7 +7,7 @@ import type { CurrentCall } from '../../refute/algorithm/recorder.js';
 import type { Refutation } from '../../refute/refutation.js';
 import type { Request } from '../../refute/refute.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';
-import type { Translations } from '../node/import-module.js';
+import type { Translations } from '../load/modules.js';
 
 /** What to do with the algorithm that `reference` names, as seen from `directory`. */
 export interface Task {

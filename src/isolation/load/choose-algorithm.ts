@@ -3,7 +3,7 @@ import { type Algorithm, FUNCTIONS, shapeFault } from '../../refute/algorithm/al
 import { isCheck } from '../../refute/simulator/invariant.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
-import type { Exports } from '../node/import-module.js';
+import type { Exports } from './modules.js';
 
 /** An algorithm that a module exports, or why it is not clear which, and what to write. */
 export type Choice =

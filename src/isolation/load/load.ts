@@ -1,4 +1,5 @@
 import { types } from 'node:util';
+import { platform } from '#platform';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe, safeSnippet } from '../../refute/algorithm/describe.js';
 import type { AlgorithmFault, Unjudged } from '../../refute/algorithm/fault.js';
@@ -6,8 +7,8 @@ import { guarded } from '../../refute/algorithm/guarded.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { closest } from '../../text/closest.js';
 import { quote } from '../../text/json.js';
-import { importModule, isFile, type Translations } from '../node/import-module.js';
 import { chooseAlgorithm } from './choose-algorithm.js';
+import { isFile, type Translations } from './modules.js';
 import { readReference, sourceOf } from './reference.js';
 
 /** An algorithm, or why there is none. */
@@ -44,7 +45,8 @@ async function load(
   if (known) return { kind: 'loaded', algorithm: known };
   try {
     const { path, name } = readReference(reference, directory);
-    const choice = chooseAlgorithm(await importModule(path, directory, translations), name, path);
+    const module = await platform.importModule(path, directory, translations);
+    const choice = chooseAlgorithm(module, name, path);
     if ('reason' in choice)
       return { kind: 'faulty', fault: { code: 'algorithm.shape', ...choice } };
     return { kind: 'loaded', algorithm: wrap(choice.algorithm) };

@@ -1,5 +1,6 @@
 import { join, resolve } from 'node:path';
-import { isFile, moduleReader } from '../node/import-module.js';
+import type { Platform } from '../platform.js';
+import { isFile, isSameview } from './modules.js';
 
 /** A module as CommonJS. `imports` has the index of the module that each name leads to. */
 export interface TranslatedModule {
@@ -19,13 +20,14 @@ export interface ModuleGraph {
 const REQUIRE = /\brequire\((["'])(.+?)\1\)|^\s*\/\*[\s\S]*?\*\/|\/\/.*|"[^"\n]*"|'[^'\n]*'/gm;
 
 /** Reads a module and its imports, as far as they are `wanted`, and runs none of them. */
-export async function moduleGraph(
+export function moduleGraph(
+  { moduleReader }: Pick<Platform, 'moduleReader'>,
   path: string,
   directory: string,
   wanted: (file: string) => boolean = () => true,
-): Promise<ModuleGraph> {
+): ModuleGraph {
   const id = isFile(path) ? resolve(directory, path) : path;
-  const reader = await moduleReader(id, directory);
+  const reader = moduleReader(id, directory);
   const modules: (TranslatedModule & { imports: Record<string, number> })[] = [];
   const indices = new Map<string, number>();
   const missing: { name: string; from: string }[] = [];
@@ -44,8 +46,7 @@ export async function moduleGraph(
   // The list grows during this loop.
   for (const { file, code, imports } of modules)
     for (const [, , name] of code.matchAll(REQUIRE)) {
-      const index =
-        name === undefined || /^sameview(\/|$)/.test(name) ? undefined : indexOf(name, file);
+      const index = name === undefined || isSameview(name) ? undefined : indexOf(name, file);
       if (index !== undefined) imports[name!] = index;
     }
   return { modules, missing };

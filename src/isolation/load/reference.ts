@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isFile } from '../node/import-module.js';
+import { isFile } from './modules.js';
 
 /** A module, and which of its exports is meant; undefined where none is named. */
 export interface Reference {

@@ -12,6 +12,7 @@ import { type CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
 import type { Task, TaskResult, ThreadMessage, WorkerInput } from '../job/task.js';
 import { largestModel, stopped } from '../job/task.js';
+import type { Translations } from '../load/modules.js';
 import { endGroup, endMarked, MARK } from './end-processes.js';
 import {
   type HostInput,
@@ -20,7 +21,6 @@ import {
   readHostLine,
   reportLine,
 } from './host-report.js';
-import type { Translations } from './import-module.js';
 
 /*
  * The watchdog: the main thread of the child process that own-process.ts starts. The algorithm runs

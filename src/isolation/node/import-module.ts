@@ -1,21 +1,16 @@
-import { readFileSync } from 'node:fs';
-import Module from 'node:module';
+import { existsSync, readFileSync } from 'node:fs';
+import Module, { createRequire } from 'node:module';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { types } from 'node:util';
+import type { Jiti, JitiOptions } from 'jiti';
 import { sourceLines } from '../../refute/algorithm/describe.js';
+import { type Exports, isFile, type Translations } from '../load/modules.js';
+import type { ModuleReader } from '../platform.js';
 
-/** What a module exports, by name. */
-export type Exports = Readonly<Record<string, unknown>>;
+const require = createRequire(import.meta.url);
 
-/** Sources in TypeScript, and the same in JavaScript. */
-export type Translations = Map<string, string>;
-
-/**
- * Runs a user's module: a file in JavaScript or TypeScript, or a package.
- * @param directory from which it is looked up
- * @throws whatever the module throws, or what it is missing
- */
+/** See `Platform`. */
 export async function importModule(
   path: string,
   directory: string,
@@ -26,11 +21,6 @@ export async function importModule(
     file ?? join('node_modules', path),
     async () => (await importNatively(file)) ?? importByJiti(file ?? path, directory, translations),
   );
-}
-
-/** A bare word is a package, unless it ends like a source file. */
-export function isFile(path: string): boolean {
-  return /^\.\.?[/\\]|\.[cm]?[jt]sx?$/.test(path) || isAbsolute(path);
 }
 
 /** Node itself is faster; files that it cannot read, or their imports, are for jiti. */
@@ -46,7 +36,8 @@ async function importNatively(file: string | undefined): Promise<Exports | undef
 
 /** Did Node itself refuse the module, before it ran? */
 function isAboutFormat(error: unknown): boolean {
-  if (!types.isNativeError(error)) return false;
+  // With loader hooks, errors are rebuilt from another thread's and are not native.
+  if (!(types.isNativeError(error) || error instanceof Error)) return false;
   return error instanceof SyntaxError || 'code' in error || /ES module scope/.test(error.message);
 }
 
@@ -55,10 +46,10 @@ async function importByJiti(
   directory: string,
   translations: Translations,
 ): Promise<Exports> {
-  const { createJiti } = await import('jiti');
-  const translator = await jitiFor(id, directory);
-  const jiti = createJiti(join(directory, 'sameview'), {
+  const translator = jitiFor(id, directory);
+  const jiti = createJiti(directory, {
     ...translator.options,
+    alias: ownEntries(resolve(directory, id)),
     transform(its) {
       const key = JSON.stringify([its.filename, its.async, its.source]);
       const code = translations.get(key) ?? translator.transform(its);
@@ -84,20 +75,33 @@ function sourceLine(code: string, line: number, column: number): number {
 const SOURCE_MAP = /\/\/# sourceMappingURL=data:[^,]*,(\S+)\s*$/;
 
 /** With the `paths` of the nearest tsconfig.json, unless that cannot be read. */
-async function jitiFor(id: string, directory: string) {
-  const { createJiti } = await import('jiti');
-  const from = join(directory, 'sameview');
+function jitiFor(id: string, directory: string): Jiti {
   const options = { fsCache: false, moduleCache: false, interopDefault: false, sourceMaps: true };
   try {
-    return createJiti(from, { ...options, tsconfigPaths: isAbsolute(id) && dirname(id) });
+    return createJiti(directory, { ...options, tsconfigPaths: isAbsolute(id) && dirname(id) });
   } catch {
-    return createJiti(from, options);
+    return createJiti(directory, options);
   }
 }
 
-/** Finds and translates modules as `importModule` does for `id`, but runs none. Both can throw. */
-export async function moduleReader(id: string, directory: string) {
-  const jiti = await jitiFor(id, directory);
+/** Loads jiti on first use, because most JavaScript modules do not need it. */
+function createJiti(directory: string, options: JitiOptions): Jiti {
+  const jiti: typeof import('jiti') = require('jiti');
+  return jiti.createJiti(join(directory, 'sameview'), options);
+}
+
+/** Maps `sameview/refute` and the other entries to this installation, unless `file` has its own. */
+function ownEntries(file: string): Record<string, string> {
+  const folders = createRequire(file).resolve.paths('sameview') ?? [];
+  if (folders.some((folder) => existsSync(join(folder, 'sameview')))) return {};
+  const { exports } = require('sameview/package.json') as { readonly exports: object };
+  const names = Object.keys(exports).map((entry) => `sameview${entry.slice(1)}`);
+  return Object.fromEntries(names.map((name) => [name, require.resolve(name)]));
+}
+
+/** See `Platform`. */
+export function moduleReader(id: string, directory: string): ModuleReader {
+  const jiti = jitiFor(id, directory);
   return {
     find: (name: string, from: string) =>
       fileURLToPath(jiti.esmResolve(name, { parentURL: pathToFileURL(from).href })),

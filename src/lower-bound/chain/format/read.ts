@@ -19,7 +19,7 @@ export async function chainReader(
   sink: ChainSink,
   known?: Model,
 ): Promise<ChainReader> {
-  if (isJson) return new (await import('./json.js')).JsonReader(sink);
+  if (isJson) return new (await import('#chain-json')).JsonReader(sink);
   const grammar = new ChainGrammar(sink, known, reading);
   const reader = new TextReader(grammar, undefined, reading);
   return {

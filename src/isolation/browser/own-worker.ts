@@ -6,7 +6,7 @@ import type { AlgorithmInput, AlgorithmMessage } from './algorithm-worker.js';
 import { place } from './place.js';
 
 /** A page has no processes: a worker does the task, and others confirm what it found. */
-export async function performInProcess(task: Task, limits: Limits): Promise<TaskResult> {
+export async function performInWorker(task: Task, limits: Limits): Promise<TaskResult> {
   return performConfirmed(task, limits, performInThread);
 }
 
