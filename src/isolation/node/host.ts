@@ -14,17 +14,11 @@ import type { Task, TaskResult, ThreadMessage, WorkerInput } from '../job/task.j
 import { largestModel, stopped } from '../job/task.js';
 import type { Translations } from '../load/modules.js';
 import { endGroup, endMarked, MARK } from './end-processes.js';
-import {
-  type HostInput,
-  type HostReport,
-  REPORTS,
-  readHostLine,
-  reportLine,
-} from './host-report.js';
+import { type HostInput, type HostReport, hostLine, REPORTS, readHostLine } from './host-report.js';
 
 /*
  * The watchdog: the main thread of the child process that own-process.ts starts. The algorithm runs
- * in another thread, so it can neither block the watchdog nor read the secret of its reports.
+ * in another thread, so it cannot block the watchdog.
  */
 
 const WORKER = createRequire(import.meta.url).resolve('#refute-worker');
@@ -56,7 +50,7 @@ process.stdin
   .setEncoding('latin1')
   .on('data', (text: string) => {
     input += text;
-    if (text.endsWith('\n')) void serve(readHostLine(input));
+    if (text.endsWith('\n')) void serve(readHostLine<HostInput>(input)!);
   })
   // The program that could stop this process is gone.
   .on('close', endAll);
@@ -67,10 +61,10 @@ function endAll(): void {
   endGroup(process.pid);
 }
 
-async function serve({ task, secret, timeout, memory }: HostInput): Promise<void> {
+async function serve({ task, timeout, memory }: HostInput): Promise<void> {
   const tell = (report: HostReport) => {
     try {
-      writeSync(REPORTS, reportLine(secret, report));
+      writeSync(REPORTS, hostLine(report));
     } catch {
       // The algorithm closed the pipe, so no report can be sent any more.
       process.kill(process.pid, 'SIGTERM');

@@ -2,13 +2,14 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
+import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import type { StoppedFault } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { CurrentCall } from '../../refute/algorithm/recorder.js';
 import { stopped, type Task, type TaskResult } from '../job/task.js';
 import { endGroup, endMarked, MARK } from './end-processes.js';
-import { type HostReport, hostLine, REPORTS, ReportReader } from './host-report.js';
+import { type HostReport, hostLine, REPORTS, readHostLine } from './host-report.js';
 
 /** The built process, also where this file runs from its source. */
 const HOST = createRequire(import.meta.url).resolve('#refute-host');
@@ -49,10 +50,11 @@ export async function performInProcess(task: Task, limits: Limits): Promise<Task
 /** The first answer counts. */
 function answerOf(child: ChildProcess, task: Task, limits: Limits): Promise<TaskResult> {
   const { timeout, memory, log, progress, signal } = limits;
-  const reader = new ReportReader(randomBytes(16).toString('hex'));
   let last: CurrentCall | undefined;
   return new Promise((resolve, reject) => {
-    const hear = (report: HostReport) => {
+    const hear = (line: string): void => {
+      const report = readHostLine<HostReport>(line);
+      if (report === undefined) return;
       if (report.kind === 'answer') resolve(report.answer);
       else if (report.kind === 'printed') log?.(report.text);
       else {
@@ -60,10 +62,10 @@ function answerOf(child: ChildProcess, task: Task, limits: Limits): Promise<Task
         last = report.current;
       }
     };
-    reportsOf(child).on('data', (text: string) => reader.push(text).forEach(hear));
+    createInterface(reportsOf(child)).on('line', hear);
     endOf(child, timeout).then((code) => resolve(stopped(code, last ?? {})), reject);
     signal?.addEventListener('abort', () => reject(signal.reason), { once: true });
-    const line = hostLine({ task, timeout, memory, secret: reader.secret });
+    const line = hostLine({ task, timeout, memory });
     child.stdin?.on('error', () => undefined).write(line);
   });
 }
