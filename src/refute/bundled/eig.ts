@@ -26,15 +26,17 @@ export const eig: Algorithm<State, readonly Heard[]> = {
   },
   send: ({ fresh }) => fresh,
   receive({ process, all }, _round, inbox) {
-    const fresh = inbox.flatMap(({ from, message }) =>
-      message.filter((it) => !names(it, from) && !names(it, process)).map((it) => `/${from}${it}`),
-    );
-    return { process, all: [...all, ...fresh], fresh };
+    // A number ends where the next one begins, or the value. No sender is on a path that it sends.
+    const [inner, last] = [`/${process}/`, `/${process}=`];
+    const fresh: Heard[] = [];
+    for (const { from, message } of inbox) {
+      const sender = `/${from}`;
+      for (let i = 0; i < message.length; i++) {
+        const heard = message[i]!;
+        if (!heard.includes(inner) && !heard.includes(last)) fresh.push(sender + heard);
+      }
+    }
+    return { process, all: all.concat(fresh), fresh };
   },
   decide: ({ all }) => (all.some((it) => it.endsWith('=0')) ? 0 : 1),
 };
-
-/** Is the process on the path? A number ends where the next one begins, or the value. */
-function names(heard: Heard, process: number): boolean {
-  return heard.includes(`/${process}/`) || heard.includes(`/${process}=`);
-}
