@@ -92,6 +92,10 @@ export const declare: Declare = (command, context, answering) => {
     )
     .option('--accept-unproven', 'exit with 0 also where only some executions were tried')
     .option(
+      '--assume-stateless',
+      "assume that variables outside a process's state, such as a cache, never affect a result",
+    )
+    .option(
       '--shrink <executions>',
       'run at most this many executions to simplify the counterexample',
       wholeNumber,
@@ -115,6 +119,7 @@ interface RefuteOptions extends ModelOptions, MethodOptions, LimitOptions {
   readonly watch?: true | undefined;
   readonly smallest?: true | undefined;
   readonly acceptUnproven?: true | undefined;
+  readonly assumeStateless?: true | undefined;
 }
 
 async function refute(context: Context, reference: string, options: RefuteOptions): Promise<Reply> {
@@ -131,6 +136,7 @@ async function refute(context: Context, reference: string, options: RefuteOption
     smallest,
     explain: true,
     overview: true,
+    assumeStateless: options.assumeStateless,
     ...(method && { method }),
   };
   const judgement = await judge(context, reference, request, options);
@@ -180,7 +186,10 @@ function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[
   if (notByProof === undefined || (judgement.kind === 'refuted' && !why)) return [];
   const isLimited =
     judgement.kind === 'not-found' && !judgement.isCompleteForCoins && !isVacuous(judgement);
-  const more = isLimited ? ['With --exhaustive the search has no limit.'] : [];
+  const more =
+    isLimited && !judgement.sideEffects?.changes
+      ? ['With --exhaustive the search has no limit.']
+      : [];
   return [`This was a search of all executions: ${notByProof}.`, ...more];
 }
 

@@ -35,6 +35,7 @@ export type {
   Violation,
 } from '../refute/algorithm/property.js';
 export type { Recorder } from '../refute/algorithm/recorder.js';
+export type { SideEffects } from '../refute/algorithm/side-effects.js';
 export { bundled } from '../refute/bundled/bundled.js';
 export type { Shrunk } from '../refute/counterexample/shrink.js';
 export type { UncountedAnswer } from '../refute/counterexample/uncounted-answer.js';

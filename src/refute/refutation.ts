@@ -4,22 +4,18 @@ import type { Reachability } from './algorithm/algorithm.js';
 import type { Unjudged } from './algorithm/fault.js';
 import type { NoModel } from './algorithm/judged-model.js';
 import type { Counterexample } from './algorithm/property.js';
+import type { SideEffects } from './algorithm/side-effects.js';
 import type { Shrunk } from './counterexample/shrink.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
-import type { MergedExtent } from './exhaustive/exhaust.js';
+import type { SearchExtent } from './exhaustive/judge-all.js';
+
+export type { SearchExtent };
+
 import type { ProvenOverview } from './search/overview.js';
 import type { NotByProof } from './search/refute-along-proof.js';
 import type { Sample, Tipping } from './search/tipping.js';
 import type { ChainTrials } from './search/trials.js';
 import type { NamedProblem } from './simulator/problem.js';
-
-/**
- * How far all executions were looked at: merged where they come to the same state, or each for
- * itself, because they cannot be merged.
- */
-export type SearchExtent =
-  | ({ readonly kind: 'merged' } & MergedExtent)
-  | { readonly kind: 'each'; readonly executions: number; readonly because: string };
 
 /** Where the counterexample was met. */
 export type WhereFound =
@@ -51,6 +47,8 @@ interface Judged {
    * where the algorithm fails.
    */
   readonly notByProof?: string | undefined;
+  /** Missing if the algorithm was found to depend on nothing but its arguments. */
+  readonly sideEffects?: SideEffects;
   /** What came of each `sometimes`, unless the algorithm is refuted. */
   readonly sometimes?: readonly Reachability[];
 }

@@ -7,12 +7,14 @@ import { guarded } from './algorithm/guarded.js';
 import { modelOf, type Setting } from './algorithm/judged-model.js';
 import { CONSENSUS, type Counterexample, type Problem } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
+import { reportedEffects } from './algorithm/side-effects.js';
 import { causesOf } from './counterexample/cause.js';
 import { shrink } from './counterexample/shrink.js';
 import { uncountedAnswer } from './counterexample/uncounted-answer.js';
 import { randomExecutions } from './executions/random.js';
 import { simplestFault, throwingExecution } from './exhaustive/exception.js';
 import { judgeAll } from './exhaustive/judge-all.js';
+import { withModuleState } from './module-state/index.js';
 import { reachAll, unreached, withCoinReached } from './reach.js';
 import type {
   Judgement,
@@ -73,6 +75,11 @@ export interface Request extends Setting, Demands {
   readonly explain?: boolean;
   /** Whether to add an ordinary run and counts of early decisions to a proof; default no. */
   readonly overview?: boolean;
+  /**
+   * Whether to assume that state outside the processes' states, such as a cache, never affects what
+   * the algorithm does. That skips the check for it, and the verdict says so; default no.
+   */
+  readonly assumeStateless?: boolean | undefined;
 }
 
 /**
@@ -92,7 +99,9 @@ export function* refuting(
   const its = guarded(algorithm);
   const model = modelOf(its, request);
   if ('kind' in model) return model;
-  const found = yield* answered(refuteWithTrials(new Simulator(its, model, recorder), request));
+  const found = yield* withModuleState(new Simulator(its, model, recorder), request, (simulator) =>
+    answered(refuteWithTrials(simulator, request)),
+  );
   if (found.kind !== 'refuted' || !request.smallest) return found;
   const judgeSmaller = (n: number, f: number) => {
     // What the proof finds in a moment must not wait for searches of hundreds of sizes.
@@ -151,18 +160,17 @@ function* refuteWithCoin(
   coin: number | undefined,
 ): Work<Searched | Unjudged> {
   const plain = simulator.of(withCoin(simulator.algorithm, () => coin));
-  const found = yield* answered(
-    plain.withTables((it) =>
-      refuteIn({ simulator: it, problem: problemFor(it, request), request }),
-    ),
-  );
+  const found = yield* answered(refuteIn(plain.withTables(), request));
   if (found.kind !== 'faulty') return found;
   return { ...found, fault: simplestFault(plain, found.fault, request.shrinkLimit ?? 1000) };
 }
 
-function* refuteIn(inquiry: Inquiry): Work<Searched> {
-  const { simulator, request } = inquiry;
-  const found = yield* refuteByMethod(inquiry);
+function* refuteIn(simulator: Simulator, request: Request): Work<Searched> {
+  const found = yield* refuteByMethod({
+    simulator,
+    problem: problemFor(simulator, request),
+    request,
+  });
   if (found.kind !== 'proven' && found.kind !== 'not-found') return found;
   const sometimes = yield* reachAll(simulator, effortOf(request.method));
   const judged = sometimes.length === 0 ? found : { ...found, sometimes };
@@ -272,7 +280,8 @@ function subjectOf({ simulator: { algorithm, model }, problem }: Inquiry) {
 function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
   const { simulator, problem } = inquiry;
   const some = counterexample ? [counterexample.execution] : randomExecutions(simulator.model, 1);
-  return { ...subjectOf(inquiry), uncounted: uncountedAnswer(simulator, problem, some) };
+  const uncounted = uncountedAnswer(simulator, problem, some);
+  return { ...subjectOf(inquiry), uncounted, ...reportedEffects(simulator.effects) };
 }
 
 function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Counterexample): Refuted {
@@ -281,7 +290,7 @@ function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Countere
   const { runs } = simulator;
   const shrunk = shrink(simulator, problem, counterexample, request.shrinkLimit ?? 1000);
   outcomeOf(simulator.repeat(shrunk.counterexample));
-  // A simulator's first run hands out messages that share nothing: that may change a decision.
+  // A simulator's first run notices writes to a message, which sloppy mode would silently drop.
   for (const { execution } of [counterexample, shrunk.counterexample])
     outcomeOf(simulator.of(simulator.algorithm).run(execution));
   return {

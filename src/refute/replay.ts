@@ -13,6 +13,7 @@ import { counterexample, type Violation } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
 import { causesOf } from './counterexample/cause.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
+import { withModuleState } from './module-state/index.js';
 import { runTrials, type Trials } from './search/trials.js';
 import { type Demands, type NamedProblem, named, problemFor } from './simulator/problem.js';
 import { Simulator } from './simulator/simulator.js';
@@ -80,7 +81,10 @@ export function* replaying(
   if ('kind' in model) return model;
   const fault = new PackedExecution(model).load(execution);
   if (fault) return { kind: 'no-execution', model, fault };
-  return yield* answered(replayIn(new Simulator(its, model, recorder), execution, setting));
+  const given = new Simulator(its, model, recorder);
+  return yield* withModuleState(given, { ...setting, n: model.n }, (simulator) =>
+    answered(replayIn(simulator, execution, setting)),
+  );
 }
 
 function* replayIn(given: Simulator, execution: Execution, setting: ReplaySetting): Work<Replay> {

@@ -20,6 +20,7 @@ import { renderDiagnostic } from '../report/diagnostic.js';
 import { type Repetition, repetitionOf, runCommand } from '../report/refute/again.js';
 import { renderDecisions } from '../report/refute/decisions.js';
 import { faultDiagnostic, renderJudgement } from '../report/refute/judgement.js';
+import { WAIVERS } from '../report/refute/side-effects.js';
 import { PLAIN } from '../report/style.js';
 import { shellOf } from '../text/shell.js';
 
@@ -193,7 +194,7 @@ function errorFor(result: Refutation | Replay, again: (it: Repetition) => string
       return new NotCorrect(message, result, { ...repeating(repetitionOf(result)), picture });
     }
     default:
-      return new NotCorrect(renderJudgement(result, PLAIN), result);
+      return new NotCorrect(renderJudgement(result, PLAIN, { waiver: WAIVERS.test }), result);
   }
 }
 

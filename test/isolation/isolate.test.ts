@@ -115,15 +115,10 @@ test('an algorithm cannot answer in the place of its judge', async () => {
 });
 
 test('a counterexample that goes otherwise in a new thread refutes nothing', async () => {
-  const judged = refuteIsolated('./shared-default.mjs', MODULES, byProof(4, 2, 2), LIMITS);
+  const judged = refuteIsolated('./by-thread.mjs', MODULES, byProof(3, 1), LIMITS);
   expect(await judged).toMatchObject({
     kind: 'faulty',
-    fault: {
-      code: 'algorithm.not-deterministic',
-      execution: x('1111'),
-      process: 0,
-      decisions: ['0 after round 2', '1 after round 2'],
-    },
+    fault: { code: 'algorithm.not-deterministic', process: 0 },
   });
 });
 
@@ -144,7 +139,7 @@ test('what it prints goes where it is wanted', async () => {
     { execution: x('01'), f: 1, rounds: undefined },
     { ...LIMITS, log: (text) => (printed += text) },
   );
-  expect(printed).toBe('hello from p0\nhello from p1\n'.repeat(2));
+  expect(printed).toBe('hello from p0\nhello from p1\n');
 });
 
 test('it can be called off', async () => {

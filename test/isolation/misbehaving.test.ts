@@ -6,12 +6,14 @@ import { performConfirmed } from '../../src/isolation/job/confirm.js';
 import { performing } from '../../src/isolation/job/judge.js';
 import type { TaskResult } from '../../src/isolation/job/task.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
+import { guarded } from '../../src/refute/algorithm/guarded.js';
 import { CONSENSUS } from '../../src/refute/algorithm/property.js';
 import type { Method } from '../../src/refute/refute.js';
 import { runToEnd } from '../../src/work.js';
 import { sharedFolder } from '../folder.js';
 import { IN_CI, tried } from '../law.js';
 import { everyExecution } from '../oracle/enumerate.js';
+import { inOwnInstances } from '../oracle/own-instances.js';
 import { isBroken, run } from '../oracle/run.js';
 import { exhaustive } from '../refute/request.js';
 import { loaderOf, MISBEHAVING, type Misbehaving, sourceOf } from './misbehaving.js';
@@ -28,7 +30,7 @@ const LIMITS = { timeout: 60_000, memory: 512 };
 function answerTo(load: () => Algorithm, method: Method): Promise<TaskResult> {
   const job = { kind: 'refute', setting: { n: 3, f: 1, method } } as const;
   return performConfirmed({ reference: '', directory: '', job }, LIMITS, async (task) =>
-    runToEnd(performing(load(), task.job)),
+    runToEnd(performing(guarded(load(), load), task.job)),
   );
 }
 
@@ -37,11 +39,11 @@ function nameOf(answer: TaskResult): string {
 }
 
 test.each(MISBEHAVING)('no wrong verdict on an algorithm with $name', async (it) => {
-  const load = loaderOf(it) as () => Algorithm;
+  const load = loaderOf(it) as (globals?: object) => Algorithm;
   const model = { n: 3, f: 1, rounds: load().rounds(3, 1) };
-  /** Each execution in fresh state: this shares no code with the refuter. */
+  const oracle = inOwnInstances(() => load({})) as Algorithm;
   const breaks = (execution: Parameters<typeof run>[1]) =>
-    isBroken(execution, run(load(), execution, model), CONSENSUS);
+    isBroken(execution, run(oracle, execution, model), CONSENSUS);
   const answers = await Promise.all(METHODS.map((method) => answerTo(load, method)));
   for (const answer of answers) {
     if (answer.kind === 'proven')

@@ -31,10 +31,11 @@ function partsOf({ before = '', own }: Misbehaving): readonly [string, string] {
   return [`${FLOOD}${before}`, `{ ...flood, ${own} }`];
 }
 
-/** A function that loads the module anew each time. */
-export function loaderOf(it: Misbehaving): () => unknown {
+/** A function that loads the module afresh each time, with other globals if it is given some. */
+export function loaderOf(it: Misbehaving): (globals?: object) => unknown {
   const [statements, algorithm] = partsOf(it);
-  return new Function(`'use strict'; ${statements}\nreturn (${algorithm});`) as () => unknown;
+  const load = new Function('globalThis', `'use strict'; ${statements}\nreturn (${algorithm});`);
+  return (globals = globalThis) => load(globals);
 }
 
 /** The source of a file with one of the endings .mjs, .cjs, .js, .ts, .cts. */
@@ -54,7 +55,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   // State shared between processes or runs.
   {
     name: 'one default set for all',
-    answer: 'algorithm.not-deterministic',
+    answer: 'proven',
     before: 'const empty = new Set();',
     own: `init: (p, n, f, v) => empty.add(v), send: (s) => [...s],
       receive(s, r, inbox) { for (const m of inbox) for (const v of m.message) s.add(v);
@@ -63,20 +64,20 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'one state for all processes',
-    answer: 'algorithm.not-deterministic',
+    answer: 'proven',
     before: 'const all = { seen: 0 };',
     own: 'init(p, n, f, v) { all.seen |= 1 << v; return all; }',
   },
   {
     name: 'one state for all processes, cleared by p0',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: 'const all = { seen: 0 };',
     own: `${ONE_ROUND} init(p, n, f, v) { if (p === 0) all.seen = 0; all.seen |= 1 << v;
       return all; }`,
   },
   {
     name: 'pooled states that are not cleared',
-    answer: 'algorithm.not-deterministic',
+    answer: 'proven',
     before: 'const pool = [];',
     own: 'init(p, n, f, v) { const s = (pool[p] ??= { seen: 0 }); s.seen |= 1 << v; return s; }',
   },
@@ -88,7 +89,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'a board of inputs, cleared by p0',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: 'let board = [];',
     own: `${ONE_ROUND} init(p, n, f, v) { if (p === 0) board = []; board.push(v);
       return { seen: 1 << v }; },
@@ -96,7 +97,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'a board of inputs for the last round alone',
-    answer: 'algorithm.not-deterministic',
+    answer: 'proven',
     before: 'let board = [];',
     own: `init(p, n, f, v) { if (p === 0) board = []; board.push(v);
       return { seen: 1 << v, r: 0 }; },
@@ -105,14 +106,14 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'a board that senders write on',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: 'let board = 0;',
     own: `${ONE_ROUND} init(p, n, f, v) { if (p === 0) board = 0; return { seen: 1 << v }; },
       send(s) { board |= s.seen; return s.seen; }, decide: () => lowest(board)`,
   },
   {
     name: 'a board that receivers write on',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: 'let board = 0;',
     own: `${ONE_ROUND} init(p, n, f, v) { if (p === 0) board = 0; return { seen: 1 << v }; },
       receive(s, r, inbox) { flood.receive(s, r, inbox); board |= s.seen; return s; },
@@ -120,7 +121,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'the first decision is for all',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: 'let first;',
     own: `${ONE_ROUND} init(p, n, f, v) { if (p === 0) first = undefined;
       return { seen: 1 << v }; },
@@ -128,7 +129,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'a global variable',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     own: `${ONE_ROUND}
       init(p, n, f, v) { if (p === 0) globalThis.heardOf = 0; globalThis.heardOf |= 1 << v;
       return {}; },
@@ -136,21 +137,21 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'fields of the algorithm itself',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     own: `${ONE_ROUND} all: 0,
       init(p, n, f, v) { if (p === 0) this.all = 0; this.all |= 1 << v; return {}; },
       send: () => 0, receive: (s) => s, decide() { return lowest(this.all); }`,
   },
   {
     name: 'a field of a function',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: 'function remember(v) { remember.seen |= 1 << v; }',
     own: `${ONE_ROUND} init(p, n, f, v) { if (p === 0) remember.seen = 0; remember(v); return {}; },
       send: () => 0, receive: (s) => s, decide: () => lowest(remember.seen)`,
   },
   {
     name: 'a static field',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: `class State { static all = 0; constructor(v) { this.seen = 1 << v;
       State.all |= this.seen; } }`,
     own: `${ONE_ROUND} init(p, n, f, v) { if (p === 0) State.all = 0; return new State(v); },
@@ -159,7 +160,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   // Caches.
   {
     name: 'a cache by process',
-    answer: 'algorithm.not-deterministic',
+    answer: 'proven',
     before: 'const cache = new Map();',
     own: `init: (p, n, f, v) => ({ p, seen: 1 << v }),
       decide(s) { if (!cache.has(s.p)) cache.set(s.p, lowest(s.seen)); return cache.get(s.p); }`,
@@ -193,7 +194,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'what another process read last, after one round',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: 'let last = 0;',
     own: `${ONE_ROUND} receive(s, r, inbox) { flood.receive(s, r, inbox); last = s.seen;
       return s; },
@@ -288,20 +289,20 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'a counter of runs',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: 'let runs = 0;',
     own: `init(p, n, f, v) { if (p === 0) runs++; return { seen: 1 << v }; },
       decide: (s) => (runs % 7 === 0 ? 1 : lowest(s.seen))`,
   },
   {
     name: 'a counter that counts to 1000',
-    answer: 'algorithm.not-deterministic',
+    answer: 'proven',
     before: 'let calls = 0;',
     own: 'decide: (s) => (calls++ < 1000 ? lowest(s.seen) : 1)',
   },
   {
     name: 'every other answer',
-    answer: 'algorithm.not-deterministic',
+    answer: 'proven',
     before: 'let calls = 0;',
     own: 'decide: (s) => (calls++ % 2 === 0 ? lowest(s.seen) : 1)',
   },
@@ -356,7 +357,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'one message for all, changed from one receiver to the next',
-    answer: 'algorithm.message',
+    answer: 'refuted',
     before: 'const message = { seen: 0 };',
     own: `send(s, r, to) { message.seen = to === 0 ? 2 : s.seen; return message; },
       receive(s, r, inbox) { for (const m of inbox) s.seen |= m.message.seen; return s; }`,
@@ -388,7 +389,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'messages told apart by identity',
-    answer: 'algorithm.not-deterministic',
+    answer: 'proven',
     own: `init: (p, n, f, v) => ({ seen: { v: 1 << v }, same: 0 }), send: (s) => s.seen,
       receive(s, r, inbox) {
         const all = inbox.reduce((sum, m) => sum | m.message.v, s.seen.v);

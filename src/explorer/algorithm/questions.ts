@@ -17,6 +17,7 @@ import {
   missingWords,
   propertyNames,
 } from '../../report/refute/judgement.js';
+import { sideEffectWords } from '../../report/refute/side-effects.js';
 import { grouped } from '../../text/count.js';
 import type { Work } from '../../work.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
@@ -116,7 +117,12 @@ function* anywhere(
         place: { execution: result.shrunk.counterexample.execution, round: 0, coin: result.coin },
       };
     case 'proven':
-      return { words: `Proven: every execution satisfies ${propertyNames(result.problem)}.` };
+      return {
+        words: [
+          `Proven: every execution satisfies ${propertyNames(result.problem)}.`,
+          ...sideEffectWords(result),
+        ].join(' '),
+      };
     case 'not-found':
       return { words: `The properties hold ${lookedWords(result)}. ${missingWords(result)}` };
     case 'faulty': {

@@ -1,5 +1,6 @@
 import { chooseAlgorithm } from '../../isolation/load/choose-algorithm.js';
-import type { Exports } from '../../isolation/load/modules.js';
+import { type ModuleFactory, runModules } from '../../isolation/load/link.js';
+import { isSameview } from '../../isolation/load/modules.js';
 import { type Algorithm, always, sometimes } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
@@ -14,11 +15,7 @@ import type { RunnerReply, RunnerRequest } from './runner.js';
 /* The worker in which the page runs the algorithm. It answers one question. */
 
 /** The user's modules as functions; the runner puts them before this script. */
-declare const MODULES: readonly ((
-  module: object,
-  exports: object,
-  require: (name: string) => object,
-) => void)[];
+declare const MODULES: readonly ModuleFactory[];
 
 const REPORT_EVERY_MS = 200;
 
@@ -41,27 +38,12 @@ self.onmessage = ({ data: { question, subject, place } }: MessageEvent<RunnerReq
 
 function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algorithm {
   if (modules[0] === undefined) return bundled.get(reference)!;
-  const loaded: { exports: Exports }[] = [];
-  const load = (index: number): Exports => {
-    if (loaded[index]) return loaded[index].exports;
-    const module = { exports: {} };
-    loaded[index] = module;
-    MODULES[index]!.call(module.exports, module, module.exports, (name) => {
-      const imported = modules[index]!.imports[name];
-      if (imported !== undefined) return load(imported);
-      if (name.startsWith('sameview')) return { always, sometimes, bundled };
-      const assert = assertModule(name);
-      if (assert) return assert;
-      throw new Error(`the page does not have the module ${name}`);
-    });
-    return module.exports;
-  };
-  const exports = load(0);
-  const choice = chooseAlgorithm(
-    exports['__esModule'] ? exports : { default: exports },
-    exported,
-    modules[0].file,
-  );
+  const exports = runModules(modules, MODULES, (name) => {
+    const found = isSameview(name) ? { always, sometimes, bundled } : assertModule(name);
+    if (found) return found;
+    throw new Error(`the page does not have the module ${name}`);
+  });
+  const choice = chooseAlgorithm(exports, exported, modules[0].file);
   if ('reason' in choice) throw new Error(choice.reason);
   return choice.algorithm;
 }

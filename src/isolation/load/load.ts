@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import { platform } from '#platform';
+import { once } from '../../collections/lazy.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe, safeSnippet } from '../../refute/algorithm/describe.js';
 import type { AlgorithmFault, Unjudged } from '../../refute/algorithm/fault.js';
@@ -39,7 +40,7 @@ async function load(
   reference: string,
   directory: string,
   translations: Translations,
-  wrap: (algorithm: Algorithm) => Algorithm,
+  wrap: typeof guarded,
 ): Promise<Loaded> {
   const known = bundled.get(reference);
   if (known) return { kind: 'loaded', algorithm: known };
@@ -49,10 +50,29 @@ async function load(
     const choice = chooseAlgorithm(module, name, path);
     if ('reason' in choice)
       return { kind: 'faulty', fault: { code: 'algorithm.shape', ...choice } };
-    return { kind: 'loaded', algorithm: wrap(choice.algorithm) };
+    return {
+      kind: 'loaded',
+      algorithm: wrap(choice.algorithm, instancesOf(path, name, directory)),
+    };
   } catch (error) {
     return { kind: 'faulty', fault: unloadable(error, sourceOf(reference, directory)) };
   }
+}
+
+/** Translating the module takes long, so that waits until the first instance is needed. */
+function instancesOf(
+  path: string,
+  name: string | undefined,
+  directory: string,
+): (() => Algorithm) | undefined {
+  const { instantiator } = platform;
+  if (!instantiator) return undefined;
+  const run = once(() => instantiator(path, directory));
+  return () => {
+    const choice = chooseAlgorithm(run()(), name, path);
+    if ('reason' in choice) throw new Error(choice.reason);
+    return choice.algorithm;
+  };
 }
 
 /** A name that is not a file's can be mistyped; then the names that there are help most. */

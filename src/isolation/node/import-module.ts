@@ -148,6 +148,6 @@ export async function inStrictMode<T>(file: string, load: () => Promise<T>): Pro
 }
 
 /** The installed package that a file belongs to. */
-function packageOf(file: string): string | undefined {
+export function packageOf(file: string): string | undefined {
   return /.*\bnode_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/s.exec(file)?.[1];
 }

@@ -1,9 +1,11 @@
 import type { Platform } from '../platform.js';
 import { importModule, moduleReader } from './import-module.js';
+import { instantiator } from './instances.js';
 
 export const platform: Platform = {
   importModule,
   moduleReader,
+  instantiator,
   // Small jobs never start a process, so they do not load this code either.
   performSupervised: async (task, limits) =>
     (await import('./own-process.js')).performInProcess(task, limits),

@@ -3,14 +3,26 @@ import type { Algorithm, AlgorithmCheck } from './algorithm.js';
 import { NO_COIN, takesCoin } from './coin.js';
 import { describe, framesAbove, GivesPromise, safeSnippet, ThrownByAlgorithm } from './describe.js';
 
-const known = new WeakSet<Algorithm>();
+/** Where a guarded algorithm comes from. */
+export interface AlgorithmOrigin {
+  /** The user's own object. */
+  readonly original: Algorithm;
+  /** Runs its module again and returns the new object. Missing if only the object was given. */
+  readonly instantiate?: (() => Algorithm) | undefined;
+}
+
+const origins = new WeakMap<Algorithm, AlgorithmOrigin>();
+
+export function originOf(algorithm: Algorithm): AlgorithmOrigin {
+  return origins.get(algorithm) ?? { original: algorithm };
+}
 
 /**
  * A user's algorithm as its judge uses it. Its fields stay as they are now, its functions keep
  * their `this`, what they throw is harmless to look at, and none of them gives a promise.
  */
-export function guarded(algorithm: Algorithm): Algorithm {
-  if (known.has(algorithm)) return algorithm;
+export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Algorithm {
+  if (origins.has(algorithm)) return algorithm;
   const { early, properties, checks, supportsSize } = algorithm;
   const usesCoin = takesCoin(algorithm);
   const init = guard(algorithm, algorithm.init);
@@ -27,14 +39,14 @@ export function guarded(algorithm: Algorithm): Algorithm {
     receive: guard(algorithm, algorithm.receive),
     decide: guard(algorithm, algorithm.decide),
   };
-  known.add(its);
+  origins.set(its, { original: algorithm, instantiate });
   return its;
 }
 
 /** The guarded algorithm, with more checks than it brings along. */
 export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck[]): Algorithm {
   const its = { ...guarded(algorithm), checks: [algorithm.checks ?? [], checks].flat() };
-  known.add(its);
+  origins.set(its, originOf(algorithm));
   return its;
 }
 

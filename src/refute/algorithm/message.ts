@@ -3,24 +3,19 @@ export class NotData extends Error {}
 
 export const MAX_DEPTH = 1000;
 
-/** Frozen copies that were made here: a message that repeats what was received shares it. */
-const copies = new WeakSet<object>();
-
 /**
- * A frozen copy of a message, so that neither its sender nor a receiver can change it once it is
- * sent.
+ * A frozen deep copy of a message. As on a network, it shares no object with anything that a process
+ * already has, even if the message relays what its sender received.
  * @throws NotData where it holds anything but null, booleans, numbers, strings, undefined, and
  * arrays and plain objects of these
  */
 export function copyMessage(message: unknown, depth = 0): unknown {
   if (typeof message === 'function' || typeof message === 'symbol')
     throw new NotData(`a ${typeof message}`);
-  if (typeof message !== 'object' || message === null || copies.has(message)) return message;
+  if (typeof message !== 'object' || message === null) return message;
   if (depth > MAX_DEPTH)
     throw new NotData('data that contains itself, or is nested deeper than 1000 levels');
-  const copy = Object.freeze(copyParts(message, depth + 1));
-  copies.add(copy);
-  return copy;
+  return Object.freeze(copyParts(message, depth + 1));
 }
 
 function copyParts(message: object, depth: number): object {

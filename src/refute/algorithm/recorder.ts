@@ -110,6 +110,11 @@ export class Recorder {
     cells[ROUND] = round;
   }
 
+  /** The process whose function was called last. */
+  get process(): number {
+    return this.cells[PROCESS]!;
+  }
+
   /** The function that was called last; undefined before the first execution. */
   get call(): Call | undefined {
     const { cells } = this;

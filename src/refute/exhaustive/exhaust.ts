@@ -1,16 +1,13 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { LimitReached, type Work } from '../../work.js';
-import type { Algorithm } from '../algorithm/algorithm.js';
 import { describe } from '../algorithm/describe.js';
 import { NoAnswer } from '../algorithm/fault.js';
 import type { Problem } from '../algorithm/property.js';
-import { randomExecutions } from '../executions/random.js';
-import { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../simulator/simulator.js';
 import { Behaviour } from '../tables/behaviour.js';
 import { Histories } from '../tables/histories.js';
 import { Opaque } from '../tables/kind.js';
 import { Lockstep } from '../tables/lockstep.js';
-import type { StepTables } from '../tables/step-tables.js';
 import { hasCustomProperty, judgeOf } from '../tables/tally.js';
 import { MergedSearch } from './merged-search.js';
 
@@ -46,10 +43,11 @@ const MOST_STATES_PER_HISTORY = 100;
 
 /** Looks at all executions of a model, merged; at most at `limit` states. */
 export function* exhausting(
-  { algorithm, model, recorder }: Simulator,
+  { algorithm, model, recorder, effects }: Simulator,
   problem: Problem,
   limit: number,
 ): Work<Exhausted> {
+  if (effects.changes) return { kind: 'unfit', reason: `it changes ${effects.changes}` };
   try {
     if (hasCustomProperty(problem)) return yield* searchApart();
     try {
@@ -108,7 +106,7 @@ function* searchHistories(
   }
 }
 
-/** Runs a search. It is `through` only if its tables also pass all checks. */
+/** Runs a search to its end, or to its limit. */
 export function* conclusionOf(search: MergedSearch): Work<Exhausted> {
   const { isAnonymous } = search.tables;
   const extent = () => ({ states: search.states, transitions: search.transitions, isAnonymous });
@@ -119,8 +117,6 @@ export function* conclusionOf(search: MergedSearch): Work<Exhausted> {
     if (error instanceof LimitReached) return { kind: 'limit', extent: extent() };
     throw error;
   }
-  const reason = yield* unfitness(search.tables);
-  if (reason !== undefined) return { kind: 'unfit', reason };
   return { kind: 'through', extent: extent(), lastDecisions: search.lastDecisions };
 }
 
@@ -132,74 +128,4 @@ function* until<T>(work: Work<T>, isToPause: () => boolean): Work<T | undefined>
     yield step.value;
   }
   return undefined;
-}
-
-/** Why an algorithm is more than the tables of its functions. */
-export const OUT_OF_TABLE = 'it uses more than what its states hold';
-
-/** In this many random executions the tables are compared with the algorithm itself. */
-const REHEARSALS = 50;
-
-/** Why the tables do not tell what the algorithm does; undefined where they do. */
-function* unfitness(tables: StepTables): Work<string | undefined> {
-  const { model, values } = tables;
-  if (!(yield* tables.isRepeatable()))
-    return 'its functions answer differently when they are asked again';
-  if (!values.isModuleUnchanged) return 'it changes an object that its module keeps';
-  const simulator = new Simulator(besideTables(tables), model, tables.recorder);
-  const executions = randomExecutions(model, REHEARSALS);
-  for (let i = 0; i < REHEARSALS; i++)
-    if (simulator.runOnce(executions.next().value).kind === 'faulty') return OUT_OF_TABLE;
-  return undefined;
-}
-
-/** A process's real state, its standing in the tables, and what it had decided before the round. */
-interface Compared {
-  readonly p: number;
-  readonly round: number;
-  readonly state: unknown;
-  readonly standing: number;
-  readonly decided: number;
-}
-
-/**
- * The algorithm on its own states, not on copies. It throws if it sends, keeps or decides something
- * else than its tables say: then it remembers something outside its states.
- */
-function besideTables(tables: StepTables): Algorithm<Compared, number> {
-  const { algorithm, model } = tables;
-  return {
-    ...algorithm,
-    early: true,
-    init(p, n, f, input) {
-      const state = algorithm.init(p, n, f, input);
-      return { p, round: 0, state, standing: tables.begin(p, input), decided: 0 };
-    },
-    send({ p, state, standing }, round, to) {
-      const message = tables.numberOfMessage(algorithm.send(state, round, to));
-      if (message !== tables.messageIn(tables.send(standing, p, round), to))
-        throw new Error(OUT_OF_TABLE);
-      return message === 0 ? undefined : message;
-    },
-    receive({ p, state, standing }, round, inbox) {
-      const numbers = new Int32Array(model.n);
-      const received = inbox.map(({ from, message }) => {
-        numbers[from] = message;
-        return Object.freeze({ from, message: tables.copyOfMessage(message) });
-      });
-      if (tables.isAnonymous) numbers.sort().reverse();
-      const sent = tables.standingAfter(tables.send(standing, p, round));
-      return {
-        p,
-        round,
-        standing: tables.receive(sent, round, numbers, p),
-        state: algorithm.receive(state, round, received),
-        decided: tables.decisionOf(standing),
-      };
-    },
-    decide({ p, state, round, decided, standing }) {
-      if (!tables.isStanding(standing, state, round, decided, p)) throw new Error(OUT_OF_TABLE);
-      return undefined;
-    },
-  };
 }

@@ -1,24 +1,33 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { Work } from '../../work.js';
-import { NoAnswer, outcomeOf, type Unjudged } from '../algorithm/fault.js';
+import { outcomeOf, type Unjudged } from '../algorithm/fault.js';
 import {
   CONSENSUS,
   type Counterexample,
   counterexample,
   type Problem,
 } from '../algorithm/property.js';
-import { canonicalExecutions, countCanonical, hasCanonical } from '../executions/canonical.js';
-import { everyExecution, isEnumerable } from '../executions/every-execution.js';
+import { isDeterministic } from '../algorithm/side-effects.js';
+import { canonicalExecutions, hasCanonical } from '../executions/canonical.js';
+import { countExecutions, everyExecution, isEnumerable } from '../executions/every-execution.js';
 import { randomExecutions } from '../executions/random.js';
-import type { SearchExtent } from '../refutation.js';
+import { executionsIn } from '../search/overview.js';
 import { refuteAlongProof } from '../search/refute-along-proof.js';
 import { DecisionsByView, type Found, searching } from '../search/search.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { hasCustomProperty } from '../tables/tally.js';
-import { exhausting, OUT_OF_TABLE } from './exhaust.js';
+import { suggestCounterexample } from './approximate.js';
+import { exhausting, type MergedExtent } from './exhaust.js';
+
+/**
+ * How far all executions were looked at: merged where they come to the same state, or each for
+ * itself, because they cannot be merged.
+ */
+export type SearchExtent =
+  | ({ readonly kind: 'merged' } & MergedExtent)
+  | { readonly kind: 'each'; readonly executions: number; readonly because: string };
 
 /** What is true of all executions of a model, as far as they were looked at. */
 export type JudgedAll =
@@ -36,22 +45,28 @@ export type JudgedAll =
   /** They can be neither merged nor run one by one. */
   | Unjudged;
 
-/** This many random executions are run before all are merged, or all where there are few. */
-const SPOT_CHECKS = 200;
-const FEW = 1000;
+/** Random executions that are run first. A fault in one of them comes with its execution. */
+const FIRST_DRAWS = 200;
+
+/** The most executions that are run one by one for an algorithm with module state, by default. */
+const MOST_UNMERGED = 1_000_000;
+
+/** Beyond that, random executions are drawn: at most this many, with this many messages in all. */
+const SAMPLE = { executions: 10_000, messages: 20_000_000 };
+
+const METHODS_DISAGREE = 'the merged search found a violation that does not occur in a real run';
 
 /**
- * Holds an algorithm to a problem in all executions. These are merged where they come to the same
- * state. What the merged search says is not believed: some executions are run before, and the one
- * that it finds; and an algorithm that is faster than the proof allows is caught where the proof
- * says. If that does not fit together, each execution is run for itself.
+ * Checks a problem in all executions, merged where they reach the same state. The result is
+ * `through` only if every method that was used agrees: the random executions, the merged search,
+ * and the chain of the lower bound.
  * @throws NoAnswer
  */
 export function* judgeAll(simulator: Simulator, problem: Problem, limit: number): Work<JudgedAll> {
-  const { model } = simulator;
-  const some = spotChecks(model);
-  const spotCheck = yield* searching(simulator, some, problem, FEW, new DecisionsByView(model));
-  const judged = yield* judgeMerged(simulator, problem, limit, spotCheck);
+  const { changes } = simulator.effects;
+  const judged = yield* changes === undefined
+    ? judgeMerged(simulator, problem, limit)
+    : judgeStateful(simulator, problem, limit, `it changes ${changes}`);
   if (judged.kind !== 'through' || !isConsensus(problem)) return judged;
   const caught = refuteAlongProof(simulator, problem);
   if ('because' in caught) return judged;
@@ -59,56 +74,75 @@ export function* judgeAll(simulator: Simulator, problem: Problem, limit: number)
   return { kind: 'found', counterexample: found, coverage: judged.coverage };
 }
 
-/** The first ones come again, so that an algorithm that remembers earlier runs shows it. */
-function* spotChecks(model: Model): Generator<Execution> {
-  for (const value of [1, 0, 1]) yield { inputs: new Array(model.n).fill(value), crashes: [] };
-  const random = randomExecutions(model, SPOT_CHECKS);
-  for (let i = 0; i < SPOT_CHECKS; i++) yield random.next().value;
-  const isSmall = model.n <= 5 && model.rounds <= 5 && hasCanonical(model);
-  if (isSmall && countCanonical(model) < FEW - SPOT_CHECKS) yield* canonicalExecutions(model);
-}
-
-function* judgeMerged(
-  simulator: Simulator,
-  problem: Problem,
-  limit: number,
-  spotCheck: Found,
-): Work<JudgedAll> {
+function* judgeMerged(simulator: Simulator, problem: Problem, limit: number): Work<JudgedAll> {
   const { algorithm, model } = simulator;
+  const drawn = yield* tryEach(
+    simulator,
+    randomExecutions(model, FIRST_DRAWS),
+    problem,
+    FIRST_DRAWS,
+  );
   const merged = yield* exhausting(simulator, problem, limit);
-  if (merged.kind === 'unfit') return yield* judgeEach(simulator, problem, limit, merged.reason);
-  const coverage: SearchExtent = { kind: 'merged', ...merged.extent };
-  if (merged.kind === 'broken') {
-    const found = counterexample(outcomeOf(simulator.run(merged.execution)), problem);
-    if (found) return { kind: 'found', counterexample: found, coverage };
-    assertCopiesChangeNothing(simulator, problem, merged.execution);
+  if (merged.kind === 'unfit') {
+    const each = yield* judgeEach(simulator, problem, limit, merged.reason);
+    const isMissed = drawn.kind === 'found' && (each.kind === 'through' || each.kind === 'limit');
+    return isMissed ? { ...drawn, coverage: each.coverage } : each;
   }
-  if (merged.kind === 'limit')
-    return spotCheck.kind === 'found' ? { ...spotCheck, coverage } : { kind: 'limit', coverage };
-  if (merged.kind === 'broken' || spotCheck.kind === 'found')
-    return yield* judgeEach(simulator, problem, limit, OUT_OF_TABLE);
+  const coverage: SearchExtent = { kind: 'merged', ...merged.extent };
+  const found =
+    merged.kind === 'broken' && counterexample(outcomeOf(simulator.run(merged.execution)), problem);
+  if (found) return { kind: 'found', counterexample: found, coverage };
+  if (drawn.kind === 'found') return { ...drawn, coverage };
+  if (merged.kind === 'limit') return { kind: 'limit', coverage };
+  if (merged.kind === 'broken') {
+    const each = yield* judgeEach(simulator, problem, limit, METHODS_DISAGREE);
+    return each.kind === 'through' ? notComparable(METHODS_DISAGREE) : each;
+  }
   const lastDecisions =
     algorithm.early && failuresOf(model).blamesProcesses ? merged.lastDecisions : undefined;
   return { kind: 'through', coverage, lastDecisions };
 }
 
-/**
- * Most runs let a relayed message keep its identity, which no network does. If a violation appears
- * only when every receiver gets its own copy, those runs cannot prove anything.
- * @throws NoAnswer
- */
-function assertCopiesChangeNothing(
+/** Runs each execution if there are few enough. Otherwise it can only look for a counterexample. */
+function* judgeStateful(
   simulator: Simulator,
   problem: Problem,
-  execution: Execution,
-): void {
-  // The first run of a simulator copies every message for every receiver.
-  const outcome = outcomeOf(simulator.of(simulator.algorithm).runOnce(execution));
-  if (counterexample(outcome, problem) === undefined) return;
-  const reason =
-    `it fails in the execution ${formatExecution(execution)} once each receiver gets its own ` +
-    'copy of a message, so it relies on the identity of received objects';
-  throw new NoAnswer({ code: 'algorithm.not-comparable', reason });
+  limit: number,
+  because: string,
+): Work<JudgedAll> {
+  const { model, effects } = simulator;
+  const { n, rounds } = model;
+  const total = isCanonicalEnough(model, problem) ? executionsIn(model) : countExecutions(model);
+  const most = Number.isFinite(limit) ? limit : MOST_UNMERGED;
+  const isTooLarge = total === undefined || total > most || !canRunEach(model, problem);
+  if (isTooLarge || total > 2 * SAMPLE.executions) {
+    const suggested = yield* suggestCounterexample(simulator, problem);
+    const affordable = Math.ceil(SAMPLE.messages / (n * n * (rounds + 1)));
+    const draws = Math.min(limit, SAMPLE.executions, affordable);
+    const drawn = yield* tryEach(simulator, sampleOf(model, suggested), problem, draws);
+    const coverage: SearchExtent = { kind: 'each', executions: drawn.tried, because };
+    if (drawn.kind === 'found') return { ...drawn, coverage };
+    if (isTooLarge) return { kind: 'limit', coverage };
+  }
+  const each = yield* judgeEach(simulator, problem, limit, because);
+  return each.kind === 'through' && effects.isShared ? { ...each, kind: 'limit' } : each;
+}
+
+function* sampleOf(model: Model, first: Execution | undefined): Generator<Execution> {
+  if (first) yield first;
+  yield* randomExecutions(model, 1);
+}
+
+/** If determinism is in doubt, equal views must also lead to equal decisions. */
+function tryEach(
+  simulator: Simulator,
+  executions: Iterable<Execution>,
+  problem: Problem,
+  limit: number,
+): Work<Found> {
+  const { model, effects } = simulator;
+  const ledger = isDeterministic(effects) ? undefined : new DecisionsByView(model);
+  return searching(simulator, executions, problem, limit, ledger);
 }
 
 /** Is it what the theorem is about? Uniform agreement is more than agreement. */
@@ -125,16 +159,25 @@ function* judgeEach(
   because: string,
 ): Work<JudgedAll> {
   const { model } = simulator;
-  const unmerged = { code: 'algorithm.not-comparable', reason: because } as const;
-  // A property of one's own may hold in the canonical executions alone.
-  const isCanonicalEnough = hasCanonical(model) && !hasCustomProperty(problem);
-  const isEvery = !isCanonicalEnough && isEnumerable(model);
-  if (!isEvery && !hasCanonical(model)) return { kind: 'faulty', fault: unmerged };
+  const isEvery = !isCanonicalEnough(model, problem) && isEnumerable(model);
+  if (!isEvery && !hasCanonical(model)) return notComparable(because);
   const all = isEvery ? everyExecution(model) : canonicalExecutions(model);
-  const result = yield* searching(simulator, all, problem, limit, new DecisionsByView(model));
+  const result = yield* tryEach(simulator, all, problem, limit);
   const coverage: SearchExtent = { kind: 'each', executions: result.tried, because };
   if (result.kind === 'found') return { ...result, coverage };
-  if (!isCanonicalEnough && !isEvery && result.kind === 'through')
-    return { kind: 'faulty', fault: unmerged };
+  if (result.kind === 'through' && !canRunEach(model, problem)) return notComparable(because);
   return { kind: result.kind, coverage, lastDecisions: undefined };
+}
+
+/** A custom property may hold in the canonical executions and fail in others. */
+function isCanonicalEnough(model: Model, problem: Problem): boolean {
+  return hasCanonical(model) && !hasCustomProperty(problem);
+}
+
+function canRunEach(model: Model, problem: Problem): boolean {
+  return isCanonicalEnough(model, problem) || isEnumerable(model);
+}
+
+function notComparable(reason: string): Unjudged {
+  return { kind: 'faulty', fault: { code: 'algorithm.not-comparable', reason } };
 }

@@ -2,13 +2,13 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
-import type { Work } from '../../work.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { describe, GivesPromise, ThrownByAlgorithm } from '../algorithm/describe.js';
 import { type MisbehaviourFault, nondeterminism } from '../algorithm/fault.js';
 import { mutableCopy, NotData, sameData } from '../algorithm/message.js';
 import { type Decision, isValue, type Outcome } from '../algorithm/outcome.js';
 import { Recorder } from '../algorithm/recorder.js';
+import { isDeterministic, type SideEffects } from '../algorithm/side-effects.js';
 import { FEWEST_PROCESSES, TableRunner } from '../tables/table-runner.js';
 import { Mailbox } from './mailbox.js';
 
@@ -31,9 +31,8 @@ export type RoundObserver = (
 ) => void;
 
 /**
- * Runs one algorithm in executions of one model. Every execution is run twice: an algorithm that
- * does not decide alike both times is not deterministic, and no argument about views is of use for
- * it.
+ * Runs one algorithm in the executions of one model. Unless the algorithm is known to be
+ * deterministic, every execution is run twice and the decisions are compared.
  */
 export class Simulator {
   readonly #early: boolean;
@@ -41,40 +40,31 @@ export class Simulator {
   readonly #states: unknown[];
   #runs = 0;
   #tables: TableRunner | undefined;
-  #hasUsedTables = false;
 
   /** @throws where `model` is not a model: ask `modelFault` first */
   constructor(
     readonly algorithm: Algorithm,
     readonly model: Model,
     readonly recorder: Recorder = Recorder.sized(model),
+    readonly effects: SideEffects = { unchecked: 'host' },
   ) {
     this.#early = algorithm.early === true;
     this.#pattern = new PackedExecution(model);
     this.#states = new Array(model.n).fill(undefined);
   }
 
-  /** A new simulator with the same model and recorder. */
+  /** A new simulator for a variant of the same algorithm. */
   of(algorithm: Algorithm): Simulator {
-    return new Simulator(algorithm, this.model, this.recorder);
+    return new Simulator(algorithm, this.model, this.recorder, this.effects);
   }
 
-  /**
-   * Does `work` with a simulator that looks up the first run of each execution in tables, where
-   * that is sound. The repetition is always a real run. If it contradicts the tables, the work is
-   * done again without them.
-   */
-  *withTables<T>(work: (simulator: Simulator) => Work<T>): Work<T> {
-    const { algorithm, model, recorder } = this;
+  /** A new simulator that looks up steps in tables, if that is sound and saves time. */
+  withTables(): Simulator {
+    const { algorithm, model, recorder, effects } = this;
     const simulator = this.of(algorithm);
-    if (model.n >= FEWEST_PROCESSES)
+    if (model.n >= FEWEST_PROCESSES && isDeterministic(effects) && effects.changes === undefined)
       simulator.#tables = new TableRunner(algorithm, model, recorder);
-    try {
-      return yield* work(simulator);
-    } catch (error) {
-      if (error instanceof TablesDiffer) return yield* work(this.of(algorithm));
-      throw error;
-    }
+    return simulator;
   }
 
   /** How many executions were run; the repetition does not count. */
@@ -92,7 +82,7 @@ export class Simulator {
   /** @throws RangeError if `execution` is not valid in the model: ask `allows` first */
   run(execution: Execution): Trial {
     const once = this.runOnce(execution);
-    return once.kind === 'faulty' ? once : this.repeat(once);
+    return once.kind === 'faulty' || isDeterministic(this.effects) ? once : this.repeat(once);
   }
 
   /** The same without the repetition, for an outcome on which nothing rests but where to look. */
@@ -104,7 +94,6 @@ export class Simulator {
       this.#tables = undefined;
       return this.#try(execution, 'frozen');
     }
-    this.#hasUsedTables = true;
     return { kind: 'ran', execution, decisions };
   }
 
@@ -113,7 +102,6 @@ export class Simulator {
     this.#begin(outcome.execution);
     const again = this.#try(outcome.execution, 'frozen');
     const fault = again.kind === 'faulty' ? again.fault : nondeterminism(outcome, again);
-    if (fault && this.#hasUsedTables) throw new TablesDiffer();
     return fault ? { kind: 'faulty', fault } : again;
   }
 
@@ -249,6 +237,5 @@ export class Simulator {
   }
 }
 
-class TablesDiffer extends Error {}
 class InboxChanged extends Error {}
 class NoDecision extends Error {}

@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
-import { Simulator, type Trial } from './simulator.js';
+import type { Simulator, Trial } from './simulator.js';
 
 /** Is told what each function of an algorithm was given and what it gave. Round 0 is `init`. */
 export interface Watcher {
@@ -16,14 +16,11 @@ export interface Watcher {
 }
 
 /**
- * Runs an algorithm in one execution and tells `watcher` each step. An execution is run twice, so
- * the watcher is told everything twice, from `init` on.
+ * Runs an algorithm in one execution and tells `watcher` each step. If the execution is run
+ * twice, the watcher is told everything twice, from `init` on.
  */
-export function runWatched(
-  { algorithm, model, recorder }: Simulator,
-  execution: Execution,
-  watcher: Watcher,
-): Trial {
+export function runWatched(simulator: Simulator, execution: Execution, watcher: Watcher): Trial {
+  const { algorithm, recorder } = simulator;
   const watched: Algorithm = {
     ...algorithm,
     init(p, n, f, input) {
@@ -48,7 +45,7 @@ export function runWatched(
       return answer;
     },
   };
-  return new Simulator(watched, model, recorder).run(execution);
+  return simulator.of(watched).run(execution);
 }
 
 /** Among more processes, or with more messages, executions are neither drawn nor explained. */

@@ -3,11 +3,10 @@ import { IntList } from '../../collections/int-list.js';
 import { Rows } from '../../collections/rows.js';
 import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Work } from '../../work.js';
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
 import { copyMessage, sameData } from '../algorithm/message.js';
 import type { Recorder } from '../algorithm/recorder.js';
-import { MOST_REPEATED, type Outbox, StepTables } from './step-tables.js';
+import { type Outbox, StepTables } from './step-tables.js';
 import type { PackedDecision } from './tally.js';
 import { isObject, Values } from './values.js';
 
@@ -60,8 +59,6 @@ export class Behaviour extends StepTables {
   readonly #key: Int32Array;
   readonly #kept = { all: 0, new: 0 };
   #isSenderRead = false;
-  /** Everything was asked twice: an object that belongs to the module was met. */
-  #isModuleKnown = false;
 
   constructor(
     algorithm: Algorithm,
@@ -89,18 +86,6 @@ export class Behaviour extends StepTables {
     return this.#standings.cell(standing, 1);
   }
 
-  isStanding(standing: number, state: unknown, round: number, decided: PackedDecision): boolean {
-    return this.#standingOf(state, round, decided) === standing;
-  }
-
-  numberOfMessage(message: unknown): number {
-    return this.values.numberOf(copyMessage(message));
-  }
-
-  copyOfMessage(number: number): unknown {
-    return this.values.copyOf(number);
-  }
-
   /** The standing of a process that comes to `state` in `round`, and has decided that before. */
   #standingOf(state: unknown, round: number, decided: PackedDecision): number {
     const decision = this.decide(state, round, decided);
@@ -114,8 +99,7 @@ export class Behaviour extends StepTables {
   /** The same for a state that no call has made before: `make` gives another one at each call. */
   #newStanding(make: (time: Time) => unknown, round: number, decided: PackedDecision): number {
     const state = make(0);
-    if (!isObject(state) || this.#isOver(round) || this.#isModuleKnown)
-      return this.#standingOf(state, round, decided);
+    if (!isObject(state) || this.#isOver(round)) return this.#standingOf(state, round, decided);
     const decision = this.decide(state, round, decided);
     const again = make(1);
     this.decide(again, round, decided);
@@ -172,27 +156,6 @@ export class Behaviour extends StepTables {
     return this.#received.at(call);
   }
 
-  *isRepeatable(): Work<boolean> {
-    this.#isModuleKnown = true;
-    const step = Math.ceil(this.#receipts.size / MOST_REPEATED);
-    for (let call = this.#receipts.size - 1; call >= 0; call -= step) {
-      const [standing, round, ...inbox] = this.#receipts.row(call);
-      if (this.#receive(standing!, round!, Int32Array.from(inbox)) !== this.#received.at(call))
-        return false;
-      this.recorder.noteStep();
-      if (call % (64 * step) < step) yield 0;
-    }
-    for (let call = this.#sends.size - 1; call >= 0; call--) {
-      const [standing, process, round] = this.#sends.row(call);
-      const { messages, standing: after } = this.#send(standing!, process!, round!);
-      const before = this.#sent.at(call);
-      this.recorder.noteStep();
-      if (call % 64 === 0) yield 0;
-      if (after !== this.standingAfter(before) || !this.hasMessages(before, messages)) return false;
-    }
-    return this.#begun.every(({ p, input, standing }) => this.#begin(p, input) === standing);
-  }
-
   #begin(p: number, input: Value): number {
     if (!this.#isOneForAll) return this.#beginAs(p, input);
     const standing = this.#beginAs(0, input);
@@ -225,10 +188,9 @@ export class Behaviour extends StepTables {
     const messages = new Int32Array(this.model.n);
     const make = () => this.#sendFrom(this.stateOf(standing), process, round, messages);
     const state = make();
-    const number =
-      isObject(state) && !this.#isModuleKnown
-        ? this.values.numberOfAnswer(state, make())
-        : this.values.numberOf(state);
+    const number = isObject(state)
+      ? this.values.numberOfAnswer(state, make())
+      : this.values.numberOf(state);
     return { messages, standing: this.#intern(number, this.decisionOf(standing)) };
   }
 

@@ -1,14 +1,12 @@
 import { IntList } from '../../collections/int-list.js';
 import { Rows } from '../../collections/rows.js';
 import type { Value } from '../../kernel/model/execution.js';
-import type { Work } from '../../work.js';
 import type { Received } from '../algorithm/algorithm.js';
 import { NotData } from '../algorithm/message.js';
 import { MessageNumbers } from './message-numbers.js';
 import { RepeatSample } from './repeat-sample.js';
-import { MOST_REPEATED, type Outbox, StepTables } from './step-tables.js';
+import { type Outbox, StepTables } from './step-tables.js';
 import type { PackedDecision } from './tally.js';
-import { sharedObjects } from './values.js';
 
 /**
  * A history is the history before, and the inbox. Before round 1 it is `START`, the process and its
@@ -22,9 +20,6 @@ const MOST_REPLAYS = 4;
 
 /** States of many small objects take longer to copy than to compute, and are never stored. */
 const FEWEST_PARTS_PER_OBJECT = 4;
-
-/** This many histories take turns when they are asked again. */
-const SIDE_BY_SIDE = 32;
 
 /** This many messages are kept as objects. */
 const MOST_ENTRIES = 1 << 12;
@@ -61,19 +56,13 @@ export class Histories extends StepTables {
   }
 
   begin(process: number, input: Value): number {
-    return this.#standingOf(this.#start(process, input), 0);
-  }
-
-  #start(process: number, input: Value): number {
     this.#key.fill(0).set([START, process, input]);
-    return this.#enter(process, 0, 0);
+    return this.#standingOf(this.#enter(process, 0, 0), 0);
   }
 
   send(history: number, sender: number, round: number): Outbox {
     if (this.#outboxes.at(history) === UNSENT) {
       const state = this.#replay(history, sender, round - 1);
-      for (const it of sharedObjects(state, this.#replay(history, sender, round - 1)))
-        this.values.numberOfAnswer(it, it);
       this.#outboxes.set(history, this.addOutbox(history, this.#sendFrom(state, sender, round)));
       this.#spare[sender] = { history, state };
     }
@@ -81,14 +70,10 @@ export class Histories extends StepTables {
   }
 
   receive(history: number, round: number, inbox: Int32Array, process: number): number {
-    return this.#standingOf(this.#extend(history, round, inbox, process), round);
-  }
-
-  #extend(history: number, round: number, inbox: Int32Array, process: number): number {
     this.#key[0] = history;
     this.#key[2] = 0;
     for (let from = 0; from < inbox.length; from++) this.#key[1 + from] = inbox[from]!;
-    return this.#enter(process, round, this.decisionOf(history));
+    return this.#standingOf(this.#enter(process, round, this.decisionOf(history)), round);
   }
 
   decisionOf(history: number): PackedDecision {
@@ -97,79 +82,6 @@ export class Histories extends StepTables {
 
   stateOf(history: number): unknown {
     return this.#replay(history, ...this.#placeOf(history), true);
-  }
-
-  isStanding(history: number, state: unknown, round: number, decided: PackedDecision): boolean {
-    if (this.decide(state, round, decided) !== this.decisionOf(history)) return false;
-    if (round === this.model.rounds) return true;
-    return this.values.numberOf(state) === this.values.numberOf(this.stateOf(history));
-  }
-
-  numberOfMessage(message: unknown): number {
-    return this.#messages.numberOf(message);
-  }
-
-  copyOfMessage(number: number): unknown {
-    return this.#messages.copyOf(number);
-  }
-
-  /**
-   * A process that runs alone finds in a variable of the module what it has put there. In a real
-   * run others come between its steps. So here histories take turns: once with a process that
-   * hears only 0, and once with another that hears only 1.
-   */
-  *isRepeatable(): Work<boolean> {
-    const others = [this.#unanimous(0, 0), this.#unanimous(this.model.n - 1, 1)];
-    const step = Math.ceil(this.size / MOST_REPEATED);
-    for (let history = this.size - 1; history >= 0; ) {
-      const some: number[] = [];
-      for (; history >= 0 && some.length < SIDE_BY_SIDE; history -= step)
-        if (this.#histories.cell(history, 0) !== END) some.push(history);
-      if (!others.every((other) => this.#repeatInTurns([...some, other]))) return false;
-      yield 0;
-    }
-    return true;
-  }
-
-  /** The whole history of a process if all propose `input`, and nothing fails. */
-  #unanimous(process: number, input: Value): number {
-    let all = Array.from({ length: this.model.n }, (_, p) => this.#start(p, input));
-    for (let round = 1; round <= this.model.rounds; round++) {
-      const outboxes = all.map((it, p) => this.send(it, p, round));
-      const inboxOf = (p: number) => Int32Array.from(outboxes, (it) => this.messageIn(it, p));
-      all = all.map((it, p) => this.#extend(it, round, inboxOf(p), p));
-    }
-    return all[process]!;
-  }
-
-  #repeatInTurns(histories: readonly number[]): boolean {
-    const runs = histories.map((it) => this.#askAgain(it));
-    // The loop also visits what it adds.
-    for (const run of runs) {
-      const { done, value } = run.next();
-      if (value === false) return false;
-      if (!done) runs.push(run);
-    }
-    return true;
-  }
-
-  /** Runs a history from `init`. After each call it says whether the tables have that answer. */
-  *#askAgain(history: number): Generator<boolean, undefined> {
-    const path: number[] = [];
-    for (let at = history; at !== START; at = this.#histories.cell(at, 0)) path.unshift(at);
-    const process = this.#histories.cell(path[0]!, 1);
-    this.recorder.noteStep();
-    let state = this.#init(process, this.#histories.cell(path[0]!, 2));
-    for (const [round, at] of path.entries()) {
-      if (round > 0) state = this.#receiveIn(state, at, process, round, false);
-      yield true;
-      yield this.decide(state, round, this.#decidedBefore(at)) === this.decisionOf(at);
-      const outbox = this.#outboxes.at(at);
-      if (at !== history) this.#sendUnread(state, process, round + 1);
-      yield at !== history ||
-        outbox === UNSENT ||
-        this.hasMessages(outbox, this.#sendFrom(state, process, round + 1));
-    }
   }
 
   /** The number of the history in `#key`. Its state is made only if it must decide now. */
@@ -232,13 +144,7 @@ export class Histories extends StepTables {
 
   /** The same before it is asked for its decision, which may change it. */
   #arrive(history: number, process: number, round: number, isApart: boolean): unknown {
-    if (round === 0) {
-      const [input, last] = [this.#histories.cell(history, 2), this.model.n - 1];
-      const state = this.#init(process, input);
-      // As in a real run, the last process overwrites what `init` has left in the module.
-      if (process !== last) this.#init(last, input === 0 ? 1 : 0);
-      return state;
-    }
+    if (round === 0) return this.#init(process, this.#histories.cell(history, 2));
     const state = this.#afterSending(this.#histories.cell(history, 0), process, round, isApart);
     return this.#receiveIn(state, history, process, round, isApart);
   }

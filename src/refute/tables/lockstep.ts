@@ -1,6 +1,5 @@
 import { Rows } from '../../collections/rows.js';
 import type { Value } from '../../kernel/model/execution.js';
-import type { Work } from '../../work.js';
 import { type Behaviour, NotAnonymous } from './behaviour.js';
 import { type Outbox, StepTables } from './step-tables.js';
 import type { PackedDecision } from './tally.js';
@@ -41,22 +40,6 @@ export class Lockstep extends StepTables {
 
   stateOf(standing: number, process: number): unknown {
     return this.each.stateOf(this.#as(process, standing));
-  }
-
-  isStanding(standing: number, state: unknown, round: number, decided: number, p: number): boolean {
-    return this.each.isStanding(this.#as(p, standing), state, round, decided);
-  }
-
-  numberOfMessage(message: unknown): number {
-    return this.each.numberOfMessage(message);
-  }
-
-  copyOfMessage(number: number): unknown {
-    return this.each.copyOfMessage(number);
-  }
-
-  isRepeatable(): Work<boolean> {
-    return this.each.isRepeatable();
   }
 
   #as(process: number, standing: number): number {

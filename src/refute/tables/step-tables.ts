@@ -1,7 +1,6 @@
 import { IntList } from '../../collections/int-list.js';
 import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Work } from '../../work.js';
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
 import { isSameList } from '../algorithm/message.js';
 import type { Recorder } from '../algorithm/recorder.js';
@@ -10,9 +9,6 @@ import type { Values } from './values.js';
 
 /** The number of all that a process sends in a round. */
 export type Outbox = number;
-
-/** Asking again takes as long as the first time, so of more answers only this many are repeated. */
-export const MOST_REPEATED = 20_000;
 
 /**
  * An algorithm as tables of its steps, which are filled when they are asked. A process's standing
@@ -50,26 +46,6 @@ export abstract class StepTables {
   /** A state of this standing that belongs to the caller. */
   abstract stateOf(standing: number, process: number): unknown;
 
-  /** Does a process stand so that comes to `state` in `round`, having `decided` before? */
-  abstract isStanding(
-    standing: number,
-    state: unknown,
-    round: number,
-    decided: PackedDecision,
-    process: number,
-  ): boolean;
-
-  abstract numberOfMessage(message: unknown): number;
-
-  /** A frozen copy that shares no object with another one. */
-  abstract copyOfMessage(number: number): unknown;
-
-  /**
-   * Asks again, the last first. False where an answer is another one now: then what the algorithm
-   * does depends on more than its arguments.
-   */
-  abstract isRepeatable(): Work<boolean>;
-
   /** How the sender stands afterwards: `send` may change the state. */
   standingAfter(outbox: Outbox): number {
     return this.#outboxes.at(outbox);
@@ -84,10 +60,6 @@ export abstract class StepTables {
     this.#outboxes.push(standing);
     for (let to = 0; to < messages.length; to++) this.#outboxes.push(messages[to]!);
     return outbox;
-  }
-
-  protected hasMessages(outbox: Outbox, messages: Int32Array): boolean {
-    return messages.every((it, to) => it === this.messageIn(outbox, to));
   }
 
   /** Whether a run asks a process for its decision after this round. */

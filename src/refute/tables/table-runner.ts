@@ -71,7 +71,6 @@ export class TableRunner {
         for (const p of lossy) last[p] = standings[p]!;
         standings = this.#round(pattern, round, lossy, standings);
       }
-      if (!tables.values.isModuleUnchanged) return undefined;
       return standings.map((it, p) =>
         unpackDecision(tables.decisionOf(it === STOPPED ? last[p]! : it)),
       );

@@ -12,8 +12,8 @@ import { type Kind, kindOf, type Lock, locked, lockOf, Opaque } from './kind.js'
  * twice, with copies that have no object in common. What is in both answers was not made for either
  * of them: it belongs to the module, is numbered by its identity, and is never copied.
  *
- * What cannot be read (a private field, a proxy) is refused, and so is a module that changes what
- * belongs to it.
+ * What cannot be read (a private field, a proxy) is rejected. That the module's own objects never
+ * change is checked in `module-state`.
  *
  * A value that is kept as it is has an even number, an object that is kept by its parts an odd one.
  * Undefined is number 0.
@@ -22,9 +22,7 @@ export class Values {
   /** Primitive values, functions, and objects that belong to the module. */
   readonly #kept = new Map<unknown, number>();
   readonly #items: unknown[] = [];
-  /** What the objects that belong to the module held when they were met, in other numbers. */
-  readonly #constants = new Map<object, number>();
-  #contents: Values | undefined;
+  #hasConstants = false;
   /** Each object as its kind, its lock, and the numbers of its parts. */
   readonly #objects = new Sequences();
   readonly #kinds: Kind[] = [];
@@ -65,21 +63,13 @@ export class Values {
     const other = this.numberOf(again);
     const constants = isObject(answer) ? [...this.#met.keys()].filter((it) => objects.has(it)) : [];
     if (constants.length > 0) {
-      this.#contents ??= new Values();
-      for (const it of constants) {
-        this.#constants.set(it, this.#contents.numberOf(it));
-        this.#keep(it);
-      }
+      this.#hasConstants = true;
+      for (const it of constants) this.#keep(it);
       return this.numberOfAnswer(answer, again);
     }
     if (number === other) return number;
     const last = typeof this.#items.at(-1);
     throw new Opaque(last === 'function' || last === 'symbol' ? `a ${last}` : 'something random');
-  }
-
-  /** Does everything that belongs to the module hold what it held at first? */
-  get isModuleUnchanged(): boolean {
-    return [...this.#constants].every(([it, held]) => this.#contents!.numberOf(it) === held);
   }
 
   #count(parts: number): void {
@@ -102,7 +92,7 @@ export class Values {
   }
 
   #numberOfObject(object: object): number {
-    const constant = this.#constants.size > 0 ? this.#kept.get(object) : undefined;
+    const constant = this.#hasConstants ? this.#kept.get(object) : undefined;
     if (constant !== undefined) return constant;
     const before = this.#met.get(object);
     if (before !== undefined) return -1 - before;
@@ -159,40 +149,4 @@ const UNFINISHED = {};
 
 export function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
-}
-
-/**
- * The objects that two runs have put at the same place of their states, and that can change.
- * It reads only values, so it takes a fraction of the time of `Values`.
- */
-export function sharedObjects(state: unknown, again: unknown): readonly object[] {
-  const shared: object[] = [];
-  // The loop also visits what it adds.
-  const twins = new Map<object, unknown>(isObject(state) ? [[state, again]] : []);
-  for (const [one, other] of twins) {
-    if (!isObject(other)) continue;
-    if (one === other && !hasFixedParts(one)) {
-      shared.push(one);
-      continue;
-    }
-    const [parts, others] = [partsOf(one), partsOf(other)];
-    for (let i = 0; i < parts.length; i++) {
-      const part = parts[i];
-      if (isObject(part)) twins.set(part, others[i]);
-    }
-  }
-  return shared;
-}
-
-/** True for a message. A frozen map can still change, and so can the parts of a frozen object. */
-function hasFixedParts(object: object): boolean {
-  const isPlain = Array.isArray(object) || Object.getPrototypeOf(object) === Object.prototype;
-  return isPlain && Object.isFrozen(object);
-}
-
-function partsOf(object: object): readonly unknown[] {
-  if (Array.isArray(object)) return object;
-  if (object instanceof Map) return [...object.keys(), ...object.values()];
-  if (object instanceof Set) return [...object];
-  return ArrayBuffer.isView(object) ? [object.buffer] : Object.values(object);
 }

@@ -21,6 +21,7 @@ import {
   scopeOf,
   setting,
 } from './judgement.js';
+import { sideEffectWords } from './side-effects.js';
 import { renderTrace } from './trace.js';
 import { trialsWords } from './trials.js';
 
@@ -44,13 +45,14 @@ export function judgementAnswer(
 ): Answer {
   const remark = (refuted: Refuted) => againLine(again(refuted), refuted);
   const all = [...notes, ...uncountedNote(judgement)];
+  const effects = sideEffectWords(judgement);
   const isEnough =
     judgement.kind === 'not-found' && acceptUnproven && unreached(judgement).length === 0;
   const outcome = isVacuous(judgement) ? 'fails' : OUTCOMES[judgement.kind];
   return {
     outcome: isEnough ? 'holds' : outcome,
     text: ({ style }) => renderJudgement(judgement, style, { remark, why }) + notesText(all),
-    data: judgementData(judgement, all, again),
+    data: judgementData(judgement, [...effects, ...all], again),
     findings: [judgementFinding(judgement, source, isEnough)],
   };
 }
@@ -69,13 +71,18 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     return failure(source, 'algorithm.refuted', message);
   }
   const satisfies = `${subject} satisfies ${propertyNames(problem)}`;
+  const effects = sideEffectWords(judgement);
   if (judgement.kind === 'proven')
     return {
       source,
       verdict: 'proven',
-      conclusion: `${satisfies} in every execution. ${scopeOf(model).join(' ')}`,
+      conclusion: `${satisfies} in every execution. ${[...scopeOf(model), ...effects].join(' ')}`,
     };
-  const conclusion = `${satisfies} ${lookedWords(judgement)}. ${missingWords(judgement)}`;
+  const conclusion = [
+    `${satisfies} ${lookedWords(judgement)}.`,
+    missingWords(judgement),
+    ...effects,
+  ].join(' ');
   if (isVacuous(judgement)) return failure(source, 'algorithm.not-reached', conclusion);
   return isEnough
     ? { source, verdict: 'not refuted', conclusion }

@@ -24,6 +24,7 @@ import { columns } from '../table.js';
 import type { Repetition } from './again.js';
 import { renderLastDecisions, renderOverview, renderSometimes } from './coverage.js';
 import { renderDecisions } from './decisions.js';
+import { sideEffectWords } from './side-effects.js';
 import { chainTrialsWords } from './trials.js';
 
 /** What stands below a counterexample. */
@@ -32,6 +33,8 @@ interface Extras {
   readonly remark?: (refuted: Refuted) => string;
   /** How it was found. */
   readonly why?: boolean;
+  /** How the reader would waive the check for module state. */
+  readonly waiver?: string;
 }
 
 /** The judgement on an algorithm, for a person. */
@@ -40,9 +43,9 @@ export function renderJudgement(judgement: Judgement, style: Style, extras: Extr
     case 'refuted':
       return renderRefuted(judgement, style, extras);
     case 'proven':
-      return renderProven(judgement, style);
+      return renderProven(judgement, style, extras);
     case 'not-found':
-      return renderNotFound(judgement, style);
+      return renderNotFound(judgement, style, extras);
   }
 }
 
@@ -56,6 +59,7 @@ function renderRefuted(refuted: Refuted, style: Style, extras: Extras): string {
       `${coinWords(refuted)}.`,
     renderDecisions(counterexample, refuted, counterexample.violation, style).trimEnd(),
     [broken, ...causes].map((line) => `  ${line}`).join('\n'),
+    ...sideEffectWords(refuted, extras.waiver).slice(0, 1),
     ...(extras.remark === undefined ? [] : [extras.remark(refuted)]),
     ...(extras.why ? whyParagraphs(refuted) : []),
     ...(refuted.trials === undefined ? [] : [chainTrialsWords(refuted.trials).join('\n')]),
@@ -79,12 +83,12 @@ function renderSmallest(
   return `\n${head}\n\n${renderRefuted(smallest, style, extras)}`;
 }
 
-function renderProven(proven: Proven, style: Style): string {
+function renderProven(proven: Proven, style: Style, { waiver }: Extras): string {
   const { algorithm, model, problem, lastDecisions, overview } = proven;
   return (
     `${style.good('proven')}: in every execution, ${setting(model)}, ${algorithm} satisfies ` +
     `${propertyNames(problem)}.\n${coverageWords(proven)}\n` +
-    `${scopeOf(model).join('\n')}\n${renderSometimes(proven)}` +
+    `${[...scopeOf(model), ...sideEffectWords(proven, waiver)].join('\n')}\n${renderSometimes(proven)}` +
     (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`) +
     (overview === undefined ? '' : renderOverview(overview, model, style))
   );
@@ -107,7 +111,9 @@ export function scopeOf(model: Model): readonly string[] {
   ];
 }
 
-function coverageWords({ coverage, executions }: Proven): string {
+function coverageWords({ coverage, executions, sideEffects }: Proven): string {
+  if (coverage.kind === 'each' && sideEffects?.changes)
+    return `${groupedCount(coverage.executions, 'execution')} were run one by one.`;
   const all = executions === undefined ? 'All executions' : abbreviated(executions);
   return coverage.kind === 'merged'
     ? `${all}${executions === undefined ? '' : ' executions'} were merged into ` +
@@ -116,12 +122,15 @@ function coverageWords({ coverage, executions }: Proven): string {
         `every process like one of them. They could not be merged: ${coverage.because}.`;
 }
 
-function renderNotFound(notFound: NotFound, style: Style): string {
+function renderNotFound(notFound: NotFound, style: Style, { waiver }: Extras): string {
   const { algorithm, model, problem } = notFound;
   const verdict = isVacuous(notFound) ? style.bad('not reached') : style.warning('not refuted');
   return (
     `${verdict}: ${algorithm}, ${setting(model)}, satisfies ` +
     `${propertyNames(problem)} ${lookedWords(notFound)}.\n${missingWords(notFound)}\n` +
+    sideEffectWords(notFound, waiver)
+      .map((it) => `${it}\n`)
+      .join('') +
     renderSometimes(notFound)
   );
 }

@@ -4,7 +4,6 @@ import type { Algorithm, Received } from '../../../src/refute/algorithm/algorith
 import { floodset } from '../../../src/refute/bundled/floodset.js';
 import { ownValue } from '../../../src/refute/bundled/own-value.js';
 import { refute } from '../../../src/refute/refute.js';
-import { loaderOf, MISBEHAVING } from '../../isolation/misbehaving.js';
 import { byProof, exhaustive } from '../request.js';
 
 test('an algorithm that keeps whole inboxes can be merged, with omissions, too', () => {
@@ -45,7 +44,7 @@ test('an algorithm whose states hold less than it knows is tried in each executi
   };
   expect(refute(hiding, exhaustive(3, 1))).toMatchObject({
     kind: 'proven',
-    coverage: { kind: 'each', because: 'it uses more than what its states hold' },
+    coverage: { kind: 'each', because: 'it changes known' },
   });
 });
 
@@ -79,16 +78,31 @@ test('a property may sort the list that it is given', () => {
   expect(refute(sorted, exhaustive(3, 1, ['sorts', 'termination'])).kind).toBe('proven');
 });
 
-test.each(['one default set for all', 'messages told apart by identity'])(
-  'the library notices %s without loading the module anew',
-  (name) => {
-    const load = loaderOf(MISBEHAVING.find((it) => it.name === name)!) as () => Algorithm;
-    expect(refute(load(), exhaustive(3, 1))).toMatchObject({
-      kind: 'faulty',
-      fault: { code: 'algorithm.not-deterministic' },
-    });
-  },
-);
+test('a violation that only the merged search sees never ends in "proven"', () => {
+  class Same {
+    constructor(it: object) {
+      // biome-ignore lint/correctness/noConstructorReturn: this adds a private field to `it`
+      return it;
+    }
+  }
+  // A copy of a state loses this field, and nothing shows that the original has it.
+  class Stamp extends Same {
+    readonly #stamp = true;
+    static isOn = (it: object) => #stamp in it;
+  }
+  const stamped: Algorithm<{ seen: number }, number> = {
+    name: 'stamps its state',
+    rounds: (_n, f) => f + 1,
+    init: (_p, _n, _f, input) => new Stamp({ seen: 1 << input }) as never,
+    send: ({ seen }) => seen,
+    receive: (state, round, inbox) =>
+      Object.assign(state, { seen: floodset.receive(state.seen, round, inbox) }),
+    decide: (state) => (Stamp.isOn(state) ? floodset.decide(state.seen) : 1),
+  };
+  expect(refute(stamped, exhaustive(3, 1))).toMatchObject({
+    fault: { code: 'algorithm.not-comparable', reason: expect.stringContaining('real run') },
+  });
+});
 
 test('a message may be a plain object of another realm, as under Jest', () => {
   type Message = { readonly values: readonly number[] };
@@ -111,7 +125,7 @@ test('a message may be a plain object of another realm, as under Jest', () => {
   });
 });
 
-test('a violation that shared message objects would hide never ends in "proven"', () => {
+test('a relayed message is a new object, so duplicates cannot be told by identity', () => {
   type Vote = { readonly voter: number; readonly value: number };
   type State = { readonly p: number; readonly votes: Set<Vote>; readonly news: readonly Vote[] };
   const counting: Algorithm<State, readonly Vote[]> = {
@@ -130,7 +144,5 @@ test('a violation that shared message objects would hide never ends in "proven"'
     },
     decide: ({ votes }) => (2 * [...votes].filter((it) => it.value).length > votes.size ? 1 : 0),
   };
-  expect(refute(counting, exhaustive(3, 1))).toMatchObject({
-    fault: { code: 'algorithm.not-comparable', reason: expect.stringContaining('identity') },
-  });
+  expect(refute(counting, exhaustive(3, 1)).kind).toBe('refuted');
 });

@@ -374,7 +374,7 @@ test('a list that the states of a module share is a variable of the module', () 
     decide: (state) => (state.missed.length > 1 ? 1 : state.least),
   };
   expect(refute(sharing, exhaustive(4, 2))).toMatchObject({
-    kind: 'faulty',
-    fault: { code: 'algorithm.not-deterministic' },
+    kind: 'proven',
+    sideEffects: { changes: 'missed' },
   });
 });

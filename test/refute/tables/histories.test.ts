@@ -4,7 +4,6 @@ import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
 import { eig } from '../../../src/refute/bundled/eig.js';
 import { MergedSearch } from '../../../src/refute/exhaustive/merged-search.js';
 import { Histories } from '../../../src/refute/tables/histories.js';
-import { sharedObjects } from '../../../src/refute/tables/values.js';
 import { law } from '../../law.js';
 import { isBroken, run } from '../../oracle/run.js';
 import { exhaust, searchBy } from '../exhaustive/by-tables.js';
@@ -85,28 +84,6 @@ test('equal messages of different senders or rounds are different objects', () =
   expect(searchBy('histories', counting, SMALL, problem).kind).toBe('through');
 });
 
-test('an algorithm that answers differently later, or changes its module, is not proven', () => {
-  let calls = 0;
-  const aging: typeof eig = {
-    ...eig,
-    send: ({ fresh }, round) => (round === 2 ? [...fresh, `${calls++}`] : fresh),
-  };
-  expect(searchBy('histories', aging, SMALL)).toMatchObject({
-    reason: expect.stringContaining('asked again'),
-  });
-  const shared = { starts: 0 };
-  const sharing: typeof eig = {
-    ...eig,
-    init(...given) {
-      shared.starts++;
-      return { ...eig.init(...given), shared };
-    },
-  };
-  expect(searchBy('histories', sharing, SMALL)).toMatchObject({
-    reason: expect.stringContaining('module'),
-  });
-});
-
 test('a message that changes after it was sent is refused', () => {
   const changing: typeof eig = {
     ...eig,
@@ -130,67 +107,4 @@ test('a stored state keeps the identity of what `send` has put into it', () => {
   };
   const problem = { ...CONSENSUS, properties: ['termination'] } as const;
   expect(searchBy('histories', marking, SMALL, problem).kind).toBe('through');
-});
-
-/** EIG with states of many small objects, which are never stored. */
-const padded: typeof eig = {
-  ...eig,
-  receive: (...given) => ({ ...eig.receive(...given), pad: Array.from({ length: 9 }, () => []) }),
-};
-
-/** Only p1 hears of a 0, in the last round and on one path. Random executions miss this. */
-const isLate = (all: readonly string[]) =>
-  all.filter((it) => it.endsWith('=0')).join() === '/0/2/3=0';
-
-test('an id in a variable of the module is the last one, as in a real run', () => {
-  let me = 0;
-  const confused: typeof eig = {
-    ...padded,
-    init(p, ...rest) {
-      me = p;
-      return eig.init(p, ...rest);
-    },
-    decide: (state) => (isLate(state.all) && me === 3 ? 1 : eig.decide(state)),
-  };
-  expect(searchBy('histories', confused, MODEL).kind).toBe('broken');
-});
-
-test('an algorithm that carries a variable of the module between rounds is not proven', () => {
-  let first: number | undefined;
-  const confused: typeof eig = {
-    ...padded,
-    receive(state, round, inbox) {
-      const next = padded.receive(state, round, inbox);
-      if (round === 1) first = eig.decide(next);
-      return next;
-    },
-    decide: (state) => (isLate(state.all) && first === 0 ? 1 : eig.decide(state)),
-  };
-  expect(searchBy('histories', confused, MODEL).kind).not.toBe('through');
-});
-
-test.each<[string, (log: Set<number>) => object]>([
-  ['a part of a frozen object', (log) => Object.freeze({ logs: Object.freeze([log]) })],
-  ['a frozen set', Object.freeze],
-])('%s can be a variable of the module', (_, holding) => {
-  const log = new Set<number>();
-  const held = holding(log);
-  expect(sharedObjects({ held }, { held })).toEqual([log]);
-});
-
-test('an object of the module that only a few states hold and change is noticed', () => {
-  const log: number[] = [];
-  const held = Object.freeze({ log });
-  const logging: typeof eig = {
-    ...padded,
-    receive(state, round, inbox) {
-      const next = padded.receive(state, round, inbox);
-      if (round !== 2 || next.all.join() !== '=1,/0=1,/2=1,/0/2=1,/0/3=0') return next;
-      log.push(state.process);
-      return { ...next, notes: new Map([[round, held]]) };
-    },
-  };
-  expect(searchBy('histories', logging, MODEL)).toMatchObject({
-    reason: expect.stringContaining('module'),
-  });
 });

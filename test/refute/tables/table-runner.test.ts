@@ -63,23 +63,32 @@ function withNeighbours(execution: Execution): readonly Execution[] {
   ].flatMap((it) => [execution, it]);
 }
 
+class CountingRecorder extends Recorder {
+  receipts = 0;
+
+  override enter(...call: Parameters<Recorder['enter']>): void {
+    super.enter(...call);
+    if (call[0] === 'receive') this.receipts++;
+  }
+}
+
 test.each([
   ['along the chain', byProof(20, 10, 10), 0.2],
   ['at random', random(20, 10, 1, 20), 0.7],
 ])('%s equal states share an answer, and the result is the same', (_, request, share) => {
   const judged = (isNumbered: boolean) => {
-    let calls = 0;
+    // Counting in a variable would be module state, so the recorder counts the steps.
+    const recorder = new CountingRecorder(Recorder.sized({ n: 20, f: 10, rounds: 11 }).cells);
     const algorithm: Algorithm<{ readonly p: number; readonly least: number }, number> = {
       ...floodset,
       init: (p, _n, _f, least) => ({ p: isNumbered ? p : 0, least }),
       send: ({ least }) => least,
       receive({ p, least }, _round, inbox) {
-        calls++;
         return { p, least: Math.min(least, ...inbox.map((it) => it.message)) };
       },
       decide: ({ least }) => least,
     };
-    return { result: refute(algorithm, request), calls };
+    return { result: refute(algorithm, request, recorder), calls: recorder.receipts };
   };
   const [shared, apart] = [judged(false), judged(true)];
   expect(shared.result).toEqual(apart.result);
@@ -101,5 +110,8 @@ test('an algorithm whose states hide what they hold is judged without tables', (
     receive: (state, round, inbox) => hide(floodset.receive(read(state), round, inbox)),
     decide: (state) => floodset.decide(read(state)),
   };
-  expect(refute(hiding, byProof(16, 2, 2))).toEqual(refute(floodset, byProof(16, 2, 2)));
+  expect(refute(hiding, byProof(16, 2, 2))).toEqual({
+    ...refute(floodset, byProof(16, 2, 2)),
+    sideEffects: { changes: 'hidden' },
+  });
 });

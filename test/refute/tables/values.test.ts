@@ -122,9 +122,6 @@ test('what two answers have in common belongs to the module, and is not copied',
   expect(values.numberOfAnswer({ status: { ...status } }, { status: { ...status } })).not.toBe(
     number,
   );
-  expect(values.isModuleUnchanged).toBe(true);
-  status.name = 'changed';
-  expect(values.isModuleUnchanged).toBe(false);
 });
 
 test.each<[string, () => unknown]>([

@@ -1,0 +1,214 @@
+import { types } from 'node:util';
+
+/**
+ * One place outside the processes' states that an algorithm could write to: a variable, or the
+ * direct content of an object. A cell remembers what it held when it was created.
+ */
+export interface Cell {
+  /** How the user's code refers to it, as in `memo` or `Node.count`. */
+  readonly name: string;
+  /** The object that holds it; for a variable, a function that uses the variable. */
+  readonly owner: object;
+  /** A complete comparison with the initial content. */
+  hasChanged(): boolean;
+  /** A cheaper comparison to run after every step, with its cost in values compared. */
+  readonly quick?: { readonly cost: number; hasChanged(): boolean } | undefined;
+  /** Missing if the content cannot be replaced from outside, as for a closure variable. */
+  readonly access?: CellAccess | undefined;
+}
+
+export interface CellAccess {
+  readonly initial: Content;
+  read(): Content;
+  write(content: Content): void;
+}
+
+type Content = readonly unknown[];
+
+/** The cells of an object itself, without those of the objects that it refers to. */
+export function cellsOf(object: object, name: string): readonly Cell[] {
+  const access = collectionAccess(object);
+  const content = access ? [comparedCell(object, name, access)] : [];
+  if (ArrayBuffer.isView(object) || Array.isArray(object) || Object.isFrozen(object)) {
+    // Listing the keys of a long array would take far longer than comparing its elements.
+    const isShortArray = Array.isArray(object) && object.length <= 100;
+    return isShortArray ? [...content, { ...fieldsCell(object, name), quick: undefined }] : content;
+  }
+  return [...content, fieldsCell(object, name)];
+}
+
+/** A cell whose quick comparison is the complete one. */
+export function comparedCell(
+  owner: object,
+  name: string,
+  access: Pick<CellAccess, 'read'> & Partial<Pick<CellAccess, 'write'>>,
+): Cell {
+  const { read, write } = access;
+  const initial = read();
+  const current = Array.isArray(owner) ? () => owner : read;
+  const hasChanged = (): boolean => !isSameContent(current(), initial);
+  const quick = { cost: initial.length + 1, hasChanged };
+  return { name, owner, hasChanged, quick, ...(write && { access: { initial, read, write } }) };
+}
+
+function isSameContent(a: Content, b: Content): boolean {
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i++) if (!Object.is(a[i], b[i])) return false;
+  return true;
+}
+
+/** Subclasses may override methods, so the built-in ones are called directly. */
+export function collectionAccess(object: object): Omit<CellAccess, 'initial'> | undefined {
+  if (Array.isArray(object))
+    return {
+      read: () => Array.from({ length: object.length }, (_, i) => object[i]),
+      write(content) {
+        if (!isSameContent(object, content)) Object.assign(object, content).length = content.length;
+      },
+    };
+  if (types.isMap(object)) return mapAccess(object);
+  if (types.isSet(object))
+    return {
+      read: () => [...Set.prototype.values.call(object)],
+      write(content) {
+        Set.prototype.clear.call(object);
+        for (const element of content) Set.prototype.add.call(object, element);
+      },
+    };
+  if (types.isDate(object))
+    return {
+      read: () => [Date.prototype.getTime.call(object)],
+      write: ([time]) => Date.prototype.setTime.call(object, time as number),
+    };
+  if (types.isRegExp(object))
+    return {
+      read: () => [object.lastIndex],
+      write: ([index]) => Reflect.set(object, 'lastIndex', index),
+    };
+  if (!types.isAnyArrayBuffer(object)) return undefined;
+  const bytes = new Uint8Array(object);
+  return { read: () => [...bytes], write: (content) => bytes.set(content as number[]) };
+}
+
+function mapAccess(map: Map<unknown, unknown>): Omit<CellAccess, 'initial'> {
+  return {
+    read() {
+      const content: unknown[] = [];
+      Map.prototype.forEach.call(map, (value, key) => content.push(key, value));
+      return content;
+    },
+    write(content) {
+      Map.prototype.clear.call(map);
+      for (let i = 0; i < content.length; i += 2)
+        Map.prototype.set.call(map, content[i], content[i + 1]);
+    },
+  };
+}
+
+type Fields = ReadonlyMap<PropertyKey, PropertyDescriptor>;
+
+/** The own properties of an object, or those that `keys` lists. No getter is called. */
+export function fieldsCell(
+  owner: object,
+  name: string,
+  keys: () => readonly PropertyKey[] = () => Reflect.ownKeys(owner),
+): Cell {
+  const read = (): Fields =>
+    new Map(keys().map((key) => [key, Reflect.getOwnPropertyDescriptor(owner, key)!]));
+  const initial = read();
+  const prototype: unknown = Object.getPrototypeOf(owner);
+  let changed: PropertyKey | undefined;
+  const hasChanged = (): boolean => {
+    const now = read();
+    const key = [...now.keys(), ...initial.keys()].find(
+      (it) => !isSameField(now.get(it), initial.get(it)),
+    );
+    changed ??= key;
+    return key !== undefined || Object.getPrototypeOf(owner) !== prototype;
+  };
+  const write = ([fields]: Content): void => {
+    for (const key of keys()) if (!(fields as Fields).has(key)) Reflect.deleteProperty(owner, key);
+    for (const [key, field] of fields as Fields) Reflect.defineProperty(owner, key, field);
+  };
+  return {
+    get name() {
+      return memberName(name, changed);
+    },
+    owner,
+    hasChanged,
+    quick: quickFields(owner, hasChanged),
+    access: { initial: [initial], read: () => [read()], write },
+  };
+}
+
+function isSameField(
+  a: PropertyDescriptor | undefined,
+  b: PropertyDescriptor | undefined,
+): boolean {
+  if (a === undefined || b === undefined) return a === b;
+  return Object.is(a.value, b.value) && a.get === b.get && a.set === b.set;
+}
+
+/** Compares the enumerable properties without allocating, and asks `confirm` if they differ. */
+function quickFields(owner: object, confirm: () => boolean): Cell['quick'] {
+  const object = owner as Readonly<Record<string, unknown>>;
+  const keys: string[] = [];
+  for (const key in object) keys.push(key);
+  // Functions, classes and prototypes seldom have any, and there are many of them.
+  const isData = keys.map((key) => 'value' in (Object.getOwnPropertyDescriptor(owner, key) ?? {}));
+  const isCode = typeof owner === 'function' || Object.hasOwn(owner, 'constructor');
+  if (!isData.includes(true) && (isCode || keys.length > 0)) return undefined;
+  const values = keys.map((key, i) => isData[i] && object[key]);
+  const hasChanged = (): boolean => {
+    let i = 0;
+    for (const key in object) {
+      if (key !== keys[i] || (isData[i] && !Object.is(object[key], values[i]))) return confirm();
+      i++;
+    }
+    return i !== keys.length && confirm();
+  };
+  return { cost: keys.length + 1, hasChanged };
+}
+
+/** `object.key`, or just `object` if the key is an index or the name is long enough already. */
+export function memberName(object: string, key: PropertyKey | undefined): string {
+  const isShown = typeof key === 'string' && /^#?[a-z_$][\w$]*$/i.test(key);
+  return isShown && key !== 'prototype' && !object.includes('.') ? `${object}.${key}` : object;
+}
+
+/** Methods that change content which cannot be listed. */
+export function hiddenMutators(object: object): readonly string[] {
+  if (types.isWeakMap(object)) return ['set', 'delete'];
+  if (types.isWeakSet(object)) return ['add', 'delete'];
+  const isIterator = types.isGeneratorObject(object) || isBuiltInIterator(object);
+  return isIterator ? ['next', 'return', 'throw'].filter((it) => it in object) : [];
+}
+
+function isBuiltInIterator(object: object): boolean {
+  const prototype: object = Object.getPrototypeOf(object) ?? {};
+  const tag: unknown = Object.getOwnPropertyDescriptor(prototype, Symbol.toStringTag)?.value;
+  return typeof tag === 'string' && /.Iterator$|^Iterator Helper$/.test(tag);
+}
+
+/**
+ * Reports each call of an object's mutators with its first argument. Comparing would not work: a
+ * WeakMap entry disappears together with the state that is its key. Returns the undo function.
+ */
+export function interceptCalls(
+  object: object,
+  methods: readonly string[],
+  onCall: (argument: unknown) => void,
+): () => void {
+  const undo = methods.map((name) => {
+    const own = Object.getOwnPropertyDescriptor(object, name);
+    const original = Reflect.get(object, name) as (...all: unknown[]) => unknown;
+    const value = function (this: unknown, ...all: unknown[]): unknown {
+      onCall(all[0]);
+      return original.apply(this, all);
+    };
+    Object.defineProperty(object, name, { value, configurable: true, writable: true });
+    return () =>
+      own ? Reflect.defineProperty(object, name, own) : Reflect.deleteProperty(object, name);
+  });
+  return () => undo.forEach((it) => void it());
+}

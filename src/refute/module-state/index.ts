@@ -1,0 +1,176 @@
+/*
+ * Keeps verdicts sound for algorithms that have state outside their processes' states: in a
+ * module's variables, a closure, a WeakMap, a static field or a global.
+ *
+ * The searches call an algorithm on copies of states, in any order, and reuse its answers. That is
+ * sound only if nothing else changes. So `snapshot.ts` lists everything that the algorithm can
+ * reach, and `watch.ts` compares it after every step. If something changes, the work is done again
+ * one execution at a time, with separate module state for each process (`per-process.ts`).
+ */
+
+import type { Work } from '../../work.js';
+import type { Algorithm } from '../algorithm/algorithm.js';
+import { guarded, originOf } from '../algorithm/guarded.js';
+import { modelOf, type Setting } from '../algorithm/judged-model.js';
+import type { SideEffects } from '../algorithm/side-effects.js';
+import { bundled } from '../bundled/bundled.js';
+import { Simulator } from '../simulator/simulator.js';
+import type { Cell } from './cells.js';
+import { type Inspector, threadInspector } from './inspector.js';
+import { noticingHeld, withOwnCells, withOwnInstances } from './per-process.js';
+import { ModuleSnapshot } from './snapshot.js';
+import { ModuleWatch } from './watch.js';
+
+/** Each cell that turns out to change restarts the work. */
+const MOST_RESTARTS = 50;
+
+/** Owners of cells that were changed and could not be restored, so later runs start out dirty. */
+const dirty = new WeakSet<object>();
+
+type Job<T> = (simulator: Simulator) => Work<T>;
+
+/** The job's result, or the cell whose change made it worthless. */
+type Attempt<T> = { readonly result: T } | { readonly changed: Cell };
+
+/** Does `job` with a simulator whose `effects` say how far its results can be trusted. */
+export function* withModuleState<T>(
+  given: Simulator,
+  setting: Setting & { readonly assumeStateless?: boolean | undefined },
+  job: Job<T>,
+): Work<T> {
+  const { algorithm } = given;
+  const { original, instantiate } = originOf(algorithm);
+  if ([...bundled.values()].includes(original)) return yield* job(using(given, algorithm, {}));
+  const inspector = setting.assumeStateless ? undefined : threadInspector();
+  const snapshot = inspector && snapshotOf(inspector, original);
+  if (!snapshot) {
+    const unchecked = setting.assumeStateless ? 'waived' : inspector ? 'module' : 'host';
+    return yield* job(using(given, algorithm, { unchecked }));
+  }
+  let attempt = yield* inOneInstance(given, snapshot, job);
+  const fresh = (): Algorithm => {
+    const instance = guarded(instantiate!());
+    // `rounds` and `supportsSize` have been called on the original, and may store n and f.
+    modelOf(instance, setting);
+    return instance;
+  };
+  if ('changed' in attempt && instantiate)
+    attempt = (yield* inOwnInstances(given, inspector, fresh, attempt.changed, job)) ?? attempt;
+  if ('result' in attempt) return attempt.result;
+  return yield* job(using(given, algorithm, { changes: attempt.changed.name, isShared: true }));
+}
+
+/** Swaps the content of changing cells between processes, as long as they can be written. */
+function* inOneInstance<T>(
+  given: Simulator,
+  snapshot: ModuleSnapshot,
+  job: Job<T>,
+): Work<Attempt<T>> {
+  const swapped: Cell[] = [];
+  let changes: string | undefined;
+  try {
+    const stale = snapshot.cells.find((cell) => !cell.access && dirty.has(cell.owner));
+    if (stale) return { changed: stale };
+    for (;;) {
+      const { algorithm, cells } = swapping(given, swapped);
+      const simulator = using(given, algorithm, effectsOf(snapshot, changes));
+      const watched = [...snapshot.cells.filter((cell) => !swapped.includes(cell)), ...cells];
+      const attempt = yield* attempted(simulator, watched, job);
+      if ('result' in attempt) return attempt;
+      changes ??= attempt.changed.name;
+      const changed = restore(watched, attempt.changed);
+      const stuck = changed.find((cell) => !cell.access);
+      if (stuck || swapped.length > MOST_RESTARTS) return { changed: stuck ?? attempt.changed };
+      swapped.push(...changed);
+    }
+  } finally {
+    snapshot.dispose();
+  }
+}
+
+/** The algorithm with these cells swapped, and any further cells that must then be watched. */
+function swapping(
+  { algorithm, recorder }: Simulator,
+  swapped: readonly Cell[],
+): { readonly algorithm: Algorithm; readonly cells: readonly Cell[] } {
+  if (swapped.length === 0) return { algorithm, cells: [] };
+  const accesses = swapped.map((cell) => cell.access!);
+  // Without checks only a trace would suffer, and without a module there is no better way.
+  if (algorithm.checks === undefined && originOf(algorithm).instantiate === undefined)
+    return { algorithm: withOwnCells(algorithm, accesses, recorder), cells: [] };
+  const held = noticingHeld(algorithm, swapped);
+  return { algorithm: withOwnCells(held.algorithm, accesses, recorder), cells: [held.cell] };
+}
+
+/**
+ * Watches one more instance, which is never called: whatever changes in it is shared by all
+ * instances, such as a global. Returns undefined if the module cannot be instantiated.
+ */
+function* inOwnInstances<T>(
+  given: Simulator,
+  inspector: Inspector,
+  fresh: () => Algorithm,
+  changed: Cell,
+  job: Job<T>,
+): Work<Attempt<T> | undefined> {
+  let snapshot: ModuleSnapshot | undefined;
+  try {
+    snapshot = snapshotOf(inspector, originOf(fresh()).original);
+  } catch {
+    // It uses top-level await, for example.
+  }
+  if (!snapshot) return undefined;
+  try {
+    const algorithm = withOwnInstances(given.algorithm, fresh, given.recorder);
+    const simulator = using(given, algorithm, effectsOf(snapshot, changed.name));
+    // Reading a closure after every step is slow, and these few are hardly ever shared.
+    const cells = snapshot.cells.map((it) => (it.access ? it : { ...it, quick: undefined }));
+    const attempt = yield* attempted(simulator, cells, job);
+    if ('changed' in attempt) restore(cells, attempt.changed);
+    return attempt;
+  } finally {
+    snapshot.dispose();
+  }
+}
+
+function* attempted<T>(given: Simulator, cells: readonly Cell[], job: Job<T>): Work<Attempt<T>> {
+  const watch = new ModuleWatch(cells);
+  try {
+    const result = yield* job(given.of(watch.around(given.algorithm, given.model.n)));
+    watch.compareAll();
+    return watch.changed ? { changed: watch.changed } : { result };
+  } catch (error) {
+    watch.compareAll();
+    if (watch.changed) return { changed: watch.changed };
+    throw error;
+  }
+}
+
+/** Puts the initial content back where that is possible. Returns the cells that had changed. */
+function restore(cells: readonly Cell[], first: Cell): readonly Cell[] {
+  const changed = cells.filter((cell) => cell === first || cell.hasChanged());
+  for (const { access, owner } of changed) {
+    if (access) access.write(access.initial);
+    else dirty.add(owner);
+  }
+  return changed;
+}
+
+function snapshotOf(inspector: Inspector, algorithm: Algorithm): ModuleSnapshot | undefined {
+  const snapshot = new ModuleSnapshot();
+  try {
+    snapshot.take(inspector, algorithm);
+    return snapshot;
+  } catch {
+    snapshot.dispose();
+    return undefined;
+  }
+}
+
+function effectsOf({ unrepeatable }: ModuleSnapshot, changes: string | undefined): SideEffects {
+  return { ...(changes && { changes }), ...(unrepeatable && { unrepeatable }) };
+}
+
+function using(given: Simulator, algorithm: Algorithm, effects: SideEffects): Simulator {
+  return new Simulator(algorithm, given.model, given.recorder, effects);
+}

@@ -1,0 +1,257 @@
+import { types } from 'node:util';
+import {
+  type Cell,
+  cellsOf,
+  collectionAccess,
+  comparedCell,
+  fieldsCell,
+  hiddenMutators,
+  interceptCalls,
+  memberName,
+} from './cells.js';
+import { freeVariablesOf } from './free-variables.js';
+import type { ClosureScope, Inspector } from './inspector.js';
+
+/** Beyond these numbers of functions and objects, a snapshot would take seconds. */
+const MOST = { functions: 2000, objects: 200_000 };
+
+/** Globals that are not looked into, and whether using them makes results unrepeatable. */
+const HOST_GLOBALS: ReadonlyMap<string, boolean> = new Map(
+  Object.entries({ console: false, process: false, Date: false }).concat(
+    ['crypto', 'eval', 'fetch', 'performance', 'require'].map((name) => [name, true]),
+  ),
+);
+const UNREPEATABLE_CALL =
+  /\b(Math\.random|Date\.now|process\.(hrtime|uptime|\w+Usage))\b|\bnew Date\b(?!\(\s*[^\s)])/;
+const UNREPEATABLE_MODULE =
+  /^node:(internal\/)?(fs|crypto|child_p|perf|os|net|http|modules|process)/;
+
+/** Globals that existed before the user's code was loaded. */
+const INITIAL_GLOBALS: ReadonlySet<string> = new Set(Object.keys(globalThis));
+
+/** Any code can reach these through a literal, and users add methods to them. */
+const PROTOTYPES = [Object, Array, Map, Set, String, Number];
+
+/**
+ * Everything that an algorithm's functions can reach besides their arguments, as a list of cells.
+ * It follows properties, collections, private fields, and the variables that each function uses.
+ */
+export class ModuleSnapshot {
+  readonly cells: Cell[] = [];
+  /** The first source of randomness, time or I/O that the code can reach. */
+  unrepeatable: string | undefined;
+  /** Each object with its name, in the order in which they were found. */
+  readonly #objects = new Map<object, string>();
+  readonly #weakMaps: WeakMap<object, unknown>[] = [];
+  /** Arrow functions hide their `this`. It is known only if they are fields of an instance. */
+  readonly #arrows = new Set<object>();
+  readonly #instanceFields = new Set<unknown>();
+  readonly #undo: (() => void)[] = [];
+  #functions = 0;
+
+  /** @throws if the module is too large, or has parts that cannot be read; then call `dispose` */
+  take(inspector: Inspector, algorithm: object): void {
+    this.#reach(algorithm, 'this');
+    for (const { name, prototype } of PROTOTYPES) this.#reach(prototype, name);
+    const pending = this.#objects.entries();
+    for (let visited = 1; visited <= this.#objects.size; visited++) {
+      if (this.#functions > MOST.functions || visited > MOST.objects) throw new RangeError();
+      const [object, name] = pending.next().value!;
+      this.#visit(inspector, object, name, object === algorithm);
+      if (visited === this.#objects.size) this.#reachWeakValues();
+    }
+    if ([...this.#arrows].some((it) => !this.#instanceFields.has(it))) throw new TypeError();
+  }
+
+  /** Stops intercepting calls. */
+  dispose(): void {
+    for (const undo of this.#undo.splice(0)) undo();
+  }
+
+  #reach(value: unknown, name: string): void {
+    if (Object(value) !== value || value === console || value === process) return;
+    if (!this.#objects.has(value as object)) this.#objects.set(value as object, name);
+  }
+
+  /** Reaches a value that the user's code has stored, as in `const { random } = Math`. */
+  #reachStored(value: unknown, name: string): void {
+    if (value === Math.random || value === Date.now) this.unrepeatable ??= name;
+    this.#reach(value, name);
+  }
+
+  #reachWeakValues(): void {
+    for (const map of this.#weakMaps)
+      for (const key of this.#objects.keys())
+        this.#reach(WeakMap.prototype.get.call(map, key), this.#objects.get(map)!);
+  }
+
+  #visit(inspector: Inspector, object: object, name: string, isAlgorithm: boolean): void {
+    if (types.isProxy(object)) this.#visitSlots(inspector, object, name);
+    else if (object === globalThis) this.#visitGlobalObject();
+    else if (typeof object !== 'function' || this.#visitCode(inspector, object, name))
+      this.#visitData(inspector, object, name, isAlgorithm);
+  }
+
+  #visitData(inspector: Inspector, object: object, name: string, isAlgorithm: boolean): void {
+    if (typeof object === 'object' && hasPrivateFields(object))
+      this.#visitSlots(inspector, object, name);
+    this.#visitContent(object, name);
+    this.#visitFields(object, name, isAlgorithm);
+    this.#intercept(object, name);
+    // The bindings of an ES module change only through its own functions, which are visited.
+    if (types.isModuleNamespaceObject(object)) return;
+    // Our own code uses the built-in objects too, so their content is never swapped.
+    const isBuiltIn = isNative(Object.getOwnPropertyDescriptor(object, 'constructor')?.value);
+    for (const cell of cellsOf(object, name))
+      this.cells.push(isBuiltIn ? Object.assign(cell, { access: undefined }) : cell);
+  }
+
+  #visitContent(object: object, name: string): void {
+    if (ArrayBuffer.isView(object)) this.#reach(object.buffer, name);
+    else if (types.isWeakMap(object)) this.#weakMaps.push(object);
+    else if (object instanceof WeakRef) this.#reach(object.deref(), name);
+    else if (!types.isAnyArrayBuffer(object))
+      for (const part of collectionAccess(object)?.read() ?? []) this.#reachStored(part, name);
+  }
+
+  #visitFields(object: object, name: string, isAlgorithm: boolean): void {
+    const prototype: object | null = Object.getPrototypeOf(object);
+    this.#reach(prototype, name);
+    const isInstance = typeof object === 'function' || Object.getPrototypeOf(prototype ?? {});
+    for (const key of keysToFollow(object)) {
+      const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
+      // Checks and properties observe the processes, and may keep notes of their own.
+      const isObserver = key === 'checks' || key === 'properties';
+      if (isAlgorithm && isObserver && typeof value !== 'function') continue;
+      if (isInstance) this.#instanceFields.add(value);
+      // Like most built-in functions, these have nothing to look at.
+      if (isNative(value) && (object === Math || key === 'now')) continue;
+      for (const it of [value, get, set]) this.#reachStored(it, memberName(name, key));
+    }
+  }
+
+  /** Returns false for a function of Node itself, whose caches are no business of ours. */
+  #visitCode(inspector: Inspector, code: object, name: string): boolean {
+    const source = sourceOf(code);
+    if (isNative(code)) {
+      if (source.startsWith('function ()')) this.#visitSlots(inspector, code, name);
+      return true;
+    }
+    const { scopes, script = '' } = inspector.read(code);
+    if (UNREPEATABLE_MODULE.test(script)) this.unrepeatable ??= name;
+    if (script.startsWith('node:')) return false;
+    this.#functions++;
+    this.unrepeatable ??= UNREPEATABLE_CALL.exec(withoutComments(source))?.[0];
+    if (/\bstatic\s+#/.test(source)) this.#visitSlots(inspector, code, name);
+    const { variables, capturesThis } = freeVariablesOf(source);
+    if (capturesThis) this.#arrows.add(code);
+    const closed: [name: string, depth: number, isAssigned: boolean][] = [];
+    for (const [variable, isAssigned] of variables) {
+      const depth = scopes.slice(0, -1).findIndex(({ object }) => variable in object);
+      if (depth < 0) this.#visitGlobal(variable, source, isAssigned);
+      else {
+        this.#visitVariable(variable, scopes[depth]!.object[variable], source);
+        closed.push([variable, depth, isAssigned]);
+      }
+    }
+    // A variable that no reachable function assigns cannot change, so it needs no cell.
+    for (const [variable, depth, isAssigned] of closed)
+      if (isAssigned) this.cells.push(variableCell(inspector, code, variable, depth));
+    return true;
+  }
+
+  #visitVariable(name: string, value: unknown, source: string): void {
+    if (name === 'require') this.unrepeatable ??= name;
+    else if (name === 'module' && 'exports' in Object(value))
+      this.#reach(Object(value).exports, 'exports');
+    else this.#reachStored(value, name);
+    if (value === Math && name !== 'Math' && /\.random\b/.test(source))
+      this.unrepeatable ??= 'Math.random';
+    // Any word of the source may name a property of the global object.
+    if (value === globalThis)
+      for (const word of new Set(source.match(/[\w$]+/g)))
+        if (word in globalThis) this.#visitGlobal(word, '', true);
+  }
+
+  #visitGlobal(name: string, source: string, mayBeAssigned: boolean): void {
+    if (HOST_GLOBALS.get(name)) this.unrepeatable ??= name;
+    const field = Reflect.getOwnPropertyDescriptor(globalThis, name);
+    // Node creates some globals on first use.
+    if (HOST_GLOBALS.has(name) || field?.get) return;
+    this.#visitVariable(name, field?.value, source);
+    if (!mayBeAssigned) return;
+    const keys = (): readonly string[] => (Object.hasOwn(globalThis, name) ? [name] : []);
+    this.cells.push(globalCell(keys));
+  }
+
+  #visitGlobalObject(): void {
+    const keys = (): readonly string[] =>
+      Object.keys(globalThis).filter((it) => !INITIAL_GLOBALS.has(it));
+    for (const name of keys()) this.#visitGlobal(name, '', false);
+    this.cells.push(globalCell(keys));
+  }
+
+  /** Private fields, and the targets of a proxy or a bound function. */
+  #visitSlots(inspector: Inspector, object: object, name: string): void {
+    const { slots } = inspector.read(object);
+    for (const [key, value] of slots) this.#reachStored(value, memberName(name, key));
+    if (![...slots.keys()].some((key) => key.startsWith('#'))) return;
+    const read = (): readonly unknown[] => [...inspector.read(object).slots.values()];
+    this.cells.push(comparedCell(object, name, { read }));
+  }
+
+  /** An entry keyed by an object that a process created is private to that process. */
+  #intercept(owner: object, name: string): void {
+    const methods = hiddenMutators(owner);
+    if (methods.length === 0) return;
+    const writes = { own: 0, shared: 0 };
+    const onCall = (key: unknown): void => {
+      const isOwn = !methods.includes('next') && !this.#objects.has(key as object);
+      writes[isOwn ? 'own' : 'shared'] = 1;
+    };
+    this.#undo.push(interceptCalls(owner, methods, onCall));
+    const write = (): void => {
+      writes.own = 0;
+    };
+    this.cells.push(
+      comparedCell(owner, name, { read: () => [writes.shared] }),
+      comparedCell(owner, name, { read: () => [writes.own], write }),
+    );
+  }
+}
+
+function variableCell(inspector: Inspector, code: object, name: string, depth: number): Cell {
+  const scope = (): ClosureScope => inspector.read(code).scopes[depth]!;
+  return comparedCell(code, name, { read: () => [scope().object[name]] });
+}
+
+function globalCell(keys: () => readonly string[]): Cell {
+  const cell = fieldsCell(globalThis, 'globalThis', keys);
+  return Object.assign(cell, { quick: { cost: 100, hasChanged: cell.hasChanged } });
+}
+
+function keysToFollow(object: object): readonly PropertyKey[] {
+  if (ArrayBuffer.isView(object) || (Array.isArray(object) && object.length > 100)) return [];
+  // Test runners replace `Error.prepareStackTrace` with large source-map libraries.
+  return Reflect.ownKeys(object).filter((key) => key !== 'prepareStackTrace');
+}
+
+function hasPrivateFields(object: object): boolean {
+  for (let it = Object.getPrototypeOf(object); it !== null; it = Object.getPrototypeOf(it)) {
+    const made: unknown = Object.getOwnPropertyDescriptor(it, 'constructor')?.value;
+    if (typeof made === 'function' && sourceOf(made).includes('#')) return true;
+  }
+  return false;
+}
+
+function sourceOf(code: object): string {
+  return Function.prototype.toString.call(code);
+}
+
+function isNative(value: unknown): boolean {
+  return typeof value === 'function' && /\{\s*\[native code]\s*}$/.test(sourceOf(value));
+}
+
+function withoutComments(source: string): string {
+  return source.replace(/^\s*\/\*[\s\S]*?\*\/|(^|\s)\/\/.*/gm, '');
+}

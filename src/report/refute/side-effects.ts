@@ -1,0 +1,45 @@
+import type { SideEffects } from '../../refute/algorithm/side-effects.js';
+import type { Judgement } from '../../refute/refutation.js';
+import { visible } from '../../text/escape.js';
+
+/** How to waive the check for module state, on the command line or in a test. */
+export const WAIVERS = { command: '--assume-stateless', test: 'assumeStateless: true' } as const;
+
+const UNCHECKED: Readonly<Record<NonNullable<SideEffects['unchecked']>, string>> = {
+  waived: 'You turned that check off.',
+  host: 'That cannot be checked here; the sameview command checks it.',
+  module: 'That could not be checked, because its code reaches too much, or hidden, data.',
+};
+
+/** What a verdict assumes about side effects, or why they prevent a proof. */
+export function sideEffectWords(
+  { kind, sideEffects = {} }: Judgement,
+  waiver: string = WAIVERS.command,
+): readonly string[] {
+  const { changes, isShared, unchecked, unrepeatable } = sideEffects;
+  const sentences = [
+    ...(changes === undefined ? [] : changeWords(visible(changes), isShared === true)),
+    kind === 'not-found' &&
+      changes !== undefined &&
+      `For a proof, move that data into the state or remove it. If it never affects a result, ` +
+        `use ${waiver}.`,
+    kind === 'proven' &&
+      unchecked !== undefined &&
+      "This assumes that no variable outside a process's state affects what the process does. " +
+        UNCHECKED[unchecked],
+    kind === 'proven' &&
+      unrepeatable !== undefined &&
+      `This assumes that ${visible(unrepeatable)}, which the code uses, never affects a result.`,
+  ];
+  return sentences.filter((it) => it !== false);
+}
+
+function changeWords(name: string, isShared: boolean): readonly string[] {
+  const head = `The algorithm changes ${name}, which is not part of a process's state.`;
+  return isShared
+    ? [
+        `${head} All processes had to share it.`,
+        'To separate them, keep it in a variable of a module, and pass the path of that module.',
+      ]
+    : [`${head} Each process got its own copy, and executions could not be merged.`];
+}

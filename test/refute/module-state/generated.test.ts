@@ -1,0 +1,70 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
+import { refute } from '../../../src/refute/refute.js';
+import { replay } from '../../../src/refute/replay.js';
+import { sharedFolder } from '../../folder.js';
+import { IN_CI, tried } from '../../law.js';
+import { x } from '../../notation.js';
+import { everyExecution } from '../../oracle/enumerate.js';
+import { isBroken, run } from '../../oracle/run.js';
+import { exhaustive } from '../request.js';
+import { loadedFrom, oracleOf, type Parts, STORES } from './stateful.js';
+
+const folder = sharedFolder();
+const one = fc.constantFrom<string[]>;
+
+const aWrite = (...conditions: string[]) =>
+  fc
+    .tuple(one('false', 'true', 's.p === 1', ...conditions), one('0', '1', 's.p', 'get(s) + 1'))
+    .map(([condition, value]) => `if (${condition}) set(s, ${value})`);
+
+const someParts: fc.Arbitrary<Parts> = fc.record({
+  store: one(...Object.keys(STORES)),
+  isImported: fc.boolean(),
+  init: aWrite('false', 'v === 0'),
+  send: aWrite('false', 'round === 2 && to === 0'),
+  receive: aWrite('inbox.length < 2', 'round === 2 && inbox.length < 2 && s.known[0] === 2'),
+  message: one('s.known', 's.known', 'get(s) === 1 ? undefined : s.known'),
+  decision: one('least', 'get(s) === 1 ? 1 : least', 'get(s) > 6 ? 0 : least'),
+});
+
+test('an algorithm with module state gets the verdict of a brute force', async () => {
+  const model = { n: 3, f: 1, rounds: 2 };
+  const executions = everyExecution(model);
+  const verdicts = new Set<string>();
+  const agrees = async (parts: Parts) => {
+    const oracle = oracleOf(parts);
+    const breaks = (it: (typeof executions)[0]) => isBroken(it, run(oracle, it, model), CONSENSUS);
+    const result = refute(await loadedFrom(folder, parts), exhaustive(3, 1));
+    expect(result.kind).toBe(executions.some(breaks) ? 'refuted' : 'proven');
+    if (result.kind === 'refuted')
+      expect(breaks(result.shrunk.counterexample.execution)).toBe(true);
+    verdicts.add(result.kind);
+  };
+  await fc.assert(fc.asyncProperty(someParts, agrees), { numRuns: IN_CI ? 500 : 40 });
+  expect([...verdicts].sort()).toEqual(['proven', 'refuted']);
+}, 600_000);
+
+/** p4 sees this in at most a few of the 255,872 executions with n=5 and f=2. */
+const RARE = `s.p === 4 && round === 2 && s.known.join('') === '20111' &&
+  inbox.map((m) => m.from + ':' + m.message.join('')).join() === '2:10111,3:20111'`;
+
+test.each(tried(Object.keys(STORES).slice(0, 10)))(
+  'a write to %s in one execution of 100,000 is noticed',
+  async (store) => {
+    const parts = {
+      store,
+      isImported: true,
+      receive: `if (${RARE}) set(s, 1)`,
+      decision: 'get(s) ? 1 : least',
+    };
+    const algorithm = await loadedFrom(folder, parts);
+    const result = refute(algorithm, { n: 5, f: 2, shrinkLimit: 0 });
+    expect(result).toMatchObject({ sideEffects: { changes: store } });
+    expect(['refuted', 'not-found']).toContain(result.kind);
+    expect(replay(algorithm, x('10111 p0@1:p2 p1@2'), { f: 2 })).toMatchObject({
+      violations: [{ property: 'agreement' }],
+    });
+  },
+);
