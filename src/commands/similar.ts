@@ -3,7 +3,6 @@ import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Answer } from '../report/answer.js';
 import { renderStandings, similarityWords } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';
-import { countedFrom } from '../text/list.js';
 import type { Declare } from './framework/question.js';
 import { Refusal } from './framework/refusal.js';
 import { executionArgument } from './options/execution.js';
@@ -56,11 +55,8 @@ function similar([one, other]: readonly [string, string], options: SimilarOption
   return {
     outcome: isSimilar ? 'holds' : 'fails',
     text: ({ style }) =>
-      countedFrom(
-        options.first,
-        `${renderStandings(first, second, processes, style)}\n` +
-          `${similarityWords(model, result, style)}\n`,
-      ),
+      `${renderStandings(first, second, processes, style, options.first)}\n` +
+      `${similarityWords(model, result, style, options.first)}\n`,
     data: { similar: isSimilar, model, witnesses, processes: processes.map(withParting) },
   };
 }

@@ -8,7 +8,6 @@ import {
 } from '../report/chain/process-view.js';
 import { grouped, groupedCount, range } from '../text/count.js';
 import { jsonPieces } from '../text/json.js';
-import { countedFrom } from '../text/list.js';
 import type { Context } from './framework/context.js';
 import { perform } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
@@ -58,7 +57,7 @@ async function view(context: Context, text: string, options: ViewOptions): Promi
   const views = () => lazily(processes, (p) => processView(model, execution, known, p));
   const task = { doing: 'written', unit: 'processes', total: processes.length };
   const words = (view: ProcessView): string =>
-    (view.process > processes[0]! ? '\n' : '') + countedFrom(first, renderProcessView(view));
+    (view.process > processes[0]! ? '\n' : '') + renderProcessView(view, first);
   return {
     outcome: 'holds',
     text: () => ({ task, pieces: lazily(views(), words) }),

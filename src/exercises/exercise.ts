@@ -107,14 +107,19 @@ export function isRight({ answers, needsAll }: Question, named: readonly string[
 }
 
 /** A choice as it is written in a language. */
-export function choiceWord(choice: string, texts: SheetTexts): string {
+export function choiceWord(choice: string, texts: SheetTexts, first = 0): string {
   const words: Readonly<Record<string, readonly string[]>> = texts.words;
-  return words[choice]?.[0] ?? choice;
+  return words[choice]?.[0] ?? shiftChoice(choice, first);
+}
+
+/** Adds `offset` to a choice that identifies a process. Other choices are returned unchanged. */
+export function shiftChoice(choice: string, offset: number): string {
+  return offset !== 0 && /^p\d+$/.test(choice) ? `p${Number(choice.slice(1)) + offset}` : choice;
 }
 
 /** The right answer, or all of them, for a person. */
-export function answerWords({ answers, needsAll }: Question, texts: SheetTexts): string {
-  return answers.map((it) => choiceWord(it, texts)).join(needsAll ? ', ' : ` ${texts.or} `);
+export function answerWords({ answers, needsAll }: Question, texts: SheetTexts, first = 0): string {
+  return answers.map((it) => choiceWord(it, texts, first)).join(needsAll ? ', ' : ` ${texts.or} `);
 }
 
 /** The questions with their answers, as sentences. */

@@ -2,7 +2,6 @@ import type { Picture } from '../draw/model/picture.js';
 import { type Naming, processName, renameProcesses } from '../report/pictures/naming.js';
 import type { Rendering } from '../report/pictures/render.js';
 import { visible } from '../text/escape.js';
-import { countedFrom } from '../text/list.js';
 import {
   answersOf,
   choiceWord,
@@ -182,11 +181,13 @@ function answerForm(
   { isSolved, naming }: SheetStyle,
 ): string {
   if (chain) return isSolved ? chain.solution : chain.form;
-  const lines = questions.map(({ text, answers, needsAll }, i) => {
-    const right = (needsAll ? answers : answers.slice(0, 1)).map((it) => choiceWord(it, texts));
-    const line = `${lineLabel(number, i)}: ${isSolved ? right.join(', ') : '?'}`;
-    return `${line.padEnd(20)} # ${text.replace(/:$/, '')}\n`;
-  });
   const first = naming?.processes ? 0 : (naming?.first ?? 0);
-  return `${number} code: ${formCode(given, first)}\n${countedFrom(first, lines.join(''))}`;
+  const lines = questions.map(({ text, answers, needsAll }, i) => {
+    const right = (needsAll ? answers : answers.slice(0, 1)).map((it) =>
+      choiceWord(it, texts, first),
+    );
+    const line = `${lineLabel(number, i)}: ${isSolved ? right.join(', ') : '?'}`;
+    return `${line.padEnd(20)} # ${renameProcesses(text, { first }).replace(/:$/, '')}\n`;
+  });
+  return `${number} code: ${formCode(given, first)}\n${lines.join('')}`;
 }

@@ -1,4 +1,3 @@
-import { countedFrom } from '../text/list.js';
 import type { Code } from './codes.js';
 
 /**
@@ -44,11 +43,4 @@ export function diagnosticOf(
   hint?: string,
 ): Diagnostic {
   return { code, at, message, ...(hint === undefined ? {} : { hint }) };
-}
-
-/** The same with processes counted from `first`. A syntax error quotes the text, so it stays. */
-export function renumbered(first: number | undefined, diagnostic: Diagnostic): Diagnostic {
-  const { code, at, message, hint } = diagnostic;
-  if (!first || code.startsWith('format.')) return diagnostic;
-  return diagnosticOf(code, at, countedFrom(first, message), hint && countedFrom(first, hint));
 }

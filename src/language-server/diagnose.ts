@@ -6,11 +6,10 @@ import { type Input, openInput } from '../input/input.js';
 import { Reading } from '../input/reading.js';
 import { judgeChain } from '../lower-bound/chain/chain-judge.js';
 import { explainFaults } from '../lower-bound/chain/explain-fault.js';
-import { linkName } from '../lower-bound/chain/explain-rejection.js';
+import { explainLinkFault, isLinkFault } from '../lower-bound/chain/explain-rejection.js';
 import { checkWindows } from '../lower-bound/lying/format.js';
 import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
-import { countedFrom } from '../text/list.js';
 import { lineOf } from './chain-text.js';
 import { inSteps, pieces } from './in-steps.js';
 
@@ -37,17 +36,15 @@ export async function diagnose(
 async function ofChain(input: Input): Promise<readonly Diagnostic[]> {
   const judgement = await judgeChain(input, {}, true);
   if (judgement.kind === 'accepted') return [];
+  const { faults, model, first } = judgement;
   return explainFaults(judgement, {}, 'all').map((diagnostic, i) => {
-    const it = judgement.faults[i]!;
-    return it.kind === 'rejected'
-      ? atItsPlace(diagnostic, countedFrom(judgement.first, linkName(it.rejected)))
-      : diagnostic;
+    const it = faults[i]!;
+    if (it.kind !== 'rejected' || !isLinkFault(it.rejected.fault)) return diagnostic;
+    // The editor shows the message next to the link, so the message does not need to name it.
+    const { message } = explainLinkFault(it.rejected.fault, model!, first);
+    const prefix = diagnostic.code === 'link.no-witness' ? 'this link has no witness: ' : '';
+    return { ...diagnostic, message: prefix + message };
   });
-}
-
-/** Leaves out the name of a link: the message stands beside it, where there is little space. */
-function atItsPlace({ message, ...rest }: Diagnostic, link: string): Diagnostic {
-  return { ...rest, message: message.replace(`${link}: `, '').replace(link, 'this link') };
 }
 
 /** A proof for all n and f has to be read only: no model is better than another one. */

@@ -9,7 +9,6 @@ import { EXTENT_WORDS, rollbackWords, verdictWords } from '../report/rollback-re
 import { PLAIN } from '../report/style.js';
 import { withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
-import { countedFrom } from '../text/list.js';
 import {
   type ExecutionLine,
   executionIn,
@@ -62,11 +61,8 @@ function linkWords(document: TextDocument, model: TextModel, line: number): stri
   const link = linkTo(document, model, line);
   if (link === undefined) return undefined;
   const { before, after, standings } = link;
-  const table = renderStandings(before, after, standings, PLAIN);
-  return countedFrom(
-    model.first,
-    `${table}\n${similarityWords(model, { kind: 'compared', ...link }, PLAIN)}`,
-  );
+  const table = renderStandings(before, after, standings, PLAIN, model.first);
+  return `${table}\n${similarityWords(model, { kind: 'compared', ...link }, PLAIN, model.first)}`;
 }
 
 async function viewWords(
@@ -76,7 +72,7 @@ async function viewWords(
   signal: AbortSignal,
 ): Promise<string> {
   const known = await inSteps(knownInputs(model, execution), signal);
-  return countedFrom(model.first, renderProcessView(processView(model, execution, known, process)));
+  return renderProcessView(processView(model, execution, known, process), model.first);
 }
 
 /** The process whose input or failure stands in this column. */

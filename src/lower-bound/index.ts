@@ -53,7 +53,7 @@ export { explainFault, explainFaults, type Hints } from './chain/explain-fault.j
 export { explainRejection } from './chain/explain-rejection.js';
 export { explainStanding } from './chain/explain-standing.js';
 export { readChain } from './chain/format/read.js';
-export type { ChainSink, ReadResult } from './chain/format/result.js';
+export type { ChainSink, InvalidExecution, ReadResult } from './chain/format/result.js';
 export { chainSchema } from './chain/format/schema.js';
 export {
   type ChainFormat,

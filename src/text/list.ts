@@ -22,10 +22,3 @@ function ranges(processes: readonly number[]): readonly (readonly number[])[] {
 function rangeNames(range: readonly number[]): readonly string[] {
   return range.length < 3 ? range.map((p) => `p${p}`) : [`p${range[0]}–p${range.at(-1)}`];
 }
-
-/** Our own words about p0, p1 …, for a reader whose first process has the number `first`. */
-export function countedFrom(first: number | undefined, words: string): string {
-  if (!first) return words;
-  // A name can follow the code of a colour, which ends with a letter.
-  return words.replace(/(?<=\b|\dm)p(\d+)/g, (_, number) => `p${Number(number) + first}`);
-}

@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { MarkupContent } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { sameview } from '../../src/cli/index.js';
+import { hover } from '../../src/language-server/hover.js';
 import { completeWitness } from '../../src/language-server/witness-edits.js';
 import { law } from '../law.js';
 
@@ -59,4 +61,45 @@ test('a class is graded in the numbers of its sheet, and on request to the lette
 test('an editor offers witnesses in the numbers of the text', () => {
   const text = TextDocument.create('a.chain', '', 1, `${HEAD} first=1\n000\n~ 000 p1@1-p2\n`);
   expect(completeWitness(text, { line: 3, character: 1 })).toMatchObject([{ label: 'p3' }]);
+});
+
+const TEN = '0'.repeat(10);
+const TEN_FROM_ONE = `sameview/chain 1\nn=10 f=1 rounds=1 first=1\n${TEN}\n`;
+
+/** The distinct columns at which `pattern` matches in the lines of `text`. */
+function columnsOf(text: string, pattern: RegExp): readonly number[] {
+  const columns = text.split('\n').map((line) => line.search(pattern));
+  return [...new Set(columns)].filter((column) => column >= 0);
+}
+
+test.each([
+  [`similar ${TEN} '${TEN} p9@1-p2' -f 1 --first 1`, '', /(?<=^ {2}p\d+ +)[a-z]/],
+  [`view '${TEN} p9@1 p10@2' -f 2 -r 2 -p p1 --first 1`, '', /misses/],
+  ['check -', `${TEN_FROM_ONE}~p9 ${TEN} p9@1-p2\n`, /(?<=^ {2}p\d+ +)[a-z]/],
+  [
+    'check -',
+    `${TEN_FROM_ONE}~p2 ${TEN} p9@1-p2\n`,
+    /(?<=(proposes|hears) .* {2})(proposes|hears)/,
+  ],
+])('columns stay aligned when p9 becomes p10: %s %j', async (line, stdin, cell) => {
+  expect(columnsOf(await printed(line, stdin), cell)).toHaveLength(1);
+});
+
+test('a diagnostic quotes the input as typed, even if it looks like a process', async () => {
+  const text = 'sameview/chain 2\nn=3 f=1 rounds=1 failures=p3\n000\n';
+  expect(await printed('check - --first 1', text)).toContain('failures=p3:');
+});
+
+test('a long execution is numbered before it is truncated', async () => {
+  const peers = Array.from({ length: 20 }, (_, i) => `p${i + 21}`);
+  const execution = `${'0'.repeat(124)} p1@1-${peers.join()}`;
+  const output = await printed(`similar '${execution}' '${execution}' -f 1 --first 1`);
+  expect(output).toContain(`${execution.slice(0, 160)}…`);
+});
+
+test('a hover table stays aligned when p9 becomes p10', async () => {
+  const text = TextDocument.create('a.chain', '', 1, `${TEN_FROM_ONE}~p1 ${TEN} p9@1-p2\n`);
+  const shown = await hover(text, { line: 3, character: 1 }, new AbortController().signal);
+  const { value } = shown!.contents as MarkupContent;
+  expect(columnsOf(value, /(?<=^ {2}p\d+ +)[a-z]/)).toHaveLength(1);
 });

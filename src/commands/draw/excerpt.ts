@@ -1,4 +1,3 @@
-import { renumbered } from '../../input/diagnostic.js';
 import { textLine } from '../../input/lines.js';
 import type { Failures } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
@@ -42,7 +41,7 @@ export async function fileExcerpt(
   const read = await readExcerpt(input, from, to, MOST_EXECUTIONS);
   switch (read.kind) {
     case 'invalid':
-      throw new Refusal(renumbered(input.reading.first, read.diagnostic), name);
+      throw new Refusal(read.diagnostic, name);
     case 'too-long':
       throw tooManyExecutions();
     case 'beyond-end':

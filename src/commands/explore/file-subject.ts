@@ -3,7 +3,6 @@ import { givenChainSubject } from '../../explorer/subject/given-chain.js';
 import { recoverySubject } from '../../explorer/subject/recovery.js';
 import type { PageSubject, SubjectResult } from '../../explorer/subject/subject.js';
 import { replicationSubject, traceSubject } from '../../explorer/subject/trace.js';
-import { renumbered } from '../../input/diagnostic.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { chainWriter } from '../../lower-bound/chain/format/write.js';
 import { expand } from '../../lower-bound/proof/expand.js';
@@ -38,7 +37,7 @@ export async function fileSubject(
   refuseChainOptions(options, file.input.format?.name === 'proof');
   const result = await subjectOf(context, file, options);
   const { first } = file.input.reading;
-  if (result.kind === 'invalid') throw new Refusal(renumbered(first, result.diagnostic), file.name);
+  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, file.name);
   if (first === 1) await context.note('The page counts from 0: p1 of this chain is p0 there.\n');
   return result.subject;
 }

@@ -1,4 +1,3 @@
-import { renumbered } from '../../input/diagnostic.js';
 import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
@@ -23,11 +22,7 @@ export function parseArgument(text: string, source: string, first = 0): Executio
   const notation = parseAsMeant(text, first);
   const refusal = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
     new Refusal(
-      renumbered(first, {
-        code: fault.code,
-        at: { line: 1, column },
-        ...explainExecutionFault(fault, model),
-      }),
+      { code: fault.code, at: { line: 1, column }, ...explainExecutionFault(fault, model, first) },
       source,
     );
   if (notation.kind === 'parsed') {

@@ -4,9 +4,8 @@ import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagno
 import type { Reading } from '../../input/reading.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
 import { quote } from '../../text/json.js';
-import { countedFrom } from '../../text/list.js';
 import { asMeant } from '../../text/lookalike.js';
-import { answerWords, isRight, lineLabel, type Question } from '../exercise.js';
+import { answerWords, isRight, lineLabel, type Question, shiftChoice } from '../exercise.js';
 import { FORM_LINE, isProse, LONGEST_TEXT } from '../handed-in/sections.js';
 import { LANGUAGES } from '../texts/languages.js';
 import type { FormTask } from './assignment.js';
@@ -107,8 +106,7 @@ function faultOf(
   hints: Hints,
 ): Diagnostic {
   const { wrong, blank, unclear, solution, elsewhere } = texts.feedback;
-  const hint =
-    hints === 'all' ? solution(countedFrom(first, answerWords(question, texts))) : undefined;
+  const hint = hints === 'all' ? solution(answerWords(question, texts, first)) : undefined;
   const message = entry?.written
     ? (named ? wrong : unclear)(label, quote(entry.written))
     : (named ? blank : elsewhere)(label);
@@ -141,7 +139,7 @@ export function choicesIn(
     .replace(/\bno[ _]op\b/g, 'no-op')
     .split(/[\s,;&+/(){}[\]]|\.(?!\d)/)
     .filter((it) => !BETWEEN.has(it));
-  const named = words.map((it) => choiceOf(countedFrom(-first, it), choices));
+  const named = words.map((it) => choiceOf(shiftChoice(it, -first), choices));
   return named.length > 0 && named.every((it) => it !== undefined)
     ? [...new Set(named)].sort()
     : undefined;

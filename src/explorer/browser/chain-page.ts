@@ -199,9 +199,7 @@ export class ChainPage implements Mode, ChainContext {
 /** Why the checker rejects this link; undefined if it does not. */
 function faultAt(link: bigint, rejection: PageRejection | undefined): string | undefined {
   if (rejection?.link !== Number(link)) return undefined;
-  const { message, hint } = rejection;
-  // The page shows both executions already.
-  const reason = message.replace(/^link \d+, .*? ~ .*?: /s, '');
+  const { reason, hint } = rejection;
   return hint === undefined ? `${reason}.` : `${reason}. Hint: ${hint}.`;
 }
 

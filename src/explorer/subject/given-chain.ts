@@ -1,10 +1,15 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import type { Chunks } from '../../input/input.js';
+import { type Chunks, openInput } from '../../input/input.js';
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import type { Step } from '../../lower-bound/chain/chain.js';
-import { explainRejection } from '../../lower-bound/chain/explain-rejection.js';
+import {
+  explainLinkFault,
+  explainRejection,
+  isLinkFault,
+} from '../../lower-bound/chain/explain-rejection.js';
+import { explainUnreadable } from '../../lower-bound/chain/explain-unreadable.js';
 import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink, ReadResult } from '../../lower-bound/chain/format/result.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
@@ -20,10 +25,13 @@ const [MOST, MOST_CHARACTERS] = [20_000, 6_000_000];
  */
 export async function givenChainSubject(chunks: Chunks, file: string): Promise<SubjectResult> {
   const collector = new Collector();
-  const result = await readChain(chunks, collector);
+  const input = await openInput(chunks);
+  const result = await readChain(input, collector);
   const { checker } = collector;
-  const fault = faultOf(result, checker);
-  if (fault !== undefined && !isShowable(result, checker)) return refused(fault);
+  // The page always numbers processes from 0. An error without a page uses the file's numbering.
+  const hasPage = isShowable(result, checker);
+  const fault = faultOf(result, checker, hasPage ? 0 : input.reading.first);
+  if (fault !== undefined && !hasPage) return refused(fault);
   if (checker === undefined) throw new Error('a chain without a model was accepted');
   const verdict = verdictOf(file, fault, checker);
   const { firsts, lasts, count: total } = collector;
@@ -67,12 +75,20 @@ class Collector implements ChainSink {
 }
 
 /** Why a chain is not accepted, at its place in the file. */
-function faultOf(result: ReadResult, checker: Checker | undefined): Diagnostic | undefined {
-  if (result.kind === 'invalid') return result.diagnostic;
+function faultOf(
+  result: ReadResult,
+  checker: Checker | undefined,
+  first: number,
+): Diagnostic | undefined {
+  if (result.kind === 'invalid') return explainUnreadable(result, checker?.model, first);
   const verdict = checker?.verdict();
   return checker === undefined || verdict?.kind !== 'rejected'
     ? undefined
-    : { code: verdict.fault.code, at: result.at, ...explainRejection(verdict, checker.model) };
+    : {
+        code: verdict.fault.code,
+        at: result.at,
+        ...explainRejection(verdict, checker.model, first),
+      };
 }
 
 /** Whether there is something to show: executions before the first one that is wrong. */
@@ -86,9 +102,12 @@ function verdictOf(file: string, fault: Diagnostic | undefined, checker: Checker
   if (fault === undefined && verdict.kind === 'accepted')
     return { kind: 'accepted', words: conclusion(verdict) };
   if (fault === undefined) throw new Error('a chain is rejected without a reason');
-  const isLink = verdict.kind === 'rejected' && verdict.fault.code.startsWith('link.');
   const place = fault.at === undefined ? file : `${file}:${fault.at.line}:${fault.at.column}`;
-  return { ...fault, kind: 'rejected', place, link: isLink ? verdict.index : undefined };
+  const link =
+    verdict.kind === 'rejected' && isLinkFault(verdict.fault)
+      ? { link: verdict.index, reason: explainLinkFault(verdict.fault, checker.model).message }
+      : { link: undefined, reason: undefined };
+  return { ...fault, kind: 'rejected', place, ...link };
 }
 
 /** The first of these steps, as many as there is space for. */

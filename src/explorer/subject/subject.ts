@@ -71,6 +71,8 @@ export interface PageRejection extends Diagnostic {
   readonly place: string;
   /** The link that does not hold, if a link is the reason. */
   readonly link: number | undefined;
+  /** Why that link is invalid. Unlike `message`, this does not name the link. */
+  readonly reason: string | undefined;
 }
 
 /** An algorithm that fails on the chain: what it decides along the chain, and where it fails. */

@@ -7,7 +7,7 @@ import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
 import { allPropose } from '../failures/omissions.js';
 import { type ChainDemands, claimOf, type DemandFault, otherModel } from './demands.js';
 import { readChain } from './format/read.js';
-import type { ChainSink, ReadResult } from './format/result.js';
+import type { ChainSink, InvalidExecution, ReadResult } from './format/result.js';
 import { hasSameMessages, isSame } from './same-execution.js';
 
 /**
@@ -17,7 +17,11 @@ import { hasSameMessages, isSame } from './same-execution.js';
 export type ChainFault =
   | { readonly kind: 'rejected'; readonly at: Position; readonly rejected: Rejected }
   | { readonly kind: 'demand'; readonly at: Position; readonly fault: DemandFault }
-  | { readonly kind: 'unreadable'; readonly diagnostic: Diagnostic };
+  | {
+      readonly kind: 'unreadable';
+      readonly diagnostic: Diagnostic;
+      readonly cause?: InvalidExecution;
+    };
 
 /** What came of judging a chain. */
 export type ChainJudgement =
@@ -139,20 +143,24 @@ export class ChainJudge implements ChainSink {
   /** The result, given how the reading ended and the number of the text's first process. */
   conclude(read: ReadResult, first: number): ChainJudgement {
     if (read.kind === 'complete') this.#end(read.at);
-    if (read.kind === 'invalid' && !this.isOver) this.#skip(read.diagnostic);
+    if (read.kind === 'invalid' && !this.isOver) this.#skip(read.diagnostic, read.cause);
     return first === 0 ? this.#judgement() : { ...this.#judgement(), first };
   }
 
-  continueAfterError(at: Position, unreadable: Diagnostic | undefined): boolean {
-    if (unreadable && this.all && !this.isOver) this.#skip(unreadable);
+  continueAfterError(
+    at: Position,
+    unreadable: Diagnostic | undefined,
+    cause?: InvalidExecution,
+  ): boolean {
+    if (unreadable && this.all && !this.isOver) this.#skip(unreadable, cause);
     if (this.#found) this.#add(this.#found(at));
     this.#found = undefined;
     return this.all && !this.isOver;
   }
 
   /** Goes on behind something that is not an execution. */
-  #skip(diagnostic: Diagnostic): void {
-    this.#add({ kind: 'unreadable', diagnostic });
+  #skip(diagnostic: Diagnostic, cause: InvalidExecution | undefined): void {
+    this.#add({ kind: 'unreadable', diagnostic, ...(cause && { cause }) });
     this.#last = undefined;
     if (this.#checker === undefined) return;
     this.#count++;

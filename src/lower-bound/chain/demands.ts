@@ -67,7 +67,7 @@ const withDefaults = (model?: Partial<Model>) => ({ failures: 'crash', values: 2
 
 const KEYS = ['n', 'f', 'rounds', 'failures', 'values'] as const;
 
-export function explainDemand(fault: DemandFault, demands: ChainDemands): Explanation {
+export function explainDemand(fault: DemandFault, demands: ChainDemands, first = 0): Explanation {
   switch (fault.code) {
     case 'claim.model': {
       const { key } = fault;
@@ -81,26 +81,34 @@ export function explainDemand(fault: DemandFault, demands: ChainDemands): Explan
     case 'claim.start':
     case 'claim.end': {
       const verb = fault.code === 'claim.start' ? 'starts' : 'ends';
-      const [found, wanted] = [fault.found, fault.wanted].map(briefExecution);
+      const [found, wanted] = [fault.found, fault.wanted].map((it) => briefExecution(it, first));
       return { message: `the chain ${verb} at ${found}, not at ${wanted}` };
     }
     case 'claim.execution':
-      return { message: executionWords(fault.index, fault.found, fault.wanted) };
+      return { message: executionWords(fault.index, fault.found, fault.wanted, first) };
     case 'claim.witness':
       return {
         message: `link ${fault.link} does not name its witness`,
-        hint: 'write the process that sees the same in both executions behind the ~, as in "~p1"',
+        hint:
+          'write the process that sees the same in both executions behind the ~, ' +
+          `as in "~p${first + 1}"`,
       };
     case 'claim.links':
       return { message: linksWords(fault.found, demands) };
   }
 }
 
-function executionWords(index: number, found: Execution, wanted: Execution | undefined): string {
+function executionWords(
+  index: number,
+  found: Execution,
+  wanted: Execution | undefined,
+  first: number,
+): string {
   const name = `execution ${index + 1}`;
   return wanted === undefined
-    ? `${name}, ${briefExecution(found)}, does not differ from the one before as the task says`
-    : `${name} is ${briefExecution(found)}, not ${briefExecution(wanted)}`;
+    ? `${name}, ${briefExecution(found, first)}, does not differ from the one before ` +
+        'as the task says'
+    : `${name} is ${briefExecution(found, first)}, not ${briefExecution(wanted, first)}`;
 }
 
 function linksWords(found: number, { links = 0, mostLinks = 0 }: ChainDemands): string {

@@ -56,16 +56,22 @@ export function explainExecution(
   index: number,
   fault: ExecutionFault,
   model: Model | undefined,
+  first = 0,
 ): Explanation {
-  const { message, ...rest } = explainExecutionFault(fault, model);
+  const { message, ...rest } = explainExecutionFault(fault, model, first);
   const which = `the ${ordinal(index + 1)} execution`;
   return { message: `${which} is not an execution of this model: ${message}`, ...rest };
 }
 
-/** Why some data is not an execution. `model` has what is known of the model. */
+/**
+ * Explains why some data is not a valid execution.
+ * @param model the fields of the model that are known
+ * @param first the number to print for the first process
+ */
 export function explainExecutionFault(
   fault: ExecutionFault,
   model: Partial<Model> | undefined,
+  first = 0,
 ): Explanation {
   switch (fault.code) {
     case 'execution.inputs-length':
@@ -74,43 +80,46 @@ export function explainExecutionFault(
           fault.found > MAX_PROCESSES
             ? `${count(fault.found, 'input')}, but a model has 1 to ${MAX_PROCESSES} processes`
             : `${count(fault.found, 'input')} for n=${count(model?.n ?? 0, 'process')}`,
-        hint: `give one digit, ${valuesWords(model)}, for each process, p0 first`,
+        hint: `give one digit, ${valuesWords(model)}, for each process, p${first} first`,
       };
     case 'execution.input-value':
-      return { message: `the input of p${fault.process} must be ${valuesWords(model)}` };
+      return { message: `the input of p${fault.process + first} must be ${valuesWords(model)}` };
     case 'execution.process-range':
-      return { message: `there is no p${fault.found}${processesWords(model)}` };
+      return { message: `there is no p${fault.found + first}${processesWords(first, model)}` };
     case 'execution.round-range':
       return {
         message:
-          `${failureWords(fault, model)} in round ` +
+          `${failureWords(fault, first, model)} in round ` +
           `${fault.found}, but ${range('round', 1, model?.rounds ?? 0)}`,
       };
     case 'execution.crashed-twice':
       return {
-        message: `p${fault.process} crashes twice`,
+        message: `p${fault.process + first} crashes twice`,
         hint:
           'a process crashes at most once: name all whom it does not reach in one place, as in ' +
-          '"p0@1-p1,p2"',
+          `"p${first}@1-p${first + 1},p${first + 2}"`,
       };
     case 'execution.reaches-itself':
-      return { message: `p${fault.process} does not send messages to itself` };
+      return { message: `p${fault.process + first} does not send messages to itself` };
     case 'execution.reached-twice':
       return {
         message:
-          `p${fault.reached} is named twice in ` +
-          `${isCrash(fault) ? 'the crash' : 'an omission'} of p${fault.process}`,
+          `p${fault.reached + first} is named twice in ` +
+          `${isCrash(fault) ? 'the crash' : 'an omission'} of p${fault.process + first}`,
       };
     case 'execution.crash-round-taken':
-      return crashRoundTaken(fault.process, fault.round, model);
+      return crashRoundTaken(`p${fault.process + first}`, fault.round, model);
     case 'execution.omission-kind':
       return {
-        message: `${omissionWords(fault)}, but in this model ${failuresOf(model ?? {}).allows}`,
+        message:
+          `${omissionWords(fault, first)}, ` +
+          `but in this model ${failuresOf(model ?? {}).allows}`,
         hint: `the failures must be ${kindsThatOmit(fault.kind).join(' or ')}`,
       };
     case 'execution.omits-twice':
       return {
-        message: `the omissions of p${fault.process} in round ${fault.round} are given twice`,
+        message:
+          `the omissions of p${fault.process + first} ` + `in round ${fault.round} are given twice`,
         hint: 'name all processes in one place',
       };
     case 'execution.too-many-crashes':
@@ -136,18 +145,22 @@ export function explainExecutionFault(
 
 function failureWords(
   fault: ExecutionFault & { process: number },
+  first: number,
   model: Partial<Model> = {},
 ): string {
-  if (isCrash(fault)) return `p${fault.process} crashes`;
+  if (isCrash(fault)) return `p${fault.process + first} crashes`;
   return failuresOf(model).blamesProcesses
-    ? `p${fault.process} omits messages`
-    : `messages of p${fault.process} are lost`;
+    ? `p${fault.process + first} omits messages`
+    : `messages of p${fault.process + first} are lost`;
 }
 
-function omissionWords({ process, kind }: { process: number; kind: OmissionKind }): string {
+function omissionWords(
+  { process, kind }: { process: number; kind: OmissionKind },
+  first: number,
+): string {
   return isFault(kind)
-    ? `p${process} omits to ${kind}`
-    : `messages of p${process} are lost on the way`;
+    ? `p${process + first} omits to ${kind}`
+    : `messages of p${process + first} are lost on the way`;
 }
 
 function crashLimit(model: Partial<Model> = {}): string {
@@ -159,26 +172,26 @@ function valuesWords({ values = 2 }: Partial<Model> = {}): string {
   return values === 2 ? '0 or 1' : `0 to ${values - 1}`;
 }
 
-function processesWords({ n }: Partial<Model> = {}): string {
-  return n === undefined ? '' : `: ${range('process', 0, n - 1)}`;
+function processesWords(first: number, { n }: Partial<Model> = {}): string {
+  return n === undefined ? '' : `: ${range('process', first, first + n - 1)}`;
 }
 
 function isCrash({ path }: ExecutionFault): boolean {
   return path[0] !== 'omissions';
 }
 
-function crashRoundTaken(process: number, round: number, model: Partial<Model> = {}): Explanation {
+function crashRoundTaken(name: string, round: number, model: Partial<Model> = {}): Explanation {
   // A caller need not name the kind of failures.
   const { mostAtOnce } = failuresOf(model);
   const most = Number.isFinite(mostAtOnce) ? mostAtOnce : 1;
   const others = most === 1 ? 'does another process' : `do ${most} others`;
   const message =
-    `p${process} crashes in round ${round}, and so ${others}; in this model ` +
+    `${name} crashes in round ${round}, and so ${others}; in this model ` +
     `${crashesAtMost(most)} in each round`;
   if (round === 1) return { message };
   const hint =
     `a crash in round ${round} that reaches no process is the same as a crash in round ` +
-    `${round - 1} that reaches all: p${process}@${round - 1}-`;
+    `${round - 1} that reaches all: ${name}@${round - 1}-`;
   return { message, hint };
 }
 

@@ -1,43 +1,57 @@
-import { type Diagnostic, renumbered } from '../../input/diagnostic.js';
+import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ChainFault, FaultyChain } from './chain-judge.js';
 import { type ChainDemands, explainDemand } from './demands.js';
 import type { Explanation } from './explain-execution.js';
 import { explainRejection, linkName } from './explain-rejection.js';
+import { explainUnreadable } from './explain-unreadable.js';
 
 /** `few`: the reader is to find out why a link does not hold. */
 export type Hints = 'all' | 'few';
 
 /** All faults of a chain, with the numbers that its processes have in its text. */
 export function explainFaults(
-  { faults, model, first }: FaultyChain,
+  { faults, model, first = 0 }: FaultyChain,
   demands: ChainDemands,
   hints: Hints,
 ): readonly Diagnostic[] {
   return faults.map((fault) => {
-    const it = explainFault(fault, model, demands, hints);
+    const it = explainFault(fault, model, demands, hints, first);
     const isOneTooHigh =
-      !first && !it.at?.pointer && it.message.includes(`there is no p${model?.n}:`);
-    const hint = `if you call them p1 to p${model?.n}, add first=1 to the line with the model`;
-    return isOneTooHigh ? { ...it, hint } : renumbered(first, it);
+      first === 0 && !it.at?.pointer && model && unknownProcess(fault) === model.n;
+    if (!isOneTooHigh) return it;
+    const hint = `if you call them p1 to p${model.n}, add first=1 to the line with the model`;
+    return { ...it, hint };
   });
 }
 
-/** What is wrong with a chain, in words, at its place. */
+/**
+ * Turns a chain fault into a diagnostic.
+ * @param first the number to print for the first process
+ */
 export function explainFault(
   fault: ChainFault,
   model: Model | undefined,
   demands: ChainDemands,
   hints: Hints,
+  first = 0,
 ): Diagnostic {
-  if (fault.kind === 'unreadable') return fault.diagnostic;
+  if (fault.kind === 'unreadable') return explainUnreadable(fault, model, first);
   if (fault.kind === 'demand')
-    return { code: fault.fault.code, at: fault.at, ...explainDemand(fault.fault, demands) };
+    return { code: fault.fault.code, at: fault.at, ...explainDemand(fault.fault, demands, first) };
   if (model === undefined) throw new Error('a chain was rejected without a model');
   const { at, rejected } = fault;
   const explain = hints === 'all' ? explainRejection : studentHint;
-  return { code: rejected.fault.code, at, ...explain(rejected, model) };
+  return { code: rejected.fault.code, at, ...explain(rejected, model, first) };
+}
+
+/** Returns the out-of-range process number that caused the fault, if there is one. */
+function unknownProcess(fault: ChainFault): number | undefined {
+  if (fault.kind === 'demand') return undefined;
+  const cause = fault.kind === 'rejected' ? fault.rejected.fault : fault.cause?.fault;
+  if (cause?.code === 'link.witness-range') return cause.witness;
+  return cause?.code === 'execution.process-range' ? cause.found : undefined;
 }
 
 /**
@@ -45,27 +59,27 @@ export function explainFault(
  * what to look at. It does not say in which round, through which process, or which process is a
  * witness. Faults that are not about a link are explained in full.
  */
-function studentHint(rejected: Rejected, model: Model): Explanation {
+function studentHint(rejected: Rejected, model: Model, first: number): Explanation {
   const { fault } = rejected;
   switch (fault.code) {
     case 'link.view-differs':
       return {
-        message: `${linkName(rejected)}: p${fault.witness} sees a difference`,
+        message: `${linkName(rejected, first)}: p${fault.witness + first} sees a difference`,
         hint:
-          `go through the rounds of both executions: whom does p${fault.witness} hear, and ` +
-          'what have they heard before?',
+          `go through the rounds of both executions: whom does p${fault.witness + first} hear, ` +
+          'and what have they heard before?',
       };
     case 'link.witness-faulty':
       return {
-        message: `${linkName(rejected)}: the witness p${fault.witness} is faulty`,
+        message: `${linkName(rejected, first)}: the witness p${fault.witness + first} is faulty`,
         hint: 'the witness of a link is correct in both of its executions',
       };
     case 'link.no-witness':
       return {
-        message: `${linkName(rejected)} has no witness`,
+        message: `${linkName(rejected, first)} has no witness`,
         hint: 'the two executions differ too much',
       };
     default:
-      return explainRejection(rejected, model);
+      return explainRejection(rejected, model, first);
   }
 }

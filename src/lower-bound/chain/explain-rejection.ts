@@ -11,24 +11,32 @@ import { briefExecution } from './notation.js';
 /** The reasons of this many processes are shown. */
 const MOST_SHOWN = 6;
 
-/** Why a chain was rejected: the execution, the link, the process, and where its views differ. */
-export function explainRejection(rejected: Rejected, model: Model): Explanation {
+/**
+ * Why a chain was rejected: the execution, the link, the process, and where its views differ.
+ * @param first the number to print for the first process
+ */
+export function explainRejection(rejected: Rejected, model: Model, first = 0): Explanation {
   const { fault, index, execution } = rejected;
-  if (isLinkFault(fault)) return explainLinkFault(fault, linkName(rejected), model);
-  if (isClaimFault(fault)) return explainClaimFault(fault.code, execution, model);
-  return explainExecution(index, fault, model);
+  if (isClaimFault(fault)) return explainClaimFault(fault.code, execution, model, first);
+  if (!isLinkFault(fault)) return explainExecution(index, fault, model, first);
+  const reason = explainLinkFault(fault, model, first);
+  if (fault.code === 'link.first') return reason;
+  const predicate = fault.code === 'link.no-witness' ? ' has no witness' : '';
+  return { ...reason, message: `${linkName(rejected, first)}${predicate}: ${reason.message}` };
 }
 
 /** `link 3, 0000 ~ 0000 p0@1-p3`. */
-export function linkName({ index, before, execution }: Rejected): string {
-  return `link ${index}, ${nameOf(before)} ~ ${nameOf(execution)}`;
+export function linkName({ index, before, execution }: Rejected, first: number): string {
+  return `link ${index}, ${nameOf(before, first)} ~ ${nameOf(execution, first)}`;
 }
 
 export function explainClaimFault(
   code: ClaimFault['code'],
   execution: Execution | undefined,
   { n }: Model,
+  first = 0,
 ): Explanation {
+  const name = nameOf(execution, first);
   switch (code) {
     case 'chain.empty':
       return {
@@ -36,9 +44,9 @@ export function explainClaimFault(
         hint: 'write at least one execution after the model',
       };
     case 'claim.start':
-      return { message: `the chain starts at ${nameOf(execution)}, not at α^0 = ${all('0', n)}` };
+      return { message: `the chain starts at ${name}, not at α^0 = ${all('0', n)}` };
     case 'claim.end':
-      return { message: `the chain ends at ${nameOf(execution)}, not at α^${n} = ${all('1', n)}` };
+      return { message: `the chain ends at ${name}, not at α^${n} = ${all('1', n)}` };
   }
 }
 
@@ -46,11 +54,11 @@ function all(digit: string, n: number): string {
   return `${digit.repeat(Math.min(n, 40))} without failures`;
 }
 
-function nameOf(execution: Execution | undefined): string {
-  return execution === undefined ? 'nothing' : briefExecution(execution);
+function nameOf(execution: Execution | undefined, first: number): string {
+  return execution === undefined ? 'nothing' : briefExecution(execution, first);
 }
 
-function isLinkFault(fault: Fault): fault is LinkFault {
+export function isLinkFault(fault: Fault): fault is LinkFault {
   return fault.code.startsWith('link.');
 }
 
@@ -58,42 +66,41 @@ function isClaimFault(fault: Fault): fault is ClaimFault {
   return fault.code.startsWith('claim.') || fault.code === 'chain.empty';
 }
 
-function explainLinkFault(fault: LinkFault, link: string, model: Model): Explanation {
+/** Explains why a link is invalid without naming it, for callers that already show the link. */
+export function explainLinkFault(fault: LinkFault, model: Model, first = 0): Explanation {
+  if (fault.code === 'link.no-witness') {
+    const hint = silenceHint(fault.standings, model, first);
+    return { message: reasons(fault.standings, first), ...(hint && { hint }) };
+  }
+  const witness = `p${fault.witness + first}`;
   switch (fault.code) {
     case 'link.first':
-      return {
-        message: `no link leads to the first execution, so p${fault.witness} is not a witness`,
-      };
+      return { message: `no link leads to the first execution, so ${witness} is not a witness` };
     case 'link.witness-range':
-      return {
-        message: `${link}: there is no p${fault.witness}: ${range('process', 0, model.n - 1)}`,
-      };
-    case 'link.no-witness': {
-      const hint = silenceHint(fault.standings, model);
-      return {
-        message: `${link} has no witness: ${reasons(fault.standings)}`,
-        ...(hint && { hint }),
-      };
-    }
+      return { message: `there is no ${witness}: ${range('process', first, first + model.n - 1)}` };
     case 'link.witness-faulty': {
       const side = fault.standings[fault.witness]?.faulty ?? 'both';
       return {
-        message: `${link}: the witness p${fault.witness} is faulty in ${sideName(side)}`,
-        hint: witnessHint(fault.standings),
+        message: `the witness ${witness} is faulty in ${sideName(side)}`,
+        hint: witnessHint(fault.standings, first),
       };
     }
-    case 'link.view-differs':
+    case 'link.view-differs': {
+      const difference = explainStanding(fault.witness, fault.standings, first);
       return {
-        message:
-          `${link}: p${fault.witness} sees a difference: it ` +
-          `${explainStanding(fault.witness, fault.standings)}`,
-        hint: silenceHint(fault.standings, model) ?? witnessHint(fault.standings),
+        message: `${witness} sees a difference: it ${difference}`,
+        hint: silenceHint(fault.standings, model, first) ?? witnessHint(fault.standings, first),
       };
+    }
   }
 }
 
 /** The way out where one process notices a message and tells all others, if it may still crash. */
-function silenceHint(standings: readonly ProcessComparison[], model: Model): string | undefined {
+function silenceHint(
+  standings: readonly ProcessComparison[],
+  model: Model,
+  first: number,
+): string | undefined {
   const [teller, another] = standings.filter(
     (it) => it.difference && it.difference.cause.kind !== 'told',
   );
@@ -101,25 +108,25 @@ function silenceHint(standings: readonly ProcessComparison[], model: Model): str
   const correct = standings.filter((it) => it !== teller && it.faulty === undefined);
   const mayCrash = (model.failures ?? 'crash') === 'crash' && model.n - correct.length <= model.f;
   if (!mayCrash || correct.length === 0 || correct.some((it) => it.witness)) return undefined;
-  const [name, { round }] = [`p${teller.process}`, teller.difference];
+  const [name, { round }] = [`p${teller.process + first}`, teller.difference];
   return (
     `${name} notices in round ${round} and can still tell in round ${round + 1}: ` +
     `silence ${name} in round ${round + 1} first`
   );
 }
 
-function witnessHint(standings: readonly ProcessComparison[]): string {
-  const witnesses = standings.filter((it) => it.witness).map((it) => `p${it.process}`);
+function witnessHint(standings: readonly ProcessComparison[], first: number): string {
+  const witnesses = standings.filter((it) => it.witness).map((it) => `p${it.process + first}`);
   return witnesses.length > 0
     ? `this link has the ${witnesses.length === 1 ? 'witness' : 'witnesses'} ${list(witnesses)}`
     : 'no process is a witness of this link: its two executions differ too much';
 }
 
 /** Why each process is not a witness. */
-function reasons(standings: readonly ProcessComparison[]): string {
+function reasons(standings: readonly ProcessComparison[], first: number): string {
   const shown = standings
     .slice(0, MOST_SHOWN)
-    .map((standing) => `p${standing.process} ${standingWords(standing)}`);
+    .map((standing) => `p${standing.process + first} ${standingWords(standing, first)}`);
   const more = standings.length - MOST_SHOWN;
   return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
 }

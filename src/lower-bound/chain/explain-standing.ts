@@ -8,13 +8,20 @@ const LONGEST = 4;
 /**
  * Why a process sees a difference between two executions, or that it sees none. The words follow
  * its name. They lead back, from process to process, to the event that differs.
+ * @param first the number to print for the first process
  */
-export function explainStanding(process: number, standings: readonly ProcessComparison[]): string {
+export function explainStanding(
+  process: number,
+  standings: readonly ProcessComparison[],
+  first = 0,
+): string {
   const steps: string[] = [];
   for (let p: number | undefined = process; p !== undefined; ) {
     const difference: FirstDifference | undefined = standings[p]?.difference;
     steps.push(
-      p === process ? differenceWords(difference) : `p${p} ${differenceWords(difference)}`,
+      p === process
+        ? differenceWords(difference, first)
+        : `p${p + first} ${differenceWords(difference, first)}`,
     );
     p = difference?.cause.kind === 'told' ? difference.cause.sender : undefined;
   }
@@ -25,20 +32,22 @@ export function explainStanding(process: number, standings: readonly ProcessComp
 }
 
 /** What the views of one process have to do with a link, as it stands after the name. */
-export function standingWords({ faulty, difference }: ProcessComparison): string {
-  return faulty ? `is faulty in ${sideName(faulty)}` : differenceWords(difference);
+export function standingWords({ faulty, difference }: ProcessComparison, first = 0): string {
+  return faulty ? `is faulty in ${sideName(faulty)}` : differenceWords(difference, first);
 }
 
-function differenceWords(difference: FirstDifference | undefined): string {
+function differenceWords(difference: FirstDifference | undefined, first: number): string {
   if (difference === undefined) return 'sees the same in both';
   const { cause, round } = difference;
   switch (cause.kind) {
     case 'input':
       return 'proposes different values';
     case 'only':
-      return `hears p${cause.sender} in round ${round} only in ${sideName(cause.side)}`;
-    case 'told':
-      return `hears p${cause.sender} in round ${round}, after p${cause.sender} saw a difference`;
+      return `hears p${cause.sender + first} in round ${round} only in ${sideName(cause.side)}`;
+    case 'told': {
+      const sender = `p${cause.sender + first}`;
+      return `hears ${sender} in round ${round}, after ${sender} saw a difference`;
+    }
   }
 }
 

@@ -27,31 +27,41 @@ export type Notation =
  * similar: `p0!1-p3` goes on, but in round 1 sends to all but p3; `p3?1-p0` receives from all but
  * p0; with `p0/1-p3` the network loses the message. At most `most` of each are written.
  */
-export function formatExecution(
+export function formatExecution(execution: Execution, most?: number): string {
+  return formatNumbered(execution, most, 0);
+}
+
+/** Like `formatExecution`, but numbers processes from `first`. */
+function formatNumbered(
   { inputs, crashes, omissions = [] }: Execution,
-  most?: number,
+  most: number | undefined,
+  first: number,
 ): string {
   const n = inputs.length;
   const parts = [
     ...crashes
       .toSorted((a, b) => a.process - b.process)
       .slice(0, most)
-      .map((crash) => formatCrash(crash, n)),
+      .map((crash) => formatCrash(crash, n, first)),
     ...omissions
       .toSorted(compareOmissions)
       .slice(0, most)
-      .map((omission) => formatOmission(omission, n)),
+      .map((omission) => formatOmission(omission, n, first)),
   ];
   return [inputs.join(''), ...parts].join(' ');
 }
 
-export function formatCrash({ process, round, reaches }: Crash, n: number): string {
-  return `p${process}@${round}${formatPeers(reaches, others(reaches, process, n))}`;
+export function formatCrash({ process, round, reaches }: Crash, n: number, first = 0): string {
+  return `p${process + first}@${round}${formatPeers(reaches, others(reaches, process, n), first)}`;
 }
 
-export function formatOmission({ process, round, kind, peers }: Omission, n: number): string {
+export function formatOmission(
+  { process, round, kind, peers }: Omission,
+  n: number,
+  first = 0,
+): string {
   const reached = others(peers, process, n);
-  return `p${process}${OMISSION_SIGNS[kind]}${round}${formatPeers(reached, peers)}`;
+  return `p${process + first}${OMISSION_SIGNS[kind]}${round}${formatPeers(reached, peers, first)}`;
 }
 
 const SIGN = new RegExp(FAILURE_SIGN, 'y');
@@ -71,15 +81,19 @@ function others(these: readonly number[], process: number, n: number): readonly 
 }
 
 /** The shorter of the two ways to write which processes are reached, or heard; `-` on a tie. */
-function formatPeers(reached: readonly number[], lost: readonly number[]): string {
-  const list = (set: readonly number[]) =>
-    [...set]
-      .sort((a, b) => a - b)
-      .map((q) => `p${q}`)
-      .join(',');
-  const reach = reached.length === 0 ? '' : `:${list(reached)}`;
-  const but = `-${list(lost)}`;
-  return but.length <= reach.length ? but : reach;
+function formatPeers(reached: readonly number[], lost: readonly number[], first: number): string {
+  const reach = reached.length === 0 ? '' : `:${peerList(reached, 0)}`;
+  const but = `-${peerList(lost, 0)}`;
+  // Lengths are compared in zero-based numbering, so that `first` never changes the form.
+  if (but.length <= reach.length) return first === 0 ? but : `-${peerList(lost, first)}`;
+  return first === 0 || reach === '' ? reach : `:${peerList(reached, first)}`;
+}
+
+function peerList(peers: readonly number[], first: number): string {
+  return peers
+    .toSorted((a, b) => a - b)
+    .map((q) => `p${q + first}`)
+    .join(',');
 }
 
 /**
@@ -270,7 +284,7 @@ function columnOf({ text, offset, first }: Parser, path: Path): number {
 const [LONGEST, SHORTEST_WORD] = [160, 4];
 
 /** The notation of an execution, cut where a thousand processes would fill the screen. */
-export function briefExecution(execution: Execution): string {
-  const text = formatExecution(execution, LONGEST / SHORTEST_WORD);
+export function briefExecution(execution: Execution, first = 0): string {
+  const text = formatNumbered(execution, LONGEST / SHORTEST_WORD, first);
   return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
 }

@@ -9,7 +9,6 @@ import { briefExecution, formatExecution } from '../../lower-bound/chain/notatio
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { count, plural } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
-import { countedFrom } from '../../text/list.js';
 import type { Answer } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
@@ -51,9 +50,9 @@ export function faultAnswer(result: NotAccepted): Answer {
 }
 
 /** The answer for an accepted chain. `first` is the number of the first process in the file. */
-export function provenAnswer(file: string, proven: ProvenChain, first?: number): Answer {
+export function provenAnswer(file: string, proven: ProvenChain, first = 0): Answer {
   const { claim, model, links, start, end, shard } = proven;
-  const sentences = conclusion(proven, { withChance: true }).map((it) => countedFrom(first, it));
+  const sentences = conclusion(proven, { withChance: true, first });
   return acceptedAnswer(file, sentences, {
     ...(shard && { shard: formatShard(shard) }),
     claim,
@@ -73,7 +72,7 @@ export function provenAnswer(file: string, proven: ProvenChain, first?: number):
 export function firstFaultAnswer(
   result: Readonly<{ file: string; diagnostic: Diagnostic; model: Model; links: number }>,
   rejected: Rejected | undefined,
-  first?: number,
+  first = 0,
 ): Answer {
   const { file, diagnostic, model, links } = result;
   const before =
@@ -82,7 +81,7 @@ export function firstFaultAnswer(
     ...faultAnswer({ kind: 'rejected', ...result }),
     text: ({ style }) =>
       `${renderDiagnostic(diagnostic, file, style)}\n` +
-      (rejected ? countedFrom(first, brokenLink(rejected, model, style)) : '') +
+      (rejected ? brokenLink(rejected, model, style, first) : '') +
       `${style.bad('rejected')}: ${before}nothing is proven.\n`,
   };
 }
@@ -107,14 +106,21 @@ export function allFaultsAnswer(
 }
 
 /** The two executions of a link that does not hold, side by side; nothing for other faults. */
-function brokenLink({ fault, before, execution }: Rejected, model: Model, style: Style): string {
+function brokenLink(
+  { fault, before, execution }: Rejected,
+  model: Model,
+  style: Style,
+  first: number,
+): string {
   if (before === undefined || execution === undefined) return '';
   switch (fault.code) {
-    case 'link.view-differs':
-      return `\n${viewsOf(fault.standings[fault.witness]!, model, before, execution, style)}\n`;
+    case 'link.view-differs': {
+      const witness = fault.standings[fault.witness]!;
+      return `\n${viewsOf(witness, model, before, execution, style, first)}\n`;
+    }
     case 'link.no-witness':
     case 'link.witness-faulty':
-      return `\n${renderStandings(before, execution, fault.standings, style)}\n`;
+      return `\n${renderStandings(before, execution, fault.standings, style, first)}\n`;
     default:
       return '';
   }
@@ -127,13 +133,14 @@ function viewsOf(
   before: Execution,
   execution: Execution,
   style: Style,
+  first: number,
 ): string {
-  const [first, second] = [before, execution].map((it) => viewRows(model, it, process));
-  const rows = first!.map(([when, what], round): Cell[] => {
-    const remark = round === difference?.round ? remarkOn(difference) : '';
-    return [when, what, second![round]![1], remark];
+  const [left, right] = [before, execution].map((it) => viewRows(model, it, process, first));
+  const rows = left!.map(([when, what], round): Cell[] => {
+    const remark = round === difference?.round ? remarkOn(difference, first) : '';
+    return [when, what, right![round]![1], remark];
   });
-  const head = ['', briefExecution(before), briefExecution(execution), ''];
+  const head = ['', briefExecution(before, first), briefExecution(execution, first), ''];
   return columns([head, ...around(rows, difference?.round ?? 0)], style);
 }
 
@@ -151,8 +158,8 @@ function around(rows: readonly Cell[][], at: number): readonly Cell[][] {
   ];
 }
 
-function remarkOn({ cause }: FirstDifference): Cell {
-  const teller = cause.kind === 'told' ? `: what p${cause.sender} tells it` : '';
+function remarkOn({ cause }: FirstDifference, first: number): Cell {
+  const teller = cause.kind === 'told' ? `: what p${cause.sender + first} tells it` : '';
   return { words: `← the first difference${teller}`, meaning: 'warning' };
 }
 
@@ -161,16 +168,17 @@ function viewRows(
   model: Model,
   execution: Execution,
   p: number,
+  first: number,
 ): readonly (readonly [when: string, what: string])[] {
   const rounds = heard(model, execution, p).map(
-    (senders, i) => [`round ${i + 1}`, hearing(senders)] as const,
+    (senders, i) => [`round ${i + 1}`, hearing(senders, first)] as const,
   );
-  return [[`p${p}`, `proposes ${execution.inputs[p]}`], ...rounds];
+  return [[`p${p + first}`, `proposes ${execution.inputs[p]}`], ...rounds];
 }
 
-function hearing(senders: readonly number[] | undefined): string {
+function hearing(senders: readonly number[] | undefined, first: number): string {
   if (senders === undefined) return 'crashed';
   return senders.length === 0
     ? 'hears no process'
-    : `hears ${senders.map((q) => `p${q}`).join(' ')}`;
+    : `hears ${senders.map((q) => `p${q + first}`).join(' ')}`;
 }

@@ -15,14 +15,16 @@ export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
 };
 
 /** What an accepted chain proves, or a proof that stands for one: a sentence per line. */
-export function conclusion(proven: ProvenChain, { withChance = false } = {}): readonly string[] {
+export function conclusion(
+  proven: ProvenChain,
+  { withChance = false, first = 0 } = {},
+): readonly string[] {
   const { claim, model, links, start, end } = proven;
+  const [from, to] = [start, end].map((it) => briefExecution(it, first));
   if (links.toString() === '0')
-    return [
-      `one execution, ${briefExecution(start)}, and no link: this proves nothing about any other.`,
-    ];
+    return [`one execution, ${from}, and no link: this proves nothing about any other.`];
   const ends =
-    `${lengthWords(proven)} from ${briefExecution(start)} to ${briefExecution(end)}, each ` +
+    `${lengthWords(proven)} from ${from} to ${to}, each ` +
     'witnessed by a process that is correct in both executions and sees the same.';
   const checked =
     'cases' in proven

@@ -54,31 +54,36 @@ function failuresOf(
   };
 }
 
-export function renderProcessView(view: ProcessView): string {
+/** Renders a view with one line per round, numbering processes from `first`. */
+export function renderProcessView(view: ProcessView, first = 0): string {
   const { process, proposes, crash, omissions = [], rounds } = view;
-  const failures = [...(crash ? [crashWords(crash)] : []), ...omissions.map(omissionWords)];
-  const head = `${[`p${process} proposes ${proposes}`, ...failures].join(', ')}\n`;
+  const failures = [
+    ...(crash ? [crashWords(crash, first)] : []),
+    ...omissions.map((it) => omissionWords(it, first)),
+  ];
+  const head = `${[`p${process + first} proposes ${proposes}`, ...failures].join(', ')}\n`;
   const rows = rounds.map(({ round, hears, misses, knows }) => [
     `round ${round}`,
-    `hears ${names(hears)}`,
-    misses.length === 0 ? '' : `misses ${names(misses)}`,
-    `knows ${knows.map((it) => `p${it.process}=${it.input}`).join(' ')}`,
+    `hears ${names(hears, first)}`,
+    misses.length === 0 ? '' : `misses ${names(misses, first)}`,
+    `knows ${knows.map((it) => `p${it.process + first}=${it.input}`).join(' ')}`,
   ]);
   return head + columns(rows);
 }
 
-function crashWords({ round, reaches }: Pick<Crash, 'round' | 'reaches'>): string {
-  return `crashes in round ${round} and reaches ${names(reaches)} in it`;
+function crashWords({ round, reaches }: Pick<Crash, 'round' | 'reaches'>, first: number): string {
+  return `crashes in round ${round} and reaches ${names(reaches, first)} in it`;
 }
 
-function omissionWords({ round, kind, peers }: Omission): string {
-  const what = peers.length === 0 ? 'nothing that it sends' : `what it sends to ${names(peers)}`;
+function omissionWords({ round, kind, peers }: Omission, first: number): string {
+  const others = names(peers, first);
+  const what = peers.length === 0 ? 'nothing that it sends' : `what it sends to ${others}`;
   if (!isFault(kind)) return `${what} in round ${round} is lost`;
-  return `omits to ${kind} ${kind === 'send' ? 'to' : 'from'} ${names(peers)} in round ${round}`;
+  return `omits to ${kind} ${kind === 'send' ? 'to' : 'from'} ${others} in round ${round}`;
 }
 
-function names(processes: readonly number[]): string {
-  return processes.length === 0 ? 'no process' : processes.map((p) => `p${p}`).join(' ');
+function names(processes: readonly number[], first: number): string {
+  return processes.length === 0 ? 'no process' : processes.map((p) => `p${p + first}`).join(' ');
 }
 
 /**

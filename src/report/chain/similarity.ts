@@ -15,13 +15,14 @@ export function similarityWords(
   model: Model,
   { witnesses }: Extract<Similarity, { kind: 'compared' }>,
   style: Style,
+  first = 0,
 ): string {
   if (witnesses.length === 0)
     return (
       `${style.bad('not similar')}: no process that is correct in both executions sees the same ` +
       'in both.'
     );
-  const names = list(witnesses.map((p) => `p${p}`));
+  const names = list(witnesses.map((p) => `p${p + first}`));
   return (
     `${style.good('similar')}: ${names} cannot tell the executions apart, so every ` +
     `algorithm that solves ${consensus(model)}\nin ${count(model.rounds, 'round')} if ` +
@@ -34,17 +35,18 @@ export function similarityWords(
  * where its view begins to differ.
  */
 export function renderStandings(
-  first: Execution,
-  second: Execution,
+  one: Execution,
+  other: Execution,
   standings: readonly ProcessComparison[],
   style: Style,
+  first = 0,
 ): string {
   const rows = standings.map((it) => [
-    `p${it.process}`,
+    `p${it.process + first}`,
     judgement(it),
-    it.faulty ? faultyWords(it.process, first, second) : explainStanding(it.process, standings),
+    it.faulty ? faultyWords(it.process, one, other) : explainStanding(it.process, standings, first),
   ]);
-  const head = `  first   ${briefExecution(first)}\n  second  ${briefExecution(second)}`;
+  const head = `  first   ${briefExecution(one, first)}\n  second  ${briefExecution(other, first)}`;
   return `${head}\n\n${columns(rows, style)}`;
 }
 

@@ -1,10 +1,11 @@
-import type { Diagnostic } from '../../../input/diagnostic.js';
-import type { Chunks } from '../../../input/input.js';
+import { type Diagnostic, refused } from '../../../input/diagnostic.js';
+import { type Chunks, openInput } from '../../../input/input.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
 import { PackedExecution } from '../../../kernel/model/packed-execution.js';
 import type { Excerpt, NumberedStep } from '../excerpt.js';
 import { explainExecutionFault } from '../explain-execution.js';
+import { explainUnreadable } from '../explain-unreadable.js';
 import { readChain } from './read.js';
 import type { ChainSink } from './result.js';
 
@@ -28,13 +29,15 @@ export async function readExcerpt(
 ): Promise<ReadExcerpt> {
   const tooFar = from + BigInt(most);
   const collector = new Collector(from, to === undefined || to > tooFar ? tooFar : to);
-  const result = await readChain(chunks, collector);
-  if (result.kind === 'invalid') return result;
+  const input = await openInput(chunks);
+  const result = await readChain(input, collector);
+  const { first } = input.reading;
   const { fault, pattern, steps, count } = collector;
+  if (result.kind === 'invalid') return refused(explainUnreadable(result, pattern?.model, first));
   // A chain without a model is invalid.
   const { model } = pattern!;
   if (fault) {
-    const explanation = explainExecutionFault(fault, model);
+    const explanation = explainExecutionFault(fault, model, first);
     return { kind: 'invalid', diagnostic: { code: fault.code, at: result.at, ...explanation } };
   }
   if (count === 0n) {

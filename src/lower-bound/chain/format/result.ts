@@ -1,6 +1,6 @@
 import type { Diagnostic, Invalid, Position } from '../../../input/diagnostic.js';
 import type { Reader } from '../../../input/reader.js';
-import type { Execution } from '../../../kernel/model/execution.js';
+import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
 
 /** Receives a chain while it is read. */
@@ -22,16 +22,26 @@ export interface ChainSink {
   /**
    * Is told where the reader stops at an execution, and answers whether to read on after it.
    * `unreadable` says why the text there is not an execution. Left out: the reader stops. In JSON,
-   * it always stops at what it cannot read.
+   * it always stops at what it cannot read. `cause` is the fault behind `unreadable`, if any.
    */
-  continueAfterError?(at: Position, unreadable: Diagnostic | undefined): boolean;
+  continueAfterError?(
+    at: Position,
+    unreadable: Diagnostic | undefined,
+    cause?: InvalidExecution,
+  ): boolean;
+}
+
+/** A syntactically correct execution that the parser rejects. The first execution has index 0. */
+export interface InvalidExecution {
+  readonly index: number;
+  readonly fault: ExecutionFault;
 }
 
 /** How the reading ended: `stopped` if the sink said so before the end of the file. */
 export type ReadResult =
   | { readonly kind: 'complete'; readonly at: Position }
   | { readonly kind: 'stopped'; readonly at: Position }
-  | Invalid;
+  | (Invalid & { readonly cause?: InvalidExecution });
 
 /** A reader that can skip lines which were checked elsewhere. */
 export interface ChainReader extends Reader<ReadResult> {

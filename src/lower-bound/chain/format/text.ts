@@ -87,9 +87,11 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     const before = this.#count;
     const result = readAsMeant(line, meant, (it) => this.#read(it));
     if (result === undefined) return undefined;
-    const [at, unreadable] =
-      result.kind === 'stopped' ? [result.at] : [result.diagnostic.at, result.diagnostic];
-    if (at === undefined || !this.sink.continueAfterError?.(at, unreadable)) return result;
+    const [at, unreadable, cause] =
+      result.kind === 'stopped'
+        ? [result.at]
+        : [result.diagnostic.at, result.diagnostic, result.cause];
+    if (at === undefined || !this.sink.continueAfterError?.(at, unreadable, cause)) return result;
     this.#count = before + 1;
     return undefined;
   }
@@ -159,8 +161,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     if (witness === -1)
       return invalid('format.syntax', { line, column: indent + 2 }, `expected ${FROM_ONE}`);
     const notation = parseExecution(text.slice(start), start, this.#model?.n, first);
-    if (notation.kind === 'invalid')
-      return refused(this.#notationFault(notation.fault, text, line));
+    if (notation.kind === 'invalid') return this.#notationFault(notation.fault, text, line);
     this.#last = { line, column: start + 1 };
     this.#count++;
     this.#scanner ??= new TextScanner(this.#model!.n, first);
@@ -173,11 +174,12 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return { kind: 'stopped', at: { line, column } };
   }
 
-  #notationFault(fault: NotationFault, text: string, line: number): Diagnostic {
-    const at = { line, column: fault.column };
-    return fault.kind === 'execution'
-      ? { code: fault.fault.code, at, ...explainExecution(this.#count, fault.fault, this.#model) }
-      : unexpected(fault, text, at, HINT);
+  #notationFault(notation: NotationFault, text: string, line: number): Stop {
+    const at = { line, column: notation.column };
+    if (notation.kind === 'syntax') return refused(unexpected(notation, text, at, HINT));
+    const [index, { fault }] = [this.#count, notation];
+    const diagnostic = { code: fault.code, at, ...explainExecution(index, fault, this.#model) };
+    return { ...refused(diagnostic), cause: { index, fault } };
   }
 }
 
