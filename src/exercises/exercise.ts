@@ -112,9 +112,11 @@ export function choiceWord(choice: string, texts: SheetTexts, first = 0): string
   return words[choice]?.[0] ?? shiftChoice(choice, first);
 }
 
-/** Adds `offset` to a choice that identifies a process. Other choices are returned unchanged. */
+/** Adds `offset` to the process number in a choice: a process (`p1`) or a checkpoint (`p1.2`). */
 export function shiftChoice(choice: string, offset: number): string {
-  return offset !== 0 && /^p\d+$/.test(choice) ? `p${Number(choice.slice(1)) + offset}` : choice;
+  const [, process, checkpoint = ''] = /^p(\d+)(\.\d+)?$/.exec(choice) ?? [];
+  if (process === undefined || offset === 0) return choice;
+  return `p${Number(process) + offset}${checkpoint}`;
 }
 
 /** The right answer, or all of them, for a person. */

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { MarkupContent } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { sameview } from '../../src/cli/index.js';
+import { choicesIn } from '../../src/exercises/grading/mark-form.js';
 import { hover } from '../../src/language-server/hover.js';
 import { completeWitness } from '../../src/language-server/witness-edits.js';
 import { law } from '../law.js';
@@ -33,6 +34,8 @@ test.each([
   "similar 000 '000 p0@1-p2' -f 1",
   "view '010 p0@1-p2' -f 1 --process p2",
   "view '010 p0@1-p3' -f 1",
+  "view '010 p0@1' -f 1 --failures message-loss",
+  "view '010 p0!1' -f 1 --failures message-loss",
   "draw '000 p0@1-p2' --highlight p2",
 ])('so does %s', async (line) => {
   expect(await printed(`${up(line)} --first 1`)).toBe(up(await printed(line)));
@@ -56,6 +59,11 @@ test('a class is graded in the numbers of its sheet, and on request to the lette
   const exit = async (more: string) =>
     (await sameview(`grade sheet.json in ${more}`, { files })).exit;
   expect(await Promise.all(['', '--first 1', '--first 1 --strict'].map(exit))).toEqual([1, 0, 1]);
+});
+
+test('an answer numbers both processes and checkpoints as the worksheet does', () => {
+  const question = { text: '', choices: ['p0', 'p1.2'], answers: [] };
+  expect(choicesIn('p1, p2.2', question, 1)).toEqual(['p0', 'p1.2']);
 });
 
 test('an editor offers witnesses in the numbers of the text', () => {

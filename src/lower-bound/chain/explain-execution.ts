@@ -111,9 +111,7 @@ export function explainExecutionFault(
       return crashRoundTaken(`p${fault.process + first}`, fault.round, model);
     case 'execution.omission-kind':
       return {
-        message:
-          `${omissionWords(fault, first)}, ` +
-          `but in this model ${failuresOf(model ?? {}).allows}`,
+        message: `${omissionWords(fault, first)}, but ${allowedFailures(first, model)}`,
         hint: `the failures must be ${kindsThatOmit(fault.kind).join(' or ')}`,
       };
     case 'execution.omits-twice':
@@ -126,7 +124,7 @@ export function explainExecutionFault(
       return {
         message:
           `${count(fault.found, 'process crashes', 'processes crash')}, ` +
-          `but ${crashLimit(model)}`,
+          `but ${crashLimit(first, model)}`,
       };
     case 'execution.too-many-lost':
       return {
@@ -163,9 +161,14 @@ function omissionWords(
     : `messages of p${process + first} are lost on the way`;
 }
 
-function crashLimit(model: Partial<Model> = {}): string {
-  const { blamesProcesses, allows } = failuresOf(model);
-  return blamesProcesses ? `at most f=${model.f} may` : `in this model ${allows}`;
+function crashLimit(first: number, model: Partial<Model> = {}): string {
+  const { blamesProcesses } = failuresOf(model);
+  return blamesProcesses ? `at most f=${model.f} may` : allowedFailures(first, model);
+}
+
+function allowedFailures(first: number, model: Partial<Model> = {}): string {
+  const kind = failuresOf(model);
+  return `in this model ${kind.allowsNumbered?.(first) ?? kind.allows}`;
 }
 
 function valuesWords({ values = 2 }: Partial<Model> = {}): string {

@@ -70,6 +70,8 @@ export interface FailureKind extends FailureModel {
   readonly blamesProcesses: boolean;
   /** All that may fail, as it stands after "in this model". */
   readonly allows: string;
+  /** Like `allows`, but numbers processes from `first`. Needed only if `allows` names one. */
+  allowsNumbered?(first: number): string;
   /** What f may be for n processes, as a sentence. */
   rangeOfF(n: number): string;
   /**

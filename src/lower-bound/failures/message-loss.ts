@@ -14,7 +14,8 @@ import { withFailures } from './omissions.js';
  */
 export const MESSAGE_LOSS: FailureKind = {
   blamesProcesses: false,
-  allows: 'processes do not fail: only the network loses messages, as in "p0/1-p1"',
+  allows: allowsNumbered(0),
+  allowsNumbered,
   rangeOfF: (n) =>
     `among n=${count(n, 'process')}, 0 to ${n * (n - 1)} messages of a round can be lost`,
   condition: (f) =>
@@ -112,4 +113,9 @@ function execution({ inputs, rounds }: History): Execution {
 function losing(inputs: Execution['inputs'], all: readonly Omission[]): Execution {
   const omissions = all.filter(({ peers }) => peers.length > 0);
   return withFailures(inputs, [], omissions);
+}
+
+function allowsNumbered(first: number): string {
+  const example = `p${first}/1-p${first + 1}`;
+  return `processes do not fail: only the network loses messages, as in "${example}"`;
 }
