@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
 import { html } from '../../src/exercises/html.js';
 import { markdown } from '../../src/exercises/markdown.js';
+import { wholeForm } from '../../src/exercises/sheet-text.js';
 import { de } from '../../src/exercises/texts/de.js';
 import { EXERCISE_NAMES, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
@@ -16,6 +17,16 @@ test('a sheet has other names where they are asked for, and its files keep the n
   expect(page).not.toContain('similar for <i>p');
   expect(page).toContain('>abort</text>');
   expect(page).not.toContain('Sheet 1');
+});
+
+test('the comments of a solved form stay aligned when p9 becomes p10', () => {
+  const sheet = worksheet(chain, 1, { names: ['view'] });
+  const questions = ['p0', 'p9'].map((it) => ({ text: 'Who?', choices: [it], answers: [it] }));
+  const exercises = [{ ...sheet.exercises[0]!, questions }];
+  const style = { ...PAPER, isSolved: true, naming: { first: 1 } };
+  expect(wholeForm({ ...sheet, exercises }, style)).toContain(
+    '1a: p1               # Who?\n1b: p10              # Who?\n',
+  );
 });
 
 test('in Markdown, the name of a process is no markup', () => {
