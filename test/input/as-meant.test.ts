@@ -137,6 +137,8 @@ test.each([
   ['rich text', 'check -', `{\\rtf1\\ansi ${CHAIN}}`, 'save the file as plain text'],
   ['JSON below a comment', 'check -', '// today\n{}', 'delete this comment'],
   ['a list without a header', 'replicate trace -', '[\n  {}\n]', 'a trace begins with'],
+  ['a log without a header', 'replicate trace -', '{"a":1}\n', '; --header takes it from'],
+  ['plain text as a log', 'replicate trace -', 'started\n', '; --header takes it from'],
 ])('%s is refused with its cause', async (_, command, stdin, cause) => {
   const stdout = expect.stringContaining(cause);
   expect(await sameview(command, { stdin })).toEqual({ exit: 2, stdout, stderr: '' });

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { type Diagnostic, refused } from '../../input/diagnostic.js';
+import { refused } from '../../input/diagnostic.js';
 import { judgeTrace } from '../../replication/trace/check.js';
 import { type RecordedTrace, recordTrace } from '../../replication/trace/recorded-trace.js';
 import type { Answer } from '../../report/answer.js';
@@ -28,6 +28,8 @@ Examples:
 
 Exit codes: 0 the trace keeps all rules, 1 it breaks one, 2 bad input or usage,
 3 it has no event, so nothing was checked.`;
+
+const MISSING_HEADER_ADVICE = '--header takes it from another file, and --parser reads text';
 
 /** The formats of a picture; a report has its own option. */
 const FORMATS = ['text', ...FIGURE_FORMATS] as const;
@@ -74,18 +76,21 @@ async function answerTo(
   { reporter, header, parser, ...picture }: TraceOptions,
 ) {
   const file = await openFile(context, path);
-  const settings = { header: await headerIn(context, header), parser };
+  const settings = {
+    header: await headerIn(context, header),
+    parser,
+    missingHeaderAdvice: MISSING_HEADER_ADVICE,
+  };
   // A log of the user's own may look like anything.
   const isOwn = (header ?? parser) !== undefined && !file.input.format?.isDeclared;
   const other = isOwn ? undefined : otherCommand(file, 'replicate trace');
   if (!other && (picture.slots || picture.format !== undefined || picture.output !== '-')) {
     const trace = await recordTrace(file.input, settings);
-    if (trace.kind === 'invalid') throw new Refusal(withOptions(trace.diagnostic), file.name);
+    if (trace.kind === 'invalid') throw new Refusal(trace.diagnostic, file.name);
     return { ...drawing(trace, file.name, picture), form: picture };
   }
   const verdict = other ? refused(other) : await judgeTrace(file.input, settings);
-  const told = verdict.kind === 'invalid' ? refused(withOptions(verdict.diagnostic)) : verdict;
-  return { ...traceAnswer(file.name, told), form: { reporter } };
+  return { ...traceAnswer(file.name, verdict), form: { reporter } };
 }
 
 function oneMoreParser(source: string, before: readonly string[] = []): readonly string[] {
@@ -96,13 +101,6 @@ function oneMoreParser(source: string, before: readonly string[] = []): readonly
   }
   if (/\(\?<[^=!]/.test(source)) return [...before, source];
   throw new InvalidArgumentError('It needs named groups, such as (?<server>…) and (?<event>…).');
-}
-
-/** A log without a header need not be edited. */
-function withOptions(diagnostic: Diagnostic): Diagnostic {
-  if (!diagnostic.hint?.startsWith('a trace begins')) return diagnostic;
-  const hint = `${diagnostic.hint}; --header takes it from another file, and --parser reads text`;
-  return { ...diagnostic, hint };
 }
 
 /** How many of the last changes become slides. */

@@ -46,13 +46,15 @@ export interface TraceSettings {
   readonly header?: TraceHeader | undefined;
   /** Takes the place of the parser in the mapping of the header. */
   readonly parser?: readonly string[] | undefined;
+  /** Extra advice to append to the hint if the log has no header. */
+  readonly missingHeaderAdvice?: string;
 }
 
 /** Reads a header that stands in a file of its own. */
 export function parseHeader(bytes: Uint8Array): HeaderResult {
   const json = locateJson(bytes, START);
   if (json.kind === 'invalid') return json;
-  const wrong = headerDiagnostic(json);
+  const wrong = headerDiagnostic(json, FIRST_LINE);
   return wrong ? refused(wrong) : { kind: 'header', header: json.value as TraceHeader };
 }
 
@@ -101,7 +103,17 @@ export class TraceReader implements Reader<ReadTrace> {
     if (this.judge) return this.#ended(this.judge.order.end()) ?? { kind: 'complete' };
     const { first } = this.passedOver.text;
     const message = first ? 'this is text without a header' : 'the input is empty';
-    return invalid('format.syntax', { line: first || 1, column: 1 }, message, FIRST_LINE);
+    return invalid(
+      'format.syntax',
+      { line: first || 1, column: 1 },
+      message,
+      this.#missingHeaderHint,
+    );
+  }
+
+  get #missingHeaderHint(): string {
+    const advice = this.settings.missingHeaderAdvice;
+    return advice === undefined ? FIRST_LINE : `${FIRST_LINE}; ${advice}`;
   }
 
   #take(record: LogRecord): ReadTrace | undefined {
@@ -130,7 +142,10 @@ export class TraceReader implements Reader<ReadTrace> {
 
   #readHeader(record: LogRecord): ReadTrace | undefined {
     const { value, text } = record;
-    const wrong = headerDiagnostic({ kind: 'value', value, at: (path) => placeIn(record, path) });
+    const wrong = headerDiagnostic(
+      { kind: 'value', value, at: (path) => placeIn(record, path) },
+      this.#missingHeaderHint,
+    );
     if (wrong?.code === 'trace.quorums-disjoint')
       return { kind: 'broken', diagnostic: { ...wrong, hint: TRACE_RULES[wrong.code] } };
     if (wrong) return refused(wrong);
@@ -198,8 +213,10 @@ const wrongFormat = validator(
 );
 const wrongHeader = formatValidator('replication-trace', headerSchema);
 
-function headerDiagnostic(json: Located): Diagnostic | undefined {
-  const wrong = wrongFormat(json) ?? wrongHeader(json);
+function headerDiagnostic(json: Located, missingHeaderHint: string): Diagnostic | undefined {
+  const missing = wrongFormat(json);
+  if (missing) return { ...missing, hint: missingHeaderHint };
+  const wrong = wrongHeader(json);
   if (wrong) return wrong;
   const broken = headerFault(json.value as TraceHeader);
   return broken && diagnosticOf(broken.code, json.at(broken.path), broken.message);
