@@ -1,3 +1,4 @@
+import { isIncomplete } from '../../input/incomplete-codes.js';
 import type { Answer } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { REFUTATION, RUN_RESULT } from '../../report/refute/formats.js';
@@ -15,7 +16,7 @@ const HEADERS: Readonly<Record<string, object>> = { refute: REFUTATION, run: RUN
 export function refusalAnswer(argv: readonly string[], { diagnostic, source }: Refusal): Answered {
   const [command = ''] = argv;
   const answer: Answer = {
-    outcome: /\.(too-large|unchecked)$/.test(diagnostic.code) ? 'incomplete' : 'invalid',
+    outcome: isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid',
     error: ({ style }) => `${renderDiagnostic(diagnostic, source, style)}\n`,
     data: { ...HEADERS[command], verdict: 'invalid', source, diagnostics: [diagnostic] },
     findings: [{ source: source ?? `sameview ${command}`, diagnostic }],
