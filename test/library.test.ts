@@ -1,25 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
-import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { readRun, shortChain, stepAt, textbook } from '../src/index.js';
 import { ROOT } from './folder.js';
+import { moduleExports } from './module-exports.js';
 
-/** The names that an entry of the library exports, types included. */
-function namesOf(entry: string): readonly string[] {
-  const source = ts.createSourceFile(
-    entry,
-    readFileSync(`${ROOT}src/${entry}`, 'utf8'),
-    ts.ScriptTarget.Latest,
-  );
-  return source.statements.flatMap((it) =>
-    ts.isExportDeclaration(it) && it.exportClause && ts.isNamedExports(it.exportClause)
-      ? it.exportClause.elements.map(({ name }) => name.text)
-      : [],
-  );
-}
+const root = moduleExports('src/index.ts');
 
-test('the root exports at most 45 names, and each stands in an example', () => {
+test('the root exports at most 45 current names, and each is used in an example', () => {
   const page = readFileSync(`${ROOT}docs/reference/library.md`, 'utf8');
   const examples = [...page.matchAll(/^```ts \S+\n([\s\S]*?)^```$/gm)].map(([, code]) => code);
   const imported = new Set(
@@ -28,20 +16,25 @@ test('the root exports at most 45 names, and each stands in an example', () => {
       return names.split(',').map((name) => name.replace('type ', '').trim());
     }),
   );
-  const names = namesOf('index.ts');
+  const names = root.current;
   expect(names.length).toBeGreaterThan(20);
   expect(names.length).toBeLessThanOrEqual(45);
   expect(names.filter((name) => !imported.has(name))).toEqual([]);
 });
 
+test('the deprecated names are exactly the remaining names of the first release', () => {
+  const firstRelease = moduleExports('test/compat/names.ts').current;
+  expect(root.deprecated).toEqual(firstRelease.filter((name) => !root.current.includes(name)));
+});
+
 test('a class is the same, whichever entry it comes from', async () => {
-  const [root, kernel] = await Promise.all(
+  const [main, kernel] = await Promise.all(
     ['index', 'kernel/index'].map(
       (entry) => import(new URL(`../dist/${entry}.js`, import.meta.url).href),
     ),
   );
-  expect(root.Checker).toBeTypeOf('function');
-  expect(root.Checker).toBe(kernel.Checker);
+  expect(main.Checker).toBeTypeOf('function');
+  expect(main.Checker).toBe(kernel.Checker);
 });
 
 test('a chain can be iterated again and again, and lazily', () => {

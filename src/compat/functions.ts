@@ -60,7 +60,10 @@ type EarlierMethod = (
 
 type EarlierRequest = Omit<refuting.Request, 'method'> & { readonly method?: EarlierMethod };
 
-export type { EarlierMethod as Method, EarlierRequest as Request };
+export type {
+  /** @deprecated Use Method from sameview/refute. */ EarlierMethod as Method,
+  /** @deprecated Use Request from sameview/refute. */ EarlierRequest as Request,
+};
 
 function todaysRequest({ method, ...request }: EarlierRequest): refuting.Request {
   if (method === undefined) return request;
@@ -72,7 +75,7 @@ function todaysRequest({ method, ...request }: EarlierRequest): refuting.Request
 /** `progress` was told how many executions were begun. */
 type EarlierLimits = Omit<Limits, 'progress'> & { readonly progress?: (runs: number) => void };
 
-export type { EarlierLimits as Limits };
+export type { /** @deprecated Use Limits from sameview/refute. */ EarlierLimits as Limits };
 
 function todaysLimits({ progress, ...limits }: EarlierLimits): Limits {
   return progress ? { ...limits, progress: ({ executions }) => progress(executions) } : limits;
@@ -119,7 +122,9 @@ interface EarlierStanding extends ProcessComparison {
   readonly parting: ProcessComparison['difference'];
 }
 
-export type { EarlierStanding as Standing };
+export type {
+  /** @deprecated Use ProcessComparison from sameview/kernel. */ EarlierStanding as Standing,
+};
 
 /** @deprecated Now in sameview/chain, for a proof that was accepted. */
 export function expand(proof: Proof<number>, accepted: Model | ProofAccepted): Chain {
@@ -166,6 +171,7 @@ export function tell(story: Story) {
   };
 }
 
+/** @deprecated Use StoryOutcome from sameview/replication. */
 export type Told = ReturnType<typeof tell>;
 
 /**
@@ -195,7 +201,10 @@ type EarlierExploreOptions = exploring.ExploreOptions & {
   readonly pause?: (states: number) => Promise<void>;
 };
 
-export type { EarlierExploreOptions as ExploreOptions };
+export type {
+  /** @deprecated Use ExploreOptions from sameview/replication. */
+  EarlierExploreOptions as ExploreOptions,
+};
 
 /** @deprecated Now in sameview/replication, in steps, where `places` are `localStates`. */
 export async function explore(instance: Instance, options: EarlierExploreOptions) {
@@ -214,6 +223,7 @@ export const duel = (...args: Parameters<typeof duels.duel>) => runToEnd(duels.d
 export const compare = (options: comparing.ComparisonOptions, pause?: () => Promise<void>) =>
   answerOf(comparing.compare(options), pause);
 
+/** @deprecated Use ContestOptions from sameview/replication. */
 export type BackoffOptions = Omit<contests.ContestOptions, 'backOff'> & {
   readonly patience: contests.BackOff;
 };
@@ -261,8 +271,8 @@ type EarlierStep = ReturnType<typeof step>;
 type EarlierWorkload = ReturnType<typeof workload>;
 
 export type {
-  EarlierExploration as Exploration,
-  EarlierScheduled as Scheduled,
-  EarlierStep as ServerStep,
-  EarlierWorkload as Workload,
+  /** @deprecated Use Exploration from sameview/replication. */ EarlierExploration as Exploration,
+  /** @deprecated Use Scheduled from sameview/replication. */ EarlierScheduled as Scheduled,
+  /** @deprecated Use ServerStep from sameview/replication. */ EarlierStep as ServerStep,
+  /** @deprecated Use Workload from sameview/recovery. */ EarlierWorkload as Workload,
 };
