@@ -57,6 +57,12 @@ export function chainFile(model: Model, steps: ExerciseSteps): string {
   return `sameview/chain 1\n${modelText(model)}\n\n${lines.join('')}`;
 }
 
+/** A form that lists all executions of these steps and leaves the witnesses blank. */
+export function formWithoutWitnesses(model: Model, steps: ExerciseSteps): string {
+  const links = steps.slice(1).map((it) => `~p? ${formatExecution(it.execution)}\n`);
+  return chainFile(model, steps.slice(0, 1)) + links.join('');
+}
+
 /** A form with the ends of these steps, and `blanks` lines to fill in between them. */
 export function formWithEnds(model: Model, steps: ExerciseSteps, blanks: number): string {
   const last = formatExecution(steps.at(-1)!.execution);

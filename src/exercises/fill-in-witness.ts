@@ -3,6 +3,7 @@ import {
   askedSteps,
   chainFile,
   executionsOf,
+  formWithoutWitnesses,
   renamed,
   sameEnds,
   witnessQuestion,
@@ -26,7 +27,7 @@ export const fillInWitness: MakeExercise = (source) => {
     picture: askedSteps(model, steps),
     questions,
     chain: {
-      form: solution.replace(/^~p\d+/gm, '~p?'),
+      form: formWithoutWitnesses(model, steps),
       solution,
       isDivisible: true,
       demands: {

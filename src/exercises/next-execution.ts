@@ -32,7 +32,7 @@ export const nextExecution: MakeExercise = (source) => {
     picture: askedSteps(model, steps, sizeFor(difficulty, [[], [1], [0, 1]])),
     questions,
     chain: {
-      form: solution.replace(/^~p\d+ .*$/m, '~p? ?'),
+      form: `${chainFile(model, steps.slice(0, 1))}~p? ?\n`,
       solution,
       demands: { ...sameEnds(model, steps), to: undefined, lastMessages: second, mostLinks: 1 },
     },

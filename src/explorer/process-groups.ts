@@ -2,6 +2,7 @@ import { groupBy } from '../collections/groups.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
 import { faultyWords } from '../lower-bound/chain/explain-standing.js';
 import type { Comparison } from '../lower-bound/link/comparison.js';
+import { plural } from '../text/count.js';
 
 /** Processes with the same role in a link, and in words what they have in common. */
 export interface ProcessGroup {
@@ -24,25 +25,30 @@ export function processGroups({
     those((it) => it.faulty === side),
   );
   return [
-    ...grouped('witness', witnesses, () => 'correct in both, and sees the same'),
-    ...grouped('differs', differing, () => 'correct in both, but sees a difference'),
-    ...grouped('faulty', faulty, (p) => faultyWords(p, first.execution, second.execution)),
+    ...grouped(
+      'witness',
+      witnesses,
+      (_, size) => `correct in both, and ${plural(size, 'sees', 'see')} the same`,
+    ),
+    ...grouped(
+      'differs',
+      differing,
+      (_, size) => `correct in both, but ${plural(size, 'sees', 'see')} a difference`,
+    ),
+    ...grouped('faulty', faulty, (p, size) =>
+      faultyWords(p, first.execution, second.execution, size),
+    ),
   ];
 }
 
 function grouped(
   role: ProcessGroup['role'],
   processes: readonly number[],
-  wordsOf: (process: number) => string,
+  wordsOf: (process: number, groupSize: number) => string,
 ): readonly ProcessGroup[] {
-  return [...groupBy(processes, wordsOf)].map(([words, members]) => ({
+  return [...groupBy(processes, (p) => wordsOf(p, 1)).values()].map((members) => ({
     role,
     processes: members,
-    words: members.length === 1 ? words : ofSeveral(words),
+    words: wordsOf(members[0]!, members.length),
   }));
-}
-
-/** What is said of one process, as it is said of several: `sees` becomes `see`. */
-function ofSeveral(words: string): string {
-  return words.replace(/\b(see|hear|propose|crash|omit)e?s\b/g, '$1');
 }

@@ -49,14 +49,14 @@ const START = { line: 1, column: 1 };
 /** One scenario in a line, with its differences below; `width` is that of the longest name. */
 export function scenarioText(
   { name, scenario }: FoundScenario,
-  { differences, printed, seconds }: ScenarioOutcome,
+  { differences, printed, needsOutput, seconds }: ScenarioOutcome,
   width: number,
   style: Style,
 ): string {
   const mark = differences.length === 0 ? style.good('ok  ') : style.bad('FAIL');
   const time = style.faint(`(${seconds.toFixed(1)} s)`);
   const details = differences.map((it) => `      ${visible(it)}\n`).join('');
-  const shown = differences.some((it) => it.startsWith('standard output')) ? excerpt(printed) : '';
+  const shown = needsOutput ? excerpt(printed) : '';
   const head = `${mark}  ${visible(name).padEnd(width)}  ${visible(scenario.title)}`;
   return `${head} ${time}\n${details}${shown}`;
 }

@@ -46,6 +46,8 @@ export function replayAll(
 export interface ScenarioOutcome {
   readonly differences: readonly string[];
   readonly printed: string;
+  /** True if `printed` is needed to understand a difference. */
+  readonly needsOutput?: boolean;
   readonly seconds: number;
 }
 
@@ -62,21 +64,35 @@ async function replay(
   try {
     const result = await runPipeline(commandsOf(scenario.run), rights, seconds, signal);
     const found = differences(result, scenario.expect);
-    return { differences: found, printed: result.stdout, seconds: time() };
+    return {
+      differences: found.map((it) => it.message),
+      printed: result.stdout,
+      needsOutput: found.some((it) => it.needsOutput),
+      seconds: time(),
+    };
   } catch (error) {
     if (!(error instanceof PipelineStopped)) throw error;
     return { differences: [error.message], printed: '', seconds: time() };
   }
 }
 
+interface Difference {
+  readonly message: string;
+  /** True if the message refers to standard output without quoting what was printed. */
+  readonly needsOutput?: boolean;
+}
+
 /** Where a result is not what a scenario expects, one difference per line. */
 export function differences(
   { exit, stdout, stderr }: PipelineResult,
   expected: Scenario['expect'],
-): readonly string[] {
+): readonly Difference[] {
   return [
-    ...(exit === expected.exit ? [] : [exitWords(exit, expected.exit, stderr)]),
-    ...missingTexts('standard output', stdout, expected.stdout),
+    ...(exit === expected.exit ? [] : [{ message: exitWords(exit, expected.exit, stderr) }]),
+    ...missingTexts('standard output', stdout, expected.stdout).map((it) => ({
+      ...it,
+      needsOutput: true,
+    })),
     ...missingTexts('standard error', stderr, expected.stderr),
     ...(expected.json === undefined ? [] : jsonDifferences(stdout, expected.json)),
   ];
@@ -91,17 +107,17 @@ function missingTexts(
   name: string,
   text: string,
   expected: readonly string[] = [],
-): readonly string[] {
+): readonly Difference[] {
   return expected
     .filter((it) => !text.includes(it))
-    .map((it) => `${name} does not contain ${JSON.stringify(it)}`);
+    .map((it) => ({ message: `${name} does not contain ${JSON.stringify(it)}` }));
 }
 
-function jsonDifferences(text: string, expected: unknown): readonly string[] {
+function jsonDifferences(text: string, expected: unknown): readonly Difference[] {
   try {
-    return dataDifferences(JSON.parse(text), expected, '');
+    return dataDifferences(JSON.parse(text), expected, '').map((message) => ({ message }));
   } catch {
-    return ['standard output is not JSON'];
+    return [{ message: 'standard output is not JSON', needsOutput: true }];
   }
 }
 

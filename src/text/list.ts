@@ -6,7 +6,12 @@ export function list(names: readonly string[], last: 'and' | 'or' = 'and'): stri
 
 /** `p0`, `p1–p4 and p7`: in increasing order, three or more in a row as a range. */
 export function processNames(processes: readonly number[]): string {
-  return list(ranges(processes).flatMap(rangeNames));
+  return list(processRanges(processes));
+}
+
+/** The items that `processNames` joins, such as `p1–p4` and `p7`. */
+export function processRanges(processes: readonly number[]): readonly string[] {
+  return ranges(processes).flatMap(rangeNames);
 }
 
 function ranges(processes: readonly number[]): readonly (readonly number[])[] {

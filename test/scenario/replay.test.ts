@@ -25,5 +25,15 @@ test.each([
   [{ stdout: '{"a":[1,2]}' }, { json: { a: [1] } }, '/a/1 is 2, expected missing'],
   [{ stdout: '{"a":[]}' }, { json: { a: {} } }, '/a is [], expected {}'],
 ])('of %j, with %j expected: %s', (result, expected, difference) => {
-  expect(differences(found(result), { exit: 0, ...expected })).toEqual([difference]);
+  const all = differences(found(result), { exit: 0, ...expected });
+  expect(all.map((it) => it.message)).toEqual([difference]);
+});
+
+test('only differences in standard output require it to be shown', () => {
+  const expected = { exit: 1, stdout: ['a'], stderr: ['b'], json: 1 };
+  const all = differences(found({}), expected);
+  expect(all.filter((it) => it.needsOutput).map((it) => it.message)).toEqual([
+    'standard output does not contain "a"',
+    'standard output is not JSON',
+  ]);
 });

@@ -13,7 +13,7 @@ import {
   type Zoom,
 } from '../../draw/model/viewport.js';
 import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
-import { executionSummary } from '../../lower-bound/link/execution-summary.js';
+import { executionSummary, shortNotation } from '../../lower-bound/link/execution-summary.js';
 import { arrange } from '../pair-arrangement.js';
 import { positionWords } from '../position.js';
 import { fill, h, label, set } from './dom.js';
@@ -200,7 +200,7 @@ function captionOf({ index, execution, name }: NumberedStep): readonly Node[] {
   const short = name !== undefined && name.length <= LONGEST_NAME ? ` ${name}` : '';
   const title = label(`execution ${positionWords(index)}${short}`);
   const summary = executionSummary(execution);
-  const isNotation = /^\d/.test(summary) && !summary.includes(';');
+  const isNotation = shortNotation(execution) !== undefined;
   return [
     h('span', { class: 'name', title: String(index) }, ...title),
     isNotation ? h('code', {}, summary) : h('span', { class: 'brief' }, label(summary)),

@@ -59,8 +59,8 @@ const TONES = { none: 'good', contained: 'good', propagated: 'neutral', domino: 
 /** Before a process goes back because of an orphan, a step of its own marks the orphan. */
 function stepsOf(subject: NamedRun, recovery: Recovery): readonly RunStep[] {
   const stages = recoveryStages(subject, recovery);
-  return stages.flatMap(({ kept, orphan, name = '' }, i): readonly RunStep[] => {
-    const fall = { words: name.replace(/^\d+\. /, ''), kept, blamed: orphan };
+  return stages.flatMap(({ kept, orphan, description }, i): readonly RunStep[] => {
+    const fall = { words: description, kept, blamed: orphan };
     if (orphan === undefined) return [fall];
     return [
       { words: orphanWords(subject, orphan), kept: stages[i - 1]!.kept, blamed: orphan },

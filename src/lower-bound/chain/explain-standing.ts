@@ -1,5 +1,6 @@
 import type { FirstDifference, ProcessComparison, Side } from '../../kernel/chain/standing.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import { plural } from '../../text/count.js';
 import { omittedBy } from '../failures/omissions.js';
 
 /** Of a longer explanation only both ends are shown. */
@@ -57,10 +58,19 @@ export function sideName(side: Side | 'both'): string {
 
 /**
  * What makes a process faulty in one of two executions or in both, as it stands after its name:
- * `crashes in the second execution`; empty where it is correct.
+ * `crashes in the second execution`; empty where it is correct. The verbs agree with `subjects`,
+ * the number of processes that the phrase describes.
  */
-export function faultyWords(process: number, first: Execution, second: Execution): string {
-  const [one, two] = [failingWords(process, first), failingWords(process, second)];
+export function faultyWords(
+  process: number,
+  first: Execution,
+  second: Execution,
+  subjects = 1,
+): string {
+  const [one, two] = [
+    failingWords(process, first, subjects),
+    failingWords(process, second, subjects),
+  ];
   if (one === two) return one === '' ? '' : `${one} in ${sideName('both')}`;
   const sides = [
     one === '' ? [] : [`${one} in ${sideName('first')}`],
@@ -73,12 +83,17 @@ export function faultyWords(process: number, first: Execution, second: Execution
  * What a process leaves undone while it goes on: `omits to send and to receive`; empty where that
  * is nothing.
  */
-export function omittingWords(process: number, execution: Execution): string {
+export function omittingWords(process: number, execution: Execution, subjects = 1): string {
   const kinds = omittedBy(process, execution);
-  return kinds.length === 0 ? '' : `omits to ${kinds.join(' and to ')}`;
+  return kinds.length === 0
+    ? ''
+    : `${plural(subjects, 'omits', 'omit')} to ${kinds.join(' and to ')}`;
 }
 
-function failingWords(process: number, execution: Execution): string {
-  const crash = execution.crashes.some((it) => it.process === process) ? 'crashes' : '';
-  return [crash, omittingWords(process, execution)].filter((words) => words !== '').join(' and ');
+function failingWords(process: number, execution: Execution, subjects: number): string {
+  const hasCrashed = execution.crashes.some((it) => it.process === process);
+  const crash = hasCrashed ? plural(subjects, 'crashes', 'crash') : '';
+  return [crash, omittingWords(process, execution, subjects)]
+    .filter((words) => words !== '')
+    .join(' and ');
 }

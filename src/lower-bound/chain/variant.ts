@@ -20,13 +20,13 @@ export function normalizeModel({ n, f, rounds, failures = 'crash', values = 2 }:
  * A model as it stands at the head of a chain: `n=4 f=2 rounds=2`, and what is not as in the
  * slides. No other model has the same text.
  */
-export function modelText(model: Model): string {
+export function modelText(model: Model, separator = ' '): string {
   return Object.entries(normalizeModel(model))
     .map(([key, value]) => `${key}=${value}`)
-    .join(' ');
+    .join(separator);
 }
 
 /** The same within a sentence: `n=4, f=2, rounds=2`. */
 export function modelWords(model: Model): string {
-  return modelText(model).replaceAll(' ', ', ');
+  return modelText(model, ', ');
 }

@@ -9,11 +9,14 @@ const [MOST_PROCESSES, MOST_CHARACTERS] = [24, 96];
 
 /** An execution on one line: in its notation if that is short, else in words. */
 export function executionSummary(execution: Execution): string {
-  const notation =
-    execution.inputs.length <= MOST_PROCESSES ? formatExecution(execution) : undefined;
-  return notation !== undefined && notation.length <= MOST_CHARACTERS
-    ? notation
-    : `${inputWords(execution)}; ${failureWords(execution)}`;
+  return shortNotation(execution) ?? `${inputWords(execution)}; ${failureWords(execution)}`;
+}
+
+/** Returns the notation of an execution, or undefined if it would be too long to read. */
+export function shortNotation(execution: Execution): string | undefined {
+  if (execution.inputs.length > MOST_PROCESSES) return undefined;
+  const notation = formatExecution(execution);
+  return notation.length <= MOST_CHARACTERS ? notation : undefined;
 }
 
 /** Which processes propose which value; those with the smallest one are not listed. */

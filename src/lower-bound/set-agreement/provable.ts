@@ -8,13 +8,13 @@ import { failuresOf } from '../failures/failure-kinds.js';
  * undefined where there are. For 2 ≤ k.
  */
 export function notProvable(model: SetAgreementModel): Diagnostic | undefined {
-  const proof = `proof for ${setAgreementModelText(model).replaceAll(' ', ', ')}`;
+  const proof = `proof for ${setAgreementModelText(model, ', ')}`;
   return beyondBound(failuresOf(model).setAgreement, model, proof, model.agreement + 1);
 }
 
 /** A model as in a file: `n=5 f=2 rounds=1 agreement=2`, and `failures` if not crashes. */
-export function setAgreementModelText(model: SetAgreementModel): string {
+export function setAgreementModelText(model: SetAgreementModel, separator = ' '): string {
   const { n, f, rounds, agreement, failures = 'crash' } = model;
-  const sizes = `n=${n} f=${f} rounds=${rounds} agreement=${agreement}`;
-  return failures === 'crash' ? sizes : `${sizes} failures=${failures}`;
+  const sizes = [`n=${n}`, `f=${f}`, `rounds=${rounds}`, `agreement=${agreement}`];
+  return (failures === 'crash' ? sizes : [...sizes, `failures=${failures}`]).join(separator);
 }

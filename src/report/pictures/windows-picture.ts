@@ -3,7 +3,7 @@ import type { WindowProof } from '../../kernel/lying/checker.js';
 import type { NamedWindows } from '../../lower-bound/lying/construction.js';
 import { liarWords } from '../../lower-bound/lying/explain.js';
 import { plural } from '../../text/count.js';
-import { processNames } from '../../text/list.js';
+import { processNames, processRanges } from '../../text/list.js';
 
 /**
  * A proof about liars as a ring. Doubles that hear the same and are in the same windows are one
@@ -20,7 +20,7 @@ export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring |
   return {
     title: `Consensus among n=${n} processes of which f=${f} may lie`,
     nodes: groups.map((group, node) => ({
-      name: processesIn(proof, group).replace(/, | and /g, ','),
+      name: processRanges(group.map((it) => doubles[it]!.process)).join(','),
       value: valueIn(proof, group[0]!),
       isOne: doubles[group[0]!]!.input === 1,
       hears: nodesOf(doubles[group[0]!]!.hears).filter((it) => it !== node),

@@ -174,9 +174,11 @@ export function setting(model: Model): string {
 
 export function propertyNames({ properties, agreement }: Judgement['problem']): string {
   const kind = agreement > 1 ? `${agreement}-set ` : '';
-  return list(
-    properties.map((it) => propertyName(it).replace(/^(uniform )?(?=agreement$)/, `$&${kind}`)),
-  );
+  const name = (property: string): string => {
+    if (property === 'agreement') return `${kind}agreement`;
+    return property === 'uniform' ? `uniform ${kind}agreement` : propertyName(property);
+  };
+  return list(properties.map(name));
 }
 
 /** Paragraphs on how a counterexample was found, and how it was made simpler. */

@@ -45,17 +45,24 @@ export function labelled(run: Run): Run {
   return { events: run.events, messages };
 }
 
+/** A stage and its description, which unlike `name` has no step number. */
+interface DescribedStage extends RollbackStage {
+  readonly description: string;
+}
+
 /** The whole run, and then one domino after the other. */
 export function recoveryStages(
   subject: NamedRun,
   { pattern, steps }: Recovery,
-): readonly RollbackStage[] {
+): readonly DescribedStage[] {
   let kept: readonly number[] = subject.run.events.map((log) => log.length);
-  const stages: RollbackStage[] = [{ kept, name: 'What happened' }];
+  const start = 'What happened';
+  const stages: DescribedStage[] = [{ kept, name: start, description: start }];
   for (const [i, step] of steps.entries()) {
     kept = kept.with(step.process, pattern.states[step.process]![step.to]!.kept);
     const orphan = step.reason.kind === 'orphan' ? step.reason.message : undefined;
-    stages.push({ kept, orphan, name: `${i + 1}. ${rollbackWords(subject, pattern, step)}` });
+    const description = rollbackWords(subject, pattern, step);
+    stages.push({ kept, orphan, name: `${i + 1}. ${description}`, description });
   }
   return stages;
 }

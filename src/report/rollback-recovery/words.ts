@@ -50,7 +50,12 @@ export function rollbackWords(
   const back = `${subject.names[process]} goes back to ${state}`;
   if (reason.kind === 'crash') return `${back}: it has crashed`;
   const name = nameOf(subject.run, reason.message);
-  const before = back.endsWith(` receive ${name}`) ? '' : `, before receiving ${name}`;
+  const { kind, kept } = pattern.states[process]![to]!;
+  const next = subject.run.events[process]?.[kept];
+  // The description of a replayed state already names the message at which the replay stops.
+  const isNamed =
+    kind === 'replayed' && next?.kind === 'receive' && nameOf(subject.run, next.message) === name;
+  const before = isNamed ? '' : `, before receiving ${name}`;
   return `${back}${before}: ${subject.names[reason.sender]} has undone its send`;
 }
 
