@@ -101,7 +101,8 @@ export class ModuleSnapshot {
     // The bindings of an ES module change only through its own functions, which are visited.
     if (types.isModuleNamespaceObject(object)) return;
     // Our own code uses the built-in objects too, so their content is never swapped.
-    const isBuiltIn = isNative(Object.getOwnPropertyDescriptor(object, 'constructor')?.value);
+    const made: unknown = Object.getOwnPropertyDescriptor(object, 'constructor')?.value;
+    const isBuiltIn = object === Math || (isNative(made ?? object) && !isBound(object));
     for (const cell of cellsOf(object, name))
       this.cells.push(isBuiltIn ? Object.assign(cell, { access: undefined }) : cell);
   }
@@ -134,7 +135,7 @@ export class ModuleSnapshot {
   #visitCode(inspector: Inspector, code: object, name: string): boolean {
     const source = sourceOf(code);
     if (isNative(code)) {
-      if (source.startsWith('function ()')) this.#visitSlots(inspector, code, name);
+      if (isBound(code)) this.#visitSlots(inspector, code, name);
       return true;
     }
     const { scopes, script = '' } = inspector.read(code);
@@ -233,7 +234,10 @@ function globalCell(keys: () => readonly string[]): Cell {
 function keysToFollow(object: object): readonly PropertyKey[] {
   if (ArrayBuffer.isView(object) || (Array.isArray(object) && object.length > 100)) return [];
   // Test runners replace `Error.prepareStackTrace` with large source-map libraries.
-  return Reflect.ownKeys(object).filter((key) => key !== 'prepareStackTrace');
+  // `unscopables` is of no interest either, and slow to compare.
+  return Reflect.ownKeys(object).filter(
+    (key) => key !== 'prepareStackTrace' && key !== Symbol.unscopables,
+  );
 }
 
 function hasPrivateFields(object: object): boolean {
@@ -250,6 +254,10 @@ function sourceOf(code: object): string {
 
 function isNative(value: unknown): boolean {
   return typeof value === 'function' && /\{\s*\[native code]\s*}$/.test(sourceOf(value));
+}
+
+function isBound(value: object): boolean {
+  return typeof value === 'function' && sourceOf(value) === 'function () { [native code] }';
 }
 
 function withoutComments(source: string): string {
