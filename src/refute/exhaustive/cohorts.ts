@@ -1,7 +1,7 @@
 import { Sequences } from '../../collections/rows.js';
 import type { Model } from '../../kernel/model/model.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import type { Outbox, StepTables } from '../tables/step-tables.js';
+import type { Outbox, StepTables } from '../merging/step-tables.js';
 
 /**
  * Processes that are alike before a round: they stand alike, and are correct so far or all faulty.

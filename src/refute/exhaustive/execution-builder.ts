@@ -3,7 +3,7 @@ import type { Model, OmissionKind } from '../../kernel/model/model.js';
 import type { FailureKind } from '../../lower-bound/failures/failure-kind.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { withFailures } from '../../lower-bound/failures/omissions.js';
-import type { Tally } from '../tables/tally.js';
+import type { Tally } from '../merging/tally.js';
 import { type Failing, memberOf } from './cohorts.js';
 import type { Receivers, Reception } from './reception.js';
 

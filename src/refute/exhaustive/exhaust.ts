@@ -3,12 +3,12 @@ import { LimitReached, type Work } from '../../work.js';
 import { describe } from '../algorithm/describe.js';
 import { NoAnswer } from '../algorithm/fault.js';
 import type { Problem } from '../algorithm/property.js';
+import { Behaviour } from '../merging/behaviour.js';
+import { Histories } from '../merging/histories.js';
+import { Opaque } from '../merging/kind.js';
+import { Lockstep } from '../merging/lockstep.js';
+import { hasCustomProperty, judgeOf } from '../merging/tally.js';
 import type { Simulator } from '../simulator/simulator.js';
-import { Behaviour } from '../tables/behaviour.js';
-import { Histories } from '../tables/histories.js';
-import { Opaque } from '../tables/kind.js';
-import { Lockstep } from '../tables/lockstep.js';
-import { hasCustomProperty, judgeOf } from '../tables/tally.js';
 import { MergedSearch } from './merged-search.js';
 
 /** How much a merged search has looked at. */

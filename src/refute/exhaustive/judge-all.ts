@@ -13,11 +13,11 @@ import { isDeterministic } from '../algorithm/side-effects.js';
 import { canonicalExecutions, hasCanonical } from '../executions/canonical.js';
 import { countExecutions, everyExecution, isEnumerable } from '../executions/every-execution.js';
 import { randomExecutions } from '../executions/random.js';
+import { hasCustomProperty } from '../merging/tally.js';
 import { executionsIn } from '../search/overview.js';
 import { refuteAlongProof } from '../search/refute-along-proof.js';
 import { DecisionsByView, type Found, searching } from '../search/search.js';
 import type { Simulator } from '../simulator/simulator.js';
-import { hasCustomProperty } from '../tables/tally.js';
 import { suggestCounterexample } from './approximate.js';
 import { exhausting, type MergedExtent } from './exhaust.js';
 

@@ -1,5 +1,5 @@
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import type { StepTables } from '../tables/step-tables.js';
+import type { StepTables } from '../merging/step-tables.js';
 import type { Cohort, Failing } from './cohorts.js';
 
 /** How a process can stand after a round, depending on what it hears in it. */

@@ -1,7 +1,7 @@
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
 import { copyMessage } from '../algorithm/message.js';
 import type { Recorder } from '../algorithm/recorder.js';
-import { isObject } from '../tables/values.js';
+import { isObject } from '../merging/values.js';
 import { type Cell, type CellAccess, collectionAccess, comparedCell } from './cells.js';
 
 /*

@@ -9,7 +9,7 @@ import { mutableCopy, NotData, sameData } from '../algorithm/message.js';
 import { type Decision, isValue, type Outcome } from '../algorithm/outcome.js';
 import { Recorder } from '../algorithm/recorder.js';
 import { isDeterministic, type SideEffects } from '../algorithm/side-effects.js';
-import { FEWEST_PROCESSES, TableRunner } from '../tables/table-runner.js';
+import { FEWEST_PROCESSES, TableRunner } from '../merging/table-runner.js';
 import { Mailbox } from './mailbox.js';
 
 /** An algorithm's run in one execution: what it decided, or how it broke the rules of the model. */

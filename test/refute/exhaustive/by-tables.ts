@@ -4,10 +4,10 @@ import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
 import { Recorder } from '../../../src/refute/algorithm/recorder.js';
 import { conclusionOf, exhausting } from '../../../src/refute/exhaustive/exhaust.js';
 import { MergedSearch } from '../../../src/refute/exhaustive/merged-search.js';
+import { Behaviour } from '../../../src/refute/merging/behaviour.js';
+import { Histories } from '../../../src/refute/merging/histories.js';
+import { judgeOf } from '../../../src/refute/merging/tally.js';
 import { Simulator } from '../../../src/refute/simulator/simulator.js';
-import { Behaviour } from '../../../src/refute/tables/behaviour.js';
-import { Histories } from '../../../src/refute/tables/histories.js';
-import { judgeOf } from '../../../src/refute/tables/tally.js';
 import { runToEnd } from '../../../src/work.js';
 
 /** The merged search as users get it. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Cohort } from '../../../src/refute/exhaustive/cohorts.js';
 import { FailureChoices } from '../../../src/refute/exhaustive/cohorts.js';
 import { nextStateCounts } from '../../../src/refute/exhaustive/reception.js';
-import { ordersOf } from '../../../src/refute/tables/behaviour.js';
+import { ordersOf } from '../../../src/refute/merging/behaviour.js';
 import { law } from '../../law.js';
 
 /** All lists with one element of each of the others. */

@@ -3,7 +3,7 @@ import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
 import { eig } from '../../../src/refute/bundled/eig.js';
 import { MergedSearch } from '../../../src/refute/exhaustive/merged-search.js';
-import { Histories } from '../../../src/refute/tables/histories.js';
+import { Histories } from '../../../src/refute/merging/histories.js';
 import { law } from '../../law.js';
 import { isBroken, run } from '../../oracle/run.js';
 import { exhaust, searchBy } from '../exhaustive/by-tables.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { DEMANDS, VALIDITIES, violationIn } from '../../../src/refute/algorithm/property.js';
-import { judgeOf, packDecision } from '../../../src/refute/tables/tally.js';
+import { judgeOf, packDecision } from '../../../src/refute/merging/tally.js';
 import { law } from '../../law.js';
 
 const VALUES = 4;

@@ -2,8 +2,8 @@ import { inspect } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { copyMessage, NotData } from '../../../src/refute/algorithm/message.js';
-import { MessageNumbers } from '../../../src/refute/tables/message-numbers.js';
-import { Values } from '../../../src/refute/tables/values.js';
+import { MessageNumbers } from '../../../src/refute/merging/message-numbers.js';
+import { Values } from '../../../src/refute/merging/values.js';
 import { law } from '../../law.js';
 
 const EDGES = [0, -0, -1, 0.5, 2 ** 29, -(2 ** 29), 2 ** 30, Number.NaN, '0', 0n, null, undefined];

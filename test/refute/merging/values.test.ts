@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Opaque } from '../../../src/refute/tables/kind.js';
-import { Values } from '../../../src/refute/tables/values.js';
+import { Opaque } from '../../../src/refute/merging/kind.js';
+import { Values } from '../../../src/refute/merging/values.js';
 import { law } from '../../law.js';
 
 class Point {
