@@ -1,62 +1,24 @@
 /**
- * Algorithms as modules, and the execution in which one that is too fast breaks.
+ * Test a consensus algorithm: find an execution in which it fails, or prove that there is none.
  *
  * @module sameview/refute
  */
 
-export { CODES, type Code } from '../input/codes.js';
-export type { MessageSlot } from '../lower-bound/failures/delivery.js';
-export type { Algorithm, Predicate, Received, Summary } from '../refute/algorithm/algorithm.js';
-export {
-  type AlgorithmCheck,
-  always,
-  type Reachability,
-  type RoundSnapshot,
-  sometimes,
-} from '../refute/algorithm/algorithm.js';
-export type {
-  AlgorithmFault,
-  Call,
-  MisbehaviourFault,
-  NotDeterministicFault,
-  StoppedFault,
-  Unjudged,
-} from '../refute/algorithm/fault.js';
-export type { NoModel, Setting } from '../refute/algorithm/judged-model.js';
-export type { Limits } from '../refute/algorithm/limits.js';
-export type { Decision, Outcome } from '../refute/algorithm/outcome.js';
-export type {
-  Counterexample,
-  Demand,
-  OwnProperty,
-  Problem,
-  RoundInvariant,
-  Validity,
-  Violation,
-} from '../refute/algorithm/property.js';
-export type { Recorder } from '../refute/algorithm/recorder.js';
-export type { SideEffects } from '../refute/algorithm/side-effects.js';
-export { bundled } from '../refute/bundled/bundled.js';
-export type { Shrunk } from '../refute/counterexample/shrink.js';
-export type { UncountedAnswer } from '../refute/counterexample/uncounted-answer.js';
-export { diagnose } from '../refute/diagnose.js';
-export { canonicalExecutions, countCanonical } from '../refute/executions/canonical.js';
-export { explainRefutation, explainUncounted, explainViolation } from '../refute/explanation.js';
-export type {
-  Judgement,
-  NotFound,
-  Proven,
-  Refutation,
-  Refuted,
-  SearchExtent,
-  TooSlow,
-} from '../refute/refutation.js';
-export { type Method, type Request, refute } from '../refute/refute.js';
-export { type Replay, type Replayed, type ReplaySetting, replay } from '../refute/replay.js';
-export type { DecisionRounds, ProvenOverview } from '../refute/search/overview.js';
-export type { Tipping } from '../refute/search/tipping.js';
-export type { ChainTrials, Trials } from '../refute/search/trials.js';
-export type { Demands } from '../refute/simulator/problem.js';
-export type { TracedMessage, TracedRound, TracedStep } from '../refute/simulator/trace.js';
+/*
+ * Loads and supervises user code. This file is also the entry `sameview/refute`, which adds
+ * loading to what `src/refute` exports. Start at `isolate.ts`.
+ *
+ *   load/        finds the algorithm that a path or a package name refers to
+ *   job/         what to do with it, and the confirmation of a counterexample in a fresh thread
+ *   node/        a child process with time and memory limits, or the caller's own thread
+ *   browser/     a web worker, and modules that are kept in memory
+ *   platform.ts  the interface that node/ and browser/ implement
+ *
+ * An algorithm that is given as a file runs under supervision. One that is given as an object
+ * cannot leave its thread, so it runs there in time slices. Small jobs for bundled algorithms are
+ * simply called.
+ */
+
+export * from '../refute/index.js';
 export { refuteIsolated, replayIsolated } from './isolate.js';
 export { type Loaded, loadAlgorithm } from './load/load.js';

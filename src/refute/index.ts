@@ -1,0 +1,70 @@
+/*
+ * Tests consensus algorithms. This module knows nothing about files, threads or OS processes:
+ * `isolation` loads and supervises the user's code. Start at `refute.ts`, which picks a method, or
+ * at `replay.ts`, which runs one execution. The folders, each building on those above it:
+ *
+ *   algorithm/       the interface that users implement, its properties, and its faults
+ *   bundled/         the algorithms that ship with sameview
+ *   executions/      enumerates, counts and randomly draws the executions of a model
+ *   merging/         decides which states are equal, and stores each step's result in tables
+ *   simulator/       runs an algorithm in one execution, and traces it
+ *   counterexample/  shrinks a failing execution and finds its cause
+ *   search/          tries executions one by one: along the lower bound's chain, or from a list
+ *   exhaustive/      the model checker: all executions, round by round, with equal states merged
+ *   module-state/    detects state outside the processes, which would make merging unsound
+ */
+
+export { CODES, type Code } from '../input/codes.js';
+export type { MessageSlot } from '../lower-bound/failures/delivery.js';
+export type { Algorithm, Predicate, Received, Summary } from './algorithm/algorithm.js';
+export {
+  type AlgorithmCheck,
+  always,
+  type Reachability,
+  type RoundSnapshot,
+  sometimes,
+} from './algorithm/algorithm.js';
+export type {
+  AlgorithmFault,
+  Call,
+  MisbehaviourFault,
+  NotDeterministicFault,
+  StoppedFault,
+  Unjudged,
+} from './algorithm/fault.js';
+export type { NoModel, Setting } from './algorithm/judged-model.js';
+export type { Limits } from './algorithm/limits.js';
+export type { Decision, Outcome } from './algorithm/outcome.js';
+export type {
+  Counterexample,
+  Demand,
+  OwnProperty,
+  Problem,
+  RoundInvariant,
+  Validity,
+  Violation,
+} from './algorithm/property.js';
+export type { Recorder } from './algorithm/recorder.js';
+export type { SideEffects } from './algorithm/side-effects.js';
+export { bundled } from './bundled/bundled.js';
+export type { Shrunk } from './counterexample/shrink.js';
+export type { UncountedAnswer } from './counterexample/uncounted-answer.js';
+export { diagnose } from './diagnose.js';
+export { canonicalExecutions, countCanonical } from './executions/canonical.js';
+export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';
+export type {
+  Judgement,
+  NotFound,
+  Proven,
+  Refutation,
+  Refuted,
+  SearchExtent,
+  TooSlow,
+} from './refutation.js';
+export { type Method, type Request, refute } from './refute.js';
+export { type Replay, type Replayed, type ReplaySetting, replay } from './replay.js';
+export type { DecisionRounds, ProvenOverview } from './search/overview.js';
+export type { Tipping } from './search/tipping.js';
+export type { ChainTrials, Trials } from './search/trials.js';
+export type { Demands } from './simulator/problem.js';
+export type { TracedMessage, TracedRound, TracedStep } from './simulator/trace.js';
