@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { Interrupted } from '../../src/cli/io.js';
@@ -181,4 +181,29 @@ test('a terminal sees progress, and at Ctrl-C how far the search came', async ()
   expect(io.written.stderr).toMatch(
     /interrupted: [\d,]+ executions tried, nothing found so far\.$/m,
   );
+});
+
+test('a module variable is named, and --assume-stateless states the assumption', async () => {
+  const file = join(folder, 'counting.mjs');
+  writeFileSync(
+    file,
+    `let calls = 0;
+    console.log('loaded');
+    export const rounds = (n, f) => f + 1, init = (p, n, f, input) => input, send = (own) => own;
+    export const receive = (own, _, inbox) => Math.min(own, ...inbox.map((it) => it.message));
+    export const decide = (own) => (calls++, own);`,
+  );
+  expect(await sameview(`refute ${file} -n 3 -f 1`)).toMatchObject({
+    exit: 0,
+    stdout: expect.stringContaining('changes calls'),
+    stderr: 'loaded\n',
+  });
+  expect(await sameview(`refute ${file} -n 4 -f 2 --exhaustive --limit 99`)).toMatchObject({
+    exit: 3,
+    stdout: expect.stringMatching(/changes calls.*--assume-stateless/s),
+  });
+  expect(await sameview(`refute ${file} -n 4 -f 2 --assume-stateless`)).toMatchObject({
+    exit: 0,
+    stdout: expect.stringContaining('This assumes that no variable outside'),
+  });
 });

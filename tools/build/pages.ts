@@ -101,7 +101,10 @@ async function explorerAssets(): Promise<Assets> {
 }
 
 async function algorithmScript(): Promise<string> {
-  const worker = await bundled('src/explorer/algorithm/worker-script.ts', { plugins: [standIns] });
+  const worker = await bundled('src/explorer/algorithm/worker-script.ts', {
+    define: { 'import.meta.url': '"/"' },
+    plugins: [standIns],
+  });
   const style = await bundled('src/explorer/algorithm/page.css');
   const define = { ASSETS: JSON.stringify({ worker, style }) };
   return bundled('src/explorer/algorithm/page-script.ts', { define });

@@ -4,8 +4,8 @@ export class NotData extends Error {}
 export const MAX_DEPTH = 1000;
 
 /**
- * A frozen deep copy of a message. As on a network, it shares no object with anything that a process
- * already has, even if the message relays what its sender received.
+ * A frozen deep copy of a message. As on a network, it shares no object with anything that a
+ * process already has, even if the message relays what its sender received.
  * @throws NotData where it holds anything but null, booleans, numbers, strings, undefined, and
  * arrays and plain objects of these
  */

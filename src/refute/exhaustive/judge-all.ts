@@ -48,7 +48,7 @@ export type JudgedAll =
 /** Random executions that are run first. A fault in one of them comes with its execution. */
 const FIRST_DRAWS = 200;
 
-/** The most executions that are run one by one for an algorithm with module state, by default. */
+/** The default limit on executions that are run one by one for an algorithm with module state. */
 const MOST_UNMERGED = 1_000_000;
 
 /** Beyond that, random executions are drawn: at most this many, with this many messages in all. */

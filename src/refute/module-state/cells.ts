@@ -4,7 +4,7 @@ import { types } from 'node:util';
  * One place outside the processes' states that an algorithm could write to: a variable, or the
  * direct content of an object. A cell remembers what it held when it was created.
  */
-export interface Cell {
+export interface StateCell {
   /** How the user's code refers to it, as in `memo` or `Node.count`. */
   readonly name: string;
   /** The object that holds it; for a variable, a function that uses the variable. */
@@ -26,7 +26,7 @@ export interface CellAccess {
 type Content = readonly unknown[];
 
 /** The cells of an object itself, without those of the objects that it refers to. */
-export function cellsOf(object: object, name: string): readonly Cell[] {
+export function cellsOf(object: object, name: string): readonly StateCell[] {
   const access = collectionAccess(object);
   const content = access ? [comparedCell(object, name, access)] : [];
   if (ArrayBuffer.isView(object) || Array.isArray(object) || Object.isFrozen(object)) {
@@ -42,7 +42,7 @@ export function comparedCell(
   owner: object,
   name: string,
   access: Pick<CellAccess, 'read'> & Partial<Pick<CellAccess, 'write'>>,
-): Cell {
+): StateCell {
   const { read, write } = access;
   const initial = read();
   const current = Array.isArray(owner) ? () => owner : read;
@@ -112,7 +112,7 @@ export function fieldsCell(
   owner: object,
   name: string,
   keys: () => readonly PropertyKey[] = () => Reflect.ownKeys(owner),
-): Cell {
+): StateCell {
   const read = (): Fields =>
     new Map(keys().map((key) => [key, Reflect.getOwnPropertyDescriptor(owner, key)!]));
   const initial = read();
@@ -150,7 +150,7 @@ function isSameField(
 }
 
 /** Compares the enumerable properties without allocating, and asks `confirm` if they differ. */
-function quickFields(owner: object, confirm: () => boolean): Cell['quick'] {
+function quickFields(owner: object, confirm: () => boolean): StateCell['quick'] {
   const object = owner as Readonly<Record<string, unknown>>;
   const keys: string[] = [];
   for (const key in object) keys.push(key);
@@ -167,7 +167,8 @@ function quickFields(owner: object, confirm: () => boolean): Cell['quick'] {
     }
     return i !== keys.length && confirm();
   };
-  return { cost: keys.length + 1, hasChanged };
+  // V8 keeps an object with many properties as a hash table, which is far slower to enumerate.
+  return { cost: (keys.length > 50 ? 20 : 2) * (keys.length + 1), hasChanged };
 }
 
 /** `object.key`, or just `object` if the key is an index or the name is long enough already. */

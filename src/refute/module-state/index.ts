@@ -15,7 +15,7 @@ import { modelOf, type Setting } from '../algorithm/judged-model.js';
 import type { SideEffects } from '../algorithm/side-effects.js';
 import { bundled } from '../bundled/bundled.js';
 import { Simulator } from '../simulator/simulator.js';
-import type { Cell } from './cells.js';
+import type { StateCell } from './cells.js';
 import { type Inspector, threadInspector } from './inspector.js';
 import { noticingHeld, withOwnCells, withOwnInstances } from './per-process.js';
 import { ModuleSnapshot } from './snapshot.js';
@@ -30,7 +30,7 @@ const dirty = new WeakSet<object>();
 type Job<T> = (simulator: Simulator) => Work<T>;
 
 /** The job's result, or the cell whose change made it worthless. */
-type Attempt<T> = { readonly result: T } | { readonly changed: Cell };
+type Attempt<T> = { readonly result: T } | { readonly changed: StateCell };
 
 /** Does `job` with a simulator whose `effects` say how far its results can be trusted. */
 export function* withModuleState<T>(
@@ -42,7 +42,7 @@ export function* withModuleState<T>(
   const { original, instantiate } = originOf(algorithm);
   if ([...bundled.values()].includes(original)) return yield* job(using(given, algorithm, {}));
   const inspector = setting.assumeStateless ? undefined : threadInspector();
-  const snapshot = inspector && snapshotOf(inspector, original);
+  const snapshot = inspector && snapshotOf(inspector, original, given);
   if (!snapshot) {
     const unchecked = setting.assumeStateless ? 'waived' : inspector ? 'module' : 'host';
     return yield* job(using(given, algorithm, { unchecked }));
@@ -66,7 +66,7 @@ function* inOneInstance<T>(
   snapshot: ModuleSnapshot,
   job: Job<T>,
 ): Work<Attempt<T>> {
-  const swapped: Cell[] = [];
+  const swapped: StateCell[] = [];
   let changes: string | undefined;
   try {
     const stale = snapshot.cells.find((cell) => !cell.access && dirty.has(cell.owner));
@@ -91,8 +91,8 @@ function* inOneInstance<T>(
 /** The algorithm with these cells swapped, and any further cells that must then be watched. */
 function swapping(
   { algorithm, recorder }: Simulator,
-  swapped: readonly Cell[],
-): { readonly algorithm: Algorithm; readonly cells: readonly Cell[] } {
+  swapped: readonly StateCell[],
+): { readonly algorithm: Algorithm; readonly cells: readonly StateCell[] } {
   if (swapped.length === 0) return { algorithm, cells: [] };
   const accesses = swapped.map((cell) => cell.access!);
   // Without checks only a trace would suffer, and without a module there is no better way.
@@ -110,12 +110,12 @@ function* inOwnInstances<T>(
   given: Simulator,
   inspector: Inspector,
   fresh: () => Algorithm,
-  changed: Cell,
+  changed: StateCell,
   job: Job<T>,
 ): Work<Attempt<T> | undefined> {
   let snapshot: ModuleSnapshot | undefined;
   try {
-    snapshot = snapshotOf(inspector, originOf(fresh()).original);
+    snapshot = snapshotOf(inspector, originOf(fresh()).original, given);
   } catch {
     // It uses top-level await, for example.
   }
@@ -133,7 +133,11 @@ function* inOwnInstances<T>(
   }
 }
 
-function* attempted<T>(given: Simulator, cells: readonly Cell[], job: Job<T>): Work<Attempt<T>> {
+function* attempted<T>(
+  given: Simulator,
+  cells: readonly StateCell[],
+  job: Job<T>,
+): Work<Attempt<T>> {
   const watch = new ModuleWatch(cells);
   try {
     const result = yield* job(given.of(watch.around(given.algorithm, given.model.n)));
@@ -147,7 +151,7 @@ function* attempted<T>(given: Simulator, cells: readonly Cell[], job: Job<T>): W
 }
 
 /** Puts the initial content back where that is possible. Returns the cells that had changed. */
-function restore(cells: readonly Cell[], first: Cell): readonly Cell[] {
+function restore(cells: readonly StateCell[], first: StateCell): readonly StateCell[] {
   const changed = cells.filter((cell) => cell === first || cell.hasChanged());
   for (const { access, owner } of changed) {
     if (access) access.write(access.initial);
@@ -156,10 +160,15 @@ function restore(cells: readonly Cell[], first: Cell): readonly Cell[] {
   return changed;
 }
 
-function snapshotOf(inspector: Inspector, algorithm: Algorithm): ModuleSnapshot | undefined {
+function snapshotOf(
+  inspector: Inspector,
+  algorithm: Algorithm,
+  { recorder }: Simulator,
+): ModuleSnapshot | undefined {
   const snapshot = new ModuleSnapshot();
   try {
-    snapshot.take(inspector, algorithm);
+    // Without signs of progress, this time would count against the algorithm's limit.
+    snapshot.take(inspector, algorithm, () => recorder.noteStep());
     return snapshot;
   } catch {
     snapshot.dispose();

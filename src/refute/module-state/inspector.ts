@@ -68,7 +68,7 @@ export class Inspector {
     return { scopes, slots, script: location && this.#urlOf(location.scriptId) };
   }
 
-  /** Enabling the debugger lists all scripts. It is disabled at once, because it slows code down. */
+  /** Enabling the debugger lists all scripts. It slows code down, so it is disabled at once. */
   #urlOf(scriptId: string): string {
     if (!this.#scripts.has(scriptId)) {
       this.#scripts.set(scriptId, '');

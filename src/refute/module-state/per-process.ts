@@ -2,7 +2,7 @@ import type { Algorithm, Received } from '../algorithm/algorithm.js';
 import { copyMessage } from '../algorithm/message.js';
 import type { Recorder } from '../algorithm/recorder.js';
 import { isObject } from '../merging/values.js';
-import { type Cell, type CellAccess, collectionAccess, comparedCell } from './cells.js';
+import { type CellAccess, collectionAccess, comparedCell, type StateCell } from './cells.js';
 
 /*
  * Two ways to give each process its own module state, which starts afresh in every execution. Both
@@ -37,8 +37,8 @@ export function withOwnCells(
  */
 export function noticingHeld(
   algorithm: Algorithm,
-  swapped: readonly Cell[],
-): { readonly algorithm: Algorithm; readonly cell: Cell } {
+  swapped: readonly StateCell[],
+): { readonly algorithm: Algorithm; readonly cell: StateCell } {
   const owners = new Set<unknown>(swapped.map(({ owner }) => owner));
   let isHeld = false;
   const noticed = (state: unknown): unknown => {

@@ -1,6 +1,5 @@
 import { types } from 'node:util';
 import {
-  type Cell,
   cellsOf,
   collectionAccess,
   comparedCell,
@@ -8,6 +7,7 @@ import {
   hiddenMutators,
   interceptCalls,
   memberName,
+  type StateCell,
 } from './cells.js';
 import { freeVariablesOf } from './free-variables.js';
 import type { ClosureScope, Inspector } from './inspector.js';
@@ -37,7 +37,7 @@ const PROTOTYPES = [Object, Array, Map, Set, String, Number];
  * It follows properties, collections, private fields, and the variables that each function uses.
  */
 export class ModuleSnapshot {
-  readonly cells: Cell[] = [];
+  readonly cells: StateCell[] = [];
   /** The first source of randomness, time or I/O that the code can reach. */
   unrepeatable: string | undefined;
   /** Each object with its name, in the order in which they were found. */
@@ -50,7 +50,7 @@ export class ModuleSnapshot {
   #functions = 0;
 
   /** @throws if the module is too large, or has parts that cannot be read; then call `dispose` */
-  take(inspector: Inspector, algorithm: object): void {
+  take(inspector: Inspector, algorithm: object, onProgress: () => void): void {
     this.#reach(algorithm, 'this');
     for (const { name, prototype } of PROTOTYPES) this.#reach(prototype, name);
     const pending = this.#objects.entries();
@@ -58,6 +58,7 @@ export class ModuleSnapshot {
       if (this.#functions > MOST.functions || visited > MOST.objects) throw new RangeError();
       const [object, name] = pending.next().value!;
       this.#visit(inspector, object, name, object === algorithm);
+      onProgress();
       if (visited === this.#objects.size) this.#reachWeakValues();
     }
     if ([...this.#arrows].some((it) => !this.#instanceFields.has(it))) throw new TypeError();
@@ -88,6 +89,7 @@ export class ModuleSnapshot {
   #visit(inspector: Inspector, object: object, name: string, isAlgorithm: boolean): void {
     if (types.isProxy(object)) this.#visitSlots(inspector, object, name);
     else if (object === globalThis) this.#visitGlobalObject();
+    else if (isTestTool(object)) this.#reach(Object(object).getMockImplementation?.(), name);
     else if (typeof object !== 'function' || this.#visitCode(inspector, object, name))
       this.#visitData(inspector, object, name, isAlgorithm);
   }
@@ -146,18 +148,16 @@ export class ModuleSnapshot {
     if (/\bstatic\s+#/.test(source)) this.#visitSlots(inspector, code, name);
     const { variables, capturesThis } = freeVariablesOf(source);
     if (capturesThis) this.#arrows.add(code);
-    const closed: [name: string, depth: number, isAssigned: boolean][] = [];
     for (const [variable, isAssigned] of variables) {
       const depth = scopes.slice(0, -1).findIndex(({ object }) => variable in object);
       if (depth < 0) this.#visitGlobal(variable, source, isAssigned);
-      else {
-        this.#visitVariable(variable, scopes[depth]!.object[variable], source);
-        closed.push([variable, depth, isAssigned]);
-      }
+      else this.#visitVariable(variable, scopes[depth]!.object[variable], source);
+      // A variable that no reachable function assigns cannot change, so it needs no cell.
+      if (depth < 0 || !isAssigned) continue;
+      const cell = variableCell(inspector, code, variable, depth);
+      // Reading a variable is slow, and a library has many that it never gets to assign.
+      this.cells.push(script.includes('node_modules') ? { ...cell, quick: undefined } : cell);
     }
-    // A variable that no reachable function assigns cannot change, so it needs no cell.
-    for (const [variable, depth, isAssigned] of closed)
-      if (isAssigned) this.cells.push(variableCell(inspector, code, variable, depth));
     return true;
   }
 
@@ -221,14 +221,22 @@ export class ModuleSnapshot {
   }
 }
 
-function variableCell(inspector: Inspector, code: object, name: string, depth: number): Cell {
+function variableCell(inspector: Inspector, code: object, name: string, depth: number): StateCell {
   const scope = (): ClosureScope => inspector.read(code).scopes[depth]!;
   return comparedCell(code, name, { read: () => [scope().object[name]] });
 }
 
-function globalCell(keys: () => readonly string[]): Cell {
+function globalCell(keys: () => readonly string[]): StateCell {
   const cell = fieldsCell(globalThis, 'globalThis', keys);
   return Object.assign(cell, { quick: { cost: 100, hasChanged: cell.hasChanged } });
+}
+
+/** `expect`, a mock function or the module of Jest or Vitest. These only keep records of calls. */
+function isTestTool(object: object): boolean {
+  const has = (...keys: string[]): boolean => keys.every((key) => Object.hasOwn(object, key));
+  return (
+    has('getState', 'assertions') || has('_isMockFunction') || has('expect', 'describe', 'test')
+  );
 }
 
 function keysToFollow(object: object): readonly PropertyKey[] {

@@ -1,21 +1,21 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
-import type { Cell } from './cells.js';
+import type { StateCell } from './cells.js';
 
 /** This many values are compared after every step. Larger tables are compared less often. */
 const BUDGET = 1000;
 
 /** Watches cells while an algorithm runs, and remembers the first one that changes. */
 export class ModuleWatch {
-  changed: Cell | undefined;
-  readonly #everyStep: Cell[] = [];
-  readonly #large: Cell[] = [];
+  changed: StateCell | undefined;
+  readonly #everyStep: StateCell[] = [];
+  readonly #large: StateCell[] = [];
   /** After how many steps the large cells are compared. */
   readonly #stride: number;
   #steps = 0;
   /** A complete comparison is slow, so it runs at growing intervals, and at the end. */
   #nextComplete = 256;
 
-  constructor(readonly cells: readonly Cell[]) {
+  constructor(readonly cells: readonly StateCell[]) {
     let [spent, deferred] = [0, 0];
     for (const cell of cells) {
       const cost = cell.quick?.cost;
@@ -64,7 +64,7 @@ export class ModuleWatch {
     if (this.changed) throw new Error(`it changes ${this.changed.name}`);
   }
 
-  #compareQuickly(cells: readonly Cell[]): void {
+  #compareQuickly(cells: readonly StateCell[]): void {
     for (const cell of cells) if (cell.quick!.hasChanged()) this.changed ??= cell;
   }
 }

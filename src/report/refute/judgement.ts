@@ -85,10 +85,11 @@ function renderSmallest(
 
 function renderProven(proven: Proven, style: Style, { waiver }: Extras): string {
   const { algorithm, model, problem, lastDecisions, overview } = proven;
+  const scope = [...scopeOf(model), ...sideEffectWords(proven, waiver)];
   return (
     `${style.good('proven')}: in every execution, ${setting(model)}, ${algorithm} satisfies ` +
     `${propertyNames(problem)}.\n${coverageWords(proven)}\n` +
-    `${[...scopeOf(model), ...sideEffectWords(proven, waiver)].join('\n')}\n${renderSometimes(proven)}` +
+    `${scope.join('\n')}\n${renderSometimes(proven)}` +
     (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`) +
     (overview === undefined ? '' : renderOverview(overview, model, style))
   );

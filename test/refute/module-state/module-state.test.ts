@@ -1,6 +1,6 @@
 import assert from 'node:assert';
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { always } from '../../../src/refute/algorithm/algorithm.js';
 import { guarded } from '../../../src/refute/algorithm/guarded.js';
@@ -137,6 +137,8 @@ const notes: unknown[] = [];
 test.each<[string, Partial<Algorithm<number, number>>]>([
   ['a large constant table', { decide: (seen) => TABLE[seen]!.least }],
   ['assertions', { send: (seen) => assert.ok(seen > 0) ?? seen }],
+  ['expectations', { send: (seen) => [expect(seen).toBeTruthy(), seen][1] as number }],
+  ['a spy', { send: vi.fn(floodset.send) }],
   ['a pattern that it matches', { send: (seen) => Number(String(seen).replace(/x/g, '')) }],
   ['a check that takes notes', { checks: [always(({ round }) => notes.push(round) > 0)] }],
   [
@@ -168,7 +170,7 @@ test.each<[string, (seen: number) => number]>([
   });
 });
 
-test('the `this` of an arrow function is followed in an instance, and is unreadable outside', () => {
+test('the `this` of an arrow function is followed only within an instance', () => {
   class Counting {
     readonly calls = [0];
     readonly send = (seen: number) => this.calls.push(0) && seen;
