@@ -60,9 +60,11 @@ function sameview(
 }
 
 function eigWith(f: number): readonly Runner[] {
-  const own = ['lists', 'maps'].flatMap((style) =>
+  const own = ['bundled', 'lists', 'maps'].flatMap((style) =>
     sameview(
-      `refute tools/bench/algorithms/eig-${style}.ts -n 5 -f ${f} --exhaustive`.split(' '),
+      `refute ${style === 'bundled' ? 'eig' : `tools/bench/algorithms/eig-${style}.ts`} -n 5 -f ${f} --exhaustive`.split(
+        ' ',
+      ),
       'proven',
     ).map(([title, ...rest]): Runner => [`${title}, ${style}`, ...rest]),
   );
@@ -88,7 +90,7 @@ async function compare(name: string, runners: readonly Runner[]): Promise<void> 
     ];
     console.log(
       [name, runners[i]![0], ...figures]
-        .map((it) => it.padEnd(16))
+        .map((it) => it.padEnd(18))
         .join('')
         .trim(),
     );
