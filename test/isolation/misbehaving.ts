@@ -289,7 +289,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'a counter of runs',
-    answer: 'refuted',
+    answer: 'algorithm.not-deterministic',
     before: 'let runs = 0;',
     own: `init(p, n, f, v) { if (p === 0) runs++; return { seen: 1 << v }; },
       decide: (s) => (runs % 7 === 0 ? 1 : lowest(s.seen))`,
@@ -302,7 +302,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'every other answer',
-    answer: 'proven',
+    answer: 'algorithm.not-deterministic',
     before: 'let calls = 0;',
     own: 'decide: (s) => (calls++ % 2 === 0 ? lowest(s.seen) : 1)',
   },

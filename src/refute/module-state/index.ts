@@ -10,6 +10,8 @@
 
 import type { Work } from '../../work.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { COINS, withCoin } from '../algorithm/coin.js';
+import type { Unjudged } from '../algorithm/fault.js';
 import { guarded, originOf } from '../algorithm/guarded.js';
 import { modelOf, type Setting } from '../algorithm/judged-model.js';
 import type { SideEffects } from '../algorithm/side-effects.js';
@@ -37,7 +39,7 @@ export function* withModuleState<T>(
   given: Simulator,
   setting: Setting & { readonly assumeStateless?: boolean | undefined },
   job: Job<T>,
-): Work<T> {
+): Work<T | Unjudged> {
   const { algorithm } = given;
   const { original, instantiate } = originOf(algorithm);
   if ([...bundled.values()].includes(original)) return yield* job(using(given, algorithm, {}));
@@ -65,7 +67,7 @@ function* inOneInstance<T>(
   given: Simulator,
   snapshot: ModuleSnapshot,
   job: Job<T>,
-): Work<Attempt<T>> {
+): Work<Attempt<T | Unjudged>> {
   const swapped: StateCell[] = [];
   let changes: string | undefined;
   try {
@@ -80,12 +82,30 @@ function* inOneInstance<T>(
       changes ??= attempt.changed.name;
       const changed = restore(watched, attempt.changed);
       const stuck = changed.find((cell) => !cell.access);
+      const flaky = swapped.length === 0 && flakiness(given, watched);
+      if (flaky) return { result: flaky };
       if (stuck || swapped.length > MOST_RESTARTS) return { changed: stuck ?? attempt.changed };
       swapped.push(...changed);
     }
   } finally {
     snapshot.dispose();
   }
+}
+
+/**
+ * An algorithm that decides differently when a failure-free execution is simply repeated in one
+ * module gets an error, because it would confuse its author in any ordinary test.
+ */
+function flakiness(given: Simulator, cells: readonly StateCell[]): Unjudged | undefined {
+  const simulator = using(
+    given,
+    withCoin(given.algorithm, () => COINS[0]),
+    { isShared: true },
+  );
+  const trial = simulator.run({ inputs: new Array(given.model.n).fill(0), crashes: [] });
+  restore(cells);
+  const isFlaky = trial.kind === 'faulty' && trial.fault.code === 'algorithm.not-deterministic';
+  return isFlaky ? trial : undefined;
 }
 
 /** The algorithm with these cells swapped, and any further cells that must then be watched. */
@@ -151,7 +171,7 @@ function* attempted<T>(
 }
 
 /** Puts the initial content back where that is possible. Returns the cells that had changed. */
-function restore(cells: readonly StateCell[], first: StateCell): readonly StateCell[] {
+function restore(cells: readonly StateCell[], first?: StateCell): readonly StateCell[] {
   const changed = cells.filter((cell) => cell === first || cell.hasChanged());
   for (const { access, owner } of changed) {
     if (access) access.write(access.initial);

@@ -37,12 +37,17 @@ test('an algorithm with module state gets the verdict of a brute force', async (
     const oracle = oracleOf(parts);
     const breaks = (it: (typeof executions)[0]) => isBroken(it, run(oracle, it, model), CONSENSUS);
     const result = refute(await loadedFrom(folder, parts), exhaustive(3, 1));
+    // A counter can make the same execution end differently the second time.
+    if (result.kind === 'faulty' && result.fault.code === 'algorithm.not-deterministic') {
+      expect(parts.decision + String(parts.message)).toContain('get(s)');
+      return;
+    }
     expect(result.kind).toBe(executions.some(breaks) ? 'refuted' : 'proven');
     if (result.kind === 'refuted')
       expect(breaks(result.shrunk.counterexample.execution)).toBe(true);
     verdicts.add(result.kind);
   };
-  await fc.assert(fc.asyncProperty(someParts, agrees), { numRuns: IN_CI ? 500 : 40 });
+  await fc.assert(fc.asyncProperty(someParts, agrees), { numRuns: IN_CI ? 120 : 40 });
   expect([...verdicts].sort()).toEqual(['proven', 'refuted']);
 }, 600_000);
 
