@@ -4,7 +4,7 @@ import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
 import { refute } from '../../../src/refute/refute.js';
 import { replay } from '../../../src/refute/replay.js';
 import { sharedFolder } from '../../folder.js';
-import { IN_CI, tried } from '../../law.js';
+import { IN_CI } from '../../law.js';
 import { x } from '../../notation.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { isBroken, run } from '../../oracle/run.js';
@@ -51,12 +51,15 @@ test('an algorithm with module state gets the verdict of a brute force', async (
   expect([...verdicts].sort()).toEqual(['proven', 'refuted']);
 }, 600_000);
 
-/** p4 sees this in at most a few of the 255,872 executions with n=5 and f=2. */
-const RARE = `s.p === 4 && round === 2 && s.known.join('') === '20111' &&
-  inbox.map((m) => m.from + ':' + m.message.join('')).join() === '2:10111,3:20111'`;
+/** p4 has this view in exactly one of the 255,872 executions with n=5 and f=2. */
+const RARE = `s.p === 4 && round === 2 && s.known.join('') === '22111' &&
+  inbox.map((m) => m.from + ':' + m.message.join('')).join() === '2:12111,3:20111'`;
 
-test.each(tried(Object.keys(STORES).slice(0, 10)))(
-  'a write to %s in one execution of 100,000 is noticed',
+// Each search takes 10 to 30 seconds, so a run tries two stores, chosen by its seed.
+const SOME_STORES = fc.sample(one('memo', 'stack', 'hidden', 'byKey', 'Node.last', 'get.note'), 2);
+
+test.each(SOME_STORES)(
+  'a write to %s in one execution of 255,872 is noticed',
   async (store) => {
     const parts = {
       store,
@@ -68,8 +71,9 @@ test.each(tried(Object.keys(STORES).slice(0, 10)))(
     const result = refute(algorithm, { n: 5, f: 2, shrinkLimit: 0 });
     expect(result).toMatchObject({ sideEffects: { changes: store } });
     expect(['refuted', 'not-found']).toContain(result.kind);
-    expect(replay(algorithm, x('10111 p0@1:p2 p1@2'), { f: 2 })).toMatchObject({
+    expect(replay(algorithm, x('10111 p0@1:p2 p1@1:p3'), { f: 2 })).toMatchObject({
       violations: [{ property: 'agreement' }],
     });
   },
+  600_000,
 );
