@@ -43,10 +43,11 @@ export function* withModuleState<T>(
   const { algorithm } = given;
   const { original, instantiate } = originOf(algorithm);
   if ([...bundled.values()].includes(original)) return yield* job(using(given, algorithm, {}));
-  const inspector = setting.assumeStateless ? undefined : threadInspector();
+  if (setting.assumeStateless) return yield* job(using(given, algorithm, { unchecked: 'waived' }));
+  const inspector = threadInspector();
   const snapshot = inspector && snapshotOf(inspector, original, given);
   if (!snapshot) {
-    const unchecked = setting.assumeStateless ? 'waived' : inspector ? 'module' : 'host';
+    const unchecked = inspector ? 'module' : 'host';
     return yield* job(using(given, algorithm, { unchecked }));
   }
   let attempt = yield* inOneInstance(given, snapshot, job);
@@ -56,6 +57,10 @@ export function* withModuleState<T>(
     modelOf(instance, setting);
     return instance;
   };
+  // The original's variables cannot be reset, so a fresh instance shows the first runs better.
+  const flaky =
+    'changed' in attempt && flakiness(given, instantiate ? fresh : () => algorithm, snapshot.cells);
+  if (flaky) return flaky;
   if ('changed' in attempt && instantiate)
     attempt = (yield* inOwnInstances(given, inspector, fresh, attempt.changed, job)) ?? attempt;
   if ('result' in attempt) return attempt.result;
@@ -82,7 +87,8 @@ function* inOneInstance<T>(
       changes ??= attempt.changed.name;
       const changed = restore(watched, attempt.changed);
       const stuck = changed.find((cell) => !cell.access);
-      const flaky = swapped.length === 0 && flakiness(given, watched);
+      const flaky =
+        !stuck && swapped.length === 0 && flakiness(given, () => given.algorithm, watched);
       if (flaky) return { result: flaky };
       if (stuck || swapped.length > MOST_RESTARTS) return { changed: stuck ?? attempt.changed };
       swapped.push(...changed);
@@ -96,10 +102,20 @@ function* inOneInstance<T>(
  * An algorithm that decides differently when a failure-free execution is simply repeated in one
  * module gets an error, because it would confuse its author in any ordinary test.
  */
-function flakiness(given: Simulator, cells: readonly StateCell[]): Unjudged | undefined {
+function flakiness(
+  given: Simulator,
+  load: () => Algorithm,
+  cells: readonly StateCell[],
+): Unjudged | undefined {
+  let algorithm = given.algorithm;
+  try {
+    algorithm = load();
+  } catch {
+    // The module cannot be instantiated, so the original has to do.
+  }
   const simulator = using(
     given,
-    withCoin(given.algorithm, () => COINS[0]),
+    withCoin(algorithm, () => COINS[0]),
     { isShared: true },
   );
   const trial = simulator.run({ inputs: new Array(given.model.n).fill(0), crashes: [] });

@@ -198,7 +198,11 @@ export class ModuleSnapshot {
     for (const [key, value] of slots) this.#reachStored(value, memberName(name, key));
     if (![...slots.keys()].some((key) => key.startsWith('#'))) return;
     const read = (): readonly unknown[] => [...inspector.read(object).slots.values()];
-    this.cells.push(comparedCell(object, name, { read }));
+    const cell = comparedCell(object, name, { read });
+    // Reading private fields is slow, so only those that look assigned are read after every step.
+    const source = classSourcesOf(object).join('\n');
+    const isAssigned = [...slots.keys()].some((key) => looksAssigned(key, source));
+    this.cells.push(isAssigned ? cell : { ...cell, quick: undefined });
   }
 
   /** An entry keyed by an object that a process created is private to that process. */
@@ -249,11 +253,26 @@ function keysToFollow(object: object): readonly PropertyKey[] {
 }
 
 function hasPrivateFields(object: object): boolean {
+  return classSourcesOf(object).some((source) => source.includes('#'));
+}
+
+/** The source of a class itself, or of the classes that an object is an instance of. */
+function classSourcesOf(object: object): readonly string[] {
+  if (typeof object === 'function') return [sourceOf(object)];
+  const sources: string[] = [];
   for (let it = Object.getPrototypeOf(object); it !== null; it = Object.getPrototypeOf(it)) {
     const made: unknown = Object.getOwnPropertyDescriptor(it, 'constructor')?.value;
-    if (typeof made === 'function' && sourceOf(made).includes('#')) return true;
+    if (typeof made === 'function') sources.push(sourceOf(made));
   }
-  return false;
+  return sources;
+}
+
+/** Errs towards true. A constructor without nested blocks does not count. */
+function looksAssigned(field: string, source: string): boolean {
+  const use = `\\.${field.replace(/[$[\]]/g, '\\$&')}\\b`;
+  const step = '(\\+\\+|--)';
+  const writes = [`${use}[^;]*?(?<![=!])=(?![=>])`, `${use}\\s*${step}`, `${step}[\\w.\\s]*${use}`];
+  return new RegExp(writes.join('|')).test(source.replace(/\bconstructor\([^{}]*\{[^{}]*\}/g, ''));
 }
 
 function sourceOf(code: object): string {
