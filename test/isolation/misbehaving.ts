@@ -289,7 +289,7 @@ export const MISBEHAVING: readonly Misbehaving[] = [
   },
   {
     name: 'a counter of runs',
-    answer: 'algorithm.not-deterministic',
+    answer: 'refuted',
     before: 'let runs = 0;',
     own: `init(p, n, f, v) { if (p === 0) runs++; return { seen: 1 << v }; },
       decide: (s) => (runs % 7 === 0 ? 1 : lowest(s.seen))`,

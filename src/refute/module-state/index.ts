@@ -60,6 +60,7 @@ export function* withModuleState<T>(
   // The original's variables cannot be reset, so a fresh instance shows the first runs better.
   const flaky =
     'changed' in attempt && flakiness(given, instantiate ? fresh : () => algorithm, snapshot.cells);
+  snapshot.dispose();
   if (flaky) return flaky;
   if ('changed' in attempt && instantiate)
     attempt = (yield* inOwnInstances(given, inspector, fresh, attempt.changed, job)) ?? attempt;

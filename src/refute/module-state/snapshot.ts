@@ -64,9 +64,9 @@ export class ModuleSnapshot {
     if ([...this.#arrows].some((it) => !this.#instanceFields.has(it))) throw new TypeError();
   }
 
-  /** Stops intercepting calls. */
+  /** Stops intercepting calls. Restoring cells puts the interceptors back, so call it again. */
   dispose(): void {
-    for (const undo of this.#undo.splice(0)) undo();
+    for (const undo of this.#undo) undo();
   }
 
   #reach(value: unknown, name: string): void {

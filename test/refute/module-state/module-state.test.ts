@@ -1,5 +1,5 @@
 import assert from 'node:assert';
-import { readFileSync } from 'node:fs';
+import * as fs from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { always } from '../../../src/refute/algorithm/algorithm.js';
@@ -131,6 +131,16 @@ test('a check sees the state of each process, even if that is an object of the m
   expect(refute(guarded(load(), load), exhaustive(3, 1)).kind).toBe('proven');
 });
 
+test('a WeakMap that the processes must share is left without interceptors', () => {
+  const notes = new WeakMap<object, number>();
+  const send = (seen: number) => notes.set(floodset, seen).get(floodset);
+  for (let i = 0; i < 2; i++)
+    expect(refute({ ...floodset, send }, exhaustive(3, 1))).toMatchObject({
+      sideEffects: { changes: 'notes', isShared: true },
+    });
+  expect(Object.getOwnPropertyNames(notes)).toEqual([]);
+});
+
 const TABLE = Array.from({ length: 5000 }, (_, seen) => ({ least: seen & 1 ? 0 : 1 }));
 const notes: unknown[] = [];
 
@@ -156,6 +166,7 @@ test.each([...bundled])('the bundled %s, which is not watched, has none either',
 });
 
 const { random: draw } = Math;
+const { readFileSync } = fs;
 
 test.each<[string, (seen: number) => number]>([
   ['Math.random', (seen) => (Math.random() < 0 ? 0 : seen)],
