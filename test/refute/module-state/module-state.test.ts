@@ -132,13 +132,13 @@ test('a check sees the state of each process, even if that is an object of the m
 });
 
 test('a WeakMap that the processes must share is left without interceptors', () => {
-  const notes = new WeakMap<object, number>();
-  const send = (seen: number) => notes.set(floodset, seen).get(floodset);
+  const marks = new WeakMap<object, number>();
+  const send = (seen: number) => marks.set(floodset, seen).get(floodset);
   for (let i = 0; i < 2; i++)
     expect(refute({ ...floodset, send }, exhaustive(3, 1))).toMatchObject({
-      sideEffects: { changes: 'notes', isShared: true },
+      sideEffects: { changes: 'marks', isShared: true },
     });
-  expect(Object.getOwnPropertyNames(notes)).toEqual([]);
+  expect(Object.getOwnPropertyNames(marks)).toEqual([]);
 });
 
 const TABLE = Array.from({ length: 5000 }, (_, seen) => ({ least: seen & 1 ? 0 : 1 }));
