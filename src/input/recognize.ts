@@ -74,6 +74,29 @@ const SPAN_FIELD = /"(?:resourceSpans|spanID)"\s*:/;
 const SPANS =
   /"(?:endTimeUnixNano|localEndpoint|SpanKind)\\?"\s*:|"SpanKind\.| {2}traceId: \S{0,9}'/;
 
+/** Span exporters that write plain text. Recognising them lets the error name an alternative. */
+export const TEXT_EXPORTERS: readonly { pattern: RegExp; name: string; instead: string }[] = [
+  {
+    pattern: /\bResourceSpans #\d|^ +Trace ID +: \w{32}/m,
+    name: "the OpenTelemetry Collector's debug exporter",
+    instead: "the Collector's file exporter",
+  },
+  {
+    pattern: /' : \w{32} \w{16} [A-Z]+ \[tracer: /,
+    name: "OpenTelemetry's console exporter for Java",
+    instead: 'OTEL_TRACES_EXPORTER=logging-otlp',
+  },
+  {
+    pattern: /\bActivity\.TraceId: +\w{32}/,
+    name: "OpenTelemetry's console exporter for .NET",
+    instead: "the OTLP exporter with the Collector's file exporter",
+  },
+];
+
+function isTextExport(text: string): boolean {
+  return !text.includes('sameview/') && TEXT_EXPORTERS.some(({ pattern }) => pattern.test(text));
+}
+
 /** What JSON looks like that does not say its format. */
 function undeclaredJson(text: string): Recognized | undefined {
   const isLog = CLOCK_FIELD.test(text);
@@ -120,6 +143,7 @@ function inText(text: string, isStrict: boolean): Recognized | undefined | 'uncl
   // A damaged document of ours has a model, which looks like a clock.
   const isLog = CLOCK.test(text) && !text.includes('"sameview/');
   if (isLog) return { name: 'log', at: START, isDeclared: false };
+  if (isTextExport(text)) return { name: 'spans', at: START, isDeclared: false };
   if (/^\s*p\d+(?:[ \t].*)?:(?!\S)/i.test(line)) return { name: 'run', at, isDeclared: false };
   return (isStrict ? undefined : belowTitle(lines)) ?? 'unclear';
 }

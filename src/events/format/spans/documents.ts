@@ -5,9 +5,10 @@ import { cleanLine } from '../clean-line.js';
 /** A document from its first bracket to its last, one that is cut off, or a line of other text. */
 export interface ExportPart {
   readonly kind: 'document' | 'cut-off' | 'text';
-  /** Its lines and columns are those of the file, from `line` on. */
+  /** Its lines and columns are those of the file, from `line` and `column` on. */
   readonly text: Uint8Array;
   readonly line: number;
+  readonly column: number;
   /** The container that has written it. */
   readonly source: string | undefined;
   /** How many colons a document has outside of strings. */
@@ -15,8 +16,9 @@ export interface ExportPart {
 }
 
 /**
- * Finds the documents in the output of programs, by their brackets. A document begins a line, and
- * may go on over many; other text, and the lines of other containers, may stand between them.
+ * Finds the documents in a program's output by matching brackets. A document starts at the
+ * beginning of a line, after a logger's prefix, or right after another document, and may span many
+ * lines. Other text, and lines from other containers, may appear in between.
  */
 export class ExportCutter {
   readonly #open = new Map<string | undefined, OpenDocument>();
@@ -36,15 +38,27 @@ export class ExportCutter {
     const line = ++this.#line;
     const { text, source, offset } = cleaned(written);
     if (isBlank(text)) return;
-    if (text[0] === BRACE && this.#open.get(source)?.takesValue === false)
-      yield this.#close(source);
     const begun = this.#open.get(source);
-    if (begun ? isProse(text) : text[0] !== BRACE && !BEGINNING.test(startOf(text, 200)))
-      return yield { kind: 'text', text, line, source };
-    const open = begun ?? new OpenDocument(line, this.#spare.pop());
-    this.#open.set(source, open);
-    this.size += open.add(text, line, offset);
-    if (open.depth <= 0) yield this.#close(source);
+    const isText = begun ? isProse(text) : text[0] !== BRACE && !BEGINNING.test(startOf(text, 200));
+    const prefix = isText ? loggerPrefix(text) : 0;
+    if (prefix === undefined) return yield { kind: 'text', text, line, column: 1, source };
+    if (begun && (isText || (text[0] === BRACE && !begun.takesValue))) yield this.#close(source);
+    yield* this.#add(text.subarray(prefix), source, offset + prefix);
+  }
+
+  /** Adds the current line from column `offset` on. It may hold several documents. */
+  *#add(text: Uint8Array, source: string | undefined, offset: number): Generator<ExportPart> {
+    for (let [rest, column, indent] = [text, 1, offset]; rest.length > 0; indent = 0) {
+      const open =
+        this.#open.get(source) ?? new OpenDocument(this.#line, column, this.#spare.pop());
+      this.#open.set(source, open);
+      const before = open.buffer.length;
+      const taken = open.add(rest, this.#line, indent);
+      this.size += open.buffer.length - before;
+      if (taken < rest.length) column += indent + readableText(rest.subarray(0, taken)).length;
+      rest = rest.subarray(taken);
+      if (open.depth <= 0) yield this.#close(source);
+    }
   }
 
   /**
@@ -66,17 +80,18 @@ export class ExportCutter {
   }
 
   #close(source: string | undefined): ExportPart {
-    const { buffer, line, depth, beginnings, colons } = this.#open.get(source)!;
+    const { buffer, line, column, depth, beginnings, colons } = this.#open.get(source)!;
     this.#open.delete(source);
     this.size -= buffer.length;
     // What may have swallowed whole documents is not passed over.
     const kind = depth > 0 && beginnings <= 1 ? 'cut-off' : 'document';
     this.#spare.push(buffer);
-    return { kind, text: buffer.take(NOTHING), line, source, colons };
+    return { kind, text: buffer.take(NOTHING), line, column, source, colons };
   }
 }
 
 const DOCKER = [...bytesOf('{"log"')];
+const OTLP = [...bytesOf('{"resource')];
 const NOTHING = new Uint8Array();
 const BEGINNING = /^\s*(?:\{|\[\s*(?:[{[\]]|$)|$)/;
 export const ESCAPE = 0x1b;
@@ -84,6 +99,14 @@ const [TAB, SPACE, BACKSLASH, BRACE] = [0x09, 0x20, 0x5c, 0x7b];
 
 function startOf(text: Uint8Array, length: number): string {
   return readableText(text.subarray(0, length));
+}
+
+/** The length in bytes of the text before a logged OTLP document, if the line has one. */
+function loggerPrefix(text: Uint8Array): number | undefined {
+  for (let i = text.indexOf(BRACE); i >= 0; i = text.indexOf(BRACE, i + 1))
+    if (OTLP.every((byte, k) => text[i + k] === byte))
+      return /^.{10}(?:Spans)?": ?[[{]/.test(startOf(text.subarray(i), 20)) ? i : undefined;
+  return undefined;
 }
 
 /** Whether a line begins with a word or a time, as no line of a document does. */
@@ -111,6 +134,7 @@ for (const [signs, meaning] of [
   [':', COLON],
 ] as const)
   for (const byte of bytesOf(signs)) SIGNS[byte] = meaning;
+const NESTING = Int8Array.from(SIGNS, (sign) => Number(sign === OPENS) - Number(sign === CLOSES));
 const BEFORE_VALUE = bytesOf(',:[');
 
 class OpenDocument {
@@ -125,6 +149,7 @@ class OpenDocument {
 
   constructor(
     readonly line: number,
+    readonly column: number,
     readonly buffer = new GrowingBuffer(),
   ) {
     this.next = line;
@@ -135,15 +160,15 @@ class OpenDocument {
     return BEFORE_VALUE.includes(this.#last);
   }
 
-  /** Adds a line at its place, and returns how many bytes that takes. */
+  /** Adds a line, up to the next document if one follows. Returns the number of bytes taken. */
   add(text: Uint8Array, line: number, offset: number): number {
     const padding = '\n'.repeat(line - this.next) + ' '.repeat(offset);
     if (padding !== '') this.buffer.add(bytesOf(padding));
-    this.buffer.add(text);
     this.next = line;
     if (text[0] === BRACE) this.beginnings++;
-    this.#scan(text, 0, Number.NEGATIVE_INFINITY);
-    return padding.length + text.length;
+    const end = this.#scan(text, 0, Number.NEGATIVE_INFINITY) || text.length;
+    this.buffer.add(text.subarray(0, end));
+    return end;
   }
 
   addIndented(chunk: Uint8Array, start: number): number {
@@ -158,8 +183,9 @@ class OpenDocument {
   }
 
   /**
-   * Counts the signs of the line at `start`, and returns its end. Returns `start` and counts
-   * nothing if the line is incomplete, or leaves fewer than `leastDepth` brackets open.
+   * Counts the signs of the line at `start`, and returns its end or the start of the next
+   * document. Returns `start` and counts nothing if the line is incomplete, or leaves fewer than
+   * `leastDepth` brackets open.
    */
   #scan(text: Uint8Array, start: number, leastDepth: number): number {
     let { depth, colons } = this;
@@ -168,20 +194,24 @@ class OpenDocument {
     for (; i < text.length && text[i] !== LINE_FEED; i++) {
       const byte = text[i]!;
       if (byte <= SPACE) continue;
+      if (startsNextDocument(depth, last, byte)) break;
       last = byte;
       const sign = SIGNS[byte];
       if (sign === QUOTES) i = endOfString(text, i);
       else if (sign === COLON) colons++;
-      else if (sign === OPENS) depth++;
-      else if (sign === CLOSES) depth--;
+      else depth += NESTING[byte]!;
     }
     if (i >= text.length || depth < leastDepth) return start;
     this.depth = depth;
     this.colons = colons;
     this.#last = last;
     this.next++;
-    return i + 1;
+    return text[i] === LINE_FEED ? i + 1 : i;
   }
+}
+
+function startsNextDocument(depth: number, last: number, byte: number): boolean {
+  return depth === 0 && byte === BRACE && SIGNS[last] === CLOSES;
 }
 
 /** The closing quote, or else the last byte before the end of the line. */

@@ -1,4 +1,5 @@
 import { type Invalid, invalid, type Position } from '../../../input/diagnostic.js';
+import { TEXT_EXPORTERS } from '../../../input/recognize.js';
 import { type Validate, validator } from '../../../input/validate.js';
 import {
   goSchema,
@@ -9,7 +10,13 @@ import {
   spanOfPython,
 } from './console.js';
 import { jaegerSchema, jaegerTraceSchema, spansOfJaeger, spansOfTrace } from './jaeger.js';
-import { openTelemetrySchema, spansOfOpenTelemetry, tempoSchema } from './open-telemetry.js';
+import {
+  openTelemetrySchema,
+  resourceSpansSchema,
+  spansOfOpenTelemetry,
+  spansOfResource,
+  tempoSchema,
+} from './open-telemetry.js';
 import type { SchemaOf } from './schema.js';
 import type { TracedSpan } from './traced-span.js';
 import { spanOfZipkin, zipkinSchema } from './zipkin.js';
@@ -25,15 +32,16 @@ interface Exporter {
   readonly spans: (value: never, source?: string) => Iterable<TracedSpan | undefined>;
 }
 
-const HINT =
-  'spans are read from the JSON of OpenTelemetry (OTLP, console), Jaeger, Zipkin 2 and Tempo';
+export const SUPPORTED =
+  "supported span formats: OTLP JSON (including Java's logging-otlp), OpenTelemetry's console " +
+  'exporters for Python, Go and Node, Jaeger, Zipkin v2 and Tempo';
 
 function exporter<T>(
   schema: SchemaOf<T>,
   spans: (value: NoInfer<T>, source?: string) => Iterable<TracedSpan | undefined>,
   hasWritten: Exporter['hasWritten'],
 ): Exporter {
-  return { schema, hasWritten, spans, validate: validator(schema, HINT) };
+  return { schema, hasWritten, spans, validate: validator(schema, SUPPORTED) };
 }
 
 function one<T>(span: (value: T, source?: string) => TracedSpan | undefined) {
@@ -46,6 +54,11 @@ function has(value: unknown, ...fields: readonly string[]): value is Fields {
 
 export const EXPORTERS: readonly Exporter[] = [
   exporter(openTelemetrySchema, spansOfOpenTelemetry, (it) => 'resourceSpans' in it),
+  exporter(
+    resourceSpansSchema,
+    (it) => spansOfResource(it, ''),
+    (it) => 'scopeSpans' in it || 'instrumentationLibrarySpans' in it,
+  ),
   exporter(tempoSchema, spansOfOpenTelemetry, (it) => Array.isArray(it['batches'])),
   exporter(
     jaegerSchema,
@@ -103,5 +116,13 @@ const OTHERS: readonly (readonly [RegExp, string])[] = [
 export function unknownExport(text: string, at: Position): Invalid {
   const other = OTHERS.find(([fields]) => fields.test(text))?.[1] ?? 'another tool';
   const message = `this JSON is neither a run nor a known export: a trace of ${other}?`;
-  return invalid('format.schema', at, message, `a run has "format": "sameview/run"; ${HINT}`);
+  return invalid('format.schema', at, message, `a run has "format": "sameview/run"; ${SUPPORTED}`);
+}
+
+/** Explains a line from an exporter that writes plain text. Undefined for any other line. */
+export function textExport(line: string, at: Position): Invalid | undefined {
+  const exporter = TEXT_EXPORTERS.find(({ pattern }) => pattern.test(line));
+  if (exporter === undefined) return undefined;
+  const message = `cannot read the output of ${exporter.name}`;
+  return invalid('format.syntax', at, message, `use ${exporter.instead}; ${SUPPORTED}`);
 }

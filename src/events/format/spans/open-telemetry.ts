@@ -46,10 +46,15 @@ const spanSchema = record(
 const scopes = list(record({}, { spans: list(spanSchema) }));
 const resource = record({}, { attributes: keyValues });
 
-/** Before 2022, `scopeSpans` had the longer name. */
-const resources = list(
-  record({}, { resource, scopeSpans: scopes, instrumentationLibrarySpans: scopes }),
+/**
+ * The spans of one service. Java's `logging-otlp` exporter writes these without the enclosing list.
+ * Before 2022, `scopeSpans` had the longer name.
+ */
+export const resourceSpansSchema = record(
+  {},
+  { resource, scopeSpans: scopes, instrumentationLibrarySpans: scopes },
 );
+const resources = list(resourceSpansSchema);
 
 /** What the reader needs of an export of OpenTelemetry in JSON (OTLP), and of Tempo. */
 export const openTelemetrySchema = record({}, { resourceSpans: resources });
@@ -66,15 +71,21 @@ const KINDS: ReadonlyMap<string, string> = new Map([
 
 export function* spansOfOpenTelemetry(json: OpenTelemetryExport): Generator<TracedSpan> {
   const name = 'resourceSpans' in json ? 'resourceSpans' : 'batches';
-  for (const [r, { resource, ...scopes }] of (json[name] ?? []).entries()) {
-    const attributes = attributesOf(resource?.attributes);
-    for (const field of ['scopeSpans', 'instrumentationLibrarySpans'] as const)
-      for (const [s, { spans }] of (scopes[field] ?? []).entries()) {
-        const list = `/${name}/${r}/${field}/${s}/spans`;
-        for (const [index, span] of (spans ?? []).entries())
-          yield tracedSpan(span, attributes, { list, index });
-      }
-  }
+  for (const [r, spans] of (json[name] ?? []).entries())
+    yield* spansOfResource(spans, `/${name}/${r}`);
+}
+
+export function* spansOfResource(
+  json: Allowed<typeof resourceSpansSchema>,
+  pointer: string,
+): Generator<TracedSpan> {
+  const attributes = attributesOf(json.resource?.attributes);
+  for (const field of ['scopeSpans', 'instrumentationLibrarySpans'] as const)
+    for (const [s, { spans }] of (json[field] ?? []).entries()) {
+      const list = `${pointer}/${field}/${s}/spans`;
+      for (const [index, span] of (spans ?? []).entries())
+        yield tracedSpan(span, attributes, { list, index });
+    }
 }
 
 function tracedSpan(span: WrittenSpan, resource: Attributes, place: PlaceInList): TracedSpan {

@@ -11,7 +11,7 @@ import { blamedEvent, type RunResult, refuseRun } from '../result.js';
 import { unlessHanging } from '../time-limit.js';
 import { printedAsJson } from './console.js';
 import { ESCAPE, ExportCutter, type ExportPart } from './documents.js';
-import { exportsIn, unknownExport } from './exporters.js';
+import { exportsIn, SUPPORTED, textExport, unknownExport } from './exporters.js';
 import { type RunOfSpans, runOfSpans, type StoredSpan, StoredSpans } from './run-of-spans.js';
 import type { PlaceInList, TracedSpan } from './traced-span.js';
 
@@ -32,9 +32,11 @@ export class SpansReader implements Reader<RunResult> {
   readonly #passed = { first: [] as string[], count: 0 };
   /** Why the first document was passed over: the answer if no other has a span. */
   #doubt: Invalid | undefined;
+  /** Set if the text comes from an exporter whose format is not supported. */
+  #unsupported: Invalid | undefined;
   #untimed = 0;
   /** The first document, to find places in it. */
-  #first: { readonly text: Uint8Array; readonly line: number } | undefined;
+  #first: { readonly text: Uint8Array | undefined; readonly line: number } | undefined;
 
   constructor(
     checkpoint = CHECKPOINT,
@@ -64,7 +66,9 @@ export class SpansReader implements Reader<RunResult> {
     if (fault) return fault;
     if (this.#spans.all.length === 0) {
       const message = `the export has no span${this.#untimed > 0 ? ' with a time' : ''}`;
-      return this.#doubt ?? invalid('spans.empty', { line: 1, column: 1 }, message);
+      return (
+        this.#unsupported ?? this.#doubt ?? invalid('spans.empty', startOf(1), message, SUPPORTED)
+      );
     }
     return unlessHanging(startOf, () => {
       this.#spans.close();
@@ -74,6 +78,8 @@ export class SpansReader implements Reader<RunResult> {
 
   #read(parts: Iterable<ExportPart>): Invalid | undefined {
     for (const part of parts) {
+      if (part.kind === 'text' && this.#spans.all.length === 0)
+        this.#unsupported ??= textExport(readableText(part.text), startOf(part.line));
       const fault = part.kind === 'text' ? this.#pass(part) : this.#readDocument(part);
       if (fault) return fault;
       if (this.#spans.all.length > this.mostSpans) return this.#refuseNumber(part.line);
@@ -88,15 +94,15 @@ export class SpansReader implements Reader<RunResult> {
     if (value !== undefined)
       return unlessHanging(startOf, () => this.#readSpans(value, { ...part, text }));
     if (part.kind === 'document' && SPAN_ID.test(readableText(text)))
-      return refusedJson(text, part.line);
-    this.#doubt ??= refusedJson(text, part.line);
+      return refusedJson(text, part);
+    this.#doubt ??= refusedJson(text, part);
     return this.#pass(part);
   }
 
   #readSpans(document: unknown, part: ExportPart): Invalid | undefined {
-    const { text, line, source } = part;
+    const { text, line, column, source } = part;
     for (const { value, path, exporter } of exportsIn(document)) {
-      const at: Located['at'] = (inner) => placeIn(text, line, [...path, ...inner]);
+      const at: Located['at'] = (inner) => placeIn(text, { line, column }, [...path, ...inner]);
       if (exporter === undefined) {
         this.#doubt ??= unknownExport(readableText(text.subarray(0, 1 << 16)), at([]));
         this.#pass(part, pointerOf(path));
@@ -107,6 +113,9 @@ export class SpansReader implements Reader<RunResult> {
       for (const span of exporter.spans(value as never, source))
         if (span) this.#spans.add(span, placeBelow(path, span), line);
         else this.#untimed++;
+      // A line number no longer identifies the first document if another starts on that line.
+      if (column > 1 && (this.#first?.line ?? line) === line)
+        this.#first = { text: undefined, line };
       this.#first ??= { text: text.slice(0, LONGEST), line };
     }
     return undefined;
@@ -132,7 +141,7 @@ export class SpansReader implements Reader<RunResult> {
     return invalid(
       'spans.too-large',
       { line: this.#cutter.line, column: 1 },
-      `this document has more than ${MOST_MEGABYTES} MB`,
+      `this document or line is larger than ${MOST_MEGABYTES} MB`,
       'write a document for each trace, on a line of its own',
     );
   }
@@ -156,7 +165,7 @@ export class SpansReader implements Reader<RunResult> {
   /** The place of a span. Of most documents only the line is known still. */
   #placeOf({ line, list, index }: StoredSpan): Position {
     const path = [...list.split('/').slice(1), ...(index < 0 ? [] : [index])];
-    return placeIn(this.#first?.line === line ? this.#first.text : undefined, line, path);
+    return placeIn(this.#first?.line === line ? this.#first.text : undefined, startOf(line), path);
   }
 }
 
@@ -175,9 +184,9 @@ function asJson(text: Uint8Array): Uint8Array {
 type Path = readonly (string | number)[];
 
 /** Without its text, or in a large document, a value has only a pointer. */
-function placeIn(text: Uint8Array | undefined, line: number, path: Path): Position {
-  const json = text && locateJson(text, { line, column: 1 });
-  return json?.kind === 'value' ? json.at(path) : { line, column: 1, pointer: pointerOf(path) };
+function placeIn(text: Uint8Array | undefined, start: Position, path: Path): Position {
+  const json = text && locateJson(text, start);
+  return json?.kind === 'value' ? json.at(path) : { ...start, pointer: pointerOf(path) };
 }
 
 function placeBelow(path: Path, { place }: TracedSpan): PlaceInList {
@@ -202,8 +211,8 @@ function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[]
 }
 
 /** Finds the place of what is wrong, for which large documents have too many values. */
-function refusedJson(text: Uint8Array, line: number): Invalid {
-  const start: Position = { line, column: 1 };
+function refusedJson(text: Uint8Array, { line, column }: ExportPart): Invalid {
+  const start: Position = { line, column };
   const json = locateJson(text, start);
   if (json.kind === 'value') throw new Error('the quick parser refuses JSON that is right');
   if (json.diagnostic.code !== 'format.too-long') return json;

@@ -4,6 +4,7 @@ import type { Event, Message, Run } from '../../run.js';
 import { CHECKPOINT as CHECKPOINT_WORD } from '../notes.js';
 import { searchEach } from '../time-limit.js';
 import type { PlaceInList, SpanEvent, TracedSpan } from './traced-span.js';
+import { fullIds } from './truncated-ids.js';
 
 /** An event of the run, when it happened by the clock of its process, and the span it is from. */
 interface TimedEvent {
@@ -148,8 +149,8 @@ class Draft {
 export interface StoredSpan
   extends Pick<TracedSpan, 'kind' | 'start' | 'end' | 'isAnswered' | 'mayShareId'>,
     PlaceInList {
-  readonly id: number;
-  readonly causes: readonly number[];
+  id: number;
+  causes: readonly number[];
   readonly process: number;
   /** Its name, if the whole span is a checkpoint. */
   checkpoint: string | undefined;
@@ -210,6 +211,12 @@ export class StoredSpans {
   /** Ends the reading: the ids are forgotten, because they take as much memory as the run. */
   close(): void {
     this.#sift();
+    const full = fullIds(this.#ids.size, (index) => this.#ids.item(index));
+    if (full.size > 0)
+      for (const span of this.all) {
+        span.id = full.get(span.id) ?? span.id;
+        span.causes = span.causes.map((id) => full.get(id) ?? id);
+      }
     this.#ids = new Interned((id) => id);
   }
 

@@ -56,17 +56,27 @@ export function instanceOf(attributes: Attributes): string {
   return name === undefined ? '' : String(attributes.get(name));
 }
 
-/** The codes that a client of gRPC gives to itself: cancelled, too late, unavailable. */
-const OWN_CODES = [1, 4, 14];
+const HTTP_STATUS = ['http.response.status_code', 'http.status_code'];
 
-/** An error without an answer from the server is one of the client itself, such as a timeout. */
+/** The names that OpenTelemetry's semantic conventions have given to an RPC's status. */
+const RPC_STATUS = [
+  'rpc.status_code',
+  'rpc.response.status_code',
+  'rpc.grpc.status_code',
+  'rpc.connect_rpc.error_code',
+  'rpc.jsonrpc.error_code',
+];
+
+/** The gRPC statuses that a client produces without a response, by number and by name. */
+const CLIENT_SIDE = /^(?:1|4|14|cancell?ed|deadline_?exceeded|unavailable)$/i;
+
+/** An error without a status from the server is the client's own, such as a timeout. */
 export function isAnswered(attributes: Attributes, isError: boolean): boolean {
-  const grpc = attributes.get('rpc.grpc.status_code');
-  const hasStatus =
-    attributes.has('http.response.status_code') ||
-    attributes.has('http.status_code') ||
-    (grpc !== undefined && !OWN_CODES.includes(Number(grpc)));
-  return !isError || hasStatus;
+  return (
+    !isError ||
+    HTTP_STATUS.some((key) => attributes.has(key)) ||
+    RPC_STATUS.some((key) => attributes.has(key) && !CLIENT_SIDE.test(String(attributes.get(key))))
+  );
 }
 
 /**
