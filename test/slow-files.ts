@@ -14,6 +14,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/cli/{cluster,completion,man,write-picture}.test.ts',
   // These parse the whole source tree with the TypeScript compiler.
   'test/{architecture,library}.test.ts',
+  'test/compat/declarations.test.ts',
   'test/docs/{architecture,trust}.test.ts',
   // These start many processes, or send them signals.
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',

@@ -111,6 +111,7 @@ export const CODES = {
   'spans.empty': 'an export of OpenTelemetry or Jaeger has no span',
   'spans.too-large': 'an export has more spans, or a larger document, than fit into memory',
   'shard.index': 'there is no shard with this number',
+  'shard.version': 'no longer reported, because results from any version can be merged',
   'shard.digest': 'the result of a shard was changed or damaged after it was written',
   'shard.links': 'the number of links in a result does not fit its part of the chain',
   'shard.other': 'the file holds the result of another shard, or of another chain',

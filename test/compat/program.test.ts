@@ -12,3 +12,21 @@ test('a program of the first release finds out the same with all that it imports
   expect(JSON.parse(JSON.stringify(await program()))).toEqual(today);
   expect(Object.values(names).filter((it) => it !== undefined)).toHaveLength(132);
 });
+
+test.each([
+  ['text', 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000\n~p1 000\n'],
+  [
+    'JSON',
+    JSON.stringify({
+      format: 'sameview/chain',
+      version: 1,
+      model: { n: 3, f: 1, rounds: 1 },
+      executions: [0, 1, 2].map(() => ({ inputs: '000' })),
+    }),
+  ],
+])('a sink with the earlier method isToReadOn reads on in %s', async (_, text) => {
+  let calls = 0;
+  const sink = { model() {}, execution: () => [], isToReadOn: () => ++calls > 0 };
+  expect(await names.readChain([Buffer.from(text)], sink)).toMatchObject({ kind: 'complete' });
+  expect(calls).toBe(3);
+});

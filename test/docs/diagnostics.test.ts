@@ -37,6 +37,7 @@ const WITHOUT_EXAMPLE: readonly string[] = [
   'story.too-large',
   'replication.not-live',
   'shard.index',
+  'shard.version',
   'shard.links',
   'merge.range',
   'merge.ends',

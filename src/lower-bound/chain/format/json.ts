@@ -17,7 +17,13 @@ import type { Model, Path } from '../../../kernel/model/model.js';
 import { withFailures } from '../../failures/omissions.js';
 import { modelDiagnostic } from '../explain-execution.js';
 import { closed, DocumentCutter, type HeaderText, type Unclosed } from './document-cutter.js';
-import type { ChainReader, ChainSink, LinkSyntax, ReadResult } from './result.js';
+import {
+  type ChainReader,
+  type ChainSink,
+  continuesAfterError,
+  type LinkSyntax,
+  type ReadResult,
+} from './result.js';
 import { ExecutionScanner } from './scan.js';
 import { executionSchema, firstHeaderSchema, headerSchema } from './schema.js';
 
@@ -254,7 +260,7 @@ export class JsonReader implements ChainReader {
   /** Stops where the sink says so, unless it wants to read on. */
   #stopAt(located: Located | Invalid, path: Path, start: Position): ReadResult | undefined {
     const at = located.kind === 'value' ? located.at(path) : start;
-    if (!this.sink.continueAfterError?.(at, undefined)) return { kind: 'stopped', at };
+    if (!continuesAfterError(this.sink, at, undefined)) return { kind: 'stopped', at };
     this.#count++;
     return undefined;
   }

@@ -29,6 +29,16 @@ export interface ChainSink {
     unreadable: Diagnostic | undefined,
     cause?: InvalidExecution,
   ): boolean;
+  /** @deprecated Use `continueAfterError`, which takes precedence if a sink has both. */
+  isToReadOn?(at: Position, unreadable: Diagnostic | undefined): boolean;
+}
+
+/** Asks the sink whether to continue after an error, under either name of its method. */
+export function continuesAfterError(
+  sink: ChainSink,
+  ...error: Parameters<NonNullable<ChainSink['continueAfterError']>>
+): boolean {
+  return sink.continueAfterError?.(...error) ?? sink.isToReadOn?.(error[0], error[1]) ?? false;
 }
 
 /** A syntactically correct execution that the parser rejects. The first execution has index 0. */

@@ -14,7 +14,7 @@ import type { Failures, Model, Path } from '../../../kernel/model/model.js';
 import { explainExecution, modelDiagnostic } from '../explain-execution.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
 import { OutlineReader } from './outline.js';
-import type { ChainSink, LinkSyntax, ReadResult } from './result.js';
+import { type ChainSink, continuesAfterError, type LinkSyntax, type ReadResult } from './result.js';
 import { syntaxHintAt, unexpected } from './syntax-hint.js';
 import { TextScanner } from './text-scanner.js';
 
@@ -91,7 +91,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
       result.kind === 'stopped'
         ? [result.at]
         : [result.diagnostic.at, result.diagnostic, result.cause];
-    if (at === undefined || !this.sink.continueAfterError?.(at, unreadable, cause)) return result;
+    if (at === undefined || !continuesAfterError(this.sink, at, unreadable, cause)) return result;
     this.#count = before + 1;
     return undefined;
   }

@@ -160,7 +160,7 @@ test.each(rowsOf(TOGETHER))('results are not merged: %s (%#)', async (code, [tex
 
 test('every code of results and of merging is refused here, or with the command line', () => {
   const codes = [...ALONE.map(([, , code]) => code), ...Object.keys(TOGETHER)];
-  expect(codesWithoutRow(/^(shard|merge)\./, codes)).toEqual(['shard.other']);
+  expect(codesWithoutRow(/^(shard|merge)\./, codes)).toEqual(['shard.version', 'shard.other']);
 });
 
 test('without a claim, what the shards prove is what their ends say', async () => {
