@@ -133,6 +133,21 @@ export interface TextLine {
   readonly number: number;
   /** What stands after `#`. */
   readonly comment?: string | undefined;
+  /** If the line was wrapped: where each of the following lines begins in `text`. */
+  readonly wraps?: readonly LineWrap[] | undefined;
+}
+
+/** From offset `start` on, a joined line holds the next line of the file, without its indent. */
+export interface LineWrap {
+  readonly start: number;
+  readonly indent: number;
+}
+
+/** Converts a position in a joined line to the position in the file. */
+export function unwrapped({ wraps = [] }: TextLine, at: Position): Position {
+  const i = wraps.findLastIndex(({ start }) => start < at.column);
+  const wrap = wraps[i];
+  return wrap ? { line: at.line + i + 1, column: at.column - wrap.start + wrap.indent } : at;
 }
 
 /** Removes the comment, from `#` on; undefined if nothing else is in the line. */

@@ -23,6 +23,9 @@ export type Meant = (line: TextLine) => TextLine | undefined;
 /** More lines do not stand above a text. */
 const MOST_TITLES = 20;
 
+/** Maximum number of times that one line can be wrapped. */
+const MOST_WRAPS = 20;
+
 /**
  * What a text format has of its own. All of them share the rest: `#` begins a comment, empty lines
  * mean nothing, and the first line is `sameview/NAME VERSION`.
@@ -42,6 +45,8 @@ export interface TextGrammar<Result> {
    * read what was `meant`.
    */
   line(line: TextLine, meant: Meant): Result | Invalid | undefined;
+  /** Joins a wrapped line with the next one. Returns undefined if `next` does not continue it. */
+  readonly join?: (line: TextLine, next: TextLine) => TextLine | undefined;
   /** Takes the text after `#` in a line that has nothing else. */
   readonly comment?: (text: string) => void;
   /** Reads the usual lines faster than `line`, with the same result. */
@@ -58,15 +63,14 @@ export interface FastPath {
   scan(bytes: Uint8Array, start: number): number;
   /** Takes the line that was just scanned. Returns false if the grammar needs it as text, too. */
   take(bytes: Uint8Array, end: number, line: number): boolean;
+  /** True if a line that begins with this byte never continues the line above it. */
+  beginsLine(byte: number | undefined): boolean;
 }
 
 /** Reads a text format line by line, by its grammar. */
 export class TextReader<Result> implements Reader<Result> {
   readonly #lines = new LineCutter<Result | Invalid>(
-    (bytes, start, end, line, isScanned) =>
-      isScanned && this.grammar.fastPath?.take(bytes, end, line)
-        ? undefined
-        : this.#decode(bytes.subarray(start, end), line),
+    (bytes, start, end, line, isScanned) => this.#cut(bytes, start, end, line, isScanned),
     1,
     (bytes, start) => this.grammar.fastPath?.scan(bytes, start) ?? -1,
   );
@@ -77,6 +81,8 @@ export class TextReader<Result> implements Reader<Result> {
   #last = { text: '', number: 1 };
   /** The lines above the first line of the format, such as a title or the author's name. */
   readonly #titles: TextLine[] = [];
+  /** A line that is held back from the grammar because the next line may continue it. */
+  #held: TextLine | undefined;
 
   constructor(
     readonly grammar: TextGrammar<Result>,
@@ -94,9 +100,17 @@ export class TextReader<Result> implements Reader<Result> {
     this.#lines.skip(lines);
   }
 
+  /** Reads the line that is held back. Call this once it is clear that no line continues it. */
+  flush(): Result | Invalid | undefined {
+    const line = this.#held;
+    this.#held = undefined;
+    return line && this.grammar.line(line, this.#meant);
+  }
+
   end(): Result | Invalid {
     const { grammar } = this;
     if (!this.#hasBegun && this.#titles.length > 0) return this.#beginLate() ?? this.end();
+    if (this.#held) return this.flush() ?? this.end();
     const { text, number } = this.#last;
     const end = { line: number, column: text.trimEnd().length + 1 };
     if (!this.#hasBegun && !grammar.isFirstLineOptional)
@@ -111,22 +125,53 @@ export class TextReader<Result> implements Reader<Result> {
     return grammar.end(end);
   }
 
+  #cut(
+    bytes: Uint8Array,
+    start: number,
+    end: number,
+    line: number,
+    isScanned: boolean,
+  ): Result | Invalid | undefined {
+    const { fastPath } = this.grammar;
+    const isComplete = this.reading.isStrict || fastPath?.beginsLine(bytes[end + 1]);
+    if (isScanned && isComplete) {
+      const result = this.#held && this.flush();
+      if (result || fastPath?.take(bytes, end, line)) return result;
+    }
+    const result = this.#decode(bytes.subarray(start, end), line);
+    return result ?? (isComplete ? this.flush() : undefined);
+  }
+
   #decode(bytes: Uint8Array, number: number): Result | Invalid | undefined {
     const at = { line: number, column: 1 };
     const decoded = decodeLine(bytes, at, this.reading);
-    if (decoded.kind === 'invalid') return decoded;
+    if (decoded.kind === 'invalid') return this.flush() ?? decoded;
     const text = this.#unquoted(this.#uncoloured(decoded.text, at), number);
     const line = textLine(text, number);
     if (text.trim() !== '') this.#last = { text, number };
-    if (line === undefined && text.includes('#'))
-      this.grammar.comment?.(text.slice(text.indexOf('#') + 1));
-    return line && this.#take(line);
+    if (line) return this.#take(line);
+    const result = this.flush();
+    if (!result && text.includes('#')) this.grammar.comment?.(text.slice(text.indexOf('#') + 1));
+    return result;
+  }
+
+  /** Passes a line to the grammar, together with the lines that continue it. */
+  #hold(line: TextLine): Result | Invalid | undefined {
+    const { grammar } = this;
+    if (!grammar.join || this.reading.isStrict) return grammar.line(line, this.#meant);
+    const held = this.#held;
+    const wraps = held?.wraps?.length ?? 0;
+    const isNext = held?.comment === undefined && held?.number === line.number - wraps - 1;
+    const joined = isNext && wraps < MOST_WRAPS ? grammar.join(held, line) : undefined;
+    const result = joined ? undefined : this.flush();
+    this.#held = result ? undefined : (joined ?? line);
+    return result;
   }
 
   #take(line: TextLine): Result | Invalid | undefined {
     if (line.text[line.indent] === '`' && this.#isFence(line)) return undefined;
     if (this.#model) return this.#takeModel(line, this.#model);
-    if (this.#hasBegun) return this.grammar.line(line, this.#meant);
+    if (this.#hasBegun) return this.#hold(line);
     const hasFirstLine = this.#isFirstLine(line);
     if (!hasFirstLine && this.#isTitle(line)) return undefined;
     this.#hasBegun = true;

@@ -25,6 +25,7 @@ export async function chainReader(
   return {
     limit: reader.limit,
     write: (chunk) => reader.write(chunk),
+    flush: () => reader.flush(),
     end: () => reader.end(),
     get linkSyntax() {
       return grammar.linkSyntax;

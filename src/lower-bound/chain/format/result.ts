@@ -47,6 +47,8 @@ export type ReadResult =
 export interface ChainReader extends Reader<ReadResult> {
   /** Defined once the header is read, if each remaining line can be read on its own. */
   readonly linkSyntax: LinkSyntax | undefined;
+  /** Reads the last line now, instead of waiting to see whether the next line continues it. */
+  flush?(): ReadResult | undefined;
   /** Counts whole lines, and the links in them, that are not passed to `write`. */
   skip(lines: number, links: number): void;
 }

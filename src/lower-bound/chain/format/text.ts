@@ -7,12 +7,13 @@ import {
 } from '../../../input/diagnostic.js';
 import { decode } from '../../../input/encoding.js';
 import type { ModelGrammar, ModelLine } from '../../../input/header.js';
-import type { TextLine } from '../../../input/lines.js';
+import { LINE_FEED, type TextLine, textLine, unwrapped } from '../../../input/lines.js';
 import { Reading } from '../../../input/reading.js';
 import type { FastPath, Meant, TextGrammar } from '../../../input/text-reader.js';
 import type { Failures, Model, Path } from '../../../kernel/model/model.js';
 import { explainExecution, modelDiagnostic } from '../explain-execution.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
+import { plainNotation, wrapSeparator } from './markup.js';
 import { OutlineReader } from './outline.js';
 import type { ChainSink, LinkSyntax, ReadResult } from './result.js';
 import { syntaxHintAt, unexpected } from './syntax-hint.js';
@@ -20,6 +21,8 @@ import { TextScanner } from './text-scanner.js';
 
 /** An end before the last line. */
 type Stop = Exclude<ReadResult, { readonly kind: 'complete' }>;
+
+const [HASH, TILDE] = [0x23, 0x7e];
 
 const MODEL: ModelGrammar = {
   needed: ['n', 'f', 'rounds'],
@@ -50,6 +53,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     forget: () => this.#scanner?.forget(),
     scan: (bytes, start) => this.#scanner?.scan(bytes, start) ?? -1,
     take: (bytes, end, line) => this.#takeScanned(bytes, end, line),
+    beginsLine: (byte) => byte === TILDE || byte === HASH || byte === LINE_FEED,
   };
 
   /** @param known the model, where it is known without the text */
@@ -79,14 +83,16 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return undefined;
   }
 
-  line(line: TextLine, meant: Meant): Stop | undefined {
+  line(line: TextLine): Stop | undefined {
     if (this.#model === undefined && this.known) {
       this.#model = this.known;
       this.sink.model(this.known, () => ({ line: line.number, column: 1 }));
     }
     const before = this.#count;
-    const result = readAsMeant(line, meant, (it) => this.#read(it));
-    if (result === undefined) return undefined;
+    const stop = this.#readLeniently(line);
+    if (this.#last?.line === line.number) this.#last = unwrapped(line, this.#last);
+    if (stop === undefined) return undefined;
+    const result = located(stop, line);
     const [at, unreadable, cause] =
       result.kind === 'stopped'
         ? [result.at]
@@ -94,6 +100,24 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     if (at === undefined || !this.sink.continueAfterError?.(at, unreadable, cause)) return result;
     this.#count = before + 1;
     return undefined;
+  }
+
+  join(line: TextLine, next: TextLine): TextLine | undefined {
+    if (next.text[next.indent] === '~') return undefined;
+    const [head, tail] = [plainNotation(line.text), plainNotation(next.text)];
+    const separator = wrapSeparator(head, tail);
+    if (separator === undefined || head.trim() === '') return undefined;
+    const [first, second] = [this.#plain(line)!, this.#plain(next)!];
+    const { indent } = second;
+    this.reading.note({ line: next.number, column: indent + 1 }, 'a wrapped line was joined');
+    const start = first.text.length + separator.length;
+    const text = first.text + separator + second.text.slice(indent);
+    return {
+      ...first,
+      text,
+      comment: next.comment,
+      wraps: [...(line.wraps ?? []), { start, indent }],
+    };
   }
 
   comment(text: string): void {
@@ -124,6 +148,23 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     if (comment === undefined || this.sink.ignoresNames) return undefined;
     this.#outline.add(comment);
     return this.sink.needsNames ? this.#outline.name : comment;
+  }
+
+  /** A line that fails to parse never reaches the sink, so it is safe to retry without markup. */
+  #readLeniently(line: TextLine): Stop | undefined {
+    const result = this.#read(line);
+    if (!isSyntaxError(result) || this.reading.isStrict) return result;
+    const plain = this.#plain(line);
+    if (plain) return this.#read({ ...plain, comment: line.comment });
+    // Below the first execution, a table row of words is not a header, and may stand for a link.
+    return this.#count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : undefined;
+  }
+
+  /** Returns the line in plain notation, or undefined if it holds only markup. */
+  #plain({ text, number }: TextLine): TextLine | undefined {
+    const note = (offset: number, message: string): void =>
+      this.reading.note({ line: number, column: offset + 1 }, message);
+    return textLine(plainNotation(text, note), number);
   }
 
   #read(line: TextLine): Stop | undefined {
@@ -183,6 +224,13 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   }
 }
 
+/** Moves a result's position from a joined line to the line of the file that it is in. */
+function located(stop: Stop, line: TextLine): Stop {
+  if (stop.kind === 'stopped') return { ...stop, at: unwrapped(line, stop.at) };
+  const { at } = stop.diagnostic;
+  return at ? { ...stop, diagnostic: { ...stop.diagnostic, at: unwrapped(line, at) } } : stop;
+}
+
 /** The comment after the `#` at `hash`, or undefined if it is not UTF-8 text. */
 function commentIn(bytes: Uint8Array, hash: number, end: number): string | undefined {
   const decoded = decode(bytes.subarray(hash + 1, end), { line: 1, column: 1 });
@@ -200,9 +248,13 @@ export function readAsMeant<Result extends ReadResult>(
   read: (line: TextLine) => Result | undefined,
 ): Result | undefined {
   const result = read(line);
-  if (result?.kind !== 'invalid' || result.diagnostic.code !== 'format.syntax') return result;
+  if (!isSyntaxError(result)) return result;
   const plain = meant(line);
   return plain === undefined ? result : read({ ...plain, comment: line.comment });
+}
+
+function isSyntaxError(result: ReadResult | undefined): boolean {
+  return result?.kind === 'invalid' && result.diagnostic.code === 'format.syntax';
 }
 
 export function modelOfLine(line: ModelLine): Model {

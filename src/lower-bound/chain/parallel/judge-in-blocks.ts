@@ -100,7 +100,7 @@ class BlockReader {
   #read(bytes: Uint8Array, checked: CheckedBlock | undefined): ReadResult | undefined {
     if (checked === undefined) return this.reader.write(bytes);
     const { from, to, lines, verdict } = checked;
-    const result = this.reader.write(bytes.subarray(0, from));
+    const result = this.reader.write(bytes.subarray(0, from)) ?? this.reader.flush?.();
     if (result) return result;
     if (!this.judge.append(verdict)) return this.reader.write(bytes.subarray(from));
     this.reader.skip(lines, verdict.links);

@@ -1,0 +1,94 @@
+import { asMeant } from '../../../text/lookalike.js';
+import { FAILURE_SIGN } from '../../failures/omissions.js';
+
+/** Reports what was read as something else, at an offset in the line. */
+type Note = (offset: number, message: string) => void;
+
+/**
+ * Turns a chain line that is written in LaTeX, as a list item or as a table row into plain
+ * notation. A line that holds only markup, such as a table rule, becomes blank.
+ *
+ * No rule drops a witness, an input or a failure: unknown markup stays and is a syntax error. Words
+ * keep their columns, so diagnostics still point into the line as it was typed.
+ */
+export function plainNotation(text: string, note: Note = () => undefined): string {
+  let plain = asMeant(text, note);
+  if (plain.length > LONGEST_MARKED || UNMARKED.test(plain)) return plain;
+  for (const { message, rules } of MARKUP)
+    for (const [pattern, write] of rules)
+      plain = plain.replace(pattern, (found: string, ...rest: unknown[]) => {
+        note(rest.at(-2) as number, message);
+        return write(rest[0] as string, found).padEnd(found.length, GAP);
+      });
+  return plain.replace(/[^ \t]+/g, (word) => word.replaceAll(GAP, '').padEnd(word.length));
+}
+
+/**
+ * Returns the separator that joins two lines of plain notation if `next` continues a wrapped
+ * `line`. Such a `next` is never valid on its own, so joining cannot change a valid chain.
+ */
+export function wrapSeparator(line: string, next: string): string | undefined {
+  const [end, start] = [line.trim(), next.trim()];
+  if (FAILURE.test(start)) return ' ';
+  if (/^~(?:p\d+)?$/.test(end)) return /^\d/.test(start) ? ' ' : undefined;
+  const isInList = /\d[,:-]$/.test(end) ? /^p\d/ : /^[,:-]p\d+(?:$|,|\s+p)/;
+  return isInList.test(start) ? '' : undefined;
+}
+
+const FAILURE = new RegExp(String.raw`^p\d+${FAILURE_SIGN}\d`);
+
+/** The usual lines of a chain, which no rule would change. */
+const UNMARKED = /^ *(?:~[^\\$&_^]*)?$/;
+
+/** Some patterns take quadratic time, so longer lines keep their markup. */
+const LONGEST_MARKED = 500;
+
+/** Holds the place of a deleted character until the end of its word. No line contains it. */
+const GAP = '\n';
+
+type Rule = readonly [pattern: RegExp, write: (group: string, found: string) => string];
+
+const blank = (_: string, found: string): string => ' '.repeat(found.length);
+const link = (process: string): string => `~p${process} `;
+
+const SIMILAR = String.raw`(?:~|\\(?:sim|approx|textasciitilde)(?![a-z]))`;
+const PROCESS = String.raw`p(\d+)${GAP}*`;
+
+/** A row number, then a witness with or without its `~`, or a dash in the first execution's row. */
+function tableRow(_: string, row: string): string {
+  return row
+    .replace(/^\s*\|\s*\d\d?[.)]?\s*(?=\|[\s|-]*(?:[~\d]|p\d+\s*\|))/, (it) => blank('', it))
+    .replace(/^[\s|]*\|\s*-\s*(?=\|)/, (it) => blank('', it))
+    .replace(/(?<=^[\s|]*)[\s|](?=p\d+\s*\|)/, '~')
+    .replaceAll('|', ' ');
+}
+
+/** The rules apply in this order, because a list item or a table cell may contain LaTeX. */
+const MARKUP: readonly { readonly message: string; readonly rules: readonly Rule[] }[] = [
+  {
+    message: 'LaTeX was read as plain notation',
+    rules: [
+      [/p_\{(\d+)\}/g, (process) => `p${process}`],
+      [/p_(\d+)/g, (process) => `p${process}`],
+      [/\\(?:begin|end)\{[a-z]+\*?\}(?:\{[lcr| ]+\})?/g, blank],
+      [/\\(?:text(?:tt|rm|bf)?|math(?:tt|rm|bf))\{([^{}]*)\}/g, (content) => content],
+      [/\\[\\ ,;()[\]]|\\(?:q?quad|item|hline)(?![a-z])|(?<!\d)&|&(?!p)/g, blank],
+      [/\$/g, () => ''],
+      [new RegExp(String.raw`\\(?:overset|stackrel)\{${PROCESS}\}\{${SIMILAR}\}`, 'g'), link],
+      [new RegExp(String.raw`${SIMILAR}\s*[_^]\{?${PROCESS}\}?`, 'g'), link],
+      [new RegExp(String.raw`(?=\\)${SIMILAR}(?:\{\})?\s*`, 'g'), () => '~'],
+    ],
+  },
+  {
+    message: 'a Markdown table was read row by row',
+    rules: [
+      // A header has no digits, and no question mark that is still to be filled in.
+      [/^\s*\|[\p{L}\s|:().-]*$/gu, blank],
+      [/^\s*\|.*/gs, tableRow],
+    ],
+  },
+  {
+    message: 'a list marker was skipped',
+    rules: [[/^\s*(?:[-*+•◦‣·]|\(?(?:\d{1,3}|[a-z])\)|\d{1,3}[.:])(?:\s+|(?=~))/g, blank]],
+  },
+];
