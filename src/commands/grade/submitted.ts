@@ -104,8 +104,9 @@ function unpacked({ size, unpack }: ZipEntry): SubmittedBytes {
   try {
     return tooLarge(size) ?? { kind: 'bytes', bytes: unpack() };
   } catch {
-    // An encrypted or damaged file is told like one that is not there.
-    return invalid('file.unreadable', undefined, 'it cannot be unpacked');
+    const message =
+      'it cannot be unpacked because it is damaged, encrypted or in an unsupported format';
+    return invalid('file.unreadable', undefined, message);
   }
 }
 

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { inflateRawSync } from 'node:zlib';
+import { crc32 } from './crc32.js';
 
 /** A file in a zip archive. */
 export interface ZipEntry {
@@ -64,9 +65,12 @@ function entryAt(archive: Buffer, at: number, extra: number, extraLength: number
       const data =
         offset + 30 + archive.readUInt16LE(offset + 26) + archive.readUInt16LE(offset + 28);
       const content = archive.subarray(data, data + packed);
-      if (method === 0) return content;
-      if (method !== 8) throw new Error('the file is packed in an unusual way');
-      return inflateRawSync(content, { maxOutputLength: Math.max(1, size) });
+      if (method !== 0 && method !== 8) throw new Error('the file is packed in an unusual way');
+      const bytes =
+        method === 0 ? content : inflateRawSync(content, { maxOutputLength: Math.max(1, size) });
+      if (bytes.length !== size || crc32(bytes) !== archive.readUInt32LE(at + 16))
+        throw new Error('the file does not match its checksum');
+      return bytes;
     },
   };
 }

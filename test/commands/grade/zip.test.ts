@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
@@ -25,6 +26,22 @@ law([anyFiles, fc.nat(), fc.nat(255)])(
     } catch (error) {
       expect(error).toBeInstanceOf(Error);
     }
+  },
+);
+
+law([fc.uint8Array({ minLength: 1, maxLength: 300 }), anyLevel, fc.nat(), fc.nat(7)])(
+  'a flipped bit never changes what a file unpacks to',
+  (content, level, at, bit) => {
+    const archive = Buffer.from(zipSync({ a: content }, { level }));
+    archive[31 + (at % archive.readUInt32LE(18))]! ^= 1 << bit;
+    let bytes: Uint8Array;
+    try {
+      bytes = unpacked(archive)[0]![1];
+    } catch {
+      return;
+    }
+    // The last byte of a deflate stream may have unused bits.
+    expect(bytes).toEqual(content);
   },
 );
 
@@ -72,7 +89,15 @@ function longArchive(name: string, content: Buffer): Buffer {
       }),
     );
   const unknown = 0xffffffff;
-  const common = numbers([2, 45], [2, 0], [2, 0], [4, 0], [4, 0], [4, unknown], [4, unknown]);
+  const common = numbers(
+    [2, 45],
+    [2, 0],
+    [2, 0],
+    [4, 0],
+    [4, crc32(content)],
+    [4, unknown],
+    [4, unknown],
+  );
   const file = Buffer.concat([
     numbers([4, 0x04034b50]),
     common,
