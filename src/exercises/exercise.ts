@@ -23,6 +23,8 @@ export interface ExerciseSource {
   readonly difficulty: Difficulty;
   readonly texts: SheetTexts;
   readonly disguise: Disguise;
+  /** Edition 1 asks for no minimum number of links. The default is the latest edition. */
+  readonly edition?: number;
 }
 
 /** Executions in a row, each with the witness of the link that leads to it. */

@@ -13,7 +13,8 @@ import {
 import { type MakeExercise, sizeFor } from './exercise.js';
 
 /** The last links to an execution α^i, which has no failures: continue the chain up to there. */
-export const lastLinks: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
+export const lastLinks: MakeExercise = (source) => {
+  const { chain, random, difficulty, texts, disguise, edition } = source;
   const links = sizeFor(difficulty, [2n, 3n, 4n]);
   const end = random.pick(quietPlaces(chain).filter((at) => at >= links));
   if (end === undefined) return undefined;
@@ -23,17 +24,18 @@ export const lastLinks: MakeExercise = ({ chain, random, difficulty, texts, disg
     i === found.length - 1 ? { ...it, name } : it,
   );
   const blanks = steps.slice(1, -1).map((_, i) => i + 1);
+  const fewest = edition === 1 ? undefined : Number(links);
   return {
     given: executionsOf([steps[0]!, steps.at(-1)!]),
     title: texts.continue.title(name),
-    task: texts.continue.task(name, Number(links)),
+    task: texts.continue.task(name, fewest),
     picture: askedSteps(model, steps, blanks),
     questions: [],
     chain: {
       form: formWithEnds(model, steps, blanks.length),
       solution: chainFile(model, steps),
       isDivisible: true,
-      demands: { ...sameEnds(model, steps), links: Number(links) },
+      demands: { ...sameEnds(model, steps), links: fewest },
     },
     answer: texts.example,
   };

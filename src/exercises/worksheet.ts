@@ -3,7 +3,7 @@ import type { Chain } from '../lower-bound/chain/chain.js';
 import { Random } from '../random.js';
 import { brokenRule } from './broken-rule.js';
 import type { Student } from './class/student.js';
-import type { Difficulty, Exercise, ExerciseSource, MakeExercise } from './exercise.js';
+import type { Difficulty, Disguise, Exercise, ExerciseSource, MakeExercise } from './exercise.js';
 import { fillInWitness } from './fill-in-witness.js';
 import { lastLinks } from './last-links.js';
 import { missingExecution } from './missing-execution.js';
@@ -51,7 +51,10 @@ export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
   chosen: anyChosen,
 };
 
-/** In edition 1, short answers were written on paper; edition 2 has forms for them. */
+/**
+ * Edition 2 has forms for short answers, which edition 1 leaves on paper. It also asks for a
+ * minimum number of links in `mistake` and `continue`.
+ */
 export const EDITION = 2;
 
 /**
@@ -114,7 +117,8 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
   const secret = saltedSeed(seed, salt);
   const random = new Random(secret);
   const { model } = chain;
-  const source: ExerciseSource = { chain, model, random, difficulty, texts, disguise: (it) => it };
+  const disguise: Disguise = (it) => it;
+  const source: ExerciseSource = { chain, model, random, difficulty, texts, disguise, edition };
   const made = names.flatMap((name, i) => {
     const first = (FIRST_EDITION[name] ?? EXERCISES[name].make)(source);
     const exercise =

@@ -16,7 +16,7 @@ import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 
 /** Some executions in a row, of which one link does not hold: which one, and why not? */
 export const wrongStep: MakeExercise = (source) => {
-  const { model, random, difficulty, texts } = source;
+  const { model, random, difficulty, texts, edition } = source;
   const right = anyStretch(source, sizeFor(difficulty, [4, 5, 7]));
   const wrong = renamed(random.pick(mutants(model, right)) ?? []);
   const rejected = rejectionOf(model, wrong);
@@ -25,10 +25,11 @@ export const wrongStep: MakeExercise = (source) => {
   const { execution, witness } = wrong[index]!;
   const compared = comparisons(model, wrong[index - 1]!.execution, execution);
   const { title, task, quizTask, question: text, answer } = texts.mistake;
+  const fewest = edition === 1 ? undefined : wrong.length - 1;
   return {
     given: executionsOf(wrong),
     title,
-    task,
+    task: task(fewest !== undefined),
     quizTask,
     picture: (isSolved) => {
       if (isSolved) return strip(shown(model, wrong));
@@ -42,7 +43,7 @@ export const wrongStep: MakeExercise = (source) => {
     chain: {
       form: chainFile(model, wrong),
       solution: chainFile(model, renamed(right)),
-      demands: { ...sameEnds(model, wrong), links: wrong.length - 1 },
+      demands: { ...sameEnds(model, wrong), links: fewest },
     },
     answer: `${answer(index)} ${texts.noWitness(witness!, compared)}`,
   };

@@ -261,7 +261,7 @@ export const CODES = {
   'submission.other-sheet':
     'an answer is for another sheet, or the sheet of a student is not known',
   'answer.wrong': 'a line of an answer form is wrong, or not filled in',
-  'answer.unclear': 'a line of an answer form cannot be understood',
+  'answer.unclear': 'a line that may be part of an answer cannot be understood',
   'picture.too-large': 'one picture cannot show this many executions or messages',
   'algorithm.unloadable': 'the module cannot be found or loaded',
   'algorithm.shape': 'the module does not export an algorithm',

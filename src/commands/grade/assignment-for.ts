@@ -1,7 +1,11 @@
 import type { Roster } from '../../exercises/class/roster.js';
 import type { Assignment } from '../../exercises/grading/assignment.js';
 import { readAssignment } from '../../exercises/grading/read-assignment.js';
-import { onlyChains, sheetAssignment } from '../../exercises/grading/sheet-assignment.js';
+import {
+  ofUnknownEdition,
+  onlyChains,
+  sheetAssignment,
+} from '../../exercises/grading/sheet-assignment.js';
 import { LANGUAGES } from '../../exercises/texts/languages.js';
 import { isAbout, USUAL } from '../../exercises/worksheet.js';
 import type { Context } from '../framework/context.js';
@@ -49,5 +53,5 @@ async function ofWorksheet(
   if (edition === 1) return onlyChains(assignment);
   // A sheet that was made with one of these options has forms.
   const hasForms = edition ?? options.points ?? options.partial ?? sheets[1];
-  return { ...assignment, mayBeOnPaper: hasForms === undefined };
+  return hasForms === undefined ? ofUnknownEdition(assignment) : assignment;
 }

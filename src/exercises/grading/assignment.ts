@@ -27,6 +27,8 @@ interface AnyPart {
 
 export interface ChainTask extends AnyPart {
   readonly demands: ChainDemands;
+  /** True if the worksheet may be of edition 1, which did not ask for `demands.links`. */
+  readonly mayLackMinimum?: boolean;
 }
 
 /** Short answers, on a line each. */

@@ -1,8 +1,11 @@
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
-import { type Attempt, attemptsIn, isNewer, newest } from '../handed-in/attempt.js';
+import { type Attempt, isNewer, newest } from '../handed-in/attempt.js';
+import { readFiles } from '../handed-in/read-files.js';
 import { ALL_ANSWERS, type PartNames } from '../handed-in/sections.js';
+import { doubtfulLine, hasNotation, type SkippedLine } from '../handed-in/skipped-lines.js';
 import type { NamedFile } from '../handed-in/submission.js';
 import type { Part } from './assignment.js';
 import { type Grade, hasFault, type Marking, marked } from './grade.js';
@@ -21,39 +24,60 @@ export async function gradeStudent(
   files: readonly NamedFile[],
   task: StudentTask,
 ): Promise<readonly Grade[]> {
-  const all = await attemptsOf(files, task);
+  const read = await readFiles(files, task.names, task.reading);
+  if (read.kind === 'invalid')
+    return task.parts.map((part) => ({ part, status: 'open', faults: always([read.diagnostic]) }));
+  const all = await withParts(read.attempts, task);
   const loose = all.filter((it) => !task.parts.some(({ name }) => name === it.part));
-  const grades: Grade[] = [];
+  const fragments = all.filter((it) => it.mayBeFragment);
+  const answered = new Map<Part, Grade>();
   for (const part of task.parts) {
     const own = all.filter((it) => it.part === part.name);
     const found = own.length === 0 && task.parts.length === 1 ? loose.splice(0) : own;
-    const headed = all.filter((it) => it.headed?.includes(part.name));
-    const grade =
-      found.length > 0
-        ? await gradeOf(found, loose, part, task)
-        : missing(part, [...loose, ...headed]);
-    grades.push(grade);
+    if (found.length > 0)
+      answered.set(part, await gradeOf(found, { loose, fragments }, part, task));
   }
+  const open = [...answered.values()].filter((it) => it.status === 'open').map((it) => it.file);
+  // A text for several parts that was not read in full may hold any of them.
+  const unclear = all.filter(
+    ({ file, skipped }) =>
+      file.part === undefined &&
+      (open.includes(file.path) || skipped?.some((it) => hasNotation(it.text))),
+  );
+  const grades = task.parts.map((part) => {
+    const headed = all.filter((it) => it.headed?.includes(part.name));
+    return answered.get(part) ?? missing(part, [...loose, ...headed, ...unclear]);
+  });
   const strays = new Set(loose.map((it) => it.file).filter((it) => /\.chain$/i.test(it.name)));
-  return [...grades, ...[...strays].map((it) => stray(it, task.parts))];
+  return [...grades, ...[...strays].map((it) => stray(it, task.parts))].map(detached);
+}
+
+/**
+ * Copies what a grade says about a file. Closures and substrings would keep the whole file in
+ * memory until the last student is graded.
+ */
+function detached(grade: Grade): Grade {
+  const [few, all] = structuredClone([grade.faults('few'), grade.faults('all')] as const);
+  return { ...grade, faults: always(few, all), content: structuredClone(grade.content) };
+}
+
+function always(few: readonly Diagnostic[], all = few): Marking['faults'] {
+  return (hints) => (hints === 'all' ? all : few);
 }
 
 /** What a repository has beside the answers. */
 const BESIDE = /^(?:readme|license)\b/i;
 
-async function attemptsOf(
-  files: readonly NamedFile[],
+async function withParts(
+  attempts: readonly Attempt[],
   task: StudentTask,
 ): Promise<readonly Attempt[]> {
   const all: Attempt[] = [];
-  for (const file of files)
-    for (const it of await attemptsIn(file, task.names, task.reading())) {
-      const isBeside = BESIDE.test(file.name) || it.text.includes('"sameview/assignment"');
-      if (isBeside && !it.isAnswer && file.part === undefined) continue;
-      all.push(
-        it.isAnswer && it.part === undefined ? { ...it, part: await fitting(it, task) } : it,
-      );
-    }
+  for (const it of attempts) {
+    const isBeside = BESIDE.test(it.file.name) || it.text.includes('"sameview/assignment"');
+    if (isBeside && !it.isAnswer && it.file.part === undefined) continue;
+    all.push(it.isAnswer && it.part === undefined ? { ...it, ...(await fitting(it, task)) } : it);
+  }
   return all;
 }
 
@@ -61,7 +85,7 @@ async function attemptsOf(
 async function fitting(
   attempt: Attempt,
   { parts, reading }: StudentTask,
-): Promise<string | undefined> {
+): Promise<Pick<Attempt, 'part' | 'mayBeFragment'>> {
   const fits = await Promise.all(
     parts.map(async (part) => {
       if (!('demands' in part)) return 0;
@@ -73,7 +97,8 @@ async function fitting(
   );
   const best = Math.max(1, ...fits);
   const [only, other] = parts.filter((_, i) => fits[i] === best);
-  return other ? undefined : only?.name;
+  const mayBeFragment = best < 3 && !/sameview\/chain/i.test(attempt.text);
+  return { part: other ? undefined : only?.name, mayBeFragment };
 }
 
 /** A draft under another name does not compete with a file that is called as the sheet says. */
@@ -86,7 +111,7 @@ function preferred(attempts: readonly Attempt[]): readonly Attempt[] {
 
 async function gradeOf(
   found: readonly Attempt[],
-  loose: readonly Attempt[],
+  { loose, fragments }: Record<'loose' | 'fragments', readonly Attempt[]>,
   part: Part,
   task: StudentTask,
 ): Promise<Grade> {
@@ -96,12 +121,15 @@ async function gradeOf(
     : attempts;
   const attempt = newest(answers);
   if (attempt === undefined) return twice(part, answers);
-  const { file, fault } = attempt;
-  if (fault) return { part, file: file.path, status: 'open', faults: () => [fault] };
+  if (attempt.fault) return unreadable(part, attempt);
+  const { file } = attempt;
   const reading = task.reading();
-  const marking = await markingOf(attempt, part, reading, task);
+  const read = await markingOf(attempt, part, reading, task);
+  const marking = unlessSkipped(read, attempt, fragments, part);
   if (marking.status === 'wrong') {
-    const beside = UNFILLED.test(attempt.text) ? loose.filter((it) => it.fault) : [];
+    const damaged = loose.find((it) => it.fault?.code === 'file.unreadable');
+    if (damaged) return unreadable(part, damaged);
+    const beside = UNFILLED.test(attempt.text) ? loose : [];
     const rivals = await rivalsOf(attempt, [...found, ...beside], part, task);
     if (rivals.length > 0) return twice(part, [attempt, ...rivals]);
   }
@@ -119,10 +147,41 @@ async function gradeOf(
   };
 }
 
+/** Leaves a wrong answer open if a line that was skipped may belong to it. */
+function unlessSkipped(
+  marking: Marking,
+  attempt: Attempt,
+  fragments: readonly Attempt[],
+  part: Part,
+): Marking {
+  if (marking.status !== 'wrong') return marking;
+  const { skipped = [], file } = attempt;
+  // A link that lacks its sign splits a chain in two.
+  const rest = fragments.filter((it) => it.file === file && it !== attempt).map(firstLine);
+  const line = marking.isIncomplete
+    ? doubtfulLine([...skipped, ...rest], part.name, firstLine(attempt).number)
+    : doubtfulLine(skipped, part.name);
+  if (line === undefined) return marking;
+  const unread = diagnosticOf(
+    'answer.unclear',
+    { line: line.number, column: 1 },
+    `${quote(line.text)} could not be read, and may be part of the answer`,
+    'write it in the notation of the form, or start the line with # if it is a remark',
+  );
+  return { ...marking, status: 'open', faults: always([unread]), content: undefined };
+}
+
+/** The line where an answer begins, below any title. */
+function firstLine({ text }: Attempt): SkippedLine {
+  const start = Math.max(0, text.search(/\S/), text.search(/sameview\/chain/i));
+  const number = text.slice(0, start).split('\n').length;
+  return { number, text: text.slice(start).split('\n', 1)[0]!, parts: undefined };
+}
+
 /** A question mark of the form, outside comments: the answer may be in a scan of any name. */
 const UNFILLED = /^[^#\n]*\?/m;
 
-/** What may be meant instead of a wrong answer: a picture, or a right one by another name. */
+/** What may be meant instead of a wrong answer: a right one, or one that could not be read. */
 async function rivalsOf(
   wrong: Attempt,
   all: readonly Attempt[],
@@ -133,7 +192,7 @@ async function rivalsOf(
   for (const it of all) {
     if (it === wrong || isNewer(wrong, it)) continue;
     const marking = it.isAnswer ? await markingOf(it, part, task.reading(), task) : undefined;
-    if (it.fault || marking?.status === 'right') rivals.push(it);
+    if (it.fault || (marking ? marking.status !== 'wrong' : hasNotation(it.text))) rivals.push(it);
   }
   return rivals;
 }
@@ -146,7 +205,8 @@ async function markingOf(
 ): Promise<Marking> {
   if ('questions' in part) return markForm(attempt.text, part, reading);
   const marking = await markChain(attempt, part, reading);
-  if (!marking.faults('few')[0]?.code.startsWith('claim.') || marking.share) return marking;
+  const isOtherClaim = marking.faults('few')[0]?.code.startsWith('claim.');
+  if (marking.status !== 'wrong' || !isOtherClaim || marking.share) return marking;
   for (const other of task.parts)
     if ('demands' in other && (await markChain(attempt, other, task.reading())).status === 'right')
       return marked('wrong', 'submission.other-part', `this is an answer to ${other.name}`);
@@ -164,6 +224,10 @@ function fileNotes(attempt: Attempt, all: readonly Attempt[], part: Part): reado
   return [`${namesOf([attempt], all)} ${why}, not ${namesOf(others, all)}`];
 }
 
+function unreadable(part: Part, { file, fault }: Attempt): Grade {
+  return { part, file: file.path, status: 'open', faults: always([fault!]) };
+}
+
 function twice(part: Part, attempts: readonly Attempt[]): Grade {
   const message = `${part.name} was handed in ${attempts.length} times: ${namesOf(attempts)}`;
   return { part, ...marked('open', 'submission.twice', message, 'hand in one of them') };
@@ -172,8 +236,7 @@ function twice(part: Part, attempts: readonly Attempt[]): Grade {
 /** What was not found may be in a file that was not understood, or a folder that is closed. */
 function missing(part: Part, loose: readonly Attempt[]): Grade {
   const closed = loose.find((it) => it.file.path.endsWith('/'));
-  if (closed)
-    return { part, file: closed.file.path, status: 'open', faults: () => [closed.fault!] };
+  if (closed) return unreadable(part, closed);
   const message = `${part.name} was not handed in`;
   if (loose.length === 0) return { part, ...marked('wrong', 'submission.missing', message) };
   const reason = loose.length === 1 && loose[0]!.fault ? `: ${loose[0]!.fault.message}` : '';

@@ -20,6 +20,8 @@ export interface Marking {
   };
   /** What a wrong answer earns where parts count, from 0 to 1. */
   readonly share?: number;
+  /** True if all that was read is valid, but something is missing: an end, a link or a witness. */
+  readonly isIncomplete?: boolean;
   /** The conclusion of a right chain, sentence by sentence. */
   readonly proven?: readonly string[];
   /** The same text for answers that say the same. Left out where nothing was filled in. */

@@ -1,27 +1,33 @@
+import { createHash } from 'node:crypto';
 import { bytesOf } from '../../input/bytes.js';
 import { openInput } from '../../input/input.js';
 import type { Reading } from '../../input/reading.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { type FaultyChain, judgeChain } from '../../lower-bound/chain/chain-judge.js';
+import {
+  type ChainFault,
+  type FaultyChain,
+  judgeChain,
+} from '../../lower-bound/chain/chain-judge.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
 import { explainFaults } from '../../lower-bound/chain/explain-fault.js';
+import { plainNotation } from '../../lower-bound/chain/format/markup.js';
 import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink } from '../../lower-bound/chain/format/result.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
 import { hasSameMessages, isSame } from '../../lower-bound/chain/same-execution.js';
 import { conclusion } from '../../report/chain/conclusion.js';
-import { asMeant } from '../../text/lookalike.js';
+import { count } from '../../text/count.js';
 import type { Attempt } from '../handed-in/attempt.js';
 import { LONGEST_TEXT } from '../handed-in/sections.js';
 import type { ChainTask } from './assignment.js';
-import type { Marking } from './grade.js';
+import { type Marking, marked } from './grade.js';
 
 /** The checker decides whether a chain is right. What it cannot read is left to a person. */
 export async function markChain(
   { bytes, text, isAnswer }: Attempt,
-  { demands, isPartial }: ChainTask,
+  { demands, isPartial, mayLackMinimum }: ChainTask,
   reading: Reading,
 ): Promise<Marking> {
   // Explaining each line of a long text that is no chain would hold up the class.
@@ -38,18 +44,37 @@ export async function markChain(
     };
   }
   const { model, right, links } = judged;
+  const codes = judged.faults.map(codeOf);
+  if (mayLackMinimum && codes.every((it) => it === 'claim.links'))
+    return { ...tooShort(demands), tally: { unit: 'links', right, of: links } };
   const isOpen = !reading.isStrict && isUnreadable(judged, text);
   const earned =
-    isPartial && !isOpen && model && !isOtherTask(judged)
+    isPartial && !isOpen && model && !codes.some((it) => OTHER_TASK.test(it))
       ? ownLinks(await stepsIn(text, model, reading), model, demands)
       : undefined;
   return {
     status: isOpen ? 'open' : 'wrong',
     faults: (hints) => explainFaults(judged, demands, hints),
     tally: { unit: 'links', right, of: links, ...earned },
+    isIncomplete: codes.every((it) => INCOMPLETE.test(it)),
     share: earned && earned.right < earned.of ? earned.right / earned.of : 0,
     content: judged.faults.some((it) => it.kind === 'unreadable') ? undefined : contentOf(text),
   };
+}
+
+const OTHER_TASK = /^claim\.(?:model|start)$/;
+const INCOMPLETE = /^(?:claim\.(?:start|end|links|witness)|chain\.empty|format\.syntax)$/;
+
+function codeOf(it: ChainFault): string {
+  if (it.kind === 'unreadable') return it.diagnostic.code;
+  return it.kind === 'rejected' ? it.rejected.fault.code : it.fault.code;
+}
+
+function tooShort({ links = 0 }: ChainDemands): Marking {
+  const message =
+    `the chain is valid, but has fewer than ${count(links, 'link')}; grade with --edition 2 if ` +
+    'the worksheet asks for that length, or with --edition 1 if it does not';
+  return marked('open', 'claim.links', message);
 }
 
 /** A question mark of the form that is still there is read well enough: it is no answer. */
@@ -58,17 +83,15 @@ function isUnreadable({ faults }: FaultyChain, text: string): boolean {
   return faults.some((it) => {
     if (it.kind !== 'unreadable') return false;
     const { code, at } = it.diagnostic;
-    return (
-      code.startsWith('format.') && !/^\W*p(?:\?|\d+\s+\?)/i.test(lines[(at?.line ?? 0) - 1] ?? '')
-    );
+    return code.startsWith('format.') && !isUnfilled(lines[(at?.line ?? 0) - 1] ?? '');
   });
 }
 
-function isOtherTask({ faults }: FaultyChain): boolean {
-  const codes = faults.map((it) =>
-    it.kind === 'rejected' ? it.rejected.fault.code : it.kind === 'demand' && it.fault.code,
-  );
-  return codes.some((it) => it === 'claim.model' || it === 'claim.start');
+/** Anything else in such a line, even a comment, may be the answer. */
+function isUnfilled(line: string): boolean {
+  const plain = plainNotation(line).trim();
+  const [, witness, rest = ''] = /^[>\s]*~p(\?|\d+)\s+(.*)$/i.exec(plain) ?? [];
+  return rest === '?' || (witness === '?' && parseExecution(rest).kind === 'parsed');
 }
 
 /** Undefined stands for a line that is no execution. */
@@ -86,10 +109,13 @@ async function stepsIn(text: string, model: Model, reading: Reading): Promise<re
   return steps;
 }
 
-/** The lines with executions, without blanks and comments; all of a chain in JSON. */
+/** A hash of the executions and witnesses, however they are laid out; of all of a JSON chain. */
 function contentOf(text: string): string {
-  const plain = asMeant(text, () => undefined).replace(/#.*|[^\S\n]|>/g, '');
-  return plain.match(/^[~\d].*/gm)?.join('\n') ?? plain;
+  const lines = text.replace(/#.*|>/g, '').split('\n');
+  const plain = lines.map((it) => plainNotation(it).replace(/\s/g, ''));
+  const chain = plain.filter((it) => /^(?:[~\d]|[,:-]?p\d)/.test(it));
+  const content = (chain.length > 0 ? chain : plain).join('');
+  return createHash('sha256').update(content).digest('base64');
 }
 
 /**

@@ -24,6 +24,14 @@ function partsOf({ exercises, points, isPartial, texts, first }: Worksheet): rea
   });
 }
 
+/** Marks an assignment whose worksheet may be of either edition. */
+export function ofUnknownEdition(assignment: Assignment): Assignment {
+  const parts = assignment.parts.map((it) =>
+    'demands' in it && it.demands.links !== undefined ? { ...it, mayLackMinimum: true } : it,
+  );
+  return { ...assignment, parts, variants: [parts], mayBeOnPaper: true };
+}
+
 /** The assignment without its short answers. */
 export function onlyChains(assignment: Assignment): Assignment {
   const parts = assignment.parts.filter((it) => 'demands' in it);

@@ -3,7 +3,8 @@ import { bytesOf, readableText } from '../../input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
 import { notText, savedText } from '../class/saved-text.js';
-import { type PartNames, sectionsOf } from './sections.js';
+import { LONGEST_TEXT, type PartNames, sectionsOf } from './sections.js';
+import { hasNotation, type SkippedLine } from './skipped-lines.js';
 import type { NamedFile } from './submission.js';
 
 /** A file, or a section of one, that may be the answer to a part. */
@@ -18,6 +19,10 @@ export interface Attempt {
   readonly isAnswer: boolean;
   /** The parts that have a heading in its file, whether or not an answer was found below. */
   readonly headed?: readonly string[];
+  /** The lines of its file that were not read as part of any answer. */
+  readonly skipped?: readonly SkippedLine[];
+  /** True if it has no heading or header and solves no part, so it may be half of a chain. */
+  readonly mayBeFragment?: boolean;
   /** What was done to read it. */
   readonly notes: readonly string[];
 }
@@ -29,15 +34,26 @@ export async function attemptsIn(
   reading: Reading,
 ): Promise<readonly Attempt[]> {
   const whole = await wholeFile(file, reading);
-  const sections = sectionsOf(whole.text, names);
+  const { sections, skipped } = sectionsOf(whole.text, names);
   const isOne =
     file.part !== undefined &&
     (sections.length < 2 || sections.every((it) => (it.part ?? file.part) === file.part));
   const isAnswer = sections.length > 0 || whole.text.includes('sameview/chain');
   const lines = sections.length > 0 ? whole.text.split('\n') : [];
-  const headed = lines.flatMap((it) => names.inHeading(it) ?? []);
-  if (isOne || sections.length === 0 || reading.isStrict) return [{ ...whole, isAnswer, headed }];
-  return sections.map((it) => ({ ...whole, ...it, bytes: bytesOf(it.text), isAnswer, headed }));
+  const headed = [...new Set(lines.flatMap((it) => names.inHeading(it) ?? []))];
+  const found = { ...whole, isAnswer, headed };
+  if (reading.isStrict) return [found];
+  if (isOne || sections.length === 0)
+    return [{ ...found, skipped: [...titlesIn(whole.text), ...skipped] }];
+  return sections.map((it) => ({ ...found, ...it, bytes: bytesOf(it.text), skipped }));
+}
+
+/** The first line with notation above a chain's header, which the reader skips as a title. */
+function titlesIn(text: string): readonly SkippedLine[] {
+  const header = text.slice(0, LONGEST_TEXT).search(/^[^\w#\n]*sameview\/chain/im);
+  const lines = text.slice(0, Math.max(0, header)).replace(/#.*/g, '').split('\n');
+  const index = lines.findIndex(hasNotation);
+  return index < 0 ? [] : [{ number: index + 1, text: lines[index]!.trim(), parts: undefined }];
 }
 
 async function wholeFile(file: NamedFile, reading: Reading): Promise<Attempt> {

@@ -1,5 +1,7 @@
+import { plainNotation, wrapSeparator } from '../../lower-bound/chain/format/markup.js';
 import { asMeant } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
+import { hasNotation, type SkippedLine } from './skipped-lines.js';
 
 /** The lines of a text that are one answer, and the part that its heading or its labels name. */
 export interface AnswerSection {
@@ -31,9 +33,17 @@ interface Block {
   stage: number;
 }
 
+/** A text, split into its answers and the lines that belong to none of them. */
+export interface SplitText {
+  readonly sections: readonly AnswerSection[];
+  readonly skipped: readonly SkippedLine[];
+}
+
+const UNSPLIT: SplitText = { sections: [], skipped: [] };
+
 /** The answers in a text that may have several, with headings and greetings around them. */
-export function sectionsOf(text: string, names: PartNames): readonly AnswerSection[] {
-  if (text.length > LONGEST_TEXT) return [];
+export function sectionsOf(text: string, names: PartNames): SplitText {
+  if (text.length > LONGEST_TEXT) return UNSPLIT;
   const lines = text.split('\n');
   const meant = lines.map((it) => asMeant(it, () => undefined).replace(/^[>\s]+/, ''));
   const owners = meant.map((it) => Number(FORM_LINE.exec(it)?.[1] ?? 0));
@@ -43,8 +53,8 @@ export function sectionsOf(text: string, names: PartNames): readonly AnswerSecti
   const form = (number: number) =>
     lines.map((it, i) => (prose[i] || owners[i] === number ? it : '')).join('\n');
   const chains = chainsIn(meant, names);
-  if (chains.length > MOST_CHAINS) return [];
-  return [
+  if (chains.length > MOST_CHAINS) return UNSPLIT;
+  const sections = [
     ...chains.map(({ part, from, to }) => ({
       part,
       text: '\n'.repeat(from) + lines.slice(from, to + 1).join('\n'),
@@ -53,6 +63,26 @@ export function sectionsOf(text: string, names: PartNames): readonly AnswerSecti
       .map((it) => ({ part: `answer${it}`, text: form(it) }))
       .filter(({ part }) => !chains.some((it) => it.part === part)),
   ];
+  const isRead = (i: number): boolean =>
+    owners[i]
+      ? !chains.some((it) => it.part === `answer${owners[i]}`)
+      : chains.some(({ from, to }) => from <= i && i <= to);
+  return { sections, skipped: sections.length > 0 ? skippedIn(meant, isRead, names) : [] };
+}
+
+function skippedIn(
+  lines: readonly string[],
+  isRead: (index: number) => boolean,
+  names: PartNames,
+): readonly SkippedLine[] {
+  let heading: string | undefined;
+  return lines.flatMap((line, i) => {
+    const own = names.inHeading(line);
+    heading = own ?? heading;
+    const text = line.replace(/#.*/s, '').trim();
+    if (isRead(i) || !/[\p{L}\d~]/u.test(text) || (own && !hasNotation(text))) return [];
+    return [{ number: i + 1, text, parts: heading ? [heading, ...names.inText(text)] : undefined }];
+  });
 }
 
 /** True if a line is no comment, and belongs to neither a form nor a chain. */
@@ -63,19 +93,26 @@ export function isProse(line: string): boolean {
 function chainsIn(lines: readonly string[], names: PartNames): readonly Block[] {
   const blocks: Block[] = [];
   let heading: string | undefined;
+  const plain = lines.map((it) => plainNotation(it.replace(/#.*/s, '')).trim());
   for (const [i, line] of lines.entries()) {
-    const stage = CHAIN_LINES.findIndex((it) => it.test(line));
+    const last = blocks.at(-1);
+    const isWrapped = last?.to === i - 1 && wrapSeparator(plain[i - 1]!, plain[i]!) !== undefined;
+    const stage = isWrapped ? last.stage : CHAIN_LINES.findIndex((it) => it.test(plain[i]!));
     if (stage < 0) {
       heading = FORM_LINE.test(line) ? undefined : (names.inHeading(line) ?? heading);
       continue;
     }
-    const last = blocks.at(-1);
-    const goesOn = LINK.test(line) || (heading === undefined && stage > (last?.stage ?? 0));
+    const goesOn = isWrapped || continues(last, stage, heading);
     if (last && goesOn) Object.assign(last, { to: i, stage });
     else blocks.push({ part: heading, from: i, to: i, stage });
     heading = undefined;
   }
   return joined(blocks).filter((it) => it.to > it.from);
+}
+
+/** A link always continues a chain. Other lines do if they come in order, with no heading. */
+function continues(last: Block | undefined, stage: number, heading: string | undefined): boolean {
+  return CHAIN_LINES[stage] === LINK || (heading === undefined && stage > (last?.stage ?? 0));
 }
 
 /** A single execution right below a chain is a link that lacks its sign. */
@@ -118,6 +155,11 @@ export class PartNames {
         if (at >= 0) return { part: pattern.name, before: trimmed(stem.slice(0, at)) };
       }
     return { part: undefined, before: trimmed(stem.replace(ALL_ANSWERS, '')) };
+  }
+
+  /** The parts that a line mentions anywhere. */
+  inText(line: string): readonly string[] {
+    return this.#patterns.filter((it) => it.loose.test(line)).map((it) => it.name);
   }
 
   /** The part of which a line is the heading, as `Exercise 2:` is of `answer2`. */

@@ -109,9 +109,9 @@ export const de: SheetTexts = {
   },
   mistake: {
     title: 'Wo steckt der Fehler?',
-    task:
+    task: (keepsLength) =>
       'Ein Schritt ist falsch. Welcher, und woran merkt es sein Zeuge? Reparieren Sie dann die ' +
-      'Kette, ohne sie zu kürzen: Ihre Enden stimmen.',
+      `Kette${keepsLength ? ', ohne sie zu kürzen' : ''}: Ihre Enden stimmen.`,
     quizTask: 'Ein Schritt ist falsch. Welcher?',
     question: 'Die Nummer des falschen Schritts, ab 1:',
     answer: (link) => `Falsch ist Schritt ${link}, von γ_${link} nach γ_${link + 1}:`,
@@ -143,8 +143,9 @@ export const de: SheetTexts = {
   continue: {
     title: (end) => `Weiter bis ${end}`,
     task: (end, links) =>
-      `Setzen Sie die Kette mit mindestens ${links} Schritten von γ_1 bis ${end} fort, wo ` +
-      'niemand abstürzt. Finden Sie die Ausführungen dazwischen und nennen Sie die Zeugen.',
+      `Setzen Sie die Kette ${links ? `mit mindestens ${links} Schritten ` : ''}von γ_1 bis ` +
+      `${end} fort, wo niemand abstürzt. Finden Sie die Ausführungen dazwischen und nennen Sie ` +
+      'die Zeugen.',
   },
   shorter: {
     title: 'Geht es kürzer?',

@@ -105,9 +105,9 @@ export const en = {
   },
   mistake: {
     title: 'Where is the mistake?',
-    task:
+    task: (keepsLength: boolean) =>
       'One link does not hold. Which one, and how does its witness find out? Then repair the ' +
-      'chain without making it shorter: its ends are right.',
+      `chain${keepsLength ? ' without making it shorter' : ''}: its ends are right.`,
     quizTask: 'One link does not hold. Which one?',
     question: 'The number of the wrong link, from 1:',
     answer: (link: number) => `The mistake is link ${link}, from γ_${link} to γ_${link + 1}:`,
@@ -137,9 +137,10 @@ export const en = {
   },
   continue: {
     title: (end: string) => `Continue to ${end}`,
-    task: (end: string, links: number) =>
-      `Continue the chain from γ_1 to ${end}, in which no process crashes, with ${links} links ` +
-      'or more. Find the executions in between, and name the witnesses.',
+    task: (end: string, links?: number) =>
+      `Continue the chain from γ_1 to ${end}, in which no process crashes` +
+      `${links ? `, with ${links} links or more` : ''}. ` +
+      'Find the executions in between, and name the witnesses.',
   },
   shorter: {
     title: 'Find a shorter one',

@@ -1,0 +1,29 @@
+import { describe, expect, test } from 'vitest';
+import { graded } from './graded.js';
+
+describe.each([
+  ['continue', 7, 'links or more', '1000 p0@1\n~p1 1000 p0@1:p2\n~p2 1000\n'],
+  ['mistake', 8, 'without making it shorter', '1110 p3@1:p0\n~p1 1111 p3@1:p0\n~p0 1111\n'],
+])('the minimum length in %s', (name, seed, words, chain) => {
+  const sheet = `-n 4 -f 1 --exercises ${name}`;
+
+  test.each([
+    ['', null],
+    ['--edition 1', 1],
+    ['--edition 2', 0],
+  ])('with %j, a valid but shorter chain earns %s', async (option, earned) => {
+    const wrong = chain.replace(/~p\d/, '~');
+    const files = { 'in/ada/answer1.chain': chain, 'in/bob/answer1.chain': wrong };
+    const { points } = await graded(files, `grade ${seed} in ${sheet} ${option}`.trim());
+    expect(points).toEqual({ ada: [earned], bob: [0] });
+  });
+
+  test('is printed only in edition 2', async () => {
+    const printed = async (edition: number): Promise<string> => {
+      const { stdout } = await graded({}, `worksheet --seed ${seed} ${sheet} --edition ${edition}`);
+      return stdout.replace(/\s+/g, ' ');
+    };
+    expect(await printed(2)).toContain(words);
+    expect(await printed(1)).not.toContain(words);
+  });
+});
