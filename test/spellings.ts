@@ -51,6 +51,7 @@ export const knownSpelling: fc.Arbitrary<Spelling> = fc.oneof(
 export const unknownSpelling: fc.Arbitrary<Spelling> = fc.constantFrom<Spelling>(
   (line) => `then ${line}`,
   (line, i) => `Link ${i}: ${line}`,
+  (line, i) => `#${i} ${line}`,
   (line) => `**${line}**`,
   (line) => line.replace(/^~(p\d) (.*)/, '$2 (witness $1)'),
   (line) => line.replace(/^~(p\d) (.*)/, '$2\nwitness: $1'),

@@ -70,7 +70,8 @@ test.each<[string, FileTree, (number | null)[]]>([
   ],
   ['words below the form', { 'all.txt': `${TWO}${FORM}two, one and zero\n` }, [null, 1]],
   ['a link without its sign', { 'all.txt': ONE.replace('~p2 ', '') }, [null, null]],
-  ['the chain above the form', { 'answer1.chain': bare(ONE) + FORM }, [null, 0]],
+  ['both chains under one name', { 'answer1.chain': ONE + TWO }, [null, null]],
+  ['the chain above the form', { 'answer1.chain': bare(ONE) + FORM }, [null, null]],
   ['a witness next to the ?', { 'answer1.chain': FORM.replace(/\?.*/g, '$& # p2') }, [null, 0]],
   ['the form and a text', { 'answer1.chain': FORM, 'mine.txt': 'p2, p1, p0' }, [null, null]],
 ])('a student submits %s', async (_, files, ada) => {

@@ -40,8 +40,8 @@ export async function gradeStudent(
   const open = [...answered.values()].filter((it) => it.status === 'open').map((it) => it.file);
   // A text for several parts that was not read in full may hold any of them.
   const unclear = all.filter(
-    ({ file, skipped }) =>
-      file.part === undefined &&
+    ({ file, skipped, hasSeveral }) =>
+      (file.part === undefined || hasSeveral) &&
       (open.includes(file.path) || skipped?.some((it) => hasNotation(it.text))),
   );
   const grades = task.parts.map((part) => {

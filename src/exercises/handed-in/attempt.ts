@@ -19,6 +19,8 @@ export interface Attempt {
   readonly isAnswer: boolean;
   /** The parts that have a heading in its file, whether or not an answer was found below. */
   readonly headed?: readonly string[];
+  /** True if its file has more than one answer. */
+  readonly hasSeveral?: boolean;
   /** The lines of its file that were not read as part of any answer. */
   readonly skipped?: readonly SkippedLine[];
   /** True if it has no heading or header and solves no part, so it may be half of a chain. */
@@ -41,7 +43,7 @@ export async function attemptsIn(
   const isAnswer = sections.length > 0 || whole.text.includes('sameview/chain');
   const lines = sections.length > 0 ? whole.text.split('\n') : [];
   const headed = [...new Set(lines.flatMap((it) => names.inHeading(it) ?? []))];
-  const found = { ...whole, isAnswer, headed };
+  const found = { ...whole, isAnswer, headed, hasSeveral: sections.length > 1 };
   if (reading.isStrict) return [found];
   if (isOne || sections.length === 0)
     return [{ ...found, skipped: [...titlesIn(whole.text), ...skipped] }];

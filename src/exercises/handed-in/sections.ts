@@ -79,8 +79,11 @@ function skippedIn(
   return lines.flatMap((line, i) => {
     const own = names.inHeading(line);
     heading = own ?? heading;
-    const text = line.replace(/#.*/s, '').trim();
-    if (isRead(i) || !/[\p{L}\d~]/u.test(text) || (own && !hasNotation(text))) return [];
+    // `#1 ~p1 000` is a comment to the reader, but a numbered link to its writer.
+    const isNumbered = /^[\s|]*#\d/.test(line) && hasNotation(line);
+    const text = (isNumbered ? line : line.replace(/#.*/s, '')).trim();
+    if ((isRead(i) && !isNumbered) || !/[\p{L}\d~]/u.test(text) || (own && !hasNotation(text)))
+      return [];
     return [{ number: i + 1, text, parts: heading ? [heading, ...names.inText(text)] : undefined }];
   });
 }

@@ -33,6 +33,8 @@ const EDITS: readonly ((line: string) => string)[] = [
   (line) => line.replace(/\b0(\d\d)/, '1$1'),
   (line) => line.replace('@2', '@3'),
   (line) => line.replace('~', '∼'),
+  (line) => line.replace(/ (?=p\d@)/, '\n'),
+  (line) => `1. ${line}`,
   (line) => line.replace(/-p\d/, '-p9'),
 ];
 
