@@ -138,7 +138,7 @@ export interface TextLine {
 }
 
 /** From offset `start` on, a joined line holds the next line of the file, without its indent. */
-export interface LineWrap {
+interface LineWrap {
   readonly start: number;
   readonly indent: number;
 }

@@ -4,7 +4,7 @@ import { LANGUAGES } from '../texts/languages.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
 
 /** The lines of a text that are one answer, and the part that its heading or its labels name. */
-export interface AnswerSection {
+interface AnswerSection {
   readonly part: string | undefined;
   /** Empty lines stand for those above it, so that places are those in the file. */
   readonly text: string;
