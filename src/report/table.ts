@@ -1,3 +1,4 @@
+import stringWidth from 'fast-string-width';
 import { type Meaning, PLAIN, type Style } from './style.js';
 
 /** The words of a cell, with their meaning where it is to be marked. */
@@ -20,5 +21,7 @@ function padding(cell: Cell, width = 0): string {
 }
 
 function widthOf(cell: Cell = ''): number {
-  return typeof cell === 'string' ? cell.length : cell.words.length;
+  const words = typeof cell === 'string' ? cell : cell.words;
+  // The library counts the zero-width joiners as one column each.
+  return stringWidth(words.replace(/\u200c|\u200d/g, ''));
 }

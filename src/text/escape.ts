@@ -12,12 +12,21 @@ export function visible(text: string): string {
       String.fromCodePoint(0x2400 + (character.codePointAt(0) ?? 0)),
     )
     .replace(/\u007f/gu, '\u2421')
-    .replace(/[\u0080-\u009f\p{Cf}\p{Cs}\uFFFE\uFFFF]/gu, '\uFFFD')
+    .replace(/[\u0080-\u009f\p{Cf}\p{Cs}\uFFFE\uFFFF]/gu, (character, at: number, all: string) =>
+      isJoinerInWord(all, at) ? character : '\uFFFD',
+    )
     .replace(/(?<!\S)::(?=[a-z])/gi, '∷')
     .replace(/##(?=\w*\[)/g, '♯♯');
 }
 
-/** The same for a text of several lines, which stay lines. */
+/** U+200C and U+200D are part of the spelling in Persian and in Indic scripts. */
+function isJoinerInWord(text: string, at: number): boolean {
+  const pattern = /(?<=\p{M})\p{Join_Control}|(?<=\p{L})\p{Join_Control}[\p{L}\p{M}]/uy;
+  pattern.lastIndex = at;
+  return pattern.test(text);
+}
+
+/** Like `visible`, but keeps line breaks. */
 export function visibleLines(text: string): string {
   return text.split('\n').map(visible).join('\n');
 }
@@ -44,7 +53,17 @@ export function csvRow(cells: readonly (string | number)[]): string {
 
 function cell(value: string | number): string {
   if (typeof value === 'number') return String(value);
-  const shown = visibleLines(value);
-  const text = /^\s*[=+\-@]/.test(shown) ? `'${shown}` : shown;
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  const text = withoutFormulas(value, ',');
+  return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}
+
+/**
+ * Puts an apostrophe wherever a spreadsheet could start a formula in this cell. A spreadsheet that
+ * expects the other separator ignores the cell's quotes, so formulas can start after that one too.
+ */
+export function withoutFormulas(cell: string, separator: ',' | ';'): string {
+  const inner = separator === ',' ? /;(?=[+\-@]|[ "]*=)/g : /,(?=[+\-@]|[ "]*=)/g;
+  return visibleLines(cell)
+    .replace(/^(?=\s*[=+\-@])/, "'")
+    .replace(inner, "$&'");
 }

@@ -1,7 +1,7 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { withoutFrame } from '../../input/frame.js';
 import { Reading } from '../../input/reading.js';
-import { visibleLines } from '../../text/escape.js';
+import { withoutFormulas } from '../../text/escape.js';
 import { notText, savedText } from './saved-text.js';
 
 /** A CSV file, without its empty rows. */
@@ -82,6 +82,7 @@ export function cellOf({ cells }: SavedRow, column = -1): string {
   return (cells[column] ?? '')
     .trim()
     .replace(/^'(?=\s*[=+\-@])/, '')
+    .replace(/(?<=[,;])'(?=[+\-@]|[ "]*=)/g, '')
     .normalize();
 }
 
@@ -97,12 +98,11 @@ export function spreadsheet(
   rows: readonly (readonly (string | number)[])[],
   decimalSign: string,
 ): string {
+  const separator = decimalSign === ',' ? ';' : ',';
   const cell = (it: string | number) =>
-    typeof it === 'number'
-      ? String(it).replace('.', decimalSign)
-      : visibleLines(it).replace(/^(?=\s*[=+\-@])/, "'");
+    typeof it === 'number' ? String(it).replace('.', decimalSign) : withoutFormulas(it, separator);
   return tableFile(
     rows.map((row) => row.map(cell)),
-    decimalSign === ',' ? ';' : ',',
+    separator,
   );
 }
