@@ -1,24 +1,26 @@
 import { basename, resolve } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
-import { moodleWorksheet } from '../exercises/class/moodle-worksheet.js';
-import { fillWorksheet } from '../exercises/gradebook/fill-worksheet.js';
 import {
   gradebookCsv,
   gradebookSpreadsheet,
   withOverrides,
 } from '../exercises/gradebook/grade-table.js';
 import { gradingAnswer } from '../exercises/gradebook/grading-answer.js';
+import { platformGradebook } from '../exercises/gradebook/platform-gradebook.js';
 import { FEEDBACK_HINTS, type FeedbackHints } from '../exercises/grading/assignment.js';
 import type { Gradebook } from '../exercises/grading/grade.js';
 import { gradeClass } from '../exercises/grading/grade-class.js';
 import { Reading } from '../input/reading.js';
 import { visible } from '../text/escape.js';
+import { shellWord } from '../text/shell.js';
 import type { Context } from './framework/context.js';
 import { exists, type Files } from './framework/files.js';
 import { perform } from './framework/perform.js';
 import type { Declare, Reply } from './framework/question.js';
 import { usageError } from './framework/refusal.js';
 import { assignmentFor } from './grade/assignment-for.js';
+import { withoutCourseFiles } from './grade/course-files.js';
+import { writeFilled } from './grade/filled-gradebook.js';
 import { backUp, writeFeedback } from './grade/outputs.js';
 import { submittedIn } from './grade/submitted.js';
 import { strategyOption } from './options/chain.js';
@@ -69,7 +71,7 @@ export const declare: Declare = (command, context, answering) => {
     )
     .option('--feedback <folder>', 'write a file for each student into this folder, or NAME.zip')
     .option('--overrides <file>', 'keep what a person has changed in this table of grades')
-    .option('--gradebook <file>', 'fill in this worksheet of Moodle, as FILE-filled.csv')
+    .option('--gradebook <file>', 'fill in this Moodle or Canvas export, as FILE-filled.csv')
     .addOption(
       new Option(
         '--hints <amount>',
@@ -104,20 +106,23 @@ async function grade(
   const { files } = context;
   const { output = '-', feedback, gradebook } = options;
   let book = await overridden(files, await graded(context, sheet, path, options), options);
-  const moodle =
-    gradebook && unlessInvalid(moodleWorksheet(await tableIn(files, gradebook)), gradebook);
+  const { title } = book.assignment;
+  const exported =
+    gradebook &&
+    unlessInvalid(platformGradebook(await tableIn(files, gradebook), title), gradebook);
   if (output !== '-') await files.assertWritable(output);
   if (output !== '-' && tableFormat(options) !== 'json' && !keepsOutput(files, options)) {
     const table = tableFormat(options) === 'excel' ? gradebookSpreadsheet : gradebookCsv;
-    book = warned(book, ...(await backUp(context, output, table(book))));
+    const copy = await backUp(files, output, table(book));
+    if (copy !== undefined)
+      book = warned(
+        book,
+        `${output} had other entries, which are saved in ${copy}. If you made them by hand, ` +
+          `grade again with --overrides ${shellWord(copy, context.shell)}`,
+      );
   }
   if (feedback !== undefined) await writeFeedback(files, feedback, book);
-  if (moodle) {
-    const { text, report } = fillWorksheet(moodle, book);
-    const filled = `${gradebook.replace(/\.csv$/i, '')}-filled.csv`;
-    await files.write(filled, (sink) => sink.write(text));
-    book = warned(book, `${filled}: ${report}`);
-  }
+  if (exported) book = warned(book, await writeFilled(files, gradebook, exported, book));
   return replyOf(book, path ?? '', options);
 }
 
@@ -136,8 +141,9 @@ async function graded(
   const assignment = await assignmentFor(context, sheet, options, roster);
   if (path === undefined) throw usageError('nothing to grade: name a folder or a zip archive');
   const { hints = assignment.hints, strict, first } = options;
+  const own = [sheet, options.roster, options.output, options.overrides, options.feedback];
   const handedIn = {
-    files: await submittedIn(files, path),
+    files: withoutCourseFiles(await submittedIn(files, path), files.directory, path, own),
     name: basename(resolve(files.directory, path), '.zip'),
     roster,
     reading: () => new Reading(strict, first),

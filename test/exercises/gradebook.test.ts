@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';
+import { type FileTree, graded, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 const LINE = `grade 7 in ${SHEET} --partial`;
 const FILES = {
@@ -107,4 +107,64 @@ test.each([
   expect(
     (await graded({ ...FILES, 'g.csv': table }, `${LINE} --overrides g.csv`)).stderr,
   ).toContain(words);
+});
+
+test.each(['Name,', ''])(
+  'a deadline override adds dates to a worksheet with "%s"',
+  async (name) => {
+    const date = '"Friday, 6 March 2026, 12:00 AM"';
+    const row = `Participant 11,${name}Sent,,${date},,,10.00,Yes,${date},-,`;
+    const table = `ID,${name}Status,From,Due,Cut-off,Grade,Max,Open,Sent,Graded,Feedback\n${row}\n`;
+    const line = `${LINE} --gradebook m.csv --roster m.csv`;
+    const { text, points } = await graded({ ...FILES, 'm.csv': table }, line);
+    expect(parse(text('m-filled.csv'), { columns: true })).toMatchObject([{ Grade: '8.35' }]);
+    expect(points).toHaveProperty(name ? 'Name' : 'Participant 11');
+  },
+);
+
+const CANVAS = {
+  'in/liwei_501_9001_answer1.chain': ONE,
+  'in/liwei_LATE_502_9002_all.txt': ONE + TWO,
+  'in/ngzoe_503_9003_all.txt': ONE + TWO,
+  'c.csv': [
+    'Student,ID,SIS Login ID,Section,Quiz (6),Chains (7),Final Score',
+    '    Points Possible,,,,5.00,10.00,(read only)',
+    '"Li, Wei",502,wl2,A,1.00,,20',
+    '"Li, Wei",501,wl1,A,2.00,,40',
+    '"Ng, Zoe",503,zn,A,3.00,EX,60',
+    '"Wu, Jo",504,jw,A,4.00,,80',
+  ].join('\n'),
+};
+const CANVAS_LINE = `${LINE} --gradebook c.csv --title Chains`;
+
+test('a Canvas gradebook keeps the student columns and one assignment', async () => {
+  expect((await graded(CANVAS, CANVAS_LINE)).text('c-filled.csv').split('\r\n')).toEqual([
+    'Student,ID,SIS Login ID,Section,Chains (7)',
+    '    Points Possible,,,,10.00',
+    '"Li, Wei",502,wl2,A,10.00',
+    '"Li, Wei",501,wl1,A,5.00',
+    '"Ng, Zoe",503,zn,A,EX',
+    '"Wu, Jo",504,jw,A,',
+    '',
+  ]);
+});
+
+test('a Canvas gradebook without the title is rejected before anything is written', async () => {
+  const { exit, written, stderr } = await graded(CANVAS, `${LINE} --gradebook c.csv -o g.csv`);
+  expect([exit, written]).toEqual([2, {}]);
+  expect(stderr).toContain('--title: "Quiz (6)" or "Chains (7)"');
+});
+
+test('grades typed into a filled gradebook survive, and the others are recomputed', async () => {
+  const first = await graded(CANVAS, CANVAS_LINE);
+  const edited = first.text('c-filled.csv').replace('wl2,A,10.00', 'wl2,A,9').replace('5.00', '5');
+  let files: FileTree = { ...CANVAS, ...first.written, 'c-filled.csv': edited };
+  files = { ...files, 'in/liwei_501_9004_answer2.chain': TWO };
+  for (const backup of [edited, '']) {
+    const { text, written, stdout } = await graded(files, CANVAS_LINE);
+    expect(text('c-filled.csv')).toMatch(/wl2,A,9\s.*wl1,A,10.00\s/s);
+    expect(text('c-filled.csv.bak') + text('c-filled.csv.2.bak')).toBe(backup);
+    expect(stdout).toContain('Your edits for Li, Wei were kept.');
+    files = { ...files, ...written };
+  }
 });

@@ -3,8 +3,6 @@ import { fileNames } from '../../exercises/class/student.js';
 import { feedbackMarkdown, feedbackPage } from '../../exercises/gradebook/feedback.js';
 import type { Gradebook } from '../../exercises/grading/grade.js';
 import { bytesOf, readableText } from '../../input/bytes.js';
-import { shellWord } from '../../text/shell.js';
-import type { Context } from '../framework/context.js';
 import { exists, type Files, reasonOf, unreadable } from '../framework/files.js';
 import { pathsIn } from './student-files.js';
 
@@ -26,31 +24,28 @@ export async function writeFeedback(
 }
 
 /**
- * Copies the table of grades at `path` if `next`, which will replace it, lacks one of its rows: a
- * plain table does not show which cells a person has changed. Returns a warning about it.
+ * Copies the table at `path` unless each of its rows is in one of the `known` tables, such as the
+ * one that will replace it. Returns the path of the copy.
  */
 export async function backUp(
-  { files, shell }: Context,
+  files: Files,
   path: string,
-  next: string,
-): Promise<readonly string[]> {
+  ...known: readonly string[]
+): Promise<string | undefined> {
   const found = await files.status(path).catch(() => undefined);
-  if (found?.kind !== 'file') return [];
+  if (found?.kind !== 'file') return undefined;
   const bytes = await files.readWhole(path).catch((error: unknown) => {
     throw unreadable(path, reasonOf(error));
   });
-  const kept = new Set(rowsIn(next));
-  if (rowsIn(readableText(bytes)).every((it) => kept.has(it))) return [];
+  const kept = new Set(known.flatMap(rowsIn));
+  if (rowsIn(readableText(bytes)).every((it) => kept.has(it))) return undefined;
   let copy = `${path}.bak`;
   for (let i = 2; await exists(files, copy); i++) copy = `${path}.${i}.bak`;
   await files.write(copy, (sink) => sink.write(bytes));
-  return [
-    `${path} had other entries, which are saved in ${copy}. If you made them by hand, grade ` +
-      `again with --overrides ${shellWord(copy, shell)}`,
-  ];
+  return copy;
 }
 
 /** A line break between quotes does not end a row. */
 function rowsIn(table: string): readonly string[] {
-  return table.match(/(?:"[^"]*"?|[^"\r\n]+)+/g) ?? [];
+  return table.replace(/^\ufeff/, '').match(/(?:"[^"]*"?|[^"\r\n]+)+/g) ?? [];
 }

@@ -19,8 +19,8 @@ export interface MoodleWorksheet {
 
 /**
  * Finds the columns by their cells and their order, which are the same in every language: the
- * participant comes first, the maximum follows the grade, and the feedback follows the last time
- * (Moodle, mod/assign/gradingtable.php).
+ * participant comes first, the maximum and a time follow the grade, and the feedback follows the
+ * last time (Moodle, mod/assign/gradingtable.php).
  */
 export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
   const [head, ...rows] = table.rows;
@@ -31,9 +31,11 @@ export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
   const uneven = rows.find((it) => it.cells.length !== head.cells.length);
   if (uneven) return rowFault(uneven, `expected ${head.cells.length} cells, as in the head`);
   const columns = head.cells.map((_, i) => rows.map((it) => cellOf(it, i)));
-  const firstTime = columns.findIndex((cells, i) => i > 3 && cells.every(isTime));
   const gradeColumn = columns.findLastIndex(
-    (cells, i) => i < firstTime && cells.every(isGrade) && isMaximum(columns[i + 1]!),
+    (cells, i) =>
+      cells.every(isGrade) &&
+      isMaximum(columns[i + 1] ?? []) &&
+      columns.slice(i + 2, i + 4).some((it) => it.every(isTime)),
   );
   if (gradeColumn < 0)
     return rowFault(
@@ -42,11 +44,15 @@ export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
       `${hint}; its type of grade must be points, not a scale`,
     );
   const feedback = columns.findLastIndex((cells) => cells.every(isTime)) + 1;
+  // A deadline override adds three date columns before the grade.
+  const dates = columns.slice(Math.max(0, gradeColumn - 3), gradeColumn).flat();
+  const hasDates = dates.every((it) => it === '' || isTime(it));
+  const personal = hasDates ? gradeColumn - 3 : gradeColumn;
   // With blind marking there are no names, and the status comes second.
   const students = rows.map((row) => ({
-    name: visible(cellOf(row, gradeColumn > 2 ? 1 : 0)),
+    name: visible(cellOf(row, personal > 2 ? 1 : 0)),
     participant: participantIn(cellOf(row, 0)),
-    logins: row.cells.slice(2, gradeColumn).filter((it) => /^\S+$/.test(it) && /[@\d]/.test(it)),
+    logins: row.cells.slice(2, personal).filter((it) => /^\S+$/.test(it) && /[@\d]/.test(it)),
   }));
   const feedbackColumn = feedback < columns.length ? feedback : undefined;
   const maximum = columns[gradeColumn + 1]![0]!;

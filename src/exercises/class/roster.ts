@@ -3,7 +3,14 @@ import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import type { SheetTexts } from '../texts/en.js';
 import { LANGUAGES } from '../texts/languages.js';
+import { finderOf } from './matching.js';
 import { moodleWorksheet } from './moodle-worksheet.js';
+import {
+  type LearningPlatform,
+  PLATFORMS,
+  type RosterField,
+  type RosterLayout,
+} from './platforms.js';
 import type { Student } from './student.js';
 import {
   cellOf,
@@ -29,10 +36,15 @@ interface EnrolledStudent extends Student {
   readonly variant: number;
 }
 
-type Field = keyof SheetTexts['columns'] | 'participant';
-
-/** Students without a variant get one of `variants` in turn, or else a new one each. */
-export function rosterOf(table: SavedTable, variants: number | undefined): Roster | Invalid {
+/**
+ * Students without a variant keep the one that they have in `earlier`. The others get one of
+ * `variants` in turn, or else a new one each.
+ */
+export function rosterOf(
+  table: SavedTable,
+  variants: number | undefined,
+  earlier?: Roster,
+): Roster | Invalid {
   const moodle = moodleWorksheet(table);
   const ofMoodle = moodle.kind === 'worksheet' ? moodle.students : undefined;
   const start = ofMoodle ? 0 : table.rows.findIndex(isHead);
@@ -43,20 +55,23 @@ export function rosterOf(table: SavedTable, variants: number | undefined): Roste
       'no column is called "name"',
       'write the heads of the columns above the students, as in "name,number"',
     );
+  const layout = layoutOf(table.rows.slice(start));
   const rows = table.rows.slice(start + 1).filter((it) => isStudent(it, head));
-  if (rows.length === 0) return rowFault(head, 'there is no student below this head');
   // The first column of Moodle is called "ID", but has no student number.
-  const fields = head.cells.map((it, i) => (ofMoodle && i === 0 ? undefined : fieldOf(it)));
-  const entries = rows.map((row, i) => ({
-    ...entryOf(row, fields, table.separator),
-    ...ofMoodle?.[i],
-  }));
+  const fields = head.cells.map((it, i) => (ofMoodle && i === 0 ? undefined : fieldOf(it, layout)));
+  const entries = rows
+    .map((row, i) => ({ ...entryOf(row, fields, table.separator), ...ofMoodle?.[i] }))
+    .filter((it) => it.number !== undefined || !layout?.otherRows?.test(it.name));
+  if (entries.length === 0) return rowFault(head, 'there is no student below this head');
   const fault = firstFault(entries, fields.length);
   if (fault) return fault;
-  let highest = Math.max(0, ...entries.map((it) => Number(it.variant ?? 0)));
+  const findEarlier = finderOf(earlier?.students ?? []);
+  let highest = Math.max(earlier?.variants ?? 0, ...entries.map((it) => Number(it.variant ?? 0)));
   const students = entries.map(({ row: _, variant, ...student }, i) => ({
     ...student,
-    variant: Number(variant ?? (variants ? 1 + (i % variants) : ++highest)),
+    variant: Number(
+      variant ?? findEarlier(student)?.variant ?? (variants ? 1 + (i % variants) : ++highest),
+    ),
   }));
   const isSettled = entries.every((it) => it.variant !== undefined);
   return {
@@ -69,32 +84,51 @@ export function rosterOf(table: SavedTable, variants: number | undefined): Roste
 
 /** The roster with the variant of each student, to be read again. */
 export function rosterFile({ students }: Roster, { decimalSign }: SheetTexts): string {
+  const hasAccounts = students.some((it) => it.account);
+  const header = ['name', 'variant', 'number', 'participant', 'login'];
   const rows = students.map((it) => [
     it.name,
     it.variant,
     it.number ?? '',
     it.participant ?? '',
     it.logins?.join(' ') ?? '',
+    ...(hasAccounts ? [it.account ?? ''] : []),
   ]);
-  return spreadsheet([['name', 'variant', 'number', 'participant', 'login'], ...rows], decimalSign);
+  return spreadsheet([hasAccounts ? [...header, 'canvas id'] : header, ...rows], decimalSign);
 }
 
-const FIELDS = new Map<string, Field>([
+const FIELDS = new Map<string, RosterField>([
+  ['canvasid', 'account'],
   ['participant', 'participant'],
   ...Object.values(LANGUAGES)
     .flatMap((it) => Object.entries(it.columns))
-    .flatMap(([field, heads]) => heads.map((it) => [it, field as Field] as const)),
+    .flatMap(([field, heads]) => heads.map((it) => [it, field as RosterField] as const)),
 ]);
 
-function fieldOf(head: string): Field | undefined {
-  return FIELDS.get(head.normalize().toLowerCase().replace(/\P{L}/gu, ''));
+function fieldOf(header: string, layout?: RosterLayout): RosterField | undefined {
+  const key = keyOf(header);
+  return layout && Object.hasOwn(layout.columns, key) ? layout.columns[key] : FIELDS.get(key);
+}
+
+function keyOf(header: string): string {
+  return header.normalize('NFKC').toLowerCase().replace(/\P{L}/gu, '');
+}
+
+/** The layout of the platform that exported these rows, if any. The header comes first. */
+export function layoutOf([header, ...rows]: readonly SavedRow[]): RosterLayout | undefined {
+  const keys = [...(header?.cells ?? []), ...rows.slice(0, 2).map((it) => cellOf(it, 0))].map(
+    keyOf,
+  );
+  return Object.values<LearningPlatform>(PLATFORMS)
+    .map((it) => it.roster)
+    .find((it) => it?.signatures.some((all) => all.every((key) => keys.includes(key))));
 }
 
 function isHead({ cells }: SavedRow): boolean {
-  return cells.map(fieldOf).some((it) => it === 'name' || it === 'last');
+  return cells.map((it) => fieldOf(it)).some((it) => it === 'name' || it === 'last');
 }
 
-/** Not the head once more, nor the sum that a spreadsheet puts below. */
+/** False for a repeated header, and for the sum that a spreadsheet puts below a table. */
 function isStudent(row: SavedRow, head: SavedRow): boolean {
   return (
     row.cells.join() !== head.cells.join() && !/^(?:total|summe|gesamt):?$/i.test(cellOf(row, 0))
@@ -107,20 +141,24 @@ function plainNumber(cell: string): string {
   return /^\d{1,3}(?:[ .,]\d{3})+$/.test(text) ? text.replace(/\D/g, '') : text;
 }
 
-function entryOf(saved: SavedRow, fields: readonly (Field | undefined)[], separator: string) {
+function entryOf(saved: SavedRow, fields: readonly (RosterField | undefined)[], separator: string) {
   // A table of one column has no separator: this is "Lovelace, Ada".
   const row = fields.length === 1 ? { ...saved, cells: [saved.cells.join(separator)] } : saved;
-  const all = (field: Field) =>
+  const all = (field: RosterField) =>
     fields.flatMap((it, i) => (it === field && visible(cellOf(row, i)).replace(/\s+/g, ' ')) || []);
-  const [[whole], [first], [last]] = [all('name'), all('first'), all('last')];
+  const [identifier] = all('identifier');
+  const ids = identifier && /[\d@]/.test(identifier) ? [identifier] : [];
+  const whole = ids.length > 0 ? (all('name')[0] ?? identifier) : (identifier ?? all('name')[0]);
+  const [[first], [last]] = [all('first'), all('last')];
   const names = first && last ? [first, last] : [first, whole, last];
   const logins = all('login').flatMap((it) => it.split(' '));
-  const [number, ...otherNumbers] = all('number').map(plainNumber);
+  const [number, ...otherNumbers] = [...ids, ...all('number')].map(plainNumber);
   return {
     row,
     name: names.filter(Boolean).join(' ') || (logins[0] ?? ''),
     number,
     participant: all('participant').find((it) => /^\d{1,15}$/.test(it)),
+    account: all('account').map(plainNumber)[0],
     logins: [...logins, ...otherNumbers] as readonly string[] | undefined,
     variant: all('variant')[0]?.replace(/^[A-Z]$/i, (it) => `${Number.parseInt(it, 36) - 9}`),
   };
@@ -131,7 +169,7 @@ function firstFault(
   width: number,
 ): Invalid | undefined {
   const lines = new Map<string, number>();
-  for (const { row, name, number, participant, logins, variant = '1' } of entries) {
+  for (const { row, name, number, participant, account, logins, variant = '1' } of entries) {
     if (row.cells.slice(width).some((it) => it.trim() !== ''))
       return rowFault(
         row,
@@ -148,7 +186,7 @@ function firstFault(
       );
     if (/^\d[.,]\d+E\+\d+$/i.test(number ?? ''))
       return rowFault(row, `${quote(number)} may have lost digits`, 'format the column as text');
-    const key = JSON.stringify([name, participant ?? number ?? logins?.[0]]);
+    const key = JSON.stringify([name, participant ?? account ?? number ?? logins?.[0]]);
     if (lines.has(key))
       return rowFault(
         row,

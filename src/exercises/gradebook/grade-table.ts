@@ -68,8 +68,8 @@ function rowsOf(
   return [head, ...rows];
 }
 
-function identifierOf({ participant, number, logins }: Student): string {
-  return participant ? `Participant ${participant}` : (number ?? logins?.[0] ?? '');
+function identifierOf({ participant, account, number, logins }: Student): string {
+  return participant ? `Participant ${participant}` : (number ?? logins?.[0] ?? account ?? '');
 }
 
 /** The sum, the computed points of each part, and the comment: `sum 3: 1 2 #12345678`. */

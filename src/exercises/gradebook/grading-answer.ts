@@ -24,6 +24,9 @@ type Rows = readonly (readonly Cell[])[];
 /** The report shows this many kinds of mistakes. */
 const MOST_MISTAKES = 5;
 
+/** Maximum number of possible authors shown for an unmatched submission. */
+const MOST_CANDIDATES = 3;
+
 /** The grades of a class. `folder` is where the files are. */
 export function gradingAnswer(book: Gradebook, folder: string): Answer {
   const { students, assignment } = book;
@@ -46,8 +49,8 @@ function reportOf(book: Gradebook, style: Style): string {
   const sections: Readonly<Record<string, Rows>> = {
     ...(present.length > 1 && summaryRows(book)),
     'Set by a person': students.flatMap((it) => overrideRows(it, mostPoints(assignment))),
-    'Handed in nothing': names(students.filter((it) => it.isAbsent)),
-    'Not on the roster': names(students.filter((it) => it.isUnlisted)),
+    'Handed in nothing': names(students.filter((it) => it.isAbsent && openGrades(it).length === 0)),
+    'Not on the roster': students.filter((it) => it.isUnlisted).map(unlistedRow),
     'To look at': students.flatMap((it) =>
       openGrades(it).map((grade) => openRow(it.student, grade)),
     ),
@@ -60,14 +63,24 @@ function reportOf(book: Gradebook, style: Style): string {
     ...Object.entries(sections).flatMap(([title, rows]) =>
       rows.length > 0 ? `${title}:\n${columns(rows)}` : [],
     ),
-    [verdictOf(present), ...warnings.map(visible), ''].join('\n'),
+    [verdictOf(students), ...warnings.map(visible), ''].join('\n'),
   ].join('\n');
 }
 
-function verdictOf(students: readonly StudentGrades[]): string {
+function unlistedRow({ student, candidates = [] }: StudentGrades): readonly Cell[] {
+  const names = candidates
+    .slice(0, MOST_CANDIDATES)
+    .map(({ name, number }) => (number ? `${name} (${number})` : name));
+  const others = candidates.length - names.length;
+  const all = list(others > 0 ? [...names, count(others, 'other')] : names, 'or');
+  return [student.name, all && `may belong to ${all}`];
+}
+
+function verdictOf(everyone: readonly StudentGrades[]): string {
+  const students = everyone.filter((it) => !it.isAbsent);
   const grades = students.flatMap((it) => it.grades);
   const right = grades.filter((it) => it.status === 'right').length;
-  const open = students.flatMap(openGrades).length;
+  const open = everyone.flatMap(openGrades).length;
   const all = `${count(grades.length, 'submission')} of ${count(students.length, 'student')}`;
   const left = open > 0 ? ` ${count(open, 'is', 'are')} to look at.` : '';
   return `${right} of ${all} ${plural(right, 'is', 'are')} right.${left}`;
@@ -135,7 +148,8 @@ function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
 
 /** One long name is not to push all remarks off the screen. */
 function shortened(name: string): string {
-  return name.length > 32 ? `${name.slice(0, 31)}…` : name;
+  const characters = [...name];
+  return characters.length > 32 ? `${characters.slice(0, 31).join('')}…` : name;
 }
 
 /** Students may read what tools show, so that tells no more than their feedback. */

@@ -16,6 +16,7 @@ export function gradebookData(book: Gradebook): object {
       variant: it.variant,
       isAbsent: it.isAbsent,
       isUnlisted: it.isUnlisted,
+      candidates: it.candidates?.map(({ name, number }) => ({ name, number })),
       points: totalOf(it) ?? null,
       submissions: it.grades.map(submissionData),
     })),

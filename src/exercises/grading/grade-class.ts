@@ -1,11 +1,11 @@
-import { groupBy } from '../../collections/groups.js';
 import type { Reading } from '../../input/reading.js';
 import { list } from '../../text/list.js';
 import type { AsyncWork } from '../../work.js';
+import { withOrigins } from '../class/download.js';
 import type { Roster } from '../class/roster.js';
-import { finderOf } from '../class/student.js';
+import { type Seat, seated } from '../class/seating.js';
 import { PartNames } from '../handed-in/sections.js';
-import { type Submission, type SubmittedFile, submissionsIn } from '../handed-in/submission.js';
+import { type SubmittedFile, submissionsIn } from '../handed-in/submission.js';
 import type { Assignment, Part } from './assignment.js';
 import { type Grade, type Gradebook, hasFault, marked, type StudentGrades } from './grade.js';
 import { gradeStudent } from './grade-student.js';
@@ -29,44 +29,39 @@ export async function* gradeClass(
   const { parts, variants = [parts] } = assignment;
   const names = new PartNames(parts.map((it) => it.name));
   const students: StudentGrades[] = [];
-  for (const { files: own, ...seat } of seated(submissionsIn(files, names, name), roster)) {
+  const submissions = submissionsIn(await withOrigins(files, name), names, name);
+  const seats: readonly Seat[] = roster ? seated(submissions, roster) : submissions;
+  for (const { files: own, mayHaveMore = false, ...seat } of seats) {
     const sheet = variants.length === 1 ? parts : variants[(seat.variant ?? 0) - 1];
     const grades = sheet
       ? await gradeStudent(own, { parts: sheet, names, reading })
       : parts.map(unknownSheet);
-    yield students.push({ ...seat, grades, isAbsent: own.length === 0 });
+    yield students.push({
+      ...seat,
+      grades: grades.map((it) => unlessUnmatched(it, mayHaveMore)),
+      isAbsent: own.length === 0,
+    });
   }
   if (wasOnPaper(assignment, students)) return yield* gradeClass(onlyChains(assignment), handedIn);
   students.sort(
     ({ student: a }, { student: b }) => Number(a.name > b.name) - Number(a.name < b.name),
   );
-  const book = { assignment, students, warnings: assignment.warnings ?? [] };
+  const advice = seats.some((it) => it.mayHaveMore) ? [UNMATCHED] : [];
+  const book = { assignment, students, warnings: [...(assignment.warnings ?? []), ...advice] };
   return assignment.variants ? withOtherSheets(book, variants.length > 1) : book;
 }
 
-type Seat = Submission & Pick<StudentGrades, 'variant' | 'isUnlisted'>;
+const UNMATCHED =
+  'Some submissions match no single student on the roster. Rename each one to the student ' +
+  'number, or add the student or the login to the roster, and grade again.';
 
-/** Every student of the roster, with or without files, and then those who are not on it. */
-function seated(submissions: readonly Submission[], roster: Roster | undefined): readonly Seat[] {
-  if (roster === undefined) return submissions;
-  const folders = submissions.map((it) => it.student);
-  const find = finderOf(roster.students, folders);
-  const found = groupBy(submissions, (it) => find(it.student));
-  const unlisted = found.get(undefined) ?? [];
-  const listed = roster.students.map((student) => {
-    const own = found.get(student) ?? [];
-    const participants = new Set(own.flatMap((it) => it.student.participant ?? []));
-    // Two participants with one name are two students.
-    if (participants.size > 1) unlisted.push(...own.splice(0));
-    const participant =
-      student.participant ?? own.find((it) => it.student.participant)?.student.participant;
-    return {
-      student: { ...student, participant },
-      variant: student.variant,
-      files: own.flatMap((it) => it.files),
-    };
-  });
-  return [...listed, ...unlisted.map((it) => ({ ...it, isUnlisted: true }))];
+/** A missing answer stays open while it may be in a submission that was credited to no one. */
+function unlessUnmatched(grade: Grade, mayHaveMore: boolean): Grade {
+  if (!mayHaveMore || grade.status !== 'wrong' || !hasFault(grade, 'submission.missing'))
+    return grade;
+  // Students read this message, so it does not name the other submission.
+  const message = `${grade.part?.name} may be in a submission that matches no single student`;
+  return { part: grade.part, ...marked('open', 'submission.missing', message) };
 }
 
 function unknownSheet(part: Part): Grade {

@@ -91,6 +91,8 @@ export interface StudentGrades {
   readonly isAbsent: boolean;
   /** With files, but not on the roster. */
   readonly isUnlisted?: boolean;
+  /** The students on the roster to whom an unlisted submission may belong. */
+  readonly candidates?: readonly Student[];
   /** What a person has written into the table of grades. */
   readonly override?: {
     readonly total: number | undefined;

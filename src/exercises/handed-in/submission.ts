@@ -12,6 +12,8 @@ export interface SubmittedFile {
   readonly path: string;
   /** When it was saved, in seconds. Only an archive knows: copying a folder changes its times. */
   readonly time?: number | undefined;
+  /** The author and the original file name, where a learning platform has recorded them. */
+  readonly origin?: { readonly author: Student; readonly name: string };
   readonly read: () => Promise<SubmittedBytes>;
 }
 
@@ -30,9 +32,6 @@ export interface Submission {
   readonly student: Student;
   readonly files: readonly NamedFile[];
 }
-
-/** What Moodle puts between the name of a participant and that of a file. */
-const MOODLE = /^(.*)_(\d{1,15})_assignsubmission_(?:file|onlinetext)_?(.*)$/s;
 
 /**
  * Finds out from the paths of files whose they are. Each student has a folder, or the name of a
@@ -70,11 +69,8 @@ interface Placed {
 
 function placed(file: SubmittedFile, names: PartNames): Placed {
   const pieces = file.path.normalize('NFC').split('/');
-  const moodle = pieces.map((it) => MOODLE.exec(it));
-  const name = moodle.at(-1)?.[3] ?? pieces.at(-1)!;
+  const { author: participant, name = pieces.at(-1)! } = file.origin ?? {};
   const { part, before } = names.inFile(name);
-  const [, who = '', number] = moodle.find(Boolean) ?? [];
-  const participant = number === undefined ? undefined : studentOf(who, number);
   return { file: { ...file, name, part }, folders: pieces.slice(0, -1), before, participant };
 }
 
@@ -123,6 +119,6 @@ function isClass(files: readonly Placed[], isCompressed: boolean): boolean {
   return isShared || (isCompressed && !hasOwn && new Set(files.map(ownerOf)).size > 1);
 }
 
-function studentOf(name: string, participant?: string): Student {
-  return { name: visible(name).trim() || '?', participant };
+function studentOf(name: string): Student {
+  return { name: visible(name).trim() || '?', participant: undefined };
 }

@@ -1,0 +1,49 @@
+import { basename, dirname, join } from 'node:path';
+import { readTable, type SavedTable } from '../../exercises/class/table.js';
+import { fillGradebook } from '../../exercises/gradebook/fill-gradebook.js';
+import { withHandEdits } from '../../exercises/gradebook/hand-edits.js';
+import type { PlatformGradebook } from '../../exercises/gradebook/platform-gradebook.js';
+import type { Gradebook } from '../../exercises/grading/grade.js';
+import { list } from '../../text/list.js';
+import type { Files } from '../framework/files.js';
+import { backUp } from './outputs.js';
+
+/**
+ * Writes the export at `path` with its grades as FILE-filled.csv, and returns a report. A hidden
+ * file records what was computed, so that the next run can tell which cells were edited by hand.
+ */
+export async function writeFilled(
+  files: Files,
+  path: string,
+  sheet: PlatformGradebook,
+  book: Gradebook,
+): Promise<string> {
+  const target = `${path.replace(/\.csv$/i, '')}-filled.csv`;
+  const memory = join(dirname(target), `.${basename(target)}.computed`);
+  for (const it of [target, memory]) await files.assertWritable(it);
+  const computed = fillGradebook(sheet, book);
+  const [edited, baseline] = [await tableAt(files, target), await tableAt(files, memory)];
+  const { rows, names } = edited
+    ? withHandEdits(sheet, computed.rows, edited, baseline)
+    : { rows: computed.rows, names: [] };
+  const text = sheet.format(rows);
+  const before = sheet.format(baseline?.rows.map((it) => it.cells) ?? []);
+  const copy = await backUp(files, target, text, before);
+  await files.write(target, (sink) => sink.write(text));
+  await files.write(memory, (sink) => sink.write(sheet.format(computed.rows)));
+  return [
+    `${target}: ${computed.report}`,
+    names.length > 0 && `Your edits for ${list(names)} were kept. Empty a cell to recompute it.`,
+    copy && `The previous file is saved as ${copy}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Undefined if there is no readable table. `backUp` then saves whatever is there. */
+async function tableAt(files: Files, path: string): Promise<SavedTable | undefined> {
+  const found = await files.status(path).catch(() => undefined);
+  const bytes = found?.kind === 'file' && (await files.readWhole(path).catch(() => undefined));
+  const table = bytes ? await readTable(bytes) : undefined;
+  return table?.kind === 'table' ? table : undefined;
+}

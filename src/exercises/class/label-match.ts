@@ -1,0 +1,206 @@
+import { groupBy } from '../../collections/groups.js';
+import { folded, type Student } from './student.js';
+import { type StudentIndex, spellingsOf, wordsOf } from './student-index.js';
+
+/** What a submission's name and identifiers say about its author. */
+export interface AuthorMatch<S> {
+  /** Set only if nothing points to another student. */
+  readonly student: S | undefined;
+  /** Everyone whose full name or identifier appears. */
+  readonly candidates: readonly S[];
+}
+
+/**
+ * Matches free-form labels, such as folder names. The `labels` of the whole class show which words
+ * name the assignment.
+ */
+export function labelMatcher<S extends Student>(
+  index: StudentIndex<S>,
+  labels: readonly string[],
+): (label: string) => AuthorMatch<S> {
+  const prefixes = labels.flatMap((it) => endingsIn(it, index).slice(0, 1));
+  const sharing = groupBy(prefixes, (it) => it.before.join());
+  const words = groupBy(
+    labels.flatMap((it) => [...new Set(wordsOf(it))]),
+    (it) => it,
+  );
+  const usage: LabelUsage = {
+    isSharedPrefix: (prefix) =>
+      (sharing.get(prefix.join())?.length ?? 0) >= (labels.length === 2 ? 2 : FEWEST_SHARING),
+    isCommonWord: (word) =>
+      (words.get(word)?.length ?? 0) >= Math.max(FEWEST_SHARING, 0.8 * labels.length),
+  };
+  return (label) => wholeMatch(label, index) ?? partialMatch(label, index, usage);
+}
+
+interface LabelUsage {
+  /** True if several labels have these words before a login. */
+  readonly isSharedPrefix: (words: readonly string[]) => boolean;
+  /** True if nearly all labels have this word, like a course number. */
+  readonly isCommonWord: (word: string) => boolean;
+}
+
+const FEWEST_SHARING = 3;
+
+/** Maximum number of words at the end of a label that are searched for a name or a login. */
+const MOST_WORDS = 12;
+
+/** A last word that marks a prefix as an assignment's name, as in `homework-3`. */
+const ASSIGNMENT =
+  /^(?:homework|hw|assignment|sheet|lab|exercise|blatt|aufgabe|abgabe|ue?bung)?\d{0,4}$/;
+
+const YEAR = /^(?:19|20)\d\d$/;
+
+/** Matches a label that is nothing but a name, an identifier, or a name and then an identifier. */
+function wholeMatch<S extends Student>(
+  label: string,
+  index: StudentIndex<S>,
+): AuthorMatch<S> | undefined {
+  const words = wordsOf(label);
+  if (words.length > MOST_WORDS && index.named(label).length === 0) return undefined;
+  const both = words
+    .slice(0, MOST_WORDS)
+    .flatMap((_, i) =>
+      index
+        .withIdWords(words.slice(i))
+        .filter((it) => index.named(words.slice(0, i).join(' ')).includes(it)),
+    );
+  const candidates = [...new Set([...index.named(label), ...index.withIdWords(words), ...both])];
+  if (candidates.length === 0) return undefined;
+  // The exact spelling separates two similar names or two similar logins, but not one of each.
+  const literal = index.withId(label);
+  const fits = new Set([
+    ...preferExact(index.named(label), label),
+    ...(literal.length > 0 ? literal : index.withIdWords(words)),
+    ...both,
+  ]);
+  return { student: fits.size === 1 ? [...fits][0] : undefined, candidates };
+}
+
+/** The students whose name is spelled exactly like this, or all of them if there is none. */
+export function preferExact<S extends Student>(students: readonly S[], name: string): readonly S[] {
+  const exact = students.filter((it) => it.name.normalize() === name.normalize());
+  return exact.length > 0 ? exact : students;
+}
+
+/** An identifier within a label. */
+interface Mention<S> {
+  readonly student: S;
+  readonly before: readonly string[];
+  readonly id: readonly string[];
+  readonly after: readonly string[];
+}
+
+/** Matches a label that contains a number or ends in a login, if no other word contradicts it. */
+function partialMatch<S extends Student>(
+  label: string,
+  index: StudentIndex<S>,
+  usage: LabelUsage,
+): AuthorMatch<S> {
+  const named = namesIn(wordsOf(label).slice(-MOST_WORDS), index);
+  const endings = endingsIn(label, index);
+  const numbers = numbersIn(label, index).filter((it) => !usage.isCommonWord(it.id[0]!));
+  const isUncontested = (mention: Mention<S>, words: readonly string[]) =>
+    (named.length === 0 || named.includes(mention.student)) &&
+    !words.some((it) => pointsElsewhere(it, mention.student, index));
+  const byLogin = endings.filter((it) => {
+    // A login that is part of a name does not tell namesakes apart.
+    if (named.length > 1 && named.some((student) => isPartOfName({ ...it, student }))) return false;
+    if (/^\d{4,}$/.test(it.id.join())) return false;
+    const isShared = usage.isSharedPrefix(it.before);
+    const words = it.before.filter((word) => !isShared || !usage.isCommonWord(word));
+    return isUncontested(it, words) && (isShared || hasPlausiblePrefix(it, usage));
+  });
+  const byNumber = numbers.filter((it) => {
+    const words = [...it.before, ...it.after];
+    const isYear = YEAR.test(it.id.join());
+    if (!isUncontested(it, words)) return false;
+    if (named.length > 0 && !isYear) return true;
+    // `10003-lee` has one student's number and another's login, even if both are called Lee.
+    if (endings.some(({ student }) => student !== it.student)) return false;
+    // A number that may be a year counts only next to a name that fits no one else.
+    return !isYear || named.length === 1 || words.some((word) => pointedTo(word, index).size === 1);
+  });
+  // A longer login competes with the one at its end, even if something else contradicts it.
+  const longest = byLogin.length > 0 && byNumber.length === 0 ? endings.slice(0, 1) : [];
+  const fits = [...byLogin, ...byNumber, ...longest];
+  const students = new Set(fits.map((it) => it.student));
+  const candidates = [...new Set([...named, ...[...endings, ...numbers].map((it) => it.student)])];
+  return { student: students.size === 1 ? [...students][0] : undefined, candidates };
+}
+
+/** True if a word belongs to the name or an identifier of other students only. */
+function pointsElsewhere<S extends Student>(
+  word: string,
+  student: S,
+  index: StudentIndex<S>,
+): boolean {
+  const students = pointedTo(word, index);
+  return students.size > 0 && !students.has(student);
+}
+
+function pointedTo<S extends Student>(word: string, index: StudentIndex<S>): ReadonlySet<S> {
+  if (word.length < 2 || (ASSIGNMENT.test(word) && !/^\d{4}$/.test(word))) return new Set();
+  const ids = [word, ...(word.match(/\d{4,}/g) ?? [])].flatMap((it) => index.withIdWords([it]));
+  return new Set([...index.withWord(word), ...index.named(word), ...ids]);
+}
+
+/** `homework-3-meier` ends in the login `meier`, but `anna-meier` may be someone else's login. */
+function hasPlausiblePrefix(mention: Mention<Student>, usage: LabelUsage): boolean {
+  const { student, before } = mention;
+  const own = spellingsOf(student.name).flat();
+  const prefix = before.filter((it) => !own.includes(it));
+  if (usage.isSharedPrefix(prefix)) return true;
+  if (prefix.some((_, i) => i > 0 && usage.isSharedPrefix(prefix.slice(0, i)))) return false;
+  return !isPartOfName(mention) || ASSIGNMENT.test(prefix.at(-1) ?? '');
+}
+
+function isPartOfName({ student, id }: Mention<Student>): boolean {
+  const own = spellingsOf(student.name).flat();
+  return id.every((it) => own.includes(it));
+}
+
+/** The logins that a label ends in, longest first. A word after a space is a family name. */
+function endingsIn<S extends Student>(
+  label: string,
+  index: StudentIndex<S>,
+): readonly Mention<S>[] {
+  const words = label.includes(' ') ? [] : wordsOf(label).slice(-MOST_WORDS);
+  return words.flatMap((_, i) => {
+    const [before, id] = [words.slice(0, i), words.slice(i)];
+    const all = index.withIdWords(id);
+    const literal = all.filter((it) =>
+      it.logins?.some((login) => folded(label).endsWith(folded(login))),
+    );
+    return (literal.length > 0 ? literal : all).map((student) => ({
+      student,
+      before,
+      id,
+      after: [],
+    }));
+  });
+}
+
+function numbersIn<S extends Student>(
+  label: string,
+  index: StudentIndex<S>,
+): readonly Mention<S>[] {
+  const words = wordsOf(label).slice(-4 * MOST_WORDS);
+  return words.flatMap((word, i) =>
+    (word.match(/\d{4,}/g) ?? []).flatMap((number) => {
+      const before = [...words.slice(0, i), ...wordsOf(word.replace(number, ' '))];
+      const mention = { before, id: [number], after: words.slice(i + 1) };
+      return index.withIdWords([number]).map((student) => ({ student, ...mention }));
+    }),
+  );
+}
+
+/** The students whose full name is two or more consecutive words. */
+function namesIn<S extends Student>(
+  words: readonly string[],
+  index: StudentIndex<S>,
+): readonly S[] {
+  const runs = words.flatMap((_, from) => words.map((_, to) => words.slice(from, to + 1)));
+  const names = runs.filter((it) => it.length > 1).map((it) => it.join(' '));
+  return [...new Set(names.flatMap((it) => index.named(it)))];
+}

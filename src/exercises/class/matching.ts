@@ -1,0 +1,101 @@
+import { type AuthorMatch, labelMatcher, preferExact } from './label-match.js';
+import type { Student } from './student.js';
+import { StudentIndex, wordsOf } from './student-index.js';
+
+export interface RosterMatch<S> extends AuthorMatch<S> {
+  /** True if an identifier that a platform recorded confirms the match. */
+  readonly isById?: boolean;
+  /** If no student was found, those who share a word of the name. */
+  readonly similar: readonly S[];
+}
+
+/**
+ * Finds the author of a submission among `students`. It finds no one if two students fit, or if
+ * the name and an identifier point to different students. `authors` are those of all submissions.
+ */
+export function matcherOf<S extends Student>(
+  students: readonly S[],
+  authors: readonly Student[] = [],
+): (author: Student) => RosterMatch<S> {
+  const index = new StudentIndex(students);
+  const matchLabel = labelMatcher(
+    index,
+    authors.map((it) => it.name),
+  );
+  const sharesLogins = authors.some((it) => it.logins?.some((id) => index.withId(id).length > 0));
+  return (author) => {
+    const match: Omit<RosterMatch<S>, 'similar'> = recordMatch(author, index, sharesLogins) ??
+    matchLabel(author.name);
+    const possible = (all: readonly S[]) => all.filter((it) => !isRuledOut(it, author));
+    const words = match.student ? [] : wordsOf(author.name);
+    return {
+      ...match,
+      student: match.student && !isRuledOut(match.student, author) ? match.student : undefined,
+      similar: possible([
+        ...new Set(words.flatMap((it) => (/^\D{2}/.test(it) ? index.withWord(it) : []))),
+      ]),
+    };
+  };
+}
+
+/** Like `matcherOf`, but returns only the student. */
+export function finderOf<S extends Student>(
+  students: readonly S[],
+  authors: readonly Student[] = [],
+): (author: Student) => S | undefined {
+  const match = matcherOf(students, authors);
+  return (author) => match(author).student;
+}
+
+/** True if one platform knows the two by different IDs. */
+export function isRuledOut(a: Student, b: Student): boolean {
+  return (['participant', 'account'] as const).some((it) => a[it] && b[it] && a[it] !== b[it]);
+}
+
+/**
+ * Matches an author whose name and identifiers are known separately. Returns undefined if the name
+ * is only a label. `sharesLogins` says that the roster and the platform use the same logins.
+ */
+function recordMatch<S extends Student>(
+  author: Student,
+  index: StudentIndex<S>,
+  sharesLogins: boolean,
+): Omit<RosterMatch<S>, 'similar'> | undefined {
+  const { name, number, account, logins = [] } = author;
+  const ids = [...(number ? [number] : []), ...logins];
+  const byPlatform = index.withPlatformId(author);
+  const byId = [byPlatform, ...ids.map((it) => index.withId(it))].filter((it) => it.length > 0);
+  if (byId.length === 0 && ids.length === 0 && !account) return undefined;
+  const isById = byId.length > 0;
+  const named = isById && logins.includes(name) ? [] : index.named(name);
+  const clues = named.length > 0 ? [...byId, named] : byId;
+  const candidates = [...new Set(clues.flat())];
+  const agreed = candidates.filter((it) => clues.every((clue) => clue.includes(it)));
+  const [student, rival] = account && !isById ? agreed : preferExact(agreed, name);
+  if (student === undefined || rival) return { student: undefined, candidates };
+  const isContradicted = isById
+    ? byPlatform.length === 0 && resemblesAnother(author, student, index)
+    : hasOtherIds(student, author, sharesLogins);
+  return { student: isContradicted ? undefined : student, candidates, isById };
+}
+
+/** True if another student has more words of the author's name. */
+function resemblesAnother<S extends Student>(
+  { name, logins = [] }: Student,
+  student: S,
+  index: StudentIndex<S>,
+): boolean {
+  if (logins.includes(name)) return false;
+  const shared = new Map<S, number>();
+  for (const word of new Set(wordsOf(name)))
+    for (const it of index.withWord(word)) shared.set(it, (shared.get(it) ?? 0) + 1);
+  return Math.max(0, ...shared.values()) > (shared.get(student) ?? 0);
+}
+
+/** True if the identifiers show that the author is a namesake of the student. */
+function hasOtherIds(student: Student, author: Student, sharesLogins: boolean): boolean {
+  const [own, other] = [student.number, author.number];
+  // Numbers of different lengths may come from different systems, so they prove nothing.
+  if (own !== undefined && own.length === other?.length && own !== other) return true;
+  return sharesLogins && [student, author].every((it) => (it.logins ?? []).length > 0);
+}
