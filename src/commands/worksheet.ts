@@ -1,7 +1,5 @@
-import { extname } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
 import { groupBy } from '../collections/groups.js';
-import { type Roster, rosterFile } from '../exercises/class/roster.js';
 import { fileNames } from '../exercises/class/student.js';
 import type { SheetStyle } from '../exercises/sheet-text.js';
 import {
@@ -11,7 +9,6 @@ import {
   FIRST_EDITION,
   type Worksheet,
 } from '../exercises/worksheet.js';
-import { visible } from '../text/escape.js';
 import { list } from '../text/list.js';
 import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/question.js';
@@ -28,9 +25,9 @@ import {
 } from './options/naming.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
 import { anySeed, seedOption } from './options/random.js';
-import { rosterFor } from './options/roster.js';
 import { type SheetChoice, sheetOptions, sheetsFor } from './options/sheet.js';
 import { documentOf, ENDINGS, FORMATS, type SheetFormat } from './worksheet/document.js';
+import { recordedRoster, recordOf } from './worksheet/record.js';
 
 const HELP = `
 The exercises: ${[...groupBy(EXERCISE_NAMES, (it) => EXERCISES[it].subject)]
@@ -62,11 +59,11 @@ async function written(context: Context, options: WorksheetOptions): Promise<Rep
   const [format, style] = [formatOf(FORMATS, options), styleOf(options)];
   assertFitsPaper(options);
   if (output !== '-') await files.assertWritable(output);
-  const roster = await rosterFor(files, options);
+  const recorded = await recordedRoster(files, options);
+  const roster = recorded?.roster;
   const { sheets: variants, shared } = await sheetsFor(context, seed, options, roster);
   const sheets =
     roster?.students.map((student) => ({ ...variants[student.variant - 1]!, student })) ?? variants;
-  const record = roster && recordOf(roster, variants[0]!, options);
   const replies = [await documentOf(files, sheets, style, { format, output })];
   if (split !== undefined) {
     const students =
@@ -78,27 +75,12 @@ async function written(context: Context, options: WorksheetOptions): Promise<Rep
     for (const [i, path] of paths.entries())
       replies.push(await documentOf(files, [sheets[i]!], style, { format, output: path }));
   }
+  const record = recorded && (await recordOf(files, recorded, variants[0]!.texts, options));
   for (const note of notesOn(variants[0]!, shared, options)) await context.note(`${note}\n`);
   return [...replies, ...(record ? [record] : [])].reduce((attachment, it) => ({
     ...it,
     attachment,
   }));
-}
-
-/** Who has which sheet, beside the sheets: the roster itself may be sorted, or change. */
-function recordOf(
-  roster: Roster,
-  { texts }: Worksheet,
-  { output, solution }: WorksheetOptions,
-): Reply | undefined {
-  if (roster.isSettled || extname(output) === '' || solution) return undefined;
-  const path = `${output.slice(0, -extname(output).length)}-roster.csv`;
-  return {
-    outcome: 'holds',
-    form: { output: path },
-    document: rosterFile(roster, texts),
-    error: () => `${visible(path)} says who has which sheet: take it as --roster from now on.\n`,
-  };
 }
 
 function notesOn(

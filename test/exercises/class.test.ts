@@ -1,7 +1,8 @@
+import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { finderOf } from '../../src/exercises/class/matching.js';
 import { rosterFile, rosterOf } from '../../src/exercises/class/roster.js';
-import { finderOf } from '../../src/exercises/class/student.js';
 import { readTable } from '../../src/exercises/class/table.js';
 import { variantsOf } from '../../src/exercises/class/variants.js';
 import { de } from '../../src/exercises/texts/de.js';
@@ -144,9 +145,59 @@ test('the record of a class says who had which sheet, and who handed in nothing'
     'in/Ada/answer1.chain': ONE,
     'in/bob.txt': text('key/bob.txt'),
     'in/cem.txt': text('key/bob.txt'),
-    'in/zoe/answer1.chain': ONE,
   };
-  const { totals, stdout } = await graded(files, `grade 7 in ${SHEET} --roster class.csv`);
-  expect(totals).toEqual([1, 2, null, 0, 0, null]);
-  expect(stdout).toContain('Handed in nothing:\n  dan\n  eve\n\nNot on the roster:\n  zoe\n');
+  const line = `grade 7 in ${SHEET} --roster class.csv`;
+  const { totals, stdout } = await graded(files, line);
+  expect(totals).toEqual([1, 2, null, 0, 0]);
+  expect(stdout).toContain('Handed in nothing:\n  dan\n  eve\n');
+  // The folder may be that of dan or eve.
+  const stray = await graded({ ...files, 'in/zoe/answer1.chain': ONE }, line);
+  expect(stray.totals).toEqual([1, 2, null, null, null, null]);
+  expect(stray.stdout).toContain('Not on the roster:\n  zoe\n');
+});
+
+test.each([
+  ['-o all.txt', 'class.csv', 'name,number\nAbe,3\nBob,2\nAda King,1'],
+  ['--split all', 'class.csv', 'name,number\nAbe,3\nBob,2\nAda King,1'],
+  ['-o all.txt', 'all-roster.csv', 'name,number,variant\nAbe,3,\nBob,2,2\nAda King,1,1'],
+])('with %s, a student added to %s changes no other variant', async (output, path, later) => {
+  const write = `worksheet --seed 7 ${SHEET} --format form ${output} --roster`;
+  const first = await graded({ 'class.csv': 'name,number\nAda,1\nBob,2' }, `${write} class.csv`);
+  const { text } = await graded({ ...first.written, [path]: later }, `${write} ${path}`);
+  expect(text('all-roster.csv').match(/^[\w ]+,\d/gm)).toEqual(['Abe,3', 'Bob,2', 'Ada King,1']);
+  expect(text('all-roster.csv.bak')).toContain('Ada');
+});
+
+test('joiners stay in a name, and wide characters do not shift the columns', async () => {
+  const names = ['Bo', 'مهدی\u200cزاده', '李小龍'];
+  const files = Object.fromEntries(names.map((it) => [`in/${it}/answer1.chain`, ONE]));
+  const { stdout } = await graded(files);
+  for (const [i, spaces] of [8, 2, 4].entries())
+    expect(stdout).toContain(`  ${names[i]}${' '.repeat(spaces)}answer1`);
+});
+
+test.each(['--format csv', '--format excel', '--format excel --language de'])(
+  'with %s, no separator makes a formula of a name',
+  async (format) => {
+    const files = { 'in/a;=1+1;b,@c,/answer1.chain': ONE };
+    const line = `grade 7 in ${SHEET} ${format} -o g.csv`;
+    const table = (await graded(files, line)).text('g.csv');
+    const [delimiter, other] = format.endsWith(' de') ? [';', ','] : [',', ';'];
+    const cells = [...parse(table, { delimiter, bom: true }).flat(), ...table.split(other)];
+    expect(cells.filter((it) => /^"?[=@]/.test(it))).toEqual([]);
+    const edited = { ...files, 'g.csv': table.replace(/([,;])1\1/, '$12$1') };
+    expect((await graded(edited, `${line} --overrides g.csv`)).totals).toEqual([2]);
+  },
+);
+
+test('the assignment, the README and earlier output are not students', async () => {
+  const parts = [{ name: 'answer1', points: 1, model: { n: 3, f: 1, rounds: 1 } }];
+  const files = {
+    'task.json': JSON.stringify({ format: 'sameview/assignment', version: 1, title: 'T', parts }),
+    'README.md': '# Task',
+    'out/answers.md': '# T',
+    'answers/answer1.chain': ONE,
+  };
+  const { points } = await graded(files, 'grade task.json . --feedback out');
+  expect(Object.keys(points)).toEqual(['answers']);
 });

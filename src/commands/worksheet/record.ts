@@ -1,0 +1,74 @@
+import { basename, extname, resolve } from 'node:path';
+import { type Roster, rosterFile, rosterOf } from '../../exercises/class/roster.js';
+import type { SheetTexts } from '../../exercises/texts/en.js';
+import { visible } from '../../text/escape.js';
+import { exists, type Files } from '../framework/files.js';
+import type { Reply } from '../framework/question.js';
+import { backUp } from '../grade/outputs.js';
+import { tableIn, unlessInvalid } from '../options/roster.js';
+import type { SheetChoice } from '../options/sheet.js';
+
+interface RecordOptions extends SheetChoice {
+  readonly output: string;
+  readonly split?: string | undefined;
+  readonly solution?: true | undefined;
+}
+
+/** A class, and the file next to its worksheets that records who has which variant. */
+export interface RecordedRoster {
+  readonly roster: Roster;
+  readonly path: string | undefined;
+  /** True if variants were taken from an earlier record. */
+  readonly isContinued: boolean;
+}
+
+/** The class of `--roster`. Students keep the variants of an earlier run. @throws Refusal */
+export async function recordedRoster(
+  files: Files,
+  options: RecordOptions,
+): Promise<RecordedRoster | undefined> {
+  const { roster: source, variants } = options;
+  if (source === undefined) return undefined;
+  const path = recordPath(options);
+  const isSource =
+    path !== undefined && resolve(files.directory, path) === resolve(files.directory, source);
+  const table = await tableIn(files, source, isSource);
+  const fresh = unlessInvalid(rosterOf(table, variants), source);
+  const unchanged = { roster: fresh, path, isContinued: false };
+  if (fresh.isSettled || isSource || path === undefined || !(await exists(files, path)))
+    return unchanged;
+  const earlier = unlessInvalid(rosterOf(await tableIn(files, path, true), variants), path);
+  // Asking for fewer variants than were handed out starts over.
+  if (earlier.variants > (variants ?? earlier.variants)) return unchanged;
+  return {
+    roster: unlessInvalid(rosterOf(table, variants, earlier), source),
+    path,
+    isContinued: true,
+  };
+}
+
+/** The record to write, if the roster does not name every variant. Backs up rows that it drops. */
+export async function recordOf(
+  files: Files,
+  { roster, path, isContinued }: RecordedRoster,
+  texts: SheetTexts,
+  { solution }: RecordOptions,
+): Promise<Reply | undefined> {
+  if (roster.isSettled || path === undefined || solution) return undefined;
+  const document = rosterFile(roster, texts);
+  await files.assertWritable(path);
+  const copy = await backUp(files, path, document);
+  const notes = [
+    `${path} says who has which sheet: take it as --roster from now on.`,
+    isContinued && 'Students who were already in it keep their variants. Delete it to start over.',
+    copy && `The previous file is saved as ${copy}.`,
+  ];
+  const error = () => notes.map((it) => (it ? `${visible(it)}\n` : '')).join('');
+  return { outcome: 'holds', form: { output: path }, document, error };
+}
+
+function recordPath({ output, split }: RecordOptions): string | undefined {
+  if (extname(output) !== '') return `${output.slice(0, -extname(output).length)}-roster.csv`;
+  if (split === undefined || /^\.{0,2}$/.test(basename(split))) return undefined;
+  return `${split.replace(/[/\\]+$/, '')}-roster.csv`;
+}
