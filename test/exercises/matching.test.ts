@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { withOrigins } from '../../src/exercises/class/download.js';
 import { type Roster, rosterOf } from '../../src/exercises/class/roster.js';
 import { seated } from '../../src/exercises/class/seating.js';
+import { readTable, type SavedTable } from '../../src/exercises/class/table.js';
 import { PartNames } from '../../src/exercises/handed-in/sections.js';
 import { submissionsIn } from '../../src/exercises/handed-in/submission.js';
 import { bytesOf } from '../../src/input/bytes.js';
@@ -182,4 +183,10 @@ test.each([
 ])('the hand-named files %j are not taken for a Canvas download', async (paths, students) => {
   const { points } = await graded(Object.fromEntries(paths.map((it) => [`in/${it}`, ONE])));
   expect(Object.keys(points).join(' ')).toBe(students);
+});
+
+test('a Canvas roster assigns the same variants as in earlier releases', async () => {
+  const csv = 'Student,ID,SIS User ID\n  Points Possible,,\n"Ng, Al",51,s1\n"Wu, Jo",52,s2\n';
+  const roster = rosterOf((await readTable(bytesOf(csv))) as SavedTable, undefined) as Roster;
+  expect(roster.students.map((it) => it.variant)).toEqual([2, 3]);
 });

@@ -59,20 +59,28 @@ export function rosterOf(
   const rows = table.rows.slice(start + 1).filter((it) => isStudent(it, head));
   // The first column of Moodle is called "ID", but has no student number.
   const fields = head.cells.map((it, i) => (ofMoodle && i === 0 ? undefined : fieldOf(it, layout)));
-  const entries = rows
-    .map((row, i) => ({ ...entryOf(row, fields, table.separator), ...ofMoodle?.[i] }))
-    .filter((it) => it.number !== undefined || !layout?.otherRows?.test(it.name));
+  const all = rows.map((row, i) => ({
+    ...entryOf(row, fields, table.separator),
+    ...ofMoodle?.[i],
+  }));
+  const isEnrolled = (it: Student): boolean =>
+    it.number !== undefined || !layout?.otherRows?.test(it.name);
+  const entries = all.filter(isEnrolled);
   if (entries.length === 0) return rowFault(head, 'there is no student below this head');
   const fault = firstFault(entries, fields.length);
   if (fault) return fault;
   const findEarlier = finderOf(earlier?.students ?? []);
   let highest = Math.max(earlier?.variants ?? 0, ...entries.map((it) => Number(it.variant ?? 0)));
-  const students = entries.map(({ row: _, variant, ...student }, i) => ({
-    ...student,
-    variant: Number(
-      variant ?? findEarlier(student)?.variant ?? (variants ? 1 + (i % variants) : ++highest),
-    ),
-  }));
+  // A row such as Canvas's "Points Possible" takes a turn too. Worksheets that were handed out
+  // with earlier releases depend on that.
+  const students = (earlier ? entries : all)
+    .map(({ row: _, variant, ...student }, i) => ({
+      ...student,
+      variant: Number(
+        variant ?? findEarlier(student)?.variant ?? (variants ? 1 + (i % variants) : ++highest),
+      ),
+    }))
+    .filter(isEnrolled);
   const isSettled = entries.every((it) => it.variant !== undefined);
   return {
     kind: 'roster',
