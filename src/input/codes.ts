@@ -191,6 +191,7 @@ export const CODES = {
   'trace.reconfigured-early': 'a leader changes the voters while another change may be under way',
   'trace.two-values-in-entry': 'there are two values for the same index and term',
   'trace.append-mismatch': 'a server stores an entry after another entry than its creator did',
+  'trace.persist-unknown': 'a server persists an entry that it has not appended',
   'trace.committed-removed': 'a server removes or replaces a committed entry',
   'trace.removed-without-conflict':
     'a server removes an entry that does not conflict with the log of its leader',

@@ -10,6 +10,7 @@ import { type EventShapes, isEventOf } from './fields.js';
 import { Mapper } from './mapping.js';
 import type { PassedLines } from './passed-lines.js';
 import { EVENT_FIELDS } from './paxos/shapes.js';
+import { mappedRaftFields } from './raft/opt-in.js';
 import { RAFT_FIELDS } from './raft/shapes.js';
 import { type LogRecord, placeIn } from './record-cutter.js';
 import { eventSchema } from './schema.js';
@@ -27,7 +28,8 @@ export interface EventReader {
 /** For our own events, and for those that the mapping of the header describes. */
 export function eventReader(header: TraceHeader, passed: PassedLines): EventReader {
   const { shapes, validate } = header.protocol === 'raft' ? RAFT : PAXOS;
-  const mapper = new Mapper(header.mapping ?? {}, shapes);
+  const known = header.protocol === 'raft' ? mappedRaftFields(header) : shapes;
+  const mapper = new Mapper(header.mapping ?? {}, known);
   const own: EventReader['read'] = (record) => {
     const { value } = record;
     if (isEventOf(shapes, value)) return { event: value, record };

@@ -166,6 +166,12 @@ export interface TraceHeader extends TraceVoting {
   /** Raft: the events that this log never has. */
   readonly without?: readonly RaftEvent['event'][];
   /**
+   * Raft: the opt-in events that this log has, besides those that `mapping.events` names. With
+   * `persist`, an `append` is not yet durable. With `restore`, an `install` does not yet change
+   * the state machine.
+   */
+  readonly with?: readonly ('persist' | 'restore')[];
+  /**
    * Whose state survives a crash: that of acceptors (the default), or also that of proposers, which
    * then go on in their old ballots.
    */
@@ -185,7 +191,8 @@ export type RaftVoters = readonly string[] | readonly (readonly string[])[];
 
 /**
  * What a server of Raft does. Indexes count from 1. `currentTerm` is the term that the server is
- * in; `lastIndex` and `lastTerm` are those of the request for a vote.
+ * in. `lastIndex` and `lastTerm` name the candidate's last entry in a `vote`, and the last entry
+ * that survived the crash in a `recover`.
  */
 export type RaftEvent = { readonly server: string } & (
   | {
@@ -194,6 +201,8 @@ export type RaftEvent = { readonly server: string } & (
       readonly candidate: string;
       readonly lastIndex?: number;
       readonly lastTerm?: TermName;
+      readonly voterLastIndex?: number;
+      readonly voterLastTerm?: TermName;
     }
   | { readonly event: 'lead'; readonly term: TermName }
   | {
@@ -204,13 +213,20 @@ export type RaftEvent = { readonly server: string } & (
       readonly voters?: RaftVoters;
       readonly currentTerm?: TermName;
     }
+  | { readonly event: 'persist'; readonly index: number; readonly term?: TermName }
   | { readonly event: 'remove'; readonly index: number; readonly currentTerm?: TermName }
   | { readonly event: 'commit'; readonly index: number }
   | { readonly event: 'execute'; readonly index: number; readonly value?: TraceValue }
   | { readonly event: 'crash' }
-  | { readonly event: 'recover'; readonly executed?: number }
+  | {
+      readonly event: 'recover';
+      readonly executed?: number;
+      readonly lastIndex?: number;
+      readonly lastTerm?: TermName;
+    }
   | { readonly event: 'snapshot'; readonly index: number }
   | { readonly event: 'install'; readonly index: number; readonly term?: TermName }
+  | { readonly event: 'restore'; readonly index: number }
   | { readonly event: 'reconfigure'; readonly voters: RaftVoters }
 );
 

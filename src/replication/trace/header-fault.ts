@@ -3,6 +3,7 @@ import type { TraceHeader, TraceVoting } from './event.js';
 import { BallotTable } from './paxos/ballot.js';
 import { doMeet, type Voters, votersOf, weightOf } from './paxos/quorum.js';
 import { EVENT_FIELDS, PAXOS_HEADER } from './paxos/shapes.js';
+import { optInFault } from './raft/opt-in.js';
 import { RAFT_FIELDS, RAFT_HEADER } from './raft/shapes.js';
 import { serverIn } from './rank.js';
 import { fault, type TraceFault, unknownServer } from './rule.js';
@@ -20,6 +21,7 @@ export function headerFault(header: TraceHeader): TraceFault | undefined {
     tooManyOrTwice(servers) ??
     ofOtherProtocol(header) ??
     orderFault(header) ??
+    optInFault(header) ??
     parserFault(header) ??
     unknown(servers, header.voters?.flat(), ['voters']) ??
     unknown(servers, [serverIn(header.start?.term) ?? []].flat(), ['start', 'term']) ??

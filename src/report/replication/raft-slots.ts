@@ -38,14 +38,15 @@ export function raftSlots(
   const words = before.size > 0 ? `Before line ${moments[0]!.line}` : 'Before';
   const steps: SlotStep[] = [{ words, learned: start, ...grid.standings() }];
   for (const { event, line, after } of moments) {
-    const did = `Line ${line}: ${event.server} ${eventWords(event)}`;
+    const did = `Line ${line}: ${event.server} ${eventWords(event, state)}`;
     steps.push({ words: did, learned: grid.update(event.server, after), ...grid.standings() });
   }
   if (verdict.kind === 'rejected') {
     const { at, message } = verdict.diagnostic;
     steps.push({ words: `Line ${at?.line}: ${message}`, ...(wrong && marks(state, wrong)) });
   }
-  return { title, names: [...state.servers.keys()], words: WORDS, steps };
+  const legend = state.hasPersists ? { ...WORDS, accepted: 'appended' } : WORDS;
+  return { title, names: [...state.servers.keys()], words: legend, steps };
 }
 
 /** What the cells of some indexes show, so that a step needs only those that change. */
@@ -110,11 +111,12 @@ function cellText({ value, voters }: { value?: TraceValue | undefined; voters?: 
 }
 
 function standingWords(
-  { isDown, isLeader, term, log }: RaftStanding,
+  { isDown, isLeader, term, log, durable }: RaftStanding,
   isEndHidden: boolean,
 ): string {
   const role = isDown ? 'down' : term.name !== 0 && `${isLeader ? 'leads ' : ''}term ${term.name}`;
-  return [role, isEndHidden && `ends at ${log.index}`].filter(Boolean).join(', ');
+  const unwritten = durable < log.index && `durable through ${durable}`;
+  return [role, isEndHidden && `ends at ${log.index}`, unwritten].filter(Boolean).join(', ');
 }
 
 /** The cell or the server at fault. An entry that it may not store is shown if its cell is free. */
@@ -127,15 +129,18 @@ function marks(state: RaftState, { event, after }: RaftMoment): Partial<SlotStep
   return { broken, learned: [{ server, slot: event.index, state: cell }] };
 }
 
-function eventWords(event: RaftEvent): string {
+function eventWords(event: RaftEvent, { hasPersists }: RaftState): string {
   const value = 'value' in event ? `, ${showValue(event.value)}` : '';
+  const verb = hasPersists ? 'appends' : 'stores';
   switch (event.event) {
     case 'vote':
       return `votes for ${event.candidate} in term ${event.term}`;
     case 'lead':
       return `leads term ${event.term}`;
     case 'append':
-      return `stores entry ${event.index} of term ${event.term}${value}`;
+      return `${verb} entry ${event.index} of term ${event.term}${value}`;
+    case 'persist':
+      return `persists its log through entry ${event.index}`;
     case 'remove':
       return `removes its entries from ${event.index} on`;
     case 'commit':
@@ -150,6 +155,8 @@ function eventWords(event: RaftEvent): string {
       return `takes a snapshot through entry ${event.index}`;
     case 'install':
       return `installs a snapshot through entry ${event.index}`;
+    case 'restore':
+      return `loads a snapshot through entry ${event.index} into its state machine`;
     case 'reconfigure':
       return `counts with the voters ${showVoters(voterSets(event.voters))}`;
   }

@@ -88,3 +88,72 @@ test.each([
 ])('%s is found in it (%#)', async (code, lines) => {
   expect(await outcome(lines)).toBe(`${lines.length} ${code}`);
 });
+
+const response = (type: string, from: number, index = 0) => ({
+  msg: { type, term: 2, from: `${from}`, to: '1', index },
+});
+const gotAck = (from: number, index: number) =>
+  line(1, 'ReceiveAppendEntriesResponse', index, response('MsgAppResp', from, index));
+const gotVote = line(1, 'ReceiveRequestVoteResponse', 3, {
+  role: 'StateCandidate',
+  ...response('MsgVoteResp', 2),
+});
+const restartWithout = [restart, line(2, 'BecomeFollower', 3, { state: { term: 1, commit: 3 } })];
+const VOTED = [...ASKED, vote(1), ready(2, 3)];
+/** Server 2 has entry 4 in memory, but its acknowledgement has not arrived. */
+const WRITING = [...VOTED, gotVote, ...STORED.slice(VOTED.length), gotAck(1, 4), ready(1, 4)];
+const WRITTEN = [...WRITING, gotAck(2, 4), ready(1, 4)];
+
+/** A line of term 3, which server 3 leads. */
+const later = (nid: number, name: string, log: number, sent?: { msg: object }, commit = 3) =>
+  line(nid, name, log, {
+    role: nid === 3 ? 'StateLeader' : 'StateFollower',
+    state: { term: 3, commit },
+    ...(sent && { msg: { ...sent.msg, term: 3, to: '3' } }),
+  });
+/** Server 1 replaces its entry 4 in memory, and restarts with one of the two. */
+const REPLACED = [
+  ...VOTED,
+  gotVote,
+  ...LED.slice(VOTED.length),
+  later(2, 'SendRequestVoteResponse', 3, response('MsgVoteResp', 2)),
+  later(2, 'Ready', 3),
+  later(3, 'BecomeLeader', 3),
+  later(3, 'Ready', 4),
+  later(1, 'SendAppendEntriesResponse', 4, response('MsgAppResp', 1, 4)),
+  later(1, 'Ready', 4),
+  later(1, 'InitState', 4),
+];
+
+test.each([
+  ['a received acknowledgement is a durable copy', [...WRITTEN, commit(4)]],
+  ['a restart may lose an entry that is still being written', [...WRITING, restart]],
+  ['an entry that survives a restart is durable', [...WRITING, line(2, 'InitState', 4), commit(4)]],
+  ['a restart may lose a vote that no one has received', [...VOTED, ...restartWithout, vote(3)]],
+  [
+    'a late acknowledgement shows which of two entries has survived',
+    [
+      ...REPLACED,
+      later(3, 'ReceiveAppendEntriesResponse', 4, response('MsgAppResp', 3, 4)),
+      later(3, 'ReceiveAppendEntriesResponse', 4, response('MsgAppResp', 1, 4)),
+      later(3, 'Commit', 4, undefined, 4),
+    ],
+  ],
+])('%s', async (_, lines) => {
+  expect(await outcome(lines)).toBe('accepted');
+});
+
+test.each([
+  ['trace.commit-without-quorum', [...WRITING, commit(4)]],
+  ['trace.log-forgotten', [...WRITTEN, restart]],
+  ['trace.voted-twice', [...WRITING, ...restartWithout, vote(3)]],
+])('%s is found from the responses that were received', async (code, lines) => {
+  expect(await outcome(lines)).toBe(`${lines.length} ${code}`);
+});
+
+test('in joined files, a receipt may belong to a copy that follows a restart', async () => {
+  const header = { protocol: 'raft', servers: ['1', '2'], order: 'servers' } as const;
+  const lost = [...WRITTEN, restart].toSorted((a, b) => Number(a.event.nid) - Number(b.event.nid));
+  expect(await outcome(lost, header)).toBe(`${lost.length} trace.log-forgotten`);
+  expect(await outcome([...lost, ack(4), ready(2, 4)], header)).toBe('accepted');
+});

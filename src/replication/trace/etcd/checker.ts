@@ -2,26 +2,28 @@ import type { RaftEvent, TraceHeader } from '../event.js';
 import { MAX_SERVERS } from '../header-fault.js';
 import type { TraceJudge, TraceSummary } from '../judge.js';
 import { Backlog, type EventOrder, type Halt, type Logged } from '../order.js';
-import { RaftChecker, raftJudge } from '../raft/checker.js';
+import { orderedJudge, RaftChecker } from '../raft/checker.js';
 import type { RaftHistory } from '../raft/history.js';
 import type { RaftServer } from '../raft/server.js';
 import type { RaftState } from '../raft/state.js';
 import { early, fault, type TraceFault } from '../rule.js';
+import { EtcdDurability } from './durability.js';
 import type { EtcdEvent } from './event.js';
 
 /** Judges a trace of etcd-io/raft as it is written. */
 export function etcdJudge(header: TraceHeader, history?: RaftHistory): TraceJudge<EtcdEvent> {
-  const judge = raftJudge(header, new EtcdChecker(header, history));
+  const checker = new EtcdChecker(header, history);
+  const judge = orderedJudge(header, checker);
   return {
     ...judge,
-    order: new WhenReady(judge.order),
+    order: new WhenReady(judge.order, checker),
     unchecked: [...judge.unchecked, 'Not checked in a trace of etcd: commands and executions.'],
   };
 }
 
 /**
- * etcd traces a step when it is made in memory. It is stored, and its messages leave, with the
- * server's next `Ready`. So lines count from then on, and a restart before that undoes them.
+ * etcd traces a step when it is made in memory. Its writes and messages start with the server's
+ * next `Ready`. So lines count from then on, and a restart before that undoes them.
  */
 class WhenReady implements EventOrder<EtcdEvent> {
   readonly #unstored = new Map<string, Logged<EtcdLine>[]>();
@@ -29,7 +31,13 @@ class WhenReady implements EventOrder<EtcdEvent> {
   /** In a trace from which `Ready` was filtered out, each line counts once a message arrives. */
   #tellsReady: boolean | undefined;
 
-  constructor(readonly next: EventOrder<EtcdLine>) {}
+  /** The restarts by line, since one may turn out to be wrong only at the end. */
+  readonly #restarts = new Map<number, Logged<EtcdLine>>();
+
+  constructor(
+    readonly next: EventOrder<EtcdLine>,
+    readonly checker: EtcdChecker,
+  ) {}
 
   add({ event: told, record }: Logged<EtcdEvent>): Halt | undefined {
     const { name, nid: server } = told;
@@ -37,6 +45,7 @@ class WhenReady implements EventOrder<EtcdEvent> {
     else if (name.startsWith('Receive') || name === 'BecomeLeader') this.#tellsReady ??= false;
     if (name === 'InitState') this.#take(server);
     const logged = { event: { server, told }, record };
+    if (name === 'InitState') this.#restarts.set(record.line, logged);
     if (!this.#unstored.has(server)) this.#unstored.set(server, []);
     this.#unstored.get(server)!.push(logged);
     const halt = this.#backlog.add(logged);
@@ -46,7 +55,9 @@ class WhenReady implements EventOrder<EtcdEvent> {
   }
 
   end(): Halt | undefined {
-    return this.#storeAll() ?? this.next.end();
+    const halt = this.#storeAll() ?? this.next.end();
+    const loss = this.checker.firstLoss;
+    return halt ?? (loss && { ...this.#restarts.get(loss.line)!, fault: loss.fault });
   }
 
   #take(server: string): readonly Logged<EtcdLine>[] {
@@ -86,6 +97,9 @@ class EtcdChecker {
   readonly #active = new Set<string>();
   /** For each server, the index before the entries of the last request that it has received. */
   readonly #previous = new Map<string, number>();
+  readonly #durability = new Map<string, EtcdDurability>();
+  /** In a trace from which received responses were filtered out, every write is durable at once. */
+  #tellsReceipts = false;
 
   constructor(
     readonly header: TraceHeader,
@@ -96,6 +110,11 @@ class EtcdChecker {
 
   get summary(): TraceSummary {
     return this.#checker.summary;
+  }
+
+  get firstLoss(): EtcdDurability['loss'] {
+    const losses = [...this.#durability.values()].flatMap(({ loss }) => loss ?? []);
+    return losses.sort((a, b) => a.line - b.line)[0];
   }
 
   push({ server: name, told }: EtcdLine, line: number): TraceFault | undefined {
@@ -114,13 +133,39 @@ class EtcdChecker {
     const server = state.join(name);
     if (state.servers.size > MAX_SERVERS)
       return fault('trace.servers', [], `there are at most ${MAX_SERVERS} servers`);
+    const own = this.#durabilityOf(server);
     if (told.name === 'InitState') {
-      return (
-        forgets(state, server, told) ?? this.#checker.push({ event: 'recover', server: name }, line)
-      );
+      const event = own.restart(told.log, line);
+      return 'code' in event ? event : this.#checker.push(event, line);
     }
     if (told.name === 'ReceiveAppendEntriesRequest') this.#previous.set(name, told.msg?.index ?? 0);
-    for (const event of eventsOf(state, server, told, this.#previous.get(name) ?? 0)) {
+    const previous = this.#previous.get(name) ?? 0;
+    return (
+      this.#pushAll(own.observe(told, previous, line), line) ??
+      this.#pushAll(this.#receive(told), line) ??
+      this.#pushAll(eventsOf(state, server, told, previous), line) ??
+      this.#pushAll(this.#tellsReceipts ? own.persists() : persistAll(server), line)
+    );
+  }
+
+  #receive({ name, msg }: EtcdEvent): Iterable<RaftEvent> {
+    if (!/^Receive.*Response$/.test(name) || msg?.from === undefined) return [];
+    this.#tellsReceipts = true;
+    const sender = this.#checker.state.servers.get(msg.from);
+    if (sender === undefined || msg.reject) return [];
+    const durability = this.#durabilityOf(sender);
+    durability.received(msg);
+    return durability.persists();
+  }
+
+  #durabilityOf(server: RaftServer): EtcdDurability {
+    if (!this.#durability.has(server.name))
+      this.#durability.set(server.name, new EtcdDurability(this.#checker.state, server));
+    return this.#durability.get(server.name)!;
+  }
+
+  #pushAll(events: Iterable<RaftEvent>, line: number): TraceFault | undefined {
+    for (const event of events) {
       const broken = this.#checker.push(event, line);
       if (broken) return broken;
     }
@@ -133,7 +178,7 @@ class EtcdChecker {
       if (name !== 'BecomeCandidate')
         return early('trace.start', [], `${nid} acts before any election; ${FROM_THE_START}`);
       this.#checker = new RaftChecker(
-        { ...this.header, start: { index: log, term: 0 } },
+        { ...this.header, with: ['persist'], start: { index: log, term: 0 } },
         this.history,
       );
       this.#hasBegun = true;
@@ -154,17 +199,8 @@ function isSetup({ name }: EtcdEvent): boolean {
   return ['InitState', 'BecomeFollower', 'ApplyConfChange', 'Ready'].includes(name);
 }
 
-/** The log that a server loads must have all that it has stored. */
-function forgets(
-  { root }: RaftState,
-  server: RaftServer,
-  { log }: EtcdEvent,
-): TraceFault | undefined {
-  if (Math.max(log, root.index) >= server.log.index) return undefined;
-  const message =
-    `${server.name} starts again with ${log} entries, but stored entry ${server.log.index} ` +
-    server.when(server.logIn);
-  return fault('trace.log-forgotten', [], message);
+function* persistAll({ name, log, disk }: RaftServer): Generator<RaftEvent> {
+  if (disk!.pending.length > 0) yield { event: 'persist', server: name, index: log.index };
 }
 
 function* eventsOf(

@@ -5,7 +5,7 @@ export interface EtcdEvent {
   readonly name: string;
   readonly nid: string;
   readonly role: string;
-  readonly state: { readonly term: number; readonly commit: number };
+  readonly state: { readonly term: number; readonly vote?: string; readonly commit: number };
   /** The index of the last entry. */
   readonly log: number;
   /** The voters, and during joint consensus the old ones. */
@@ -13,8 +13,10 @@ export interface EtcdEvent {
   readonly msg?: {
     readonly type: string;
     readonly term: number;
+    readonly from?: string;
     readonly to: string;
     readonly index: number;
+    readonly logTerm?: number;
     readonly reject?: boolean;
   };
 }
@@ -48,7 +50,7 @@ export const etcdSchema = having(
   {
     msg: having(
       { type: name.schema, term: count.schema, to: name.schema, index: count.schema },
-      { reject: { type: 'boolean' } },
+      { from: name.schema, logTerm: count.schema, reject: { type: 'boolean' } },
     ),
   },
 );

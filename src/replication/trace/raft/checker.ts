@@ -1,13 +1,22 @@
+import { groupedCount } from '../../../text/count.js';
 import type { RaftEvent, RaftVoters, TermName, TraceHeader } from '../event.js';
 import { IF_MERGED, type TraceJudge, type TraceSummary, UNCHECKED_IF_MERGED } from '../judge.js';
 import { asWritten, ByServer, type CheckEvent } from '../order.js';
 import { serverIn } from '../rank.js';
 import { type TraceFault, unknownServer } from '../rule.js';
 import { checkCommit } from './commitment.js';
+import { checkPersist, notingAssumedLoss, parallelWriteHint } from './durability.js';
 import { checkLead, checkVote } from './election.js';
 import type { RaftTerm } from './entry.js';
-import { checkExecute, checkInstall, checkRecover, checkSnapshot } from './execution.js';
+import {
+  checkExecute,
+  checkInstall,
+  checkRecover,
+  checkRestore,
+  checkSnapshot,
+} from './execution.js';
 import type { RaftHistory } from './history.js';
+import { InstallFirst } from './install-first.js';
 import { RAFT_RULES } from './reasons.js';
 import { type RaftContext, RaftState } from './state.js';
 import { checkAppend, checkReconfigure, checkRemove } from './storage.js';
@@ -37,7 +46,7 @@ export class RaftChecker {
       server.actsWhileDown(event.event) ??
       check({ state: this.state, server, line }, event);
     this.history?.add(this.state, event, line, broken !== undefined);
-    if (broken) return broken;
+    if (broken) return notingAssumedLoss(broken, server);
     this.#events++;
     if (server.termIn === line) this.#terms.add(server.term);
     return undefined;
@@ -71,6 +80,8 @@ function check(at: RaftContext, event: RaftEvent): TraceFault | undefined {
       return checkLead(at, event);
     case 'append':
       return checkAppend(at, event);
+    case 'persist':
+      return checkPersist(at, event);
     case 'remove':
       return checkRemove(at, event);
     case 'commit':
@@ -81,13 +92,16 @@ function check(at: RaftContext, event: RaftEvent): TraceFault | undefined {
       return checkSnapshot(at, event);
     case 'install':
       return checkInstall(at, event);
+    case 'restore':
+      return checkRestore(at, event);
     case 'reconfigure':
       return checkReconfigure(at, event);
   }
 }
 
 /** The fields of events in which a server can be named. */
-interface Naming extends Partial<Record<'term' | 'lastTerm' | 'currentTerm', TermName>> {
+interface Naming
+  extends Partial<Record<'term' | 'lastTerm' | 'voterLastTerm' | 'currentTerm', TermName>> {
   readonly server: string;
   readonly candidate?: string;
   readonly voters?: RaftVoters;
@@ -101,13 +115,38 @@ function unknownName({ servers }: RaftState, event: Naming): TraceFault | undefi
     at('candidate', event.candidate) ??
     at('term', serverIn(event.term)) ??
     at('lastTerm', serverIn(event.lastTerm)) ??
+    at('voterLastTerm', serverIn(event.voterLastTerm)) ??
     at('currentTerm', serverIn(event.currentTerm)) ??
     at('voters', voter)
   );
 }
 
-/** Judges a log of Raft, in our events or in those of etcd. */
-export function raftJudge<Event extends { readonly server: string }>(
+/** Checks a Raft log that is written in our own events. */
+export function raftJudge(header: TraceHeader, checker: RaftChecker): TraceJudge<RaftEvent> {
+  const judge = orderedJudge(header, checker);
+  return {
+    ...judge,
+    order: new InstallFirst(checker.state, judge.order),
+    hint: (fault) => judge.hint(fault) + parallelWriteHint(checker.state, fault),
+    get unchecked() {
+      return [...judge.unchecked, ...uncheckedSoFar(checker.state)];
+    },
+  };
+}
+
+/** What the events so far would have needed more detail for. */
+function* uncheckedSoFar(state: RaftState): Generator<string> {
+  if (state.uncomparedVotes > 0)
+    yield `Not checked in ${groupedCount(state.uncomparedVotes, 'vote')}: whether the ` +
+      `candidate's log is up to date. Log "lastIndex", "lastTerm", "voterLastIndex" and ` +
+      '"voterLastTerm".';
+  if (!state.hasRestores && [...state.servers.values()].some((it) => it.installed.line > 0))
+    yield 'Not checked without "restore": the order in which snapshots and commands reach the ' +
+      'state machine.';
+}
+
+/** Feeds a checker, of our events or of etcd's, in the order that the header asks for. */
+export function orderedJudge<Event extends { readonly server: string }>(
   { order, servers, without = [] }: TraceHeader,
   checker: { readonly push: CheckEvent<Event>; readonly summary: TraceSummary },
 ): TraceJudge<Event> {

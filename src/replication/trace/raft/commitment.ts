@@ -2,21 +2,34 @@ import { plural } from '../../../text/count.js';
 import { list } from '../../../text/list.js';
 import { early, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
-import { type RaftEntry, showEntry } from './entry.js';
+import { type RaftEntry, type RaftTerm, showEntry } from './entry.js';
 import type { RaftContext } from './state.js';
 import { quorumIndex, setWithoutMajority, showVoters } from './voters.js';
 
+/** Counts the server's durable copy of an entry that it appended in the entry's own term. */
+export function countCopy(at: RaftContext, { index, term }: RaftEntry): TraceFault | undefined {
+  const { name } = at.server;
+  const stored = term.leader?.stored;
+  stored?.set(name, Math.max(index, stored.get(name) ?? 0));
+  return stored && countCopies(at, term);
+}
+
 /**
- * Commits what a quorum has stored in the term of this server, with all entries before it. A copy
+ * Commits what a quorum has stored in a term, with all entries before it. A copy
  * that a later leader sends is never counted, so figure 8 of the Raft paper needs no special case.
  */
-export function countCopies(at: RaftContext): TraceFault | undefined {
+export function countCopies(
+  at: RaftContext,
+  term: RaftTerm = at.server.term,
+): TraceFault | undefined {
   const { state, server, line } = at;
-  const leader = server.term.leader!;
-  const log = server.log.at(quorumIndex(leader.voters, leader.stored)) ?? server.log;
+  const leader = term.leader!;
+  // By the time a write completes, the server's own log may have moved on.
+  const whole = server.disk ? leader.log : server.log;
+  const log = whole.at(quorumIndex(leader.voters, leader.stored)) ?? whole;
   const broken = differs(at, log, 'completes a majority for');
   if (broken || log.index <= state.committed.index) return broken;
-  state.commit(log, server.term, line);
+  state.commit(log, term, line);
   leader.hasCommitted = true;
   return undefined;
 }
@@ -62,6 +75,13 @@ function uncommitted({ state, server }: RaftContext, entry: RaftEntry, does: str
   const have = `${list(holders)} ${plural(holders.length, 'has', 'have')}`;
   if (setWithoutMajority(voters, (name) => holders.includes(name))) {
     const message = `${words}, which only ${have}; the voters are ${showVoters(voters)}`;
+    return early('trace.commit-without-quorum', ['index'], message);
+  }
+  const unwritten = holders.filter((name) => !state.servers.get(name)!.hasDurably(entry));
+  if (setWithoutMajority(voters, (name) => holders.includes(name) && !unwritten.includes(name))) {
+    const message =
+      `${words}, which is not durable on a majority because ${list(unwritten)} ` +
+      `${plural(unwritten.length, 'has', 'have')} appended it but not persisted it`;
     return early('trace.commit-without-quorum', ['index'], message);
   }
   return early(

@@ -1,11 +1,11 @@
 import { list } from '../../../text/list.js';
-import type { RaftEventOf } from '../event.js';
+import type { RaftEventOf, TermName } from '../event.js';
 import { serverIn } from '../rank.js';
 import { early, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
-import { isOlder, type RaftTerm, showEntry } from './entry.js';
+import { isOlder, type LogEnd, type RaftTerm, showEntry } from './entry.js';
 import type { RaftServer } from './server.js';
-import type { RaftContext } from './state.js';
+import type { RaftContext, RaftState } from './state.js';
 import { setWithoutMajority } from './voters.js';
 
 /** A server grants its vote. */
@@ -18,10 +18,11 @@ export function checkVote(at: RaftContext, event: RaftEventOf<'vote'>): TraceFau
     votesTwice(server, term, candidate, `votes for ${candidate} in`, 'candidate');
   // When it repeats a vote, its own log may have become the newer one.
   if (broken || server.votes.has(term)) return broken;
-  const outdated = state.hasEntries ? compareLogs(at, term, event) : undefined;
+  const outdated = state.hasEntries
+    ? (misstatesOwnLog(at, event) ?? compareLogs(at, term, event))
+    : compareClaims(at, event);
   if (outdated) return outdated;
-  server.enter(term, line);
-  server.votes.set(term, { candidate, line });
+  server.vote(term, candidate, line);
   return undefined;
 }
 
@@ -38,8 +39,7 @@ export function checkLead(at: RaftContext, event: RaftEventOf<'lead'>): TraceFau
     hasRival(server, term) ??
     lacksEntry(at, term);
   if (broken) return broken;
-  server.enter(term, line);
-  if (!server.votes.has(term)) server.votes.set(term, { candidate: name, line });
+  server.vote(term, name, line);
   const voters = state.votersOf(server);
   term.leader = {
     server: name,
@@ -81,16 +81,45 @@ function votesTwice(
   return fault('trace.voted-twice', [field], message);
 }
 
+function logEnd(state: RaftState, index?: number, term?: TermName): LogEnd | undefined {
+  return index === undefined || term === undefined ? undefined : { index, term: state.term(term) };
+}
+
+/** Without `append` events, only the vote itself can say where the two logs end. */
+function compareClaims(
+  { state, server: { name } }: RaftContext,
+  event: RaftEventOf<'vote'>,
+): TraceFault | undefined {
+  if (event.candidate === name) return undefined;
+  const claimed = logEnd(state, event.lastIndex, event.lastTerm);
+  const own = logEnd(state, event.voterLastIndex, event.voterLastTerm);
+  if (!claimed || !own) state.uncomparedVotes++;
+  if (!claimed || !own || !isOlder(claimed, own)) return undefined;
+  const message =
+    `${name} votes for ${event.candidate}, which has only ${showEntry(claimed)}, but ${name} ` +
+    `has ${showEntry(own)}`;
+  return fault('trace.vote-outdated', ['candidate'], message);
+}
+
+function misstatesOwnLog(
+  { state, server }: RaftContext,
+  { voterLastIndex, voterLastTerm }: RaftEventOf<'vote'>,
+): TraceFault | undefined {
+  const { name, log } = server;
+  const own = logEnd(state, voterLastIndex, voterLastTerm);
+  if (!own || (own.index === log.index && own.term === log.term)) return undefined;
+  const had = `${showEntry(log)} ${server.when(server.logIn)}`;
+  const message = `${name} votes with ${showEntry(own)}, but had ${had}`;
+  return fault('trace.log-forgotten', ['voterLastIndex'], message);
+}
+
 function compareLogs(
   { state, server }: RaftContext,
   term: RaftTerm,
   { candidate, lastIndex, lastTerm }: RaftEventOf<'vote'>,
 ): TraceFault | undefined {
   const { name, log } = server;
-  const claimed =
-    lastIndex === undefined || lastTerm === undefined
-      ? undefined
-      : { index: lastIndex, term: state.term(lastTerm) };
+  const claimed = logEnd(state, lastIndex, lastTerm);
   if (candidate === name) {
     if (!claimed || (claimed.index === log.index && claimed.term === log.term)) return undefined;
     const message =

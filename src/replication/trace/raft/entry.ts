@@ -34,6 +34,8 @@ export class RaftEntry implements ToldValue {
   value: TraceValue | undefined;
   valueIn = 0;
   committedIn = 0;
+  /** The voters in the first line that lists any for this entry, on whichever server. */
+  toldVoters: { readonly voters: VoterSets; readonly line: number } | undefined;
   /** The last entry of this log that has voters. */
   readonly configuration: RaftEntry | undefined;
   /** The last entry of this log that has another term. */
@@ -78,7 +80,7 @@ export class RaftEntry implements ToldValue {
   }
 }
 
-type LogEnd = Pick<RaftEntry, 'index' | 'term'>;
+export type LogEnd = Pick<RaftEntry, 'index' | 'term'>;
 
 /** Compares the ends of two logs as a voter does: first by term, then by length. */
 export function isOlder(a: LogEnd, b: LogEnd): boolean {

@@ -2,6 +2,8 @@ import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
 import { checkCommit } from './commitment.js';
+import { reloadLog } from './durability.js';
+import { unannounced } from './opt-in.js';
 import type { RaftServer } from './server.js';
 import type { RaftContext } from './state.js';
 
@@ -35,7 +37,7 @@ export function checkSnapshot(
   return broken;
 }
 
-/** A server takes over the state after an entry. If it has that entry, it keeps the later ones. */
+/** A server accepts a snapshot. If it has the snapshot's last entry, it keeps the later ones. */
 export function checkInstall(
   at: RaftContext,
   event: RaftEventOf<'install'>,
@@ -50,19 +52,35 @@ export function checkInstall(
     server.snapshot = index;
     server.committed = Math.max(server.committed, index);
   }
-  return server.reach(index, line);
+  server.installed = { index, line };
+  return state.hasRestores ? undefined : server.reach(index, line);
+}
+
+/** A state machine loads a snapshot that its server has taken or installed. */
+export function checkRestore(
+  at: RaftContext,
+  { index }: RaftEventOf<'restore'>,
+): TraceFault | undefined {
+  const { state, server, line } = at;
+  if (!state.hasRestores) return unannounced('restore');
+  if (index < server.executed && !server.mayReplay) {
+    const message = `${server.name} restores a snapshot through entry ${index}, but `;
+    return fault('trace.snapshot-older', ['index'], message + progress(server));
+  }
+  return checkCommit(at, index, 'restores a snapshot through') ?? server.reach(index, line);
 }
 
 /** A server starts again. Few systems can log their crash, so none is needed before it. */
 export function checkRecover(
-  { state, server, line }: RaftContext,
-  { executed }: RaftEventOf<'recover'>,
+  at: RaftContext,
+  event: RaftEventOf<'recover'>,
 ): TraceFault | undefined {
+  const { state, server, line } = at;
+  const { executed } = event;
+  const lost = reloadLog(at, event);
+  if (lost) return lost;
   if (executed === undefined) server.mayReplay = true;
-  else if (
-    state.hasEntries &&
-    (executed > server.log.index || state.unexecuted(server, executed))
-  ) {
+  else if (state.hasEntries && isUnreached(at, executed)) {
     const message = `${server.name} recovers with the state after entry ${executed}, but `;
     return fault('trace.recovered-ahead', ['executed'], message + progress(server));
   } else server.reach(executed, line);
@@ -71,12 +89,26 @@ export function checkRecover(
   return undefined;
 }
 
+/** A state machine may be ahead of the durable log, or start from a snapshot it never loaded. */
+function isUnreached({ state, server }: RaftContext, index: number): boolean {
+  if (index <= server.executed || (state.hasRestores && index <= server.installed.index))
+    return false;
+  return index > server.log.index || state.unexecuted(server, index) !== undefined;
+}
+
 function isOutOfOrder({ state, server }: RaftContext, index: number): TraceFault | undefined {
   const words = (): string => `${server.name} executes entry ${index}, but ${progress(server)}`;
   if (index <= server.executed && !server.mayReplay)
     return fault('trace.executed-twice', ['index'], words());
   const next = index > server.log.index ? undefined : state.unexecuted(server, index - 1);
   if (next === undefined) return undefined;
+  const { installed } = server;
+  if (state.hasRestores && next <= installed.index && installed.index < index) {
+    const message =
+      `${server.name} executes entry ${index} before its state machine has loaded the snapshot ` +
+      `that it installed in line ${installed.line}`;
+    return fault('trace.execute-past-gap', ['index'], message);
+  }
   return fault('trace.execute-past-gap', ['index'], `${words()}: entry ${next} comes next`);
 }
 
@@ -94,9 +126,10 @@ function mayNotInstall(
     const other = `that of term ${last.term.name} was committed ${inLine(last.committedIn)}`;
     return fault('trace.commit-differs', ['term'], `${words} of term ${term}, but ${other}`);
   }
-  const { mayReplay, snapshot, executed } = server;
-  if (index >= (mayReplay ? snapshot : executed)) return undefined;
-  const why = mayReplay ? `has a snapshot through entry ${snapshot}` : progress(server);
+  const { snapshot, executed } = server;
+  const bySnapshot = server.mayReplay || state.hasRestores;
+  if (index >= (bySnapshot ? snapshot : executed)) return undefined;
+  const why = bySnapshot ? `has a snapshot through entry ${snapshot}` : progress(server);
   return fault('trace.snapshot-older', ['index'], `${words}, but ${why}`);
 }
 

@@ -6,6 +6,8 @@ import type { RaftState } from './state.js';
 export interface RaftStanding
   extends Readonly<Pick<RaftServer, 'log' | 'term' | 'committed' | 'executed' | 'isDown'>> {
   readonly isLeader: boolean;
+  /** The index through which its log is durable. */
+  readonly durable: number;
 }
 
 /** An event, and its server after it. */
@@ -33,11 +35,14 @@ export class RaftHistory {
 
   add(state: RaftState, event: RaftEvent, line: number, isRefused: boolean): void {
     this.state = state;
-    const { name, log, term, committed, executed, isDown } = state.servers.get(event.server)!;
+    const server = state.servers.get(event.server)!;
+    const { name, log, term, committed, executed, isDown, disk, snapshot } = server;
     if (event.event === 'lead' && !isRefused) this.#leading.set(name, state.term(event.term));
     if (event.event === 'recover') this.#leading.delete(name);
     const isLeader = this.#leading.get(name) === term;
-    const moment = { event, line, after: { log, term, committed, executed, isDown, isLeader } };
+    const durable = disk ? Math.max(snapshot, disk.log.commonIndex(log)) : log.index;
+    const after = { log, term, committed, executed, isDown, isLeader, durable };
+    const moment = { event, line, after };
     if (isRefused) this.#refused.set(name, moment);
     else this.#keep(moment);
   }

@@ -20,6 +20,7 @@ export const RAFT_RULES = {
   'trace.two-values-in-entry': 'a leader creates each of its entries once',
   'trace.append-mismatch':
     'the check of the entry before keeps logs the same up to their last common entry',
+  'trace.persist-unknown': 'log "append" when an entry enters the log, and "persist" after it',
   'trace.committed-removed': 'committed entries stay',
   'trace.removed-without-conflict': 'a late message must not take back what was acknowledged',
   'trace.commit-past-log': 'what comes there later would count as committed',

@@ -1,5 +1,6 @@
 import { bisect } from '../../../collections/bisect.js';
 import { TracedServer } from '../traced-server.js';
+import type { RaftDisk } from './disk.js';
 import type { RaftEntry, RaftTerm } from './entry.js';
 import type { VoterSets } from './voters.js';
 
@@ -13,6 +14,14 @@ export class RaftServer extends TracedServer {
   mayReplay = false;
   /** The voters that it uses whatever its log says, if an event has told them. */
   voters: VoterSets | undefined;
+  /** The term of its last vote, which is durable as soon as it is logged. */
+  lastVote: RaftTerm;
+  /** Undefined if every `append` is durable at once. */
+  disk: RaftDisk | undefined;
+  /** The line of its last restart, if that is assumed to have lost entries, and otherwise 0. */
+  assumedLossIn = 0;
+  /** The last snapshot that it has installed, which its state machine may not have loaded yet. */
+  installed = { index: 0, line: 0 };
   /** Of each term the last entry that it has ever had, by increasing term. */
   readonly #had: RaftEntry[];
 
@@ -24,6 +33,7 @@ export class RaftServer extends TracedServer {
   ) {
     super(name, place, log.index);
     this.committed = log.index;
+    this.lastVote = term;
     this.#had = [log];
   }
 
@@ -36,8 +46,15 @@ export class RaftServer extends TracedServer {
     this.term = term;
   }
 
-  /** Its log ends with this entry from now on. */
-  store(log: RaftEntry, line: number): void {
+  vote(term: RaftTerm, candidate: string, line: number): void {
+    this.enter(term, line);
+    this.lastVote = term;
+    if (!this.votes.has(term)) this.votes.set(term, { candidate, line });
+  }
+
+  /** Its log ends with this entry from now on. `term` is the term in which it makes the change. */
+  store(log: RaftEntry, line: number, term = this.term): void {
+    this.disk?.pending.push({ log, term });
     this.log = log;
     this.logIn = line;
     for (let entry: RaftEntry | undefined = log; entry; entry = entry.ofEarlierTerm) {
@@ -47,6 +64,20 @@ export class RaftServer extends TracedServer {
       else if (known.index < entry.index) this.#had[i] = entry;
       else return;
     }
+  }
+
+  /** The term that survives any crash. */
+  get durableTerm(): RaftTerm {
+    const { term } = this.disk ?? this;
+    return term.isBelow(this.lastVote) ? this.lastVote : term;
+  }
+
+  hasHad(entry: RaftEntry): boolean {
+    return this.#had[this.#termsBelow(entry.term)]?.has(entry) ?? false;
+  }
+
+  hasDurably(entry: RaftEntry): boolean {
+    return (this.disk ?? this).log.has(entry);
   }
 
   /** The newest log with which it can have asked for votes in a term. */

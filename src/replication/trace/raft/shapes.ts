@@ -23,20 +23,30 @@ const voters: Field = {
 };
 
 const by = { server: name };
+const last = { lastIndex: through, lastTerm: term };
 
 /** What events of each kind have. */
 export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
   vote: {
-    description: 'A server grants its vote; lastIndex and lastTerm are those of the request.',
-    fields: { ...by, term, candidate: name, lastIndex: through, lastTerm: term },
-    optional: ['lastIndex', 'lastTerm'],
+    description:
+      "A server grants its vote. lastIndex and lastTerm name the candidate's last entry, and " +
+      'voterLastIndex and voterLastTerm name its own.',
+    fields: { ...by, term, candidate: name, ...last, voterLastIndex: through, voterLastTerm: term },
+    optional: ['lastIndex', 'lastTerm', 'voterLastIndex', 'voterLastTerm'],
     pair: ['lastIndex', 'lastTerm'],
   },
   lead: { description: 'A server becomes leader.', fields: { ...by, term } },
   append: {
-    description: 'A server has stored an entry; currentTerm is the term that the server is in.',
+    description:
+      'A server adds an entry to its log while in currentTerm. The entry is durable at once, ' +
+      'unless the header has "with":["persist"].',
     fields: { ...by, index, term, value, voters, currentTerm: term },
     optional: ['value', 'voters', 'currentTerm'],
+  },
+  persist: {
+    description: 'A log is durable through this entry. Requires "with":["persist"] in the header.',
+    fields: { ...by, index: through, term },
+    optional: ['term'],
   },
   remove: {
     description: 'A server removes its entries from an index on.',
@@ -54,24 +64,36 @@ export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
   },
   crash: { description: 'A server stops.', fields: by },
   recover: {
-    description: 'A server starts, with the state after the entry "executed".',
-    fields: { ...by, executed: through },
-    optional: ['executed'],
+    description:
+      'A server starts, with the state after the entry "executed". lastIndex and lastTerm name ' +
+      'the last entry that it loads from disk.',
+    fields: { ...by, executed: through, ...last },
+    optional: ['executed', 'lastIndex', 'lastTerm'],
+    pair: ['lastIndex', 'lastTerm'],
   },
   snapshot: {
     description: 'A server keeps the state after an entry, not the entries.',
     fields: { ...by, index: through },
   },
   install: {
-    description: 'A server takes over the state after an entry.',
+    description:
+      'A server accepts and stores a snapshot. Its state machine loads the snapshot at once, ' +
+      'unless the header has "with":["restore"].',
     fields: { ...by, index: through, term },
     optional: ['term'],
+  },
+  restore: {
+    description: 'A state machine loads a snapshot. Requires "with":["restore"] in the header.',
+    fields: { ...by, index: through },
   },
   reconfigure: {
     description: 'A server counts with other voters from now on.',
     fields: { ...by, voters },
   },
 });
+
+/** Events that take over part of another event's meaning, so the header must announce them. */
+export const OPT_IN_EVENTS = ['persist', 'restore'] as const;
 
 /** The schemas of the fields that only a header of Raft has. */
 export const RAFT_HEADER = {
@@ -84,5 +106,10 @@ export const RAFT_HEADER = {
     type: 'array',
     items: { enum: Object.keys(RAFT_FIELDS) },
     description: 'The events that this log never has.',
+  },
+  with: {
+    type: 'array',
+    items: { enum: OPT_IN_EVENTS },
+    description: 'The opt-in events that this log has, besides those that the mapping names.',
   },
 } as const;

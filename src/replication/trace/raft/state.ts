@@ -1,6 +1,8 @@
 import { bisect } from '../../../collections/bisect.js';
 import type { TermName, TraceHeader, TraceValue } from '../event.js';
+import { RaftDisk } from './disk.js';
 import { RaftEntry, RaftTerm, type ToldValue } from './entry.js';
+import { announces } from './opt-in.js';
 import { RaftServer } from './server.js';
 import { type VoterSets, voterSets } from './voters.js';
 
@@ -16,6 +18,10 @@ export class RaftState {
   readonly servers = new Map<string, RaftServer>();
   readonly hasVotes: boolean;
   readonly hasEntries: boolean;
+  readonly hasPersists: boolean;
+  readonly hasRestores: boolean;
+  /** How many votes were accepted without comparing the voter's log with the candidate's. */
+  uncomparedVotes = 0;
   readonly root: RaftEntry;
   /** The log of all committed entries, whether or not a server knows that they are. */
   committed: RaftEntry;
@@ -32,6 +38,8 @@ export class RaftState {
     const { servers, voters = servers, start, without = [] } = header;
     this.hasVotes = !without.includes('vote');
     this.hasEntries = !without.includes('append');
+    this.hasPersists = announces(header, 'persist');
+    this.hasRestores = announces(header, 'restore');
     this.#voters = voterSets(voters);
     this.root = new RaftEntry(start?.index ?? 0, this.term(start?.index ? start.term : 0));
     this.committed = this.root;
@@ -41,11 +49,11 @@ export class RaftState {
   /** The server of this name. A new one has the log with which all have started. */
   join(name: string): RaftServer {
     const { servers, header, root } = this;
-    if (!servers.has(name))
-      servers.set(
-        name,
-        new RaftServer(name, servers.size, this.term(header.start?.term ?? 0), root),
-      );
+    if (!servers.has(name)) {
+      const server = new RaftServer(name, servers.size, this.term(header.start?.term ?? 0), root);
+      if (this.hasPersists) server.disk = new RaftDisk(root, server.term);
+      servers.set(name, server);
+    }
     return servers.get(name)!;
   }
 

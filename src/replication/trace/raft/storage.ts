@@ -1,12 +1,12 @@
 import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
-import { countCopies } from './commitment.js';
+import { countCopies, countCopy } from './commitment.js';
 import { termDecreases } from './election.js';
 import { RaftEntry, type RaftTerm, showEntry } from './entry.js';
 import type { RaftServer } from './server.js';
 import type { RaftContext, RaftState } from './state.js';
-import { alwaysMeet, showVoters, type VoterSets, voterSets } from './voters.js';
+import { alwaysMeet, sameVoters, showVoters, type VoterSets, voterSets } from './voters.js';
 
 type Append = RaftEventOf<'append'>;
 
@@ -23,15 +23,16 @@ export function checkAppend(at: RaftContext, event: Append): TraceFault | undefi
     state.entry(index, own) ??
     create(at, event, own, term);
   if ('code' in entry) return entry;
-  const differs = hasOtherValue(state, entry, event);
+  const differs = hasOtherValue(state, entry, event) ?? hasOtherVoters(state, entry, event);
   if (differs) return differs;
   if (!server.log.has(entry)) {
     const isTermKnown = currentTerm !== undefined || own === term;
     const broken = mismatches(server, entry) ?? mayNotRemove(at, index, term, isTermKnown);
     if (broken) return broken;
-    server.store(entry, line);
+    server.store(entry, line, term);
   }
   state.tell(entry, index, event.value, line);
+  if (event.voters) entry.toldVoters ??= { voters: voterSets(event.voters), line };
   server.enter(term, line);
   return own === term ? acknowledge(at, entry) : undefined;
 }
@@ -47,7 +48,7 @@ export function checkRemove(
     termDecreases(server, term, 'removes entries', 'currentTerm') ??
     mayNotRemove(at, index, term, currentTerm !== undefined);
   if (broken) return broken;
-  if (index <= server.log.index) server.store(server.log.at(index - 1)!, line);
+  if (index <= server.log.index) server.store(server.log.at(index - 1)!, line, term);
   server.enter(term, line);
   return undefined;
 }
@@ -78,7 +79,7 @@ function create(
   const { index } = event;
   if (own === term && server.leads(term)) {
     const voters = event.voters && voterSets(event.voters);
-    const unsafe = voters && unsafeChange(at, voters);
+    const unsafe = lostOwnEntries(server, term) ?? (voters && unsafeChange(at, voters));
     return unsafe ?? new RaftEntry(index, own, server.log.at(index - 1), voters);
   }
   const { leader } = own;
@@ -89,6 +90,28 @@ function create(
       : 'no server leads that term';
   const message = `${server.name} stores entry ${index} of term ${own.name}, but ${why}`;
   return early('trace.append-unknown', ['term'], message);
+}
+
+/** Followers may have the entries that a leader lost in a crash, so it must not go on leading. */
+function lostOwnEntries(server: RaftServer, term: RaftTerm): TraceFault | undefined {
+  const { log } = term.leader!;
+  if (server.disk === undefined || server.log.has(log)) return undefined;
+  const message = `${server.name} still leads term ${term.name} after losing ${showEntry(log)}`;
+  return fault('trace.log-forgotten', ['index'], message);
+}
+
+function hasOtherVoters(
+  state: RaftState,
+  entry: RaftEntry,
+  { index, term, voters }: Append,
+): TraceFault | undefined {
+  // The root stands for many entries, whose voters may differ.
+  const known = entry === state.root ? undefined : entry.toldVoters;
+  if (!voters || !known || sameVoters(known.voters, voterSets(voters))) return undefined;
+  const message =
+    `entry ${index} of term ${term} has the voters ${showVoters(voterSets(voters))} here, but ` +
+    `${showVoters(known.voters)} in line ${known.line}`;
+  return fault('trace.two-values-in-entry', ['voters'], message);
 }
 
 function hasOtherValue(
@@ -148,19 +171,20 @@ function mayNotRemove(
     : undefined;
 }
 
-/** The server has stored an entry of the term that it is in. Only such copies count. */
+/** The server has appended an entry of its current term. The copy counts once it is durable. */
 function acknowledge(at: RaftContext, entry: RaftEntry): TraceFault | undefined {
   const { server } = at;
   const { leader } = server.term;
   if (leader === undefined) return undefined;
-  leader.stored.set(server.name, Math.max(entry.index, leader.stored.get(server.name) ?? 0));
   if (server.leads()) {
     leader.entries.set(entry.index, entry);
-    leader.log = server.log;
+    if (!server.disk || server.log.has(leader.log)) leader.log = server.log;
     // An old change that is logged once more does not bring its voters back.
     if (entry === server.log.configuration) leader.voters = entry.voters!;
   }
-  return countCopies(at);
+  if (server.hasDurably(entry)) return countCopy(at, entry);
+  // With new voters, the copies that are already durable may be a quorum.
+  return entry.voters && countCopies(at);
 }
 
 /** A server counts with other voters from now on, whatever its log says. */

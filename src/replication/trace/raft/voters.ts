@@ -34,6 +34,13 @@ export function alwaysMeet(before: VoterSets, after: VoterSets): boolean {
   );
 }
 
+/** True if both have the same sets, in any order. */
+export function sameVoters(a: VoterSets, b: VoterSets): boolean {
+  const key = (voters: VoterSets): string =>
+    [...new Set(voters.map((set) => JSON.stringify(set.toSorted())))].sort().join();
+  return key(a) === key(b);
+}
+
 export function showVoters(voters: VoterSets): string {
   return list(voters.map((set) => `{${set.join(', ')}}`));
 }

@@ -1,0 +1,99 @@
+import type { RaftEventOf } from '../event.js';
+import { fault, type TraceFault } from '../rule.js';
+import { countCopy } from './commitment.js';
+import type { LogWrite } from './disk.js';
+import { type RaftEntry, showEntry } from './entry.js';
+import { unannounced } from './opt-in.js';
+import type { RaftServer } from './server.js';
+import type { RaftContext, RaftState } from './state.js';
+
+/** A server's log is durable through an entry, which it may have replaced in memory since. */
+export function checkPersist(
+  at: RaftContext,
+  { index, term }: RaftEventOf<'persist'>,
+): TraceFault | undefined {
+  const { state, server } = at;
+  if (server.disk === undefined) return unannounced('persist');
+  if (index <= state.root.index) return undefined;
+  const last = term === undefined ? server.log.at(index) : state.entry(index, state.term(term));
+  if (last && server.hasHad(last)) return countWrites(at, server.disk.flush(last));
+  const entry = `entry ${index}${term === undefined ? '' : ` of term ${term}`}`;
+  const message = `${server.name} persists ${entry}, which it has not appended`;
+  return fault('trace.persist-unknown', ['index'], message);
+}
+
+/** A restarted server loads its log and term. It may have lost whatever was not durable. */
+export function reloadLog(
+  at: RaftContext,
+  { lastIndex, lastTerm }: RaftEventOf<'recover'>,
+): TraceFault | undefined {
+  const { state, server, line } = at;
+  const { disk, name } = server;
+  const guaranteed = guaranteedLog(state, server);
+  let last = guaranteed;
+  if (state.hasEntries && lastIndex !== undefined && lastTerm !== undefined) {
+    const told = { index: lastIndex, term: state.term(lastTerm) };
+    const entry = lastIndex === 0 ? state.root : state.entry(lastIndex, told.term);
+    const words = `${name} restarts with ${showEntry(told)}`;
+    if (!entry || !(disk?.versions ?? [server.log]).some((log) => log.has(entry)))
+      return fault('trace.recovered-ahead', ['lastIndex'], `${words}, which was not in its log`);
+    if (lastIndex < guaranteed.index || !entry.has(guaranteed)) {
+      const message = `${words}, but its log was durable through ${showEntry(guaranteed)}`;
+      return fault('trace.log-forgotten', ['lastIndex'], message);
+    }
+    last = entry;
+  }
+  if (disk === undefined) return undefined;
+  server.assumedLossIn = lastIndex === undefined && last !== server.log ? line : 0;
+  const survivors = disk.reopen(last);
+  server.committed = Math.min(server.committed, last.commonIndex(server.log));
+  if (last !== server.log) [server.log, server.logIn] = [last, line];
+  server.enter(server.durableTerm, line);
+  return countWrites(at, survivors);
+}
+
+/** The log that a server must still have after a crash. A snapshot is durable once it is logged. */
+export function guaranteedLog(state: RaftState, { disk, log, snapshot }: RaftServer): RaftEntry {
+  if (disk === undefined) return log;
+  const { guaranteed } = disk;
+  return guaranteed.index < snapshot ? state.committed.at(snapshot)! : guaranteed;
+}
+
+/** A copy counts if it was appended in the entry's own term, even if it is persisted later. */
+function countWrites(at: RaftContext, writes: readonly LogWrite[]): TraceFault | undefined {
+  for (const { log, term } of writes) {
+    const broken = log.term === term ? countCopy(at, log) : undefined;
+    if (broken) return broken;
+  }
+  return undefined;
+}
+
+/** Extra advice for the faults that a log of parallel writes has if it lacks `persist` events. */
+export function parallelWriteHint(state: RaftState, { code }: TraceFault): string {
+  const servers = [...state.servers.values()];
+  const mayExplain =
+    code === 'trace.append-unknown'
+      ? servers.some((it) => it.leads())
+      : ['trace.vote-outdated', 'trace.log-forgotten'].includes(code) &&
+        servers.some((it) => it.logIn > 0 && it.hasCrashedSince(it.logIn));
+  return mayExplain && !state.hasPersists
+    ? '; if entries are sent before they are on disk, log "persist" events too'
+    : '';
+}
+
+const ABOUT_OWN_LOG: readonly TraceFault['code'][] = [
+  'trace.append-past-gap',
+  'trace.commit-past-log',
+  'trace.lead-incomplete',
+  'trace.log-forgotten',
+  'trace.persist-unknown',
+];
+
+/** Points out when a fault may only come from assuming that a crash lost all pending writes. */
+export function notingAssumedLoss(broken: TraceFault, { assumedLossIn }: RaftServer): TraceFault {
+  if (assumedLossIn === 0 || !ABOUT_OWN_LOG.includes(broken.code)) return broken;
+  const note =
+    `if entries without "persist" survived the restart in line ${assumedLossIn}, add ` +
+    '"lastIndex" and "lastTerm" to that line';
+  return { ...broken, message: `${broken.message} (${note})` };
+}
