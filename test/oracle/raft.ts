@@ -13,10 +13,15 @@ interface Entry {
 
 /**
  * The rules of Raft with whole logs and plain searches, for traces whose terms are numbers and
- * that leave out no optional field. Gives the first event that breaks a rule, and the rule.
+ * that leave out no optional field. Gives the first event that breaks a rule, and the rule. With
+ * `isAsync`, the trace has `persist` and `restore` events.
  */
-export function firstBrokenRule(voters: readonly string[], events: readonly RaftEvent[]) {
-  const judge = new Judge([voters]);
+export function firstBrokenRule(
+  voters: readonly string[],
+  events: readonly RaftEvent[],
+  isAsync = false,
+) {
+  const judge = new Judge([voters], isAsync);
   for (const [index, event] of events.entries()) {
     try {
       judge.take(event);
@@ -46,12 +51,23 @@ class Server {
   committed = 0;
   executed = 0;
   isDown = false;
+  disk: Log = [];
+  diskTerm = 0;
+  /** The log after each change that is not durable yet, and the term of the change. */
+  writes: { log: Log; term: number }[] = [];
+  snapshot = 0;
+  installed = 0;
 
   constructor(readonly name: string) {}
 
   enter(term: unknown): void {
     need(Number(term) >= this.term, 'term-decreased');
     this.term = Number(term);
+  }
+
+  change(log: Log): void {
+    this.log = log;
+    this.writes.push({ log, term: this.term });
   }
 
   hasCommandThrough(index: number): boolean {
@@ -65,7 +81,10 @@ class Judge {
   readonly leaders: { server: Server; log: Log; copies: [string, number][] }[] = [];
   readonly committed: { entry: Entry; by: number }[] = [];
 
-  constructor(readonly first: Voters) {}
+  constructor(
+    readonly first: Voters,
+    readonly isAsync: boolean,
+  ) {}
 
   take(event: RaftEvent): void {
     const own = this.server(event.server);
@@ -73,7 +92,7 @@ class Judge {
       need(!own.isDown, event.event === 'crash' ? 'crashed-twice' : 'crashed-acts');
     own.isDown = event.event === 'crash';
     if (event.event === 'crash' || event.event === 'reconfigure') return;
-    this[event.event === 'snapshot' ? 'commit' : event.event](own, event as never);
+    this[event.event](own, event as never);
   }
 
   vote(own: Server, { term, candidate, lastIndex = 0, lastTerm }: RaftEventOf<'vote'>): void {
@@ -122,25 +141,46 @@ class Judge {
         entry.prefix.every((it, i) => own.log[i] === it),
         'append-mismatch',
       );
-      this.remove(own, event);
-      own.log = [...own.log, entry];
+      this.mayRemove(own, event);
+      own.change([...own.log.slice(0, index - 1), entry]);
       own.had.push(entry);
     }
-    if (term === own.term) this.count(own, index);
+    if (term !== own.term) return;
+    const leader = this.leaders[term]!;
+    if (leader.server === own && own.log.length > leader.log.length) leader.log = own.log;
+    if (!this.isAsync || own.disk.includes(entry)) leader.copies.push([own.name, index]);
+    this.count(term);
   }
 
-  count(own: Server, index: number): void {
-    const leader = this.leaders[own.term]!;
-    if (leader.server === own) leader.log = own.log;
-    leader.copies.push([own.name, index]);
-    for (const entry of own.log.slice(this.committed.length)) {
+  persist(own: Server, { index, term }: RaftEventOf<'persist'>): void {
+    const entry = own.had.find((it) => it.index === index && it.term === term);
+    need(entry, 'persist-unknown');
+    const done = own.writes.findIndex(({ log }) => log.at(-1) === entry) + 1;
+    if (done > 0) this.finishWrites(own, done, [...entry.prefix, entry]);
+  }
+
+  finishWrites(own: Server, count: number, disk: Log): void {
+    own.disk = disk;
+    for (const { log, term } of own.writes.splice(0, count)) {
+      if (!log.every((it) => disk.includes(it))) continue;
+      own.diskTerm = Math.max(own.diskTerm, term);
+      if (log.at(-1)?.term !== term) continue;
+      this.leaders[term]!.copies.push([own.name, log.length]);
+      this.count(term);
+    }
+  }
+
+  count(term: number): void {
+    const leader = this.leaders[term]!;
+    for (const entry of leader.log.slice(this.committed.length)) {
       const names = leader.copies.filter(([, i]) => i >= entry.index).map(([name]) => name);
-      if (isQuorum(this.voters(leader.log), names)) this.committed.push({ entry, by: own.term });
+      if (isQuorum(this.voters(leader.log), names)) this.committed.push({ entry, by: term });
     }
   }
 
   create(own: Server, { index, term, value, voters }: RaftEventOf<'append'>): Entry {
     need(term === own.term && this.leaders[term]?.server === own, 'append-unknown');
+    need(!this.isAsync || own.log.length >= this.leaders[term].log.length, 'log-forgotten');
     const entry = {
       index,
       term,
@@ -165,7 +205,12 @@ class Judge {
     return entry;
   }
 
-  remove(own: Server, { index, currentTerm }: RaftEventOf<'remove' | 'append'>): void {
+  remove(own: Server, event: RaftEventOf<'remove'>): void {
+    this.mayRemove(own, event);
+    if (event.index <= own.log.length) own.change(own.log.slice(0, event.index - 1));
+  }
+
+  mayRemove(own: Server, { index, currentTerm }: RaftEventOf<'remove' | 'append'>): void {
     own.enter(currentTerm);
     const gone = own.log.slice(index - 1);
     if (gone.length === 0) return;
@@ -176,7 +221,6 @@ class Judge {
       leader && leader.server !== own && !leader.log.includes(gone[0]!),
       'removed-without-conflict',
     );
-    own.log = own.log.slice(0, index - 1);
   }
 
   commit(own: Server, { index }: { index: number }): void {
@@ -186,9 +230,21 @@ class Judge {
       this.committed.slice(0, index).every(({ entry }, i) => own.log[i] === entry),
       'commit-differs',
     );
-    const isOld = last.term < own.term && this.agree(own.log, (it) => it.log.includes(last));
+    const has = (it: Server) => it.log.includes(last) && (!this.isAsync || it.disk.includes(last));
+    const isOld = last.term < own.term && this.agree(own.log, has);
     need(index <= this.committed.length, isOld ? 'commit-old-term' : 'commit-without-quorum');
     own.committed = Math.max(own.committed, index);
+  }
+
+  snapshot(own: Server, { index }: RaftEventOf<'snapshot'>): void {
+    this.commit(own, { index });
+    own.snapshot = Math.max(own.snapshot, index);
+  }
+
+  restore(own: Server, { index }: RaftEventOf<'restore'>): void {
+    need(index >= own.executed, 'snapshot-older');
+    this.commit(own, { index });
+    own.executed = index;
   }
 
   execute(own: Server, { index, value }: RaftEventOf<'execute'>): void {
@@ -203,16 +259,42 @@ class Judge {
     const last = this.committed[index - 1]?.entry;
     need(last, 'commit-without-quorum');
     need(last.term === term, 'commit-differs');
-    need(index >= own.executed, 'snapshot-older');
-    if (!own.log.includes(last)) own.log = [...last.prefix, last];
+    need(index >= (this.isAsync ? own.snapshot : own.executed), 'snapshot-older');
+    if (!own.log.includes(last)) own.change([...last.prefix, last]);
     own.had.push(...own.log);
     own.committed = Math.max(own.committed, index);
-    own.executed = index;
+    [own.snapshot, own.installed] = [index, index];
+    if (!this.isAsync) own.executed = index;
   }
 
-  recover(own: Server, { executed = 0 }: RaftEventOf<'recover'>): void {
-    need(executed <= own.log.length && !own.hasCommandThrough(executed), 'recovered-ahead');
+  recover(own: Server, event: RaftEventOf<'recover'>): void {
+    const { executed = 0 } = event;
+    if (this.isAsync) this.reload(own, event);
+    const isReached = executed <= Math.max(own.executed, this.isAsync ? own.installed : 0);
+    need(
+      isReached || (executed <= own.log.length && !own.hasCommandThrough(executed)),
+      'recovered-ahead',
+    );
     own.executed = executed;
+  }
+
+  reload(own: Server, { lastIndex = 0, lastTerm }: RaftEventOf<'recover'>): void {
+    const versions = [own.disk, ...own.writes.map(({ log }) => log)];
+    const source = versions.find((it) => lastIndex === 0 || it[lastIndex - 1]?.term === lastTerm);
+    need(source, 'recovered-ahead');
+    const log = source.slice(0, lastIndex);
+    const durable = [
+      ...own.disk.filter((entry) => versions.every((it) => it.includes(entry))),
+      ...this.committed.slice(0, own.snapshot).map(({ entry }) => entry),
+    ];
+    need(
+      durable.every((it) => log.includes(it)),
+      'log-forgotten',
+    );
+    own.committed = own.log.slice(0, own.committed).filter((it) => log.includes(it)).length;
+    own.log = log;
+    this.finishWrites(own, own.writes.length, log);
+    own.term = Math.max(own.diskTerm, own.votes.length - 1);
   }
 
   server(name: string): Server {

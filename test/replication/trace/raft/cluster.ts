@@ -16,7 +16,15 @@ export const BUGS = {
   'changes voters at any time': 'reconfigured-early',
 } as const;
 
-export type Bug = keyof typeof BUGS;
+/** Mistakes that are possible only if writes and snapshots take effect in the background. */
+export const ASYNC_BUGS = {
+  'counts its own unwritten copy': 'commit-without-quorum',
+  'acknowledges before writing': 'commit-without-quorum',
+  'loses a durable entry': 'log-forgotten',
+  'lets commands overtake a snapshot': 'execute-past-gap',
+} as const;
+
+export type Bug = keyof typeof BUGS | keyof typeof ASYNC_BUGS;
 
 export const HEADER = {
   protocol: 'raft',
@@ -24,19 +32,24 @@ export const HEADER = {
   voters: ['a', 'b', 'c'],
 } as const satisfies TraceHeader;
 
+export const ASYNC_HEADER = { ...HEADER, with: ['persist', 'restore'] } as const;
+
 interface Entry {
   readonly term: number;
   readonly value?: string;
   readonly voters?: readonly (readonly string[])[];
 }
 
-/** Runs Raft with lost, late and repeated messages, restarts, snapshots and changes of voters. */
-export function simulate(seed: number, bug?: Bug): readonly RaftEvent[] {
+/**
+ * Runs Raft with lost, late and repeated messages, restarts, snapshots and changes of voters. With
+ * `isAsync`, disks and state machines lag behind, and the log needs `ASYNC_HEADER`.
+ */
+export function simulate(seed: number, bug?: Bug, isAsync = false): readonly RaftEvent[] {
   const random = new Random(seed);
   const pick = <T>(items: readonly T[]): T => random.pick(items)!;
   const world: World = { bug, events: [], network: [], peers: [] };
   const { peers, network } = world;
-  peers.push(...HEADER.servers.map((name) => new Peer(name, world)));
+  peers.push(...HEADER.servers.map((name) => new (isAsync ? AsyncPeer : Peer)(name, world)));
   const actions: [number, (peer: Peer, step: number) => unknown][] = [
     [40, () => network.splice(random.below(network.length + 1), 1)[0]?.()],
     [3, () => network[0]?.()],
@@ -48,10 +61,37 @@ export function simulate(seed: number, bug?: Bug): readonly RaftEvent[] {
     [3, (peer) => peer.sendSnapshot(pick(peers))],
     [1, (peer) => peer.restart()],
   ];
+  if (isAsync)
+    actions.push(
+      // Writes slow a cluster down, so it needs more messages between two crashes.
+      [130, () => network.splice(random.below(Math.min(network.length, 4)), 1)[0]?.()],
+      [100, (peer) => peer.replicate(pick(peers), random.below(3), random.below(3))],
+      [12, (peer, step) => peer.create({ value: `x${step}` })],
+      [8, (peer) => peer.sendSnapshot(pick(peers))],
+      [25, (peer) => (peer as AsyncPeer).write(1 + random.below(3))],
+      [15, (peer) => (peer as AsyncPeer).deliver()],
+      [1, (peer) => (peer as AsyncPeer).crashWhileWriting(random.below(3))],
+    );
   const weighted = actions.flatMap(([weight, act]) => Array.from({ length: weight }, () => act));
   peers[0]!.campaign();
-  for (let step = 0; step < 700; step++) pick(weighted)(pick(peers), step);
+  for (let step = 0; step < (isAsync ? 2000 : 700); step++) pick(weighted)(pick(peers), step);
   return world.events;
+}
+
+/** Drops one event, adds one, or changes one field. Any numbers will do for `at` and `how`. */
+export function withOneChange(events: readonly RaftEvent[], at: number, how: number) {
+  const event = events[at % events.length]!;
+  const changes = [
+    [],
+    [event, events[(how >> 8) % events.length]!],
+    ...HEADER.servers.map((server) => [{ ...event, server }]),
+    ...Object.entries(event).flatMap(([key, it]) =>
+      typeof it === 'number'
+        ? [it + 1, Math.max(1, it - 1)].map((n) => [{ ...event, [key]: n }])
+        : [],
+    ),
+  ];
+  return events.toSpliced(at % events.length, 1, ...changes[how % changes.length]!);
 }
 
 interface World {
@@ -103,7 +143,9 @@ class Peer {
   create(content: Omit<Entry, 'term'>): void {
     if (!this.matched) return;
     this.store(this.log.length + 1, { term: this.term, ...content });
-    this.acknowledged(this.name, this.log.length);
+    const { term, log } = this;
+    const count = () => this.term === term && this.acknowledged(this.name, log.length);
+    this.whenDurable(count, 'counts its own unwritten copy');
   }
 
   change(name: string, isJoint: boolean): void {
@@ -132,7 +174,18 @@ class Peer {
     for (let i = from; i < log.length; i++)
       if (this.log[i]?.term !== log[i]!.term) this.store(i + 1, log[i]!);
     this.commit(Math.min(commit, (this.has('commits all it has') ? this.log : log).length));
-    this.send(leader, () => leader.acknowledged(this.name, log.length));
+    const { term } = this;
+    const reply = () => this.send(leader, () => leader.acknowledged(this.name, log.length), term);
+    this.whenDurable(reply, 'acknowledges before writing');
+  }
+
+  /** Acts once the present log is on disk, or at once if the server has the bug `_unless`. */
+  whenDurable(act: () => void, _unless: Bug): void {
+    act();
+  }
+
+  handOver(event: 'execute' | 'restore', fields: object): void {
+    if (event === 'execute') this.tell(event, fields);
   }
 
   acknowledged(by: string, index: number): void {
@@ -155,6 +208,7 @@ class Peer {
     if (this.log[index - 1]?.term !== term) this.log = [...log];
     [this.executed, this.votes] = [index, undefined];
     this.tell('install', { index, term });
+    this.handOver('restore', { index });
   }
 
   restart(): void {
@@ -174,12 +228,11 @@ class Peer {
     if (index > this.executed) this.tell('commit', { index });
     while (this.executed < index) {
       const value = this.log[this.executed++]?.value;
-      if (value) this.tell('execute', { index: this.executed, value });
+      if (value) this.handOver('execute', { index: this.executed, value });
     }
   }
 
-  send(to: Peer, arrive: () => void): void {
-    const { term } = this;
+  send(to: Peer, arrive: () => void, term = this.term): void {
     this.world.network.push(() => {
       if (term > to.term) to.enter(term);
       if (term === to.term) arrive();
@@ -204,5 +257,79 @@ class Peer {
 
   tell(event: RaftEvent['event'], fields: object): void {
     this.world.events.push({ event, server: this.name, ...fields } as RaftEvent);
+  }
+}
+
+/** Sends entries while it writes them, and feeds its state machine through a queue. */
+class AsyncPeer extends Peer {
+  disk: { log: Entry[]; term: number } = { log: [], term: 0 };
+  /** Votes and snapshots are written at once, apart from the log. */
+  ballot: { term: number; votedFor?: Peer | undefined } = { term: 0 };
+  snapshot: Entry[] = [];
+  writes: { log: Entry[]; term: number; replies: (() => void)[] }[] = [];
+  deliveries: ['execute' | 'restore', object][] = [];
+
+  write(count: number): void {
+    for (const write of this.writes.splice(0, count)) {
+      this.disk = write;
+      this.tell('persist', { index: write.log.length, term: write.log.at(-1)!.term });
+      for (const reply of write.replies) reply();
+    }
+  }
+
+  deliver(): void {
+    const isOvertaken = this.has('lets commands overtake a snapshot');
+    const order = ([kind]: [string, object]) => Number(isOvertaken && kind === 'restore');
+    for (const [event, fields] of this.deliveries.sort((a, b) => order(a) - order(b)).splice(0, 3))
+      this.tell(event, fields);
+  }
+
+  /** Some writes reach the disk, but the crash comes before they are logged or acknowledged. */
+  crashWhileWriting(count: number): void {
+    this.disk = this.writes.slice(0, count).at(-1) ?? this.disk;
+    this.restart();
+  }
+
+  override restart(): void {
+    const { disk, snapshot, ballot } = this;
+    const isCovered = disk.log[snapshot.length - 1]?.term === snapshot.at(-1)?.term;
+    this.log = [...(isCovered ? disk.log : snapshot)];
+    if (this.has('loses a durable entry')) this.log.pop();
+    this.enter(Math.max(disk.term, ballot.term));
+    if (this.term === ballot.term) this.votedFor = ballot.votedFor;
+    this.disk = { log: this.log, term: this.term };
+    [this.writes, this.deliveries, this.executed] = [[], [], 0];
+    const last = { lastIndex: this.log.length, lastTerm: this.log.at(-1)?.term ?? 0 };
+    this.tell('crash', {});
+    this.tell('recover', { executed: 0, ...last });
+    if (snapshot.length > 0) this.handOver('restore', { index: snapshot.length });
+    this.executed = snapshot.length;
+  }
+
+  override whenDurable(act: () => void, unless: Bug): void {
+    if (this.has(unless) || this.writes.length === 0) act();
+    else this.writes.at(-1)!.replies.push(act);
+  }
+
+  override handOver(event: 'execute' | 'restore', fields: object): void {
+    this.deliveries.push([event, fields]);
+  }
+
+  override install(log: readonly Entry[]): void {
+    const before = this.log;
+    super.install(log);
+    if (this.log !== before) this.startWrite();
+  }
+
+  override tell(event: RaftEvent['event'], fields: object): void {
+    super.tell(event, fields);
+    if (event === 'append') this.startWrite();
+    if (event === 'vote') this.ballot = { term: this.term, votedFor: this.votedFor };
+    if (event === 'snapshot' || event === 'install')
+      this.snapshot = this.log.slice(0, this.executed);
+  }
+
+  startWrite(): void {
+    this.writes.push({ log: [...this.log], term: this.term, replies: [] });
   }
 }

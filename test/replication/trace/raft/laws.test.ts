@@ -6,7 +6,7 @@ import { raftSlots } from '../../../../src/report/replication/raft-slots.js';
 import { law } from '../../../law.js';
 import { firstBrokenRule } from '../../../oracle/raft.js';
 import { firstFault, merged, outcome, recording } from '../log.js';
-import { BUGS, type Bug, HEADER, simulate } from './cluster.js';
+import { BUGS, type Bug, HEADER, simulate, withOneChange } from './cluster.js';
 
 const seed = fc.noBias(fc.nat());
 const bug = fc.constantFrom(...(Object.keys(BUGS) as Bug[]));
@@ -53,19 +53,7 @@ law([seed, bug], { numRuns: 600 })('a run with a bug ends where the oracle says'
 law([seed, seed, seed], { numRuns: 1000 })(
   'so does a run in which one event is changed',
   (seed, at, how) => {
-    const events = simulate(seed);
-    const event = events[at % events.length]!;
-    const changes = [
-      [],
-      [event, events[(how >> 8) % events.length]!],
-      ...HEADER.servers.map((server) => [{ ...event, server }]),
-      ...Object.entries(event).flatMap(([key, it]) =>
-        typeof it === 'number'
-          ? [it + 1, Math.max(1, it - 1)].map((n) => [{ ...event, [key]: n }])
-          : [],
-      ),
-    ];
-    const changed = events.toSpliced(at % events.length, 1, ...changes[how % changes.length]!);
+    const changed = withOneChange(simulate(seed), at, how);
     expect(faultIn(changed)).toEqual(firstBrokenRule(HEADER.voters, changed));
   },
 );
