@@ -46,6 +46,6 @@ function assertAtMost(most: number, found: number, noun: string, hint: string): 
     throw tooLarge(`cannot draw ${groupedCount(found, noun)}: at most ${grouped(most)}`, hint);
 }
 
-function tooLarge(message: string, hint: string): Refusal {
+export function tooLarge(message: string, hint: string): Refusal {
   return new Refusal({ code: 'picture.too-large', at: undefined, message, hint });
 }

@@ -1,3 +1,4 @@
+import { SlidesTooLarge } from '../../draw/layout/slides-too-large.js';
 import type { Answer, Content, Pieces, Screen } from '../../report/answer.js';
 import { colourText } from '../../report/pictures/colour-text.js';
 import type { Drawable, PictureFormat } from '../../report/pictures/render.js';
@@ -6,6 +7,7 @@ import { jsonDocument } from '../../text/json.js';
 import type { AsyncWork } from '../../work.js';
 import { namingOf } from '../options/naming.js';
 import type { Reporter } from '../reporters/report.js';
+import { tooLarge } from './drawable.js';
 import type { Sink } from './files.js';
 import { type CommandHost, needsShell, type Stream } from './host.js';
 import { perform } from './perform.js';
@@ -79,8 +81,12 @@ async function rendered(picture: Drawable, form: Form, screen: Screen): Promise<
   const format = form.format as PictureFormat;
   const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
   const how = { ...form, format, width, naming: namingOf(form) };
-  const text = render(picture, how);
-  return format === 'text' ? colourText(text, screen.style) : text;
+  try {
+    const text = render(picture, how);
+    return format === 'text' ? colourText(text, screen.style) : text;
+  } catch (error) {
+    throw error instanceof SlidesTooLarge ? tooLarge(error.message, error.hint) : error;
+  }
 }
 
 function writeContent(host: CommandHost, sink: Sink, content: Content | Uint8Array): Promise<void> {

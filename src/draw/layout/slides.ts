@@ -1,3 +1,4 @@
+import { grouped } from '../../text/count.js';
 import type { Diagram } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, signOf } from '../model/picture.js';
@@ -8,6 +9,7 @@ import { group, text } from './items.js';
 import { relationBlock, remarks, type SheetOptions } from './lay-out-picture.js';
 import { layOutPanel, panelsOf } from './layout.js';
 import { METRICS, type Metrics } from './metrics.js';
+import { SlidesTooLarge } from './slides-too-large.js';
 
 /** No text has less than 11 units, which are 8.25 points. */
 const SLIDE: Metrics = {
@@ -24,6 +26,9 @@ const SLIDE: Metrics = {
 };
 const [FONT, GAP, SIGN, LEAST_ROW] = [12, 2, 44, 16];
 
+/** Each step of a growing diagram lays out the whole diagram again, so the time is quadratic. */
+const MAX_STEPS = 400;
+
 /**
  * A picture step by step, in figures that fill a slide. Text keeps its size: what does not fit goes
  * to a further overlay. Only a diagram of very many processes is higher than the room.
@@ -34,6 +39,7 @@ export function pictureSlides(
   legend?: SheetOptions['legend'],
 ): readonly Figure[] {
   const steps = frames(picture);
+  const isGrowing = picture.cells.length === 1 && steps.length > 1;
   const cells = steps.flatMap((it) => it.cells);
   const half = (room.width - SIGN) / 2;
   const isBeside =
@@ -47,7 +53,6 @@ export function pictureSlides(
   const rows = Math.max(...cells.map(({ diagram }) => diagram.rows.length));
   const areWordsApart = top + SLIDE.header + SLIDE.edge + rows * LEAST_ROW + bottom > room.height;
   const height = room.height - top - (areWordsApart ? 0 : bottom);
-  const isGrowing = picture.cells.length === 1 && steps.length > 1;
   const draw = (cell: PictureCell): readonly Block[] =>
     panels(cell.diagram, { width, height })
       .slice(isGrowing ? -1 : 0)
@@ -158,6 +163,11 @@ function grown(diagram: Diagram): readonly Diagram[] {
   if (diagram.columns.some((column) => column.kind !== 'event')) return [diagram];
   const events = [...diagram.arrows.map(({ to }) => to), ...diagram.marks.map(({ at }) => at)];
   const columns = [...new Set(events.map(({ column }) => column))].sort((a, b) => a - b);
+  if (columns.length > MAX_STEPS)
+    throw new SlidesTooLarge(
+      `cannot animate ${grouped(columns.length)} steps: the limit for slides is ${MAX_STEPS}`,
+      'draw a shorter part, or use --format pdf; for a Paxos log, --slots shows the last changes',
+    );
   return columns.length === 0 ? [diagram] : columns.map((column) => until(diagram, column));
 }
 

@@ -1,6 +1,8 @@
+import { grouped } from '../../text/count.js';
 import type { Figure } from '../layout/figure.js';
 import type { Room } from '../layout/geometry.js';
 import { group } from '../layout/items.js';
+import { SlidesTooLarge } from '../layout/slides-too-large.js';
 import { tex } from './tex.js';
 import { type TikzOptions, tikz, UNIT } from './tikz.js';
 
@@ -14,8 +16,10 @@ export interface BeamerOptions extends Omit<TikzOptions, 'within'> {
 }
 
 /**
- * Figures as the overlays of one frame for LaTeX's `beamer`. They are laid out for both shapes of a
- * slide. TeX takes those that suit the document, and scales them to the room that its theme leaves.
+ * Figures as overlays for LaTeX's `beamer`, in one frame if TeX can hold it. They are laid out for
+ * both shapes of a slide. TeX takes those that suit the document, and scales them to the room that
+ * its theme leaves.
+ * @throws SlidesTooLarge
  */
 export function beamer(
   title: string,
@@ -24,18 +28,53 @@ export function beamer(
 ): string {
   const { standalone, width } = options;
   const rooms = typeof width === 'number' ? [{ ...NARROW, width: width / UNIT }] : [NARROW, WIDE];
-  const [narrow, wide = narrow] = rooms.map((room) => overlays(layOut(room), room, options));
-  const frame = [
-    '\\begin{frame}',
-    `\\frametitle{${tex(title)}}`,
-    '\\centering',
-    ...(narrow === wide
-      ? [narrow]
-      : ['\\ifdim\\linewidth<390pt % 4:3', narrow, '\\else % 16:9', wide, '\\fi']),
-    '\\end{frame}',
-  ];
-  const lines = standalone ? [...PREAMBLE, ...frame, '\\end{document}'] : frame;
+  const [narrow = [], wide = narrow] = rooms.map((room) => overlays(layOut(room), room, options));
+  const body =
+    sizeOf(narrow) + (wide === narrow ? 0 : sizeOf(wide)) <= ONE_FRAME
+      ? frame(title, byShape(numbered(narrow), numbered(wide)))
+      : byShape(frames(title, narrow), frames(title, wide));
+  const lines = standalone ? [...PREAMBLE, body, '\\end{document}'] : [body];
   return `${lines.join('\n')}\n`;
+}
+
+/**
+ * Sizes in characters of source. Beamer keeps several copies of a frame in TeX's main memory, and
+ * scans all of it again for each overlay, so long slide shows are split into small frames.
+ */
+const [ONE_FRAME, SPLIT_FRAME, ONE_OVERLAY] = [400_000, 50_000, 300_000];
+
+/** TeX cannot read a number above 16,383 as a coordinate. */
+const MAX_COORDINATE = 16_000;
+
+function byShape(narrow: string, wide: string): string {
+  if (narrow === wide) return narrow;
+  return ['\\ifdim\\linewidth<390pt % 4:3', narrow, '\\else % 16:9', wide, '\\fi'].join('\n');
+}
+
+function frame(title: string, body: string, options = ''): string {
+  const head = [`\\begin{frame}${options}`, `\\frametitle{${tex(title)}}`, '\\centering'];
+  return [...head, body, '\\end{frame}'].join('\n');
+}
+
+/** Consecutive frames with one frame number, which look like a single frame. */
+function frames(title: string, all: readonly string[]): string {
+  const groups: string[][] = [];
+  for (const overlay of all) {
+    const last = groups.at(-1);
+    if (last && sizeOf(last) + overlay.length <= SPLIT_FRAME) last.push(overlay);
+    else groups.push([overlay]);
+  }
+  return groups
+    .map((it, i) => frame(title, numbered(it), i > 0 ? '[noframenumbering]' : ''))
+    .join('\n');
+}
+
+function numbered(all: readonly string[]): string {
+  return all.map((overlay, i) => `\\only<${i + 1}>{${overlay}}%`).join('\n');
+}
+
+function sizeOf(all: readonly string[]): number {
+  return all.reduce((sum, it) => sum + it.length, 0);
 }
 
 const PREAMBLE = [
@@ -47,22 +86,31 @@ const PREAMBLE = [
 ];
 
 /** All overlays have one size, so nothing moves between two of them. */
-function overlays(figures: readonly Figure[], room: Room, options: BeamerOptions): string {
+function overlays(
+  figures: readonly Figure[],
+  room: Room,
+  options: BeamerOptions,
+): readonly string[] {
   const { scale = 1, theme, width: most = '\\linewidth' } = options;
   const width = Math.max(...figures.map((figure) => figure.width));
   const height = Math.max(...figures.map((figure) => figure.height));
   // TeX cannot measure a very large picture.
   const fitting = Math.min(1, room.width / width, room.height / height);
   const length = typeof most === 'number' ? `${most.toFixed(1)}pt` : most;
-  return figures
-    .map((figure, i) => {
-      const items = [group(figure.items, { x: (width - figure.width) / 2, y: 0 })];
-      return [
-        `\\only<${i + 1}>{\\sbox0{\\resizebox{${length}}{!}{%`,
-        `${tikz({ ...figure, width, height, items }, { scale: fitting, theme })}}}%`,
-        '\\ifdim\\ht0>0.8\\textheight\\sbox0{\\resizebox{!}{0.8\\textheight}{\\usebox0}}\\fi',
-        `\\scalebox{${scale.toFixed(3)}}{\\usebox0}}%`,
-      ].join('\n');
-    })
-    .join('\n');
+  return figures.map((figure) => {
+    const items = [group(figure.items, { x: (width - figure.width) / 2, y: 0 })];
+    const picture = tikz({ ...figure, width, height, items }, { scale: fitting, theme });
+    if (picture.length > ONE_OVERLAY || Math.max(width, height) > MAX_COORDINATE)
+      throw new SlidesTooLarge(
+        `the figure is too large for a slide: TeX can handle ${ONE_OVERLAY / 1000} kB of TikZ, ` +
+          `and ${grouped(MAX_COORDINATE)} pixels in each direction`,
+        'use --format svg or --format pdf',
+      );
+    return [
+      `\\sbox0{\\resizebox{${length}}{!}{%`,
+      `${picture}}}%`,
+      '\\ifdim\\ht0>0.8\\textheight\\sbox0{\\resizebox{!}{0.8\\textheight}{\\usebox0}}\\fi',
+      `\\scalebox{${scale.toFixed(3)}}{\\usebox0}`,
+    ].join('\n');
+  });
 }

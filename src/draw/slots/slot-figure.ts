@@ -1,6 +1,8 @@
+import { grouped } from '../../text/count.js';
 import { flow, flowedRows, padded, row, stack } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point } from '../layout/figure.js';
 import { box, text } from '../layout/items.js';
+import { SlidesTooLarge } from '../layout/slides-too-large.js';
 import { lines, measure } from '../model/label.js';
 import {
   describeSlots,
@@ -17,10 +19,34 @@ export function slotFigure(tables: SlotTables, width = 960): Figure {
   return framed(tables, stack(rows, BETWEEN / 2, 'left'));
 }
 
-/** A figure for each table. Nothing moves from one to the next. */
-export function slotFrames(tables: SlotTables, width: number): readonly Figure[] {
-  return tableBlocks(tables, width - 2 * MARGIN).map((block) => framed(tables, block));
+/**
+ * A figure for each table. Nothing moves from one to the next. Tables that exceed `height` will be
+ * scaled down, so they get the width at which they shrink least.
+ */
+export function slotFrames(
+  tables: SlotTables,
+  width: number,
+  height = Number.POSITIVE_INFINITY,
+): readonly Figure[] {
+  const cells = tables.servers.length * tables.columns.length;
+  if (cells > MAX_SLIDE_CELLS)
+    throw new SlidesTooLarge(
+      `cannot fit a table of ${grouped(cells)} cells on a slide: the limit is ${MAX_SLIDE_CELLS}`,
+      'use --format svg or --format pdf',
+    );
+  // The tables are much alike, so the last one is enough to choose the width.
+  const sample = { ...tables, tables: tables.tables.slice(-1) };
+  let best = { width, scale: 0 };
+  for (let wider = 1; best.scale < 1 / wider; wider *= 1.15) {
+    const figure = slotFigure(sample, wider * width);
+    const scale = Math.min(1, width / figure.width, height / figure.height);
+    if (scale > best.scale) best = { width: wider * width, scale };
+  }
+  return tableBlocks(tables, best.width - 2 * MARGIN).map((block) => framed(tables, block));
 }
+
+/** A larger table is unreadable on a slide, and close to what TeX can hold in memory. */
+const MAX_SLIDE_CELLS = 600;
 
 const [MARGIN, BETWEEN, GAP] = [4, 28, 8];
 const [LARGE, SMALL, LINE] = [14, 12, 18];

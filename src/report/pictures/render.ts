@@ -92,7 +92,11 @@ function renderSlots(original: SlotTables, how: Rendering): string {
   const tables = renameServers(original, (it) => renameProcesses(it, how.naming ?? {}));
   if (how.format === 'text') return slotText(tables, { width: charactersOf(how) });
   return how.format === 'beamer'
-    ? slides(tables.title, ({ width }) => slotFrames(tables, SLOTS_WIDER * width), how)
+    ? slides(
+        tables.title,
+        ({ width, height }) => slotFrames(tables, SLOTS_WIDER * width, SLOTS_WIDER * height),
+        how,
+      )
     : renderFigure((width) => slotFigure(tables, width), how);
 }
 
