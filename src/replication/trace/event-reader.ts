@@ -40,6 +40,7 @@ export function eventReader(header: TraceHeader, passed: PassedLines): EventRead
     const name = mapper.nameIn(record.value);
     const event = name === undefined ? undefined : mapper.eventIn(record.value, name);
     if (event === undefined) passed.add(record.value, name, record.line);
+    if (mapper.doubtfulKey) passed.cutCommand ??= { line: record.line, key: mapper.doubtfulKey };
     const other = ofOtherProtocol(header, record, name ?? '', event !== undefined);
     if (other || event === undefined) return other;
     return isEventOf(shapes, event) ? { event, record } : incomplete(event, record, validate);

@@ -2,13 +2,23 @@ import type { Path } from '../../kernel/model/model.js';
 import { sortedJson } from '../../text/json.js';
 import type { TraceMapping } from './event.js';
 import { type EventShapes, isEventOf, isRequest } from './fields.js';
-import { commandIn, fieldIn, listIn, reportsIn, scalarIn } from './text-values.js';
+import {
+  type CommandBounds,
+  commandFieldIn,
+  commandIn,
+  fieldIn,
+  listIn,
+  reportsIn,
+  scalarIn,
+} from './text-values.js';
 
 type Entries = Readonly<Record<string, unknown>>;
 type Getter = (line: unknown) => unknown;
 
 /** Reads the lines of a log that was not written for this as the events of a protocol. */
 export class Mapper {
+  /** The first unmapped key that has ended an unquoted command, as `x` does in `cmd=set x=5`. */
+  doubtfulKey: string | undefined;
   readonly #name: Getter;
   readonly #kinds = new Map<string, (line: unknown) => Entries>();
   readonly #report: (report: unknown) => Entries;
@@ -61,7 +71,18 @@ export class Mapper {
   }
 
   #readerOf(kind: string, fields: readonly string[]): (line: unknown) => Entries {
-    const getters = fields.map((field) => ({ field, get: getterOf(this.#placeOf(kind, field)) }));
+    const places = [this.mapping.event ?? '', ...fields.map((it) => this.#placeOf(kind, it))];
+    const bounds: CommandBounds = {
+      keys: new Set(places.flatMap((place) => place.match(/\w+/g) ?? [])),
+      onDoubt: (key) => {
+        this.doubtfulKey ??= key;
+      },
+    };
+    const command: typeof fieldIn = (found, key) => commandFieldIn(found, key, bounds);
+    const getters = fields.map((field) => ({
+      field,
+      get: getterOf(this.#placeOf(kind, field), field === 'value' ? command : fieldIn),
+    }));
     return (line) => {
       const event: Record<string, unknown> = {};
       for (const { field, get } of getters) {
@@ -107,10 +128,13 @@ export class Mapper {
 const PLACE = /\{([^{}]*)\}/;
 
 /** Finds what stands at `a.b` of a line, or the text `{a}.{b}` with these places filled in. */
-function getterOf(place: string): Getter {
+function getterOf(place: string, lastField = fieldIn): Getter {
   const keys = place.split('.');
-  if (!PLACE.test(place)) return (line) => keys.reduce(fieldIn, line);
-  const parts = place.split(PLACE).map((part, i): Getter => (i % 2 ? getterOf(part) : () => part));
+  const last = keys.pop()!;
+  if (!PLACE.test(place)) return (line) => lastField(keys.reduce(fieldIn, line), last);
+  const parts = place
+    .split(PLACE)
+    .map((part, i): Getter => (i % 2 ? getterOf(part, lastField) : () => part));
   return (line) => {
     const texts = parts.map((get) => textOf(get(line)));
     return texts.includes(undefined) ? undefined : texts.join('');

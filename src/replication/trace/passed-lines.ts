@@ -18,6 +18,8 @@ export class PassedLines {
   readonly text = { count: 0, first: 0 };
   /** The line in which the last object begins, if it is cut off. */
   cutOff: number | undefined;
+  /** The first unquoted command that ends at a key which could also be part of it. */
+  cutCommand: { readonly line: number; readonly key: string } | undefined;
   /** The first different names that the log has for them. */
   readonly names = new Set<string>();
   #first: { readonly line: number; readonly fields: readonly string[] } | undefined;
@@ -37,9 +39,16 @@ export class PassedLines {
   get remarks(): readonly string[] {
     const { count, first } = this.text;
     const more = count > 1 ? ` and ${groupedCount(count - 1, 'more line')}` : '';
+    const { cutCommand } = this;
     return [
       ...(count > 0 ? [`Passed over as plain text: line ${first}${more}.`] : []),
       ...(this.cutOff ? [`Passed over: line ${this.cutOff}, which is cut off.`] : []),
+      ...(cutCommand
+        ? [
+            `The command in line ${cutCommand.line} was read only up to the key ` +
+              `${quote(cutCommand.key)}. If that key is part of the command, quote the command.`,
+          ]
+        : []),
     ];
   }
 

@@ -5,10 +5,51 @@
 
 /** A field of an object, of JSON in a text, or of a text like `term=3 x="a b"` or `{Term:3}`. */
 export function fieldIn(found: unknown, key: string): unknown {
-  const whole = typeof found === 'string' ? (jsonIn(found) ?? pairsIn(found)) : found;
+  const whole = typeof found === 'string' ? jsonIn(found) : found;
+  if (whole === undefined && typeof found === 'string') {
+    const pair = pairIn(found, key);
+    return pair && valueIn(found, pair.start, pair.end);
+  }
   return typeof whole === 'object' && whole !== null && Object.hasOwn(whole, key)
     ? (whole as Readonly<Record<string, unknown>>)[key]
     : undefined;
+}
+
+/** How a mapping tells the end of an unquoted command. */
+export interface CommandBounds {
+  /** The keys that the mapping reads for this event. */
+  readonly keys: ReadonlySet<string>;
+  /** Called with any other key that ends a command, because it could be part of the command. */
+  readonly onDoubt: (key: string) => void;
+}
+
+/**
+ * Like `fieldIn`, for a command. Programs print commands without quotes, as in `cmd=put x 5`, so
+ * the value extends to the next new key, or to the end of the text or of the enclosing brackets.
+ */
+export function commandFieldIn(found: unknown, key: string, bounds: CommandBounds): unknown {
+  if (typeof found !== 'string' || jsonIn(found) !== undefined) return fieldIn(found, key);
+  const pair = pairIn(found, key);
+  if (pair === undefined) return undefined;
+  const { separator, start } = pair;
+  if (/^(["']).*\1,?$/s.test(found.slice(start, pair.end))) return valueIn(found, start, pair.end);
+  const before = found.slice(0, start);
+  const isEnclosed = before.split(/[([{]/).length > before.split(/[)\]}]/).length;
+  const earlierKeys = new Set(before.match(/\b\w+(?=[=:])/g));
+  const nextKey = /[\s,](\w[\w.-]*)([=:])/y;
+  const end = endOfValue(found, start, (at) => {
+    if (')]}'.includes(found[at]!)) return isEnclosed || at === found.length - 1;
+    nextKey.lastIndex = at;
+    const [, name, sign] = nextKey.exec(found) ?? [];
+    if (name === undefined || earlierKeys.has(name)) return false;
+    if (bounds.keys.has(name)) return true;
+    if (sign !== separator) return false;
+    // A number, a no-op or a closed bracket is a whole command. A word may have arguments.
+    const command = valueIn(found, start, at);
+    if (commandIn(command) !== null && !/^-?\d*$|[)\]}]$/.test(command)) bounds.onDoubt(name);
+    return true;
+  });
+  return valueIn(found, start, end);
 }
 
 /** A whole number, true or false. */
@@ -56,32 +97,52 @@ function jsonIn(text: string): unknown {
   }
 }
 
-/** Of two pairs with one key the first counts: the second may be part of a command. */
-function pairsIn(text: string): object {
-  const pairs: Record<string, string> = Object.create(null);
-  const key = /\b(\w+)(?:=|: ?(?! |\w+=))/g;
-  for (let match = key.exec(text); match; match = key.exec(text)) {
-    const end = endOfValue(text, key.lastIndex);
-    pairs[match[1]!] ??= unquoted(text.slice(key.lastIndex, end).replace(/,$/, ''));
-    key.lastIndex = end;
-  }
-  return pairs;
+/** Where the value of a key is in a text like `term=3 x="a b"` or `{Term:3}`. */
+interface PairPlace {
+  /** `=` or `:`. */
+  readonly separator: string;
+  readonly start: number;
+  readonly end: number;
 }
 
-/** A value ends at a space, a closing bracket or the next key, outside of brackets and quotes. */
-function endOfValue(text: string, start: number): number {
-  const sign = /\\.|["()[\]{}\s]|,(?=\w+[=:])/g;
-  let [depth, isQuoted] = [0, false];
+/** Of two pairs with one key the first counts: the second may be part of a command. */
+function pairIn(text: string, wanted: string): PairPlace | undefined {
+  const key = /\b(\w+)(?:=|: ?(?! |\w+=))/g;
+  for (let match = key.exec(text); match; match = key.exec(text)) {
+    const start = key.lastIndex;
+    const end = endOfValue(text, start, () => true);
+    if (match[1] === wanted) return { separator: match[0][wanted.length]!, start, end };
+    key.lastIndex = end;
+  }
+  return undefined;
+}
+
+/** The first space, closing bracket or comma before a key, outside of brackets and quotes. */
+function endOfValue(text: string, start: number, isEnd: (at: number) => boolean): number {
+  const sign = /\\.|["'()[\]{}\s]|,(?=\w+[=:])/g;
+  let depth = 0;
   sign.lastIndex = start;
   for (let match = sign.exec(text); match; match = sign.exec(text)) {
-    const [it] = match;
-    if (it === '"') isQuoted = !isQuoted;
-    else if (isQuoted || it.length > 1) continue;
+    const { 0: it, index } = match;
+    if (it.length > 1) continue;
+    if (`"'`.includes(it)) sign.lastIndex = afterQuoted(text, index);
     else if ('([{'.includes(it)) depth++;
-    else if (depth === 0) return match.index;
-    else if (')]}'.includes(it)) depth--;
+    else if (depth > 0) depth -= Number(')]}'.includes(it));
+    else if (isEnd(index)) return index;
   }
   return text.length;
+}
+
+/** An apostrophe, as in `it's`, quotes nothing. Neither does a quote that is never closed. */
+function afterQuoted(text: string, at: number): number {
+  const isApostrophe = text[at] === "'" && /[\p{L}\d]/u.test(text[at - 1] ?? '');
+  for (let i = at + 1; !isApostrophe && i < text.length; i += text[i] === '\\' ? 2 : 1)
+    if (text[i] === text[at]) return i + 1;
+  return at + 1;
+}
+
+function valueIn(text: string, start: number, end: number): string {
+  return unquoted(text.slice(start, end).trimEnd().replace(/,$/, ''));
 }
 
 function unquoted(text: string): string {

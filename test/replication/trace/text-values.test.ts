@@ -65,3 +65,31 @@ law([fc.constantFrom('promise', 'accept'), rest], { numRuns: 1000 })(
     );
   },
 );
+
+test.each([
+  'put x 5',
+  '{put x} 5',
+  '&{Op:put Args:[x 5]}',
+  "('put', ')', 5)",
+  "Put{key='x', value=5}",
+  'Put[key=x, value=5] now',
+  "it's 5) or 6",
+  'get http://host/a b',
+  'set n=5',
+])('the unquoted command %s is read whole', (value) => {
+  for (const rest of [`n=2 i=7 v=${value}`, `n=2 v=${value} i=7`, `n=2, v=${value}, i=7`])
+    expect(read('accept', rest)).toMatchObject({ slot: 7, value });
+});
+
+test.each(['{n:2 i:7 v:put x 5} sent', "n=2 i=7 v='put x 5' sent", 'n=2 v=put x 5 at=9 i=7 ok'])(
+  'a command ends at a bracket, quote or key: %s',
+  (rest) => {
+    expect(read('accept', rest)).toMatchObject({ slot: 7, value: 'put x 5' });
+  },
+);
+
+test('the verdict says when an unknown key may belong to a command', async () => {
+  const check = (v: string) => checkTrace(`a accept n=0 i=1 v=${v}`, { servers: ['a'], mapping });
+  expect(await check('set x=5')).toMatchObject({ remarks: [expect.stringContaining('key "x"')] });
+  expect(await check('101 peer=2')).not.toHaveProperty('remarks');
+});
