@@ -80,6 +80,7 @@ async function answerTo(
     header: await headerIn(context, header),
     parser,
     missingHeaderAdvice: MISSING_HEADER_ADVICE,
+    mayReadAhead: path !== '-' && (await context.files.status(path)).kind === 'file',
   };
   // A log of the user's own may look like anything.
   const isOwn = (header ?? parser) !== undefined && !file.input.format?.isDeclared;
@@ -118,6 +119,6 @@ function drawing(trace: RecordedTrace, title: string, options: TraceOptions): An
     return { outcome, ...slotsAnswer(history, shown, options) };
   }
   const { run, names } = trace.run;
-  assertDrawable(run, 1, 'draw the first part of the log: it is a log, too');
+  assertDrawable(run, 1, 'draw only the first lines of the log, or use --slots');
   return { outcome, picture: () => renamePicture(runPicture(run, title), { processes: names }) };
 }

@@ -57,7 +57,7 @@ export async function verdictOf(chunks: TextSource, reader: TraceReader): Promis
   if (result.kind === 'invalid') return result;
   const { judge, passedOver, header } = reader;
   const remarking = (unchecked: readonly string[]) => {
-    const remarks = [...passedOver.remarks, ...unchecked];
+    const remarks = [...(reader.remarksAtHalt ?? passedOver.remarks), ...unchecked];
     return remarks.length > 0 && { remarks };
   };
   if (result.kind === 'broken')

@@ -15,7 +15,7 @@ import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { etcdJudge } from './etcd/checker.js';
 import { etcdEventIn } from './etcd/event.js';
-import type { TraceEvent, TraceHeader } from './event.js';
+import type { RaftEvent, TraceEvent, TraceHeader } from './event.js';
 import { type EventReader, etcdReader, eventReader } from './event-reader.js';
 import { headerFault } from './header-fault.js';
 import type { TraceJudge } from './judge.js';
@@ -28,6 +28,7 @@ import { RaftHistory } from './raft/history.js';
 import { type LogRecord, placeIn, RecordCutter } from './record-cutter.js';
 import { isRule } from './rule.js';
 import { headerSchema } from './schema.js';
+import { UsageSlips } from './usage-slips.js';
 
 /**
  * How the reading of a trace ended: all events keep the rules, one breaks a rule, or this is not a
@@ -48,6 +49,8 @@ export interface TraceSettings {
   readonly parser?: readonly string[] | undefined;
   /** Extra advice to append to the hint if the log has no header. */
   readonly missingHeaderAdvice?: string;
+  /** The log is not a live stream, so reading past a fault for a better hint cannot block. */
+  readonly mayReadAhead?: boolean;
 }
 
 /** Reads a header that stands in a file of its own. */
@@ -69,6 +72,9 @@ export class TraceReader implements Reader<ReadTrace> {
   history: RaftHistory | undefined;
   /** The event at which the check has ended. */
   halt: Halt | undefined;
+  /** What could not be read, up to the event at which the check has ended. */
+  remarksAtHalt: readonly string[] | undefined;
+  #slips: UsageSlips | undefined;
   #events: EventReader | undefined;
   /** Files that were joined may each begin with the header. */
   #headerText: string | undefined;
@@ -77,7 +83,11 @@ export class TraceReader implements Reader<ReadTrace> {
   readonly #refusal: Invalid | undefined;
   /** What is wrong with the first record, unless it turns out to precede a trace of etcd. */
   #stray: Invalid | undefined;
-  readonly #records = new RecordCutter((record) => this.#take(record), this.passedOver);
+  readonly #records = new RecordCutter(
+    (record) => this.#take(record),
+    this.passedOver,
+    (text, line) => this.#slips?.starts.text(text, line),
+  );
   readonly #lines = new LineCutter<ReadTrace>((bytes, start, end, line) =>
     this.#records.line(bytes.subarray(start, end), line),
   );
@@ -92,15 +102,22 @@ export class TraceReader implements Reader<ReadTrace> {
   }
 
   write(chunk: Uint8Array): ReadTrace | undefined {
-    const result = this.#refusal ?? this.#lines.write(chunk);
-    return result && (this.#stray ?? result);
+    const ended = this.#refusal ?? this.#lines.write(chunk);
+    // Lines that wait for the parser come before the one that has ended the reading.
+    const result = this.#records.flush() ?? ended;
+    // Once an event has broken a rule, nothing after it changes the verdict.
+    return result && (this.halt ? this.#verdict(this.halt, false) : (this.#stray ?? result));
   }
 
   end(): ReadTrace {
+    if (this.halt) return this.#verdict(this.halt, true);
     const cutOff = this.#records.end();
     if (this.#stray) return this.#stray;
     if (cutOff && !this.#hasEvents) return cutOff;
-    if (this.judge) return this.#ended(this.judge.order.end()) ?? { kind: 'complete' };
+    if (this.judge) {
+      this.#stopAt(this.judge.order.end());
+      return this.halt ? this.#verdict(this.halt, true) : { kind: 'complete' };
+    }
     const { first } = this.passedOver.text;
     const message = first ? 'this is text without a header' : 'the input is empty';
     return invalid(
@@ -117,7 +134,7 @@ export class TraceReader implements Reader<ReadTrace> {
   }
 
   #take(record: LogRecord): ReadTrace | undefined {
-    if (record.text === this.#headerText) return undefined;
+    if (record.text === this.#headerText) return void this.#slips?.starts.banner(record.line);
     const { header } = this;
     const mayBeEtcd =
       !this.#hasEvents && (!header || (header.protocol === 'raft' && !header.mapping));
@@ -131,7 +148,13 @@ export class TraceReader implements Reader<ReadTrace> {
     const logged = this.#events.read(record);
     if (logged === undefined || 'kind' in logged) return logged;
     this.#hasEvents = true;
-    return this.#ended(this.judge!.order.add(logged as Logged<never>));
+    this.#slips?.observe(logged.event as RaftEvent, record.line);
+    if (!this.halt) this.#stopAt(this.judge!.order.add(logged as Logged<never>));
+    const { halt, settings } = this;
+    if (halt === undefined) return undefined;
+    const readsOn =
+      settings.mayReadAhead && this.#slips?.needsRest(halt.event as RaftEvent, halt.fault);
+    return readsOn ? undefined : this.#verdict(halt, false);
   }
 
   #postpone(record: LogRecord): Invalid | undefined {
@@ -162,7 +185,9 @@ export class TraceReader implements Reader<ReadTrace> {
     this.#events = eventReader(header, this.passedOver);
     if (header.protocol === 'raft') {
       if (this.isRecording) this.history = new RaftHistory();
-      this.judge = raftJudge(header, new RaftChecker(header, this.history));
+      const checker = new RaftChecker(header, this.history);
+      this.judge = raftJudge(header, checker);
+      this.#slips = new UsageSlips(checker.state);
     } else {
       if (this.isRecording) this.kept = [];
       this.judge = paxosJudge(header, this.kept);
@@ -172,26 +197,30 @@ export class TraceReader implements Reader<ReadTrace> {
   /** A trace of etcd needs no header: it tells its servers as they come. */
   #beginEtcd(): void {
     this.#stray = undefined;
+    this.#slips = undefined;
     this.#records.use();
     this.#events = etcdReader(this.passedOver);
     if (this.isRecording) this.history = new RaftHistory();
     this.judge = etcdJudge(this.header ?? { protocol: 'raft', servers: [] }, this.history);
   }
 
-  #ended(halt: Halt | undefined): ReadTrace | undefined {
-    if (halt === undefined) return undefined;
+  #stopAt(halt: Halt | undefined): void {
+    if (halt === undefined) return;
     this.halt = halt;
+    this.remarksAtHalt = this.passedOver.remarks;
     this.history?.stopAt(halt.record.line);
-    const { event, record, fault, others = [] } = halt;
+  }
+
+  /** `isWhole` means that the log has been read to its end. */
+  #verdict({ event, record, fault, others = [] }: Halt, isWhole: boolean): ReadTrace {
     const { code, message } = fault;
     const at = placeIn(record, this.#events!.pathOf(event, fault.path));
     if (!isRule(code)) return invalid(code, at, message);
     const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;
     const also = others.length > 0 ? `; the cause may be at ${lines}, where others wait` : '';
-    return {
-      kind: 'broken',
-      diagnostic: diagnosticOf(code, at, message, this.judge!.hint(fault) + also),
-    };
+    const slip = this.#slips?.hint(event as RaftEvent, fault, record.line, isWhole);
+    const hint = slip ?? this.judge!.hint(fault) + also;
+    return { kind: 'broken', diagnostic: diagnosticOf(code, at, message, hint) };
   }
 }
 

@@ -6,7 +6,9 @@ import { LONGEST, tooLong } from '../../input/lines.js';
 import { locateJson } from '../../input/located.js';
 import { parseQuickly } from '../../input/quick-json.js';
 import type { Path } from '../../kernel/model/model.js';
+import { damagedJsonTest } from './damaged-line.js';
 import type { TraceMapping } from './event.js';
+import { parseLines, type UnparsedLine } from './line-parser.js';
 import type { PassedLines } from './passed-lines.js';
 
 /** An object of JSON in a log, or a line of text that an expression matches. */
@@ -48,6 +50,8 @@ export class RecordCutter<Result> {
   #parsers: readonly RegExp[] = [];
   /** A line with one of these keys is meant as a record. */
   #keys = ['"format"', '"event"'];
+  #isDamaged = damagedJsonTest('event');
+  readonly #unparsed: UnparsedLine[] = [];
   #open: OpenObject | undefined;
   /** Why the text of this line, or of the open object, is not what its bytes say. */
   #undecoded: Invalid | undefined;
@@ -55,12 +59,14 @@ export class RecordCutter<Result> {
   constructor(
     readonly take: (record: LogRecord) => Result | undefined,
     readonly passed: PassedLines,
+    readonly takeText: (text: string, line: number) => void,
   ) {}
 
   /** Reads the following lines as a mapping says. */
   use({ parser = [], event = 'event' }: TraceMapping = {}): void {
     this.#parsers = [parser].flat().map((source) => new RegExp(source));
-    const key = /[^{}.]+/.exec(event)?.[0];
+    const key = /[^{}.]+/.exec(event)?.[0] ?? event;
+    this.#isDamaged = damagedJsonTest(key);
     this.#keys = [`"${key}"`, `'${key}':`, `{${key}:`, `{ ${key}:`];
   }
 
@@ -73,9 +79,25 @@ export class RecordCutter<Result> {
     }
     const decoded = text.includes('\ufffd') && decode(bytes, { line, column: 1 });
     if (decoded && decoded.kind === 'invalid') this.#undecoded ??= decoded;
-    if (this.#parsers.length > 0) return this.#parse(text, line);
+    if (this.#parsers.length > 0) {
+      const waiting = this.#unparsed.push({ text, line, undecoded: this.#undecoded });
+      return waiting < BATCH ? undefined : this.flush();
+    }
     const clean = cleanLine(text);
     return this.#open ? this.#goOn(this.#open, clean, line) : this.#objects(clean, line, 0);
+  }
+
+  /** Parses the text lines that are waiting for their batch. Call it after each chunk of input. */
+  flush(): Result | Invalid | undefined {
+    const lines = this.#unparsed.splice(0);
+    for (const [i, parsed] of parseLines(this.#parsers, lines).entries()) {
+      const result = parsed && ('kind' in parsed ? parsed : this.take(parsed));
+      if (result) return result;
+      if (parsed) continue;
+      const { text } = cleanLine(lines[i]!.text);
+      if (text.trim() !== '') this.#skip(text, lines[i]!.line);
+    }
+    return undefined;
   }
 
   /** Passes over an object that is still open, and says what is wrong with it. */
@@ -84,28 +106,9 @@ export class RecordCutter<Result> {
     return this.#open && notJson(this.#open);
   }
 
-  #parse(raw: string, line: number): Result | Invalid | undefined {
-    const clean = cleanLine(raw);
-    // What looks like a prefix may be the program's own, but colours never belong to a field.
-    const asWritten = { text: raw, offset: 0 };
-    const ways =
-      clean.text === raw
-        ? [clean]
-        : raw.endsWith(clean.text)
-          ? [asWritten, clean]
-          : [clean, asWritten];
-    for (const { text, offset } of ways)
-      for (const parser of this.#parsers) {
-        const match = parser.exec(text.trimEnd());
-        if (match === null) continue;
-        const value = clean.source ? { container: clean.source, ...match.groups } : match.groups;
-        return (
-          this.#undecoded ??
-          this.take({ value: value ?? {}, line, column: offset + 1, text: match.input, parser })
-        );
-      }
-    if (clean.text.trim() !== '') this.passed.addText(line);
-    return undefined;
+  #skip(text: string, line: number): undefined {
+    this.passed.addText(line);
+    this.takeText(text, line);
   }
 
   /** Takes the objects that begin in a line, from an offset on. */
@@ -113,7 +116,7 @@ export class RecordCutter<Result> {
     const indent = text.search(/\S/);
     for (let next = afterSeparators(text, from); next < text.length; ) {
       const start = this.#startOfObject(text, next);
-      if (start === undefined) return void this.passed.addText(line);
+      if (start === undefined) return this.#skip(text, line);
       const at = { line, column: offset + start + 1 };
       const scanner = new ObjectScanner();
       const end = text[start] === '{' ? scanner.scan(text, start) : 'damaged';
@@ -130,7 +133,9 @@ export class RecordCutter<Result> {
   #startOfObject(text: string, from: number): number | undefined {
     const rest = text.slice(from);
     if (/^\{\s*(?:"|$)/.test(rest)) return from;
-    if (/^(?:#|\/\/)/.test(rest) || !this.#keys.some((key) => rest.includes(key))) return undefined;
+    if (/^(?:#|\/\/)/.test(rest)) return undefined;
+    if (!this.#keys.some((key) => rest.includes(key)))
+      return this.#isDamaged(rest) ? from + Math.max(0, rest.indexOf('{')) : undefined;
     const brace = rest.search(/\{\s*"/);
     const isAfterKey = this.#keys.some((key) => rest.lastIndexOf(key, brace) >= 0);
     const isFirst = from === afterSeparators(text, 0);
@@ -178,6 +183,9 @@ export class RecordCutter<Result> {
     return this.take({ value, line: at.line, column: at.column, text, parser: undefined });
   }
 }
+
+/** Maximum number of text lines that are parsed together. */
+const BATCH = 1024;
 
 /** One object in a line, but not in the envelope of Docker's log files. */
 function isUsual(text: string): boolean {

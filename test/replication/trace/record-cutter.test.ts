@@ -120,3 +120,23 @@ law(
     expect(verdict.diagnostic.at?.line).toBeLessThanOrEqual(text.split('\n').length);
   else if (verdict.remarks === undefined) expect(verdict.summary.events).toBe(2);
 });
+
+const EVENT = JSON.stringify(vote('λ'));
+const between = (line: string) => outcome(`${ndjson(RIGHT)}${line}\n${ndjson([vote('b')])}`);
+
+test.each([
+  ...['”', '’', '＂', '`', '\\"', '""', '&quot;'].map((it) => EVENT.replaceAll('"', it)),
+  `10:00:00 ${EVENT.replaceAll('"', '“')}`,
+  EVENT.replace(/./g, '$&\0'),
+  'ote","server":"a","term":1,"candidate":"b"}',
+  "{ server: 'a', event: 'vote' }",
+])('a damaged event is an error: %j', async (line) => {
+  expect(await between(line)).toBe('4 format.syntax');
+});
+
+test.each(['the “event” loop is up', "{'port': 80}", 'event: tick', '}', 'state {term:1}'])(
+  'other output is skipped: %s',
+  async (line) => {
+    expect(await between(line)).toBe('accepted');
+  },
+);

@@ -1,0 +1,72 @@
+import { cleanLine } from '../../events/format/clean-line.js';
+import { searchEach, unlessHanging } from '../../events/format/time-limit.js';
+import { type Invalid, invalid } from '../../input/diagnostic.js';
+import { withoutTypography } from './damaged-line.js';
+import type { LogRecord } from './record-cutter.js';
+
+/** A line of a text log. `undecoded` is set if its bytes are not valid UTF-8. */
+export interface UnparsedLine {
+  readonly text: string;
+  readonly line: number;
+  readonly undecoded: Invalid | undefined;
+}
+
+/** A record, the reason why the line cannot be read, or undefined for other program output. */
+type Parsed = LogRecord | Invalid | undefined;
+
+/**
+ * Matches lines against a user's regular expressions, with a time limit for each line. Starting the
+ * timer costs more than a match, so lines come in batches. If an expression hangs, the results end
+ * with a diagnostic for that line.
+ */
+export function parseLines(
+  parsers: readonly RegExp[],
+  lines: readonly UnparsedLine[],
+): readonly Parsed[] {
+  const results: Parsed[] = [];
+  const longest = lines.reduce((most, { text }) => Math.max(most, text.length), 0);
+  const parse = (it: UnparsedLine): void => void results.push(parseLine(parsers, it));
+  const hang = unlessHanging(
+    (line) => ({ line, column: 1 }),
+    () => searchEach(lines, longest, parse, ({ line }) => line),
+  );
+  return hang ? [...results, hang] : results;
+}
+
+function parseLine(parsers: readonly RegExp[], { text, line, undecoded }: UnparsedLine): Parsed {
+  const record = firstMatch(parsers, text, line);
+  if (record) return undecoded ?? record;
+  const plain = withoutTypography(text);
+  if (plain === text || !firstMatch(parsers, plain, line)) return undefined;
+  let same = 0;
+  while (text[same] === plain[same]) same++;
+  return (
+    undecoded ??
+    invalid(
+      'format.syntax',
+      { line, column: same + 1 },
+      'a typographic or invisible character keeps this event from matching the parser',
+      'use plain quotes, spaces and hyphens',
+    )
+  );
+}
+
+function firstMatch(parsers: readonly RegExp[], raw: string, line: number): LogRecord | undefined {
+  const clean = cleanLine(raw);
+  // What looks like a prefix may be the program's own, but colours never belong to a field.
+  const asWritten = { text: raw, offset: 0 };
+  const ways =
+    clean.text === raw
+      ? [clean]
+      : raw.endsWith(clean.text)
+        ? [asWritten, clean]
+        : [clean, asWritten];
+  for (const { text, offset } of ways)
+    for (const parser of parsers) {
+      const match = parser.exec(text.trimEnd());
+      if (match === null) continue;
+      const value = clean.source ? { container: clean.source, ...match.groups } : match.groups;
+      return { value: value ?? {}, line, column: offset + 1, text: match.input, parser };
+    }
+  return undefined;
+}
