@@ -22,13 +22,13 @@ function isTail(text: string): boolean {
   return /"\s*:/.test(text) && /\}[\s,]*$/.test(text.slice(-80)) && !text.includes('{');
 }
 
-/** Undoes what word processors, chat programs and UTF-16 do to ASCII text. */
+/** Undoes what word processors and chat programs do to ASCII text. */
 export function withoutTypography(text: string): string {
   if (!/[^\t -~]/.test(text)) return text;
   return text
     .replace(/[“”„‟«»″]/g, '"')
     .replace(/[‘’‚‛′´]/g, "'")
     .replace(/[‐‑–—−]/g, '-')
-    .replace(/[\0\p{Cf}\ufffd]/gu, '')
+    .replace(/[\p{Cf}\ufffd]/gu, '')
     .normalize('NFKC');
 }

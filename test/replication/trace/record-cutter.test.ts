@@ -127,7 +127,6 @@ const between = (line: string) => outcome(`${ndjson(RIGHT)}${line}\n${ndjson([vo
 test.each([
   ...['”', '’', '＂', '`', '\\"', '""', '&quot;'].map((it) => EVENT.replaceAll('"', it)),
   `10:00:00 ${EVENT.replaceAll('"', '“')}`,
-  EVENT.replace(/./g, '$&\0'),
   'ote","server":"a","term":1,"candidate":"b"}',
   "{ server: 'a', event: 'vote' }",
 ])('a damaged event is an error: %j', async (line) => {
