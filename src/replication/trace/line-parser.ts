@@ -2,7 +2,16 @@ import { cleanLine } from '../../events/format/clean-line.js';
 import { searchEach, unlessHanging } from '../../events/format/time-limit.js';
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { withoutTypography } from './damaged-line.js';
-import type { LogRecord } from './record-cutter.js';
+
+/** An object of JSON in a log, or a line of text that an expression matches. */
+export interface LogRecord {
+  readonly value: object;
+  readonly line: number;
+  readonly column: number;
+  readonly text: string;
+  /** The expression whose groups are the fields of `value`. */
+  readonly parser: RegExp | undefined;
+}
 
 /** A line of a text log. `undecoded` is set if its bytes are not valid UTF-8. */
 export interface UnparsedLine {

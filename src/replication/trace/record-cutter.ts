@@ -8,18 +8,10 @@ import { parseQuickly } from '../../input/quick-json.js';
 import type { Path } from '../../kernel/model/model.js';
 import { damagedJsonTest } from './damaged-line.js';
 import type { TraceMapping } from './event.js';
-import { parseLines, type UnparsedLine } from './line-parser.js';
+import { type LogRecord, parseLines, type UnparsedLine } from './line-parser.js';
 import type { PassedLines } from './passed-lines.js';
 
-/** An object of JSON in a log, or a line of text that an expression matches. */
-export interface LogRecord {
-  readonly value: object;
-  readonly line: number;
-  readonly column: number;
-  readonly text: string;
-  /** The expression whose groups are the fields of `value`. */
-  readonly parser: RegExp | undefined;
-}
+export type { LogRecord };
 
 /** Where a field of a record stands. Few places are ever needed, so the text is parsed again. */
 export function placeIn({ line, column, text, parser }: LogRecord, path: Path): Position {
