@@ -38,10 +38,11 @@ export function beamer(
 }
 
 /**
- * Sizes in characters of source. Beamer keeps several copies of a frame in TeX's main memory, and
- * scans all of it again for each overlay, so long slide shows are split into small frames.
+ * Sizes in characters of source. Each takes up to 12 of the 3 million words that Beamer leaves free
+ * in TeX's main memory. Beamer also scans the whole frame again for each overlay, so long slide
+ * shows are split into small frames.
  */
-const [ONE_FRAME, SPLIT_FRAME, ONE_OVERLAY] = [400_000, 50_000, 300_000];
+const [ONE_FRAME, SPLIT_FRAME, ONE_OVERLAY] = [150_000, 50_000, 200_000];
 
 /** TeX cannot read a number above 16,383 as a coordinate. */
 const MAX_COORDINATE = 16_000;
