@@ -45,8 +45,8 @@ export class PassedLines {
       ...(this.cutOff ? [`Passed over: line ${this.cutOff}, which is cut off.`] : []),
       ...(cutCommand
         ? [
-            `The command in line ${cutCommand.line} was read only up to the key ` +
-              `${quote(cutCommand.key)}. If that key is part of the command, quote the command.`,
+            `The command in line ${cutCommand.line} was read only up to ` +
+              `${quote(cutCommand.key)}. If that is part of the command, quote the command.`,
           ]
         : []),
     ];

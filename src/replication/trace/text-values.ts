@@ -19,7 +19,7 @@ export function fieldIn(found: unknown, key: string): unknown {
 export interface CommandBounds {
   /** The keys that the mapping reads for this event. */
   readonly keys: ReadonlySet<string>;
-  /** Called with any other key that ends a command, because it could be part of the command. */
+  /** Called with any other key or word that ends a command, because it could be part of it. */
   readonly onDoubt: (key: string) => void;
 }
 
@@ -44,12 +44,19 @@ export function commandFieldIn(found: unknown, key: string, bounds: CommandBound
     if (name === undefined || earlierKeys.has(name)) return false;
     if (bounds.keys.has(name)) return true;
     if (sign !== separator) return false;
-    // A number, a no-op or a closed bracket is a whole command. A word may have arguments.
-    const command = valueIn(found, start, at);
-    if (commandIn(command) !== null && !/^-?\d*$|[)\]}]$/.test(command)) bounds.onDoubt(name);
+    if (!isComplete(valueIn(found, start, at))) bounds.onDoubt(name);
     return true;
   });
-  return valueIn(found, start, end);
+  const [first, whole] = [valueIn(found, start, pair.end), valueIn(found, start, end)];
+  if (first === whole || !isComplete(first)) return whole;
+  // In `cmd=7 from S0`, the words after the command differ between servers.
+  bounds.onDoubt(/\S+/.exec(found.slice(pair.end))![0]);
+  return first;
+}
+
+/** A number, a no-op or a closed bracket is a whole command, whereas a word may have arguments. */
+function isComplete(command: string): boolean {
+  return commandIn(command) === null || /^-?\d*$|[)\]}]$/.test(command);
 }
 
 /** A whole number, true or false. */

@@ -38,7 +38,7 @@ test.each<[string, string, Partial<TraceHeader>?]>([
   ['log a "recover" event', `${RUN}; a vote t=2 for=b; a execute i=1`],
   ['"start":{"index":2,"term":1}', 'a append i=1 t=1 voters=a,b; a append i=2 t=1'],
   ['"start":{"index":1,"term":1}', 'a append i=1 t=1; b vote t=2 for=a; a lead t=2'],
-  ['quote it', `${ELECT}; a append i=1 t=1 cmd=7; b append i=1 t=1 cmd=7 from a`],
+  ['quote it', `${ELECT}; a append i=1 t=1 cmd=x; b append i=1 t=1 cmd=x from a`],
 ])('the hint names the slip: %s', async (hint, log, header) => {
   expect((await rejection(log, header)).diagnostic.hint).toContain(hint);
 });
