@@ -5,6 +5,7 @@ import { type Validate, validator } from '../../input/validate.js';
 import type { Path } from '../../kernel/model/model.js';
 import { quote } from '../../text/json.js';
 import { etcdEventIn, etcdSchema } from './etcd/event.js';
+import { withVoterLog } from './etcd/vote-line.js';
 import type { TraceHeader } from './event.js';
 import { type EventShapes, isEventOf } from './fields.js';
 import { Mapper } from './mapping.js';
@@ -40,7 +41,8 @@ export function eventReader(header: TraceHeader, passed: PassedLines): EventRead
   };
   const mapped: EventReader['read'] = (record) => {
     const name = mapper.nameIn(record.value);
-    const event = name === undefined ? undefined : mapper.eventIn(record.value, name);
+    const found = name === undefined ? undefined : mapper.eventIn(record.value, name);
+    const event = found && record.parser ? withVoterLog(found, record.text) : found;
     if (event === undefined) passed.add(record.value, name, record.line);
     if (mapper.doubtfulKey) passed.cutCommand ??= { line: record.line, key: mapper.doubtfulKey };
     const other = ofOtherProtocol(header, record, name ?? '', event !== undefined);

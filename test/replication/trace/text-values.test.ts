@@ -68,11 +68,10 @@ law([fc.constantFrom('promise', 'accept'), rest], { numRuns: 1000 })(
 
 test.each([
   'put x 5',
-  '{put x} 5',
   '&{Op:put Args:[x 5]}',
   "('put', ')', 5)",
   "Put{key='x', value=5}",
-  'Put[key=x, value=5] now',
+  'Put[key=x, value=5]',
   "it's 5) or 6",
   'get http://host/a b',
   'set n=5',
@@ -90,6 +89,29 @@ test.each(['{n:2 i:7 v:put x 5} sent', "n=2 i=7 v='put x 5' sent", 'n=2 v=put x 
 
 test('the verdict says when an unknown key may belong to a command', async () => {
   const check = (v: string) => checkTrace(`a accept n=0 i=1 v=${v}`, { servers: ['a'], mapping });
-  expect(await check('set x=5')).toMatchObject({ remarks: [expect.stringContaining('key "x"')] });
+  expect(await check('set x=5')).toMatchObject({ remarks: [expect.stringContaining('up to "x"')] });
   expect(await check('101 peer=2')).not.toHaveProperty('remarks');
+});
+
+test.each([
+  ['7 from S0', '7'],
+  ['{put x 5} (follower)', '{put x 5}'],
+  ['<nil> from S1', null],
+])('words after the complete command in %s are left out, with a remark', async (text, value) => {
+  expect(read('accept', `n=2 i=7 v=${text}`)).toMatchObject({ value });
+  const verdict = await checkTrace(`a accept n=0 i=1 v=${text}`, { servers: ['a'], mapping });
+  expect(verdict).toMatchObject({ remarks: [expect.stringContaining('read only up to')] });
+});
+
+test.each([
+  ['1, index: 3', 'accepted'],
+  ['1, index: 4', '1 trace.vote-outdated'],
+])("a vote in etcd's ordinary log is checked against the voter's term %s", async (own, verdict) => {
+  const line = `b [logterm: ${own}, vote: 0] cast MsgVote for a [logterm: 1, index: 3] at term 2`;
+  const parser =
+    '^(?<server>\\w) .* (?<event>MsgVote) for (?<candidate>\\w) ' +
+    '.logterm: (?<lastTerm>\\d), index: (?<lastIndex>\\d). at term (?<term>\\d)';
+  const mapping = { parser, events: { MsgVote: 'vote' } } as const;
+  const header = { protocol: 'raft', servers: ['a', 'b'], without: ['append'], mapping } as const;
+  expect(await outcome(line, header)).toBe(verdict);
 });

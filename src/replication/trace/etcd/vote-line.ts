@@ -1,0 +1,15 @@
+/** How etcd's ordinary log begins a vote: with the last entry of the voter's own log. */
+const VOTE = /\[logterm: (\d+), index: (\d+), vote: \w+\] cast MsgVote for /;
+
+/**
+ * Adds the voter's last entry to a vote that a parser has read from etcd's ordinary log. Without
+ * it, a log that has no `append` events could not show that a candidate was out of date.
+ */
+export function withVoterLog<Event extends Readonly<Record<string, unknown>>>(
+  event: Event,
+  line: string,
+): Event {
+  const match = event['event'] === 'vote' && 'lastIndex' in event ? VOTE.exec(line) : null;
+  if (match === null) return event;
+  return { voterLastTerm: Number(match[1]), voterLastIndex: Number(match[2]), ...event };
+}
