@@ -3,6 +3,7 @@ import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Answer } from '../report/answer.js';
 import { renderStandings, similarityWords } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare } from './framework/question.js';
 import { Refusal } from './framework/refusal.js';
 import { executionArgument } from './options/execution.js';
@@ -12,14 +13,18 @@ import { jsonOption } from './options/output.js';
 
 const HELP = `
 Exit code: 0 if the executions are similar, 1 if not.
-
-Examples:
-  sameview similar '0000' '0000 p0@1-p3' -f 1
-  sameview similar '0000 p0!1-p3' '0000 p3?1-p0' -f 1 --failures general-omission
 `;
 
+const EXAMPLES: readonly HelpExample[] = [
+  ['Find the processes that do not notice a crash', "similar '0000' '0000 p0@1-p3' -f 1"],
+  [
+    'Compare a send omission with a receive omission',
+    "similar '0000 p0!1-p3' '0000 p3?1-p0' -f 1 --failures general-omission",
+  ],
+];
+
 export const declare: Declare = (command, _, answering) => {
-  const ofExecutions = command
+  const ofExecutions = withExamples(command, EXAMPLES)
     .description(
       'Compares two executions process by process: who sees the same in both, who is faulty, ' +
         'and where the views of the others begin to differ.',

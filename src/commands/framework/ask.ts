@@ -1,10 +1,16 @@
-import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
+import {
+  Command,
+  CommanderError,
+  type CommandUnknownOpts,
+  Help,
+} from '@commander-js/extra-typings';
 import type { Answer } from '../../report/answer.js';
 import { closest } from '../../text/closest.js';
 import { quote } from '../../text/json.js';
 import { COMMANDS } from '../command-list.js';
 import { formatIn, noteEnding } from '../options/output.js';
 import type { Context } from './context.js';
+import { examplesSection } from './examples.js';
 import { exists } from './files.js';
 import { type CommandHost, needsShell } from './host.js';
 import type { Answered, Answering, Declare, Form, Reply } from './question.js';
@@ -158,6 +164,12 @@ export async function declareProgram(
   declare: (question: Declare, command: Command) => void,
 ): Promise<void> {
   program
+    .configureHelp({
+      formatHelp: (command, help) =>
+        Help.prototype.formatHelp
+          .call(help, command, help)
+          .replace(/^(?=Arguments:|Options:)/m, () => examplesSection(command)),
+    })
     .description(
       'Generates, checks and explains the chains of look-alike executions that prove the ' +
         'f+1 round lower bound for consensus.',
