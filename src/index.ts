@@ -1,15 +1,15 @@
 /**
- * sameview as a library: what most programs need. All else is in the entries `sameview/kernel`,
- * `/chain`, `/refute`, `/recovery`, `/replication`, `/draw` and `/commands`.
+ * The exports that most programs need. The rest is in the entry points `sameview/kernel`, `/chain`,
+ * `/refute`, `/recovery`, `/replication`, `/draw` and `/commands`.
  *
- * Processes count from 0, rounds from 1, executions of a chain from 0. What is wrong with an input
- * is a value (`Diagnostic`, or a verdict that says so); an exception is a mistake of the caller, or
- * ours. Every name below stands in an example on the page docs/reference/library.md.
+ * Processes and executions count from 0, and rounds from 1. Bad input is reported as a value (a
+ * `Diagnostic` or a verdict); an exception means a bug in the caller or in sameview. See
+ * docs/reference/library.md for an example of every export.
  *
  * @module sameview
  */
 
-// What only the first release had here. An editor strikes these names out.
+// Deprecated names from the first release.
 export * from './compat/functions.js';
 export { checkTrace, readStory, refute, similarity } from './compat/functions.js';
 export * from './compat/names.js';

@@ -3,7 +3,7 @@ import { uniformFloat64 } from 'pure-rand/distribution/uniformFloat64';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 
-/** Chance that is the same for the same seed, a whole number of which the last 32 bits count. */
+/** A seeded random number generator. Only the low 32 bits of the seed are used. */
 export class Random {
   readonly #generator;
 
@@ -11,12 +11,12 @@ export class Random {
     this.#generator = xoroshiro128plus(seed | 0);
   }
 
-  /** A whole number from 0 up to, but not including, `limit`. */
+  /** An integer from 0 up to, but not including, `limit`. */
   below(limit: number): number {
     return uniformInt(this.#generator, 0, limit - 1);
   }
 
-  /** The same for numbers of any size. */
+  /** Like `below`, for integers of any size. */
   belowBig(limit: bigint): bigint {
     return uniformBigInt(this.#generator, 0n, limit - 1n);
   }
@@ -26,12 +26,12 @@ export class Random {
     return uniformFloat64(this.#generator);
   }
 
-  /** One of them; undefined if there is none. */
+  /** A random item, or undefined if there are none. */
   pick<T>(values: readonly T[]): T | undefined {
     return values.length === 0 ? undefined : values[this.below(values.length)];
   }
 
-  /** All of them in some order, each order as likely as any other. */
+  /** A uniformly random permutation of the items. */
   shuffled<T>(values: readonly T[]): readonly T[] {
     const order = [...values];
     for (let i = order.length - 1; i > 0; i--) {

@@ -1,24 +1,24 @@
 /**
- * Long work in one thread, done in steps of some milliseconds, so that the caller can show progress
- * and stop it in between. It yields how much is done, and returns the result. The number is the
- * share from 0 to 1, unless the work says what it counts.
+ * A long computation that yields every few milliseconds, so that the caller can show progress or
+ * stop it. It yields its progress, a fraction from 0 to 1 unless documented otherwise, and returns
+ * the result.
  */
 export type Work<T> = Generator<number, T, undefined>;
 
-/** The same for work that waits for input or output. */
+/** Like `Work`, for a computation that waits for input or output. */
 export type AsyncWork<T> = AsyncGenerator<number, T, undefined>;
 
-/** What long work is called on its progress line, and in which unit it counts. */
+/** The label and unit of a computation's progress line. */
 export interface TaskDescription {
   /** As in "checked" or "searching". */
   readonly doing: string;
-  /** As in "links". Left out where the work tells its share from 0 to 1. */
+  /** As in "links". Omit it if progress is a fraction from 0 to 1. */
   readonly unit?: string;
-  /** How many units there are, where that is known. */
+  /** The total number of units, if known. */
   readonly total?: number;
 }
 
-/** Does all of it at once. */
+/** Runs a computation to completion and returns its result. */
 export function runToEnd<T>(work: Work<T>): T {
   for (;;) {
     const step = work.next();
@@ -26,10 +26,10 @@ export function runToEnd<T>(work: Work<T>): T {
   }
 }
 
-/** A limit, say for the states in memory, was reached before the result. */
+/** A limit, such as the number of states, was reached before there was a result. */
 export class LimitReached extends Error {}
 
-/** Work that is a part of more: its share from 0 to 1 becomes the share from `from` to `to`. */
+/** Rescales the progress of a subtask from the range 0 to 1 to the range `from` to `to`. */
 export function* scaleProgress<T>(work: Work<T>, from: number, to: number): Work<T> {
   for (;;) {
     const step = work.next();
@@ -39,8 +39,8 @@ export function* scaleProgress<T>(work: Work<T>, from: number, to: number): Work
 }
 
 /**
- * Calls a function that does a small part of the work each time, until it answers. `done` tells
- * how much was done by then.
+ * Calls a function repeatedly until it returns a result. After each call, `done` reports the
+ * progress so far.
  */
 export function* repeat<T>(advance: () => T | undefined, done: () => number): Work<T> {
   for (;;) {

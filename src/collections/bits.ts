@@ -1,6 +1,6 @@
 /* Sets of at most 31 processes, as bits: process p is bit p. */
 
-/** All of them among `n`. */
+/** The set of all `n` processes. */
 export function fullSet(n: number): number {
   return 2 ** n - 1;
 }
@@ -11,7 +11,7 @@ export function sizeOf(set: number): number {
   return size;
 }
 
-/** Its members in increasing order. */
+/** The members of a set in increasing order. */
 export function membersOf(set: number): readonly number[] {
   const members: number[] = [];
   for (let rest = set; rest !== 0; rest &= rest - 1) members.push(31 - Math.clz32(rest & -rest));

@@ -1,5 +1,5 @@
 /**
- * A list of whole numbers of 32 bits that grows, in a typed array: an ordinary array would take
+ * A list of 32-bit integers that can grow, in a typed array: an ordinary array would take
  * twice the memory.
  */
 export class IntList {

@@ -20,7 +20,7 @@ export class Interned<T> {
     return this.#items.push(item) - 1;
   }
 
-  /** @throws RangeError where nothing has the number */
+  /** @throws RangeError if no item has this number */
   item(number: number): T {
     const item = this.#items[number];
     if (item === undefined) throw new RangeError(`nothing has the number ${number}`);

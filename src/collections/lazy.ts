@@ -1,4 +1,4 @@
-/** The same function, which does its work only at the first call. */
+/** Wraps a function so that it computes its result only on the first call. */
 export function once<T>(make: () => T): () => T {
   let made: { readonly it: T } | undefined;
   return () => {

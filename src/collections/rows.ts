@@ -2,7 +2,7 @@
 const PIECE = 1 << 14;
 
 /**
- * Different rows of `width` whole numbers of 32 bits, numbered from 0 in the order in which they
+ * Distinct rows of `width` 32-bit integers, numbered from 0 in the order in which they
  * came. It is an open-addressing hash table over one typed array: millions of rows as objects of
  * their own would not fit into memory. Rows are compared in full. A row takes 4 · width bytes, and
  * 8 to 16 more in the hash table; a table that grows needs both at once for a moment.
@@ -25,7 +25,7 @@ export class Rows {
     return this.#size;
   }
 
-  /** The number of the row, which is put in where it is new: then it is the `size` from before. */
+  /** The index of the row. A new row is appended, so its index is the previous `size`. */
   intern(row: Int32Array): number {
     let slot = this.#slotOf(row);
     const known = this.#slots[slot]!;
@@ -39,7 +39,7 @@ export class Rows {
     return this.#size++;
   }
 
-  /** The number of the row, undefined where it is not in. */
+  /** The index of the row, or undefined if it is absent. */
   find(row: Int32Array): number | undefined {
     const number = this.#slots[this.#slotOf(row)]!;
     return number < 0 ? undefined : number;
@@ -49,7 +49,7 @@ export class Rows {
     return this.#cells[number * this.width + column]!;
   }
 
-  /** The row itself, not a copy: it must not be changed, and is out of date once more come in. */
+  /** The row itself, not a copy: do not change it, or keep it after adding more. */
   row(number: number): Int32Array {
     return this.#cells.subarray(number * this.width, (number + 1) * this.width);
   }
@@ -90,7 +90,7 @@ export class Rows {
 }
 
 /**
- * Different lists of whole numbers of 32 bits, numbered from 0 in the order in which they came. A
+ * Distinct lists of 32-bit integers, numbered from 0 in the order in which they came. A
  * list takes 4 bytes for each of its numbers, and 12 to 20 more.
  */
 export class Sequences {
@@ -105,7 +105,7 @@ export class Sequences {
     return this.#size;
   }
 
-  /** The number of the list in `cells` from `start` to `end`, which is put in where it is new. */
+  /** The index of the list in `cells` from `start` to `end`. A new list is appended. */
   intern(cells: Int32Array, start: number, end: number): number {
     const mask = this.#slots.length - 1;
     let slot = hash(cells, start, end) & mask;
@@ -119,7 +119,7 @@ export class Sequences {
     return this.#size - 1;
   }
 
-  /** The list itself, not a copy: it must not be changed, and is out of date once more come in. */
+  /** The list itself, not a copy: do not change it, or keep it after adding more. */
   list(number: number): Int32Array {
     return this.#cells.subarray(this.#starts[number], this.#starts[number + 1]);
   }
@@ -160,7 +160,7 @@ export class Sequences {
   }
 }
 
-/** The same cells, and as many new ones. */
+/** A copy of the cells with twice the capacity. */
 export function doubled(cells: Int32Array): Int32Array<ArrayBuffer> {
   const more = new Int32Array(2 * cells.length);
   more.set(cells);

@@ -1,5 +1,5 @@
 /**
- * Which of the things 0 … size−1 belong together (Galler and Fischer; paths are halved, the smaller
+ * Disjoint sets over 0 … size−1 (Galler and Fischer; paths are halved, the smaller
  * set joins the larger).
  */
 export class UnionFind {

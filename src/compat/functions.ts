@@ -81,7 +81,7 @@ function todaysLimits({ progress, ...limits }: EarlierLimits): Limits {
   return progress ? { ...limits, progress: ({ executions }) => progress(executions) } : limits;
 }
 
-/** @deprecated Now in sameview/refute. */
+/** @deprecated Moved to sameview/refute. */
 export async function refuteIsolated(
   reference: string,
   directory: string,
@@ -92,7 +92,7 @@ export async function refuteIsolated(
   return judge(reference, directory, todaysRequest(request), todaysLimits(limits));
 }
 
-/** @deprecated Now in sameview/refute. */
+/** @deprecated Moved to sameview/refute. */
 export async function replayIsolated(
   reference: string,
   directory: string,
@@ -103,7 +103,7 @@ export async function replayIsolated(
   return run(reference, directory, setting, todaysLimits(limits));
 }
 
-/** @deprecated Now in sameview/refute. */
+/** @deprecated Moved to sameview/refute. */
 export const loadAlgorithm: typeof loading.loadAlgorithm = async (...args) =>
   (await import('../isolation/load/load.js')).loadAlgorithm(...args);
 
@@ -118,7 +118,7 @@ export function similarity(...args: Parameters<typeof similarities.similarity>) 
 }
 
 interface EarlierStanding extends ProcessComparison {
-  /** @deprecated Now `difference`. */
+  /** @deprecated Use `difference`. */
   readonly parting: ProcessComparison['difference'];
 }
 
@@ -126,7 +126,7 @@ export type {
   /** @deprecated Use ProcessComparison from sameview/kernel. */ EarlierStanding as Standing,
 };
 
-/** @deprecated Now in sameview/chain, for a proof that was accepted. */
+/** @deprecated Moved to sameview/chain, for a proof that was accepted. */
 export function expand(proof: Proof<number>, accepted: Model | ProofAccepted): Chain {
   if ('kind' in accepted) return expanding.expand(proof, accepted);
   const checker = new ProofChecker(proof, accepted);
@@ -140,17 +140,17 @@ export function expand(proof: Proof<number>, accepted: Model | ProofAccepted): C
   return expanding.expand(proof, verdict);
 }
 
-/** @deprecated Now in sameview/chain, for bytes as they arrive. */
+/** @deprecated Moved to sameview/chain, where it takes a stream. */
 export function readProof(bytes: TextSource): Promise<ProofResult> {
   return proofs.readProof(bytes);
 }
 
-/** @deprecated Now readShardResult in sameview/chain. */
+/** @deprecated Use readShardResult from sameview/chain. */
 export function readResult(bytes: Uint8Array, _tool: string): ReadShardResult {
   return parseShardResult(bytes);
 }
 
-/** @deprecated Give the bytes as they arrive, as in `readStory([bytes])`. */
+/** @deprecated Pass a stream, as in `readStory([bytes])`. */
 export function readStory(bytes: Uint8Array): StoryResult;
 /** Reads a story. */
 export function readStory(chunks: TextSource): Promise<StoryResult>;
@@ -158,7 +158,7 @@ export function readStory(input: TextSource): StoryResult | Promise<StoryResult>
   return input instanceof Uint8Array ? parseStory(input) : stories.readStory(input);
 }
 
-/** @deprecated Now playStory. */
+/** @deprecated Use playStory. */
 export function tell(story: Story) {
   const { events, impossible, ...outcome } = playStory(story);
   const scenes = events.map(({ step: event, ...it }) =>
@@ -206,20 +206,20 @@ export type {
   EarlierExploreOptions as ExploreOptions,
 };
 
-/** @deprecated Now in sameview/replication, in steps, where `places` are `localStates`. */
+/** @deprecated Moved to sameview/replication, as a generator; `places` are `localStates`. */
 export async function explore(instance: Instance, options: EarlierExploreOptions) {
   const exploration = await answerOf(exploring.explore(instance, options), options.pause);
   return { ...exploration, places: exploration.localStates };
 }
 
-/** @deprecated Now in sameview/replication, in steps. */
+/** @deprecated Moved to sameview/replication, as a generator. */
 export const stableLeader = (instance: Instance, options: EarlierExploreOptions) =>
   answerOf(leading.stableLeader(instance, options), options.pause);
 
-/** @deprecated Now in sameview/replication, in steps. */
+/** @deprecated Moved to sameview/replication, as a generator. */
 export const duel = (...args: Parameters<typeof duels.duel>) => runToEnd(duels.duel(...args));
 
-/** @deprecated Now in sameview/recovery, in steps. */
+/** @deprecated Moved to sameview/recovery, as a generator. */
 export const compare = (options: comparing.ComparisonOptions, pause?: () => Promise<void>) =>
   answerOf(comparing.compare(options), pause);
 
@@ -228,7 +228,7 @@ export type BackoffOptions = Omit<contests.ContestOptions, 'backOff'> & {
   readonly patience: contests.BackOff;
 };
 
-/** @deprecated Now in sameview/replication, where `patience` is `backOff`. */
+/** @deprecated Moved to sameview/replication, where `patience` is `backOff`. */
 export const contest = ({ patience, ...options }: BackoffOptions) =>
   contests.contest({ ...options, backOff: patience });
 
@@ -236,33 +236,33 @@ function withHappened<T extends { readonly events: unknown }>(it: T) {
   return { ...it, happened: it.events as T['events'] };
 }
 
-/** @deprecated Now in sameview/replication, where `happened` is `events`. */
+/** @deprecated Moved to sameview/replication, where `happened` is `events`. */
 export const step = (...args: Parameters<typeof stepping.step>) =>
   withHappened(stepping.step(...args));
 
-/** @deprecated Now in sameview/replication, where `happened` is `events`. */
+/** @deprecated Moved to sameview/replication, where `happened` is `events`. */
 export const randomSchedule = (schedule: schedules.Schedule) =>
   withHappened(schedules.randomSchedule(schedule));
 
-/** @deprecated Now in sameview/replication, where `happened` is `events`. */
+/** @deprecated Moved to sameview/replication, where `happened` is `events`. */
 export function replayActions(...args: Parameters<typeof replaying.replay>) {
   const { steps, run } = replaying.replay(...args);
   return { steps: steps.map(withHappened), run };
 }
 
-/** @deprecated Now in sameview/recovery, where `targets` are `items`. */
+/** @deprecated Moved to sameview/recovery, where `targets` are `items`. */
 export function rollbackGraph(pattern: Parameters<typeof rollbacks.rollbackGraph>[0]) {
   const graph = rollbacks.rollbackGraph(pattern);
   return { ...graph, targets: graph.items };
 }
 
-/** @deprecated Now in sameview/recovery, where `actions` are `events`. */
+/** @deprecated Moved to sameview/recovery, where `actions` are `events`. */
 export function workload(options: workloads.WorkloadOptions) {
   const made = workloads.workload(options);
   return { ...made, actions: made.events };
 }
 
-/** @deprecated The layout of a log is found in the log itself. */
+/** @deprecated The log's layout is now detected automatically. */
 export const DEFAULT_PARSER = /(?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})/;
 
 type EarlierExploration = Awaited<ReturnType<typeof explore>>;

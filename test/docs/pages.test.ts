@@ -2,13 +2,14 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { COMMANDS } from '../../src/commands/command-list.js';
+import { CODES } from '../../src/input/codes.js';
 import { ROOT } from '../folder.js';
 import { refresh } from './refresh.js';
 
 const PAGES = [
   'README.md',
   ...readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.md'))
+    .filter((file) => file.endsWith('.md') && !file.includes('generated'))
     .map((file) => `docs/${file}`),
 ];
 const textOf = (page: string): string => readFileSync(ROOT + page, 'utf8');
@@ -42,21 +43,22 @@ describe.each(PAGES)('%s', (page) => {
   });
 });
 
-test('the README can be read in ten minutes', () => {
-  expect(textOf('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(160);
+test('the README has at most 120 lines', () => {
+  expect(textOf('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(120);
 });
 
-test('the reference has the help of every command', () => {
-  const page = textOf('docs/reference/commands.md');
-  const isThere = ({ name }: { readonly name: string }) =>
-    page.includes(`\n## \`${name}\`\n\n\`\`\`console\n$ sameview help ${name}\n`);
-  expect(COMMANDS.filter((command) => !isThere(command))).toEqual([]);
+test('the generated reference has the help of every command, and every code', () => {
+  const page = textOf('docs/reference/generated/commands.md');
+  const hasHelp = ({ name }: { readonly name: string }) =>
+    page.includes(`\n## \`sameview ${name}\`\n`) && page.includes(`Usage: sameview ${name} `);
+  expect(COMMANDS.filter((command) => !hasHelp(command))).toEqual([]);
+  const index = textOf('docs/reference/generated/diagnostics.md');
+  expect(Object.keys(CODES).filter((code) => !index.includes(`\`${code}\``))).toEqual([]);
 });
 
-test('every page is in the list of its folder, or in that of all pages', () => {
-  const [lists, pages] = [true, false].map((isList) =>
-    PAGES.filter((page) => page.endsWith('README.md') === isList),
-  ) as [string[], string[]];
+test('every page is linked from the list of all pages, or from the index of codes', () => {
+  const lists = ['docs/README.md', 'docs/reference/generated/diagnostics.md'];
+  const pages = PAGES.filter((page) => !page.endsWith('README.md'));
   const linked = lists.flatMap((list) =>
     Array.from(textOf(list).matchAll(/\]\(([^)#]+)/g), ([, link]) => join(dirname(list), link!)),
   );
@@ -64,8 +66,7 @@ test('every page is in the list of its folder, or in that of all pages', () => {
 });
 
 test(
-  'every lemma that the kernel is tagged with stands in the table that leads from the slides ' +
-    'to the code, with that file',
+  'every lemma that the kernel is tagged with is in the table of lemmas, with its file',
   () => {
     const kernel = readdirSync(`${ROOT}src/kernel`, { recursive: true, encoding: 'utf8' });
     const tagged = kernel
@@ -78,7 +79,7 @@ test(
           }),
         ),
       );
-    const rows = textOf('docs/explanation/soundness.md')
+    const rows = textOf('docs/explanation/trust.md')
       .split('\n')
       .filter((line) => /^\| L\d /.test(line));
     const missing = tagged.filter(

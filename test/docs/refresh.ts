@@ -1,30 +1,22 @@
 import {
   mkdirSync,
   mkdtempSync,
-  readdirSync,
-  readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { CODES, type Code } from '../../src/input/codes.js';
-import { EARLIER_CODES } from '../../src/input/earlier-codes.js';
-import { TRACE_RULES } from '../../src/replication/trace/paxos/reasons.js';
-import { RAFT_RULES } from '../../src/replication/trace/raft/reasons.js';
 import { INPUT_FAULTS, isRule } from '../../src/replication/trace/rule.js';
 import { PROGRAM, ROOT } from '../folder.js';
 import { printed } from './shell.js';
-
-const DIAGNOSTICS = join(ROOT, 'docs/reference/diagnostics/');
 
 const BLOCK = /^```(text|ts|json|console) ?(\S*)\n([\s\S]*)^```$/m;
 const BLOCKS = /^(```(?:text|ts|json|console) ?\S*\n[\s\S]*?^```$)/m;
 
 /**
  * A page of the documentation as it would be if written today: every ```console block with what its
- * commands print, and the tables of diagnostics. A block ```text NAME, ```ts NAME or ```json NAME
+ * commands print. A block ```text NAME, ```ts NAME or ```json NAME
  * is a file that the commands after it find; they find the bundled scenarios, the examples and the
  * library too.
  */
@@ -40,7 +32,7 @@ export async function refresh(page: string): Promise<string> {
     symlinkSync(join(ROOT, 'node_modules', '.bin'), join(folder, 'node_modules', '.bin'));
     let fresh = '';
     for (const piece of page.split(BLOCKS)) fresh += await refreshed(piece, folder);
-    return TABLES.reduce(withTable, fresh);
+    return fresh;
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -85,45 +77,9 @@ function folded(text: string): string {
   });
 }
 
-/** The tables that are written from the program: a table with these heads has these rows. */
-const TABLES: readonly (readonly (readonly string[])[])[] = [
-  [
-    ['code', 'meaning'],
-    ...Object.entries(CODES).flatMap(([code, meaning]) =>
-      isOfTraces(code) ? [] : [[linkTo(code), meaning]],
-    ),
-  ],
-  [
-    ['rule', 'broken where', 'because'],
-    ...Object.entries(TRACE_RULES).map(([rule, why]) => [tick(rule), CODES[rule as Code], why]),
-  ],
-  [
-    ['rule of Raft', 'broken where', 'because'],
-    ...Object.entries(RAFT_RULES).map(([rule, why]) => [tick(rule), CODES[rule as Code], why]),
-  ],
-  [
-    ['first release', 'today'],
-    ...[...EARLIER_CODES].map(([now, before]) => [before, now].map(tick)),
-  ],
-  [['code', 'why it cannot be checked'], ...INPUT_FAULTS.map((code) => [tick(code), CODES[code]])],
-];
-
-/** Those have a page of their own. */
+/** Whether a code belongs to the log checkers, which have no example sections. */
 export function isOfTraces(code: string): boolean {
   return isRule(code) || INPUT_FAULTS.some((fault) => fault === code);
-}
-
-/** All other codes have a section on one of the pages about diagnostics. */
-function linkTo(code: string): string {
-  const pages = readdirSync(DIAGNOSTICS).filter((file) => file !== 'README.md');
-  const page = pages.find((file) =>
-    readFileSync(DIAGNOSTICS + file, 'utf8').includes(`\n## ${tick(code)}\n`),
-  );
-  return `[${tick(code)}](${page}#${code.replace('.', '')})`;
-}
-
-function tick(code: string): string {
-  return `\`${code}\``;
 }
 
 /** A page with these rows in the table that has their first row as its head. */

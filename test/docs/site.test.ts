@@ -87,7 +87,7 @@ test('indices and exponents are set as such, and names with an underscore stay',
   const page = (name: string) => readFileSync(`${DIST}docs/explanation/${name}.html`, 'utf8');
   expect(page('one-idea')).toContain('n(2n−1)<sup>r</sup>');
   expect(page('short')).toContain('T<sub>k+1</sub>');
-  expect(page('formal')).toContain('>n_minus_one<');
+  expect(page('trust')).toContain('>n_minus_one<');
 });
 
 test('the first page shows the lesson, and leads into it', async (context) => {
@@ -132,6 +132,14 @@ test('the search finds a diagnostic, and no request leaves the host', async (con
   await page.waitForURL(/diagnostics\/chains(?:\.html)?#linkview-differs$/);
   expect(requests.filter((url) => !url.startsWith(home) && !url.startsWith('data:'))).toEqual([]);
   expect(complaints).toEqual([]);
+});
+
+test('a search for "notation" finds the page on notation first', async (context) => {
+  await chromium.start(context);
+  const { page } = await chromium.visit(home);
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('searchbox').fill('notation');
+  expect(await page.locator('a.result').first().getAttribute('href')).toContain('/notation');
 });
 
 test.for(['tutorials/first-proof', 'explanation/speed', 'explanation/graph'])(

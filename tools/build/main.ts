@@ -11,6 +11,7 @@ const STEPS = {
   pages: async () => (await import('./pages.js')).buildPages({ withPlayground: false }),
   playground: async () => (await import('./pages.js')).buildPages({ withPlayground: true }),
   man: async () => (await import('./man.js')).buildManual(),
+  reference: async () => (await import('./reference.js')).buildReference(),
   types: async () => (await import('./types.js')).buildTypes(),
 } satisfies Record<string, () => Promise<void>>;
 
@@ -22,7 +23,7 @@ type Step = keyof typeof STEPS;
  */
 function stepsOfInstall(): readonly Step[] {
   const isCi = process.env['npm_command'] === 'ci';
-  return isCi ? ['clean', 'code', 'pages'] : ['clean', 'code', 'playground', 'man', 'types'];
+  return isCi ? ['clean', 'code', 'pages'] : ['clean', 'code', 'playground', 'man', 'reference', 'types'];
 }
 
 const given = process.argv.slice(2);

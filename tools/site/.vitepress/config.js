@@ -11,7 +11,7 @@ const ICON = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16">
 
 export default defineConfig({
   title: 'sameview',
-  description: 'Why consensus takes f+1 rounds: proofs that are written, checked and drawn.',
+  description: 'Generate, check and draw the proof that consensus needs f+1 rounds.',
   lang: 'en',
   head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(ICON)}` }]],
   srcDir: '../..',

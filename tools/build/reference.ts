@@ -1,0 +1,80 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { CODES } from '../../src/input/codes.js';
+import { EARLIER_CODES } from '../../src/input/earlier-codes.js';
+import { TRACE_RULES } from '../../src/replication/trace/paxos/reasons.js';
+import { RAFT_RULES } from '../../src/replication/trace/raft/reasons.js';
+import { declaredProgram, helpOf } from './program.js';
+
+/*
+ * Generates the two reference pages that only repeat what the program knows: the help of every
+ * command, and the index of diagnostic codes. The site and the package include them.
+ */
+
+const FOLDER = 'docs/reference/generated';
+const EXAMPLES = 'docs/reference/diagnostics';
+
+export async function buildReference(): Promise<void> {
+  mkdirSync(FOLDER, { recursive: true });
+  writeFileSync(`${FOLDER}/commands.md`, commandsPage(await declaredProgram()));
+  writeFileSync(`${FOLDER}/diagnostics.md`, diagnosticsPage());
+}
+
+function commandsPage(program: CommandUnknownOpts): string {
+  const sections = (command: CommandUnknownOpts, path: string): readonly string[] => [
+    `## \`${path}\`\n\n\`\`\`txt\n${helpOf(command).trim()}\n\`\`\`\n`,
+    ...command.commands.flatMap((it) => sections(it, `${path} ${it.name()}`)),
+  ];
+  return ['# Command reference\n', ...sections(program, 'sameview')].join('\n');
+}
+
+function diagnosticsPage(): string {
+  const pages = new Map(
+    readdirSync(EXAMPLES).flatMap((page) =>
+      Array.from(
+        readFileSync(`${EXAMPLES}/${page}`, 'utf8').matchAll(/^## `(.*)`$/gm),
+        ([, code]) => [code!, page] as const,
+      ),
+    ),
+  );
+  const meanings = new Map<string, string>(Object.entries(CODES));
+  const linked = (code: string): string =>
+    pages.has(code)
+      ? `[\`${code}\`](../diagnostics/${pages.get(code)}#${code.replace('.', '')})`
+      : `\`${code}\``;
+  const rules = (reasons: Readonly<Record<string, string>>): string =>
+    table(
+      ['Code', 'Violation', 'Why it matters'],
+      Object.entries(reasons).map(([code, why]) => [linked(code), meanings.get(code)!, why]),
+    );
+  const others = [...meanings].filter(([code]) => !(code in TRACE_RULES || code in RAFT_RULES));
+  return `# Diagnostic codes
+
+Errors have the form \`file:line:column: code: message\`. A code never changes its meaning. Run
+\`sameview explain CODE\` to see it with an example and a fix.
+
+${table(
+  ['Code', 'Meaning'],
+  others.map(([code, meaning]) => [linked(code), meaning]),
+)}
+## Rules for Paxos traces
+
+${rules(TRACE_RULES)}
+## Rules for Raft logs
+
+${rules(RAFT_RULES)}
+## Renamed codes
+
+JSON reports give the old name in \`earlierCode\`, and SARIF in \`deprecatedIds\`.
+
+${table(
+  ['Old name', 'Current name'],
+  [...EARLIER_CODES].map(([now, before]) => [`\`${before}\``, linked(now)]),
+)}`;
+}
+
+function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [header, header.map(() => '---'), ...rows]
+    .map((cells) => `| ${cells.map((it) => it.replaceAll('|', '\\|')).join(' | ')} |\n`)
+    .join('');
+}
