@@ -1,4 +1,4 @@
-(** * The lower bound, by the textbook's chain (slides: "The Idea"; theory: the textbook recursion;
+(** * The lower bound, by the textbook's chain (slides: "The Idea"; docs/explanation/lower-bound.md;
     src/lower-bound/chain/crash-chain.ts) *)
 
 From Coq Require Import List Arith Bool Lia.
@@ -51,6 +51,6 @@ Definition turn (n r i : nat) : list execution :=
 (** From α^0 to α^n. *)
 Definition textbook (n r : nat) : list execution := flat_map (turn n r) (seq 0 n).
 
-(** As many links as sameview's chains have (theory, section 4). *)
+(** As many links as sameview's chains have (docs/explanation/short.md). *)
 Example length_3_1 : length (textbook 3 1) = 15. Proof. reflexivity. Qed.
 Example length_4_2 : length (textbook 4 2) = 148. Proof. reflexivity. Qed.

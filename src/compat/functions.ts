@@ -38,8 +38,8 @@ import * as workloads from '../rollback-recovery/workload.js';
 import { repeat, runToEnd, type Work } from '../work.js';
 
 /*
- * Functions that took or gave something else in the first release. The root still has them as they
- * were; the entry of their subject has them as they are today.
+ * Functions whose signatures have changed since the first release. The root exports the old
+ * signatures, and each subject's entry point the current ones.
  */
 
 /** Looks for an execution in which `algorithm` breaks consensus. See {@link refuting.refute}. */

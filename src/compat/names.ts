@@ -1,6 +1,6 @@
 /*
- * What the root exported in the first release, and what is an entry of its own or has another name
- * today. Programs that import it from the root keep working.
+ * Root exports of the first release that have since moved or been renamed. They remain so that
+ * older programs keep working.
  */
 
 export {
