@@ -5,11 +5,12 @@ import { faultAnswer } from '../report/chain/check-answer.js';
 import { checkChain } from './check/chain-file.js';
 import { assertShardOptions, type CheckFile, type CheckOptions } from './check/options.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { openFile, otherCommand, readFrom } from './framework/input.js';
 import type { Declare } from './framework/question.js';
 import { usageError } from './framework/refusal.js';
 import { strategyOption } from './options/chain.js';
-import { claimOption } from './options/claim.js';
+import { claimOption, whyOption } from './options/claim.js';
 import { withDemands } from './options/demands.js';
 import {
   failuresOrLyingOption,
@@ -32,24 +33,24 @@ const CHECKS: Partial<Record<FormatName, () => Promise<{ readonly check: CheckFi
 };
 
 const HELP = `
-Without a file, -n and -f say which chain to generate and check. With a proof, they say
-in which model to check it. With a chain, they demand that it is for this model.
-
-Examples:
-  sameview generate -n 4 -f 2 | sameview check -
-  sameview generate -n 100 -f 98 --format proof | sameview check -
-  sameview check -n 6 -f 4 --shard 3/8
-  sameview generate -n 4 -f 1 | sameview check - -n 4 -f 1 --claim bound --require-witnesses
+Without a file, -n and -f select a chain to generate and check. With a proof, they select
+the model to check it in. With a chain, they require the chain to use that model.
 `;
 
+const EXAMPLES: readonly HelpExample[] = [
+  ['Check a chain from a file or a pipe', 'generate -n 4 -f 2 | sameview check -'],
+  ['Require a proof of the lower bound', 'generate -n 3 -f 1 | sameview check - --claim bound'],
+  ['Generate a chain, check it and explain the verdict', 'check -n 4 -f 2 --why'],
+  ['Check the third of eight shards of a long chain', 'check -n 6 -f 4 --shard 3/8'],
+];
+
 export const declare: Declare = (command, context, answering) => {
-  const ofChain = command
+  const ofChain = withExamples(command, EXAMPLES)
     .description(
-      'Checks every link of a chain, every lemma of a proof, or the simplices for k-set ' +
-        'agreement, and says what that proves. It computes all views itself, whatever the ' +
-        'file says about them.',
+      'Checks a chain, a proof, or simplices for k-set agreement, and reports what it proves. ' +
+        'Every view is recomputed, so nothing in the file is trusted.',
     )
-    .argument('[file...]', 'chains, proofs, simplices or windows; - is standard input')
+    .argument('[file...]', 'chain, proof, simplices or windows files (- for standard input)')
     .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption())
@@ -57,14 +58,15 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(valuesOption())
     .addOption(strategyOption())
     .addOption(claimOption())
+    .addOption(whyOption())
     .addOption(reporterOption())
     .addOption(
-      new Option('--hints <amount>', 'few: say which link is wrong, but not why')
+      new Option('--hints <amount>', 'how much to explain (few: name the invalid link only)')
         .choices(['all', 'few'] as const)
         .default('all' as const),
     );
   withShard(withDemands(ofChain))
-    .option('--all', 'report every fault of a chain, and how many of its links are right')
+    .option('--all', 'report every error in a chain, and count the valid links')
     .option(
       '--jobs <count>',
       'maximum number of threads for a long chain (default: one per core, up to 8; 1 for a shard)',
@@ -77,12 +79,10 @@ export const declare: Declare = (command, context, answering) => {
 /** Adds the options that check a chain in parts. */
 function withShard<A extends unknown[], O extends Record<string, unknown>>(command: Command<A, O>) {
   return command
-    .addOption(
-      shardOption('check only the i-th of k parts of the chain; with a file: it is this part'),
-    )
-    .option('--result <file>', 'keep the result in this file, for "merge"')
-    .option('--resume', 'continue from what the result file has')
-    .option('--checkpoint <seconds>', 'save the result this often', wholeNumber, 30);
+    .addOption(shardOption('check only shard i of k (with a file: the shard that it contains)'))
+    .option('--result <file>', 'save the result to this file, for "merge"')
+    .option('--resume', 'resume from the result file')
+    .option('--checkpoint <seconds>', 'interval between saves of the result', wholeNumber, 30);
 }
 
 async function check(
@@ -92,7 +92,7 @@ async function check(
 ): Promise<Answer> {
   assertShardOptions(options);
   if (files.length > 1 && (options.shard ?? options.result) !== undefined)
-    throw usageError('--shard and --result are for one file');
+    throw usageError('--shard and --result accept only one input file');
   const [first, ...others] = files;
   if (first === undefined)
     return (await import('./check/generated-chain.js')).checkGeneratedChain(context, options);
@@ -122,10 +122,10 @@ async function checkFile(
 
 function refuseGeneratedOptions({ strategy, resume }: OrLying<CheckOptions>): void {
   if (strategy !== undefined)
-    throw usageError('--strategy is for a chain that is generated here, with -n and -f');
+    throw usageError('--strategy applies only to a chain generated with -n and -f');
   if (resume)
     throw usageError(
-      '--resume is for a chain that is generated here, with -n and -f',
-      'a file is read from its beginning',
+      '--resume applies only to a chain generated with -n and -f',
+      'remove --resume to check the file from the start',
     );
 }

@@ -16,6 +16,7 @@ import { grouped } from '../text/count.js';
 import { LimitReached } from '../work.js';
 import { chainText } from './chain/chain-text.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { performWithin } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
 import { Refusal, usageError } from './framework/refusal.js';
@@ -36,38 +37,35 @@ import { formatOf, formatOption, outputOption } from './options/output.js';
 import { shardOption } from './options/shard.js';
 
 const HELP = `
-A proof stands for the whole chain in a few lines: "sameview expand" writes the chain.
-
-Examples:
-  sameview generate -n 3 -f 1
-  sameview generate -n 5 -f 2 --strategy short
-  sameview generate -n 100 -f 98 --from 123456789012345678901234567890 --count 5
-  sameview generate -n 100 -f 98 --format proof
-  sameview generate -n 5 -f 2 --agreement 2
-  sameview generate -n 3 -f 1 --failures lying
+A proof describes the whole chain in a few lines. "sameview expand" turns it into the chain.
 `;
 
+const EXAMPLES: readonly HelpExample[] = [
+  ['Prove that 1 round is not enough with 3 processes and 1 crash', 'generate -n 3 -f 1'],
+  ['Build a much shorter chain than the textbook does', 'generate -n 5 -f 2 --strategy short'],
+  ['Write a proof with lemmas instead of a chain', 'generate -n 100 -f 98 --format proof'],
+  ['Prove impossibility with a Byzantine process', 'generate -n 3 -f 1 --failures byzantine'],
+];
+
 export const declare: Declare = (command, context, answering) => {
-  const ofModel = command
+  const ofModel = withExamples(command, EXAMPLES)
     .addOption(processesOption().makeOptionMandatory())
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption())
     .addOption(failuresOrLyingOption())
     .addOption(valuesOption())
     .description(
-      'Writes a chain of executions from α^0 (all propose 0) to α^n (all propose 1). Two ' +
-        'neighbours always look the same to some process that is correct in both.',
+      'Writes a chain that proves the lower bound. It leads from α^0 (all inputs are 0) to α^n ' +
+        '(all inputs are 1), and adjacent executions are indistinguishable to a correct process.',
     )
     .addOption(agreementOption())
     .addOption(
-      new Option('--strategy <strategy>', 'how the chain is built')
+      new Option('--strategy <strategy>', 'how to build the chain')
         .choices([...STRATEGY_NAMES, 'shortest'] as const)
         .default('textbook' as const),
     );
   withExecutions(ofModel)
-    .addOption(
-      shardOption('cut the chain into k parts, and write the i-th').conflicts(['from', 'count']),
-    )
+    .addOption(shardOption('write only shard i of k').conflicts(['from', 'count']))
     .addOption(formatOption(FORMATS))
     .addOption(outputOption())
     .addHelpText('after', HELP)
@@ -102,10 +100,10 @@ const LIMIT = 40_000_000;
 
 /** A shortest chain of a model that has one. @throws Refusal if the search takes too much memory */
 async function shortestChain(context: Context, model: Model): Promise<Chain> {
-  if (model.n > MOST_PROCESSES) throw tooLarge(model, `n is above ${MOST_PROCESSES}`);
+  if (model.n > MOST_PROCESSES) throw tooLarge(model, `n exceeds ${MOST_PROCESSES}`);
   const search = shortest(model, { isRenamed: canBeRenamed(model), limit: LIMIT });
   const steps = await performWithin(context, { doing: 'searching' }, search);
-  if (steps instanceof LimitReached) throw tooLarge(model, `above ${grouped(LIMIT)} states`);
+  if (steps instanceof LimitReached) throw tooLarge(model, `more than ${grouped(LIMIT)} states`);
   if (steps === undefined) throw new Error('no chain in a model in which the bound can be proven');
   return chainFromSteps(model, steps);
 }
@@ -116,8 +114,8 @@ function tooLarge(model: Model, why: string): Refusal {
     at: undefined,
     message: `too many executions to search for a shortest chain for ${modelWords(model)}: ${why}`,
     hint: notBuilt('textbook', model)
-      ? 'take fewer processes or rounds'
-      : '--strategy textbook writes a chain of any length at once',
+      ? 'use fewer processes or rounds'
+      : 'use --strategy textbook, which needs no search',
   });
 }
 
@@ -141,17 +139,17 @@ async function jsonOf(text: string, model: Model): Promise<string> {
 function refuseChainOptions(model: Model, { strategy, from, count, shard }: GenerateOptions): void {
   if (!isBinaryCrashModel(model))
     throw usageError(
-      'a proof is about crashes and the inputs 0 and 1',
-      'write its chain, or leave out --failures and --values',
+      'proofs support only crashes and the inputs 0 and 1',
+      'generate a chain instead, or remove --failures and --values',
     );
   if (strategy !== 'textbook')
     throw usageError(
-      `--strategy ${strategy} is for chains: only the textbook's proof can be written`,
+      `--strategy ${strategy} applies only to chains; proofs always use the textbook strategy`,
     );
   if ((from ?? count ?? shard) !== undefined)
     throw usageError(
-      'a proof has no executions: --from, --count and --shard are for chains',
-      '"sameview expand" writes a part of the chain that a proof stands for',
+      '--from, --count and --shard apply only to chains',
+      'use "sameview expand" to write part of the chain that a proof describes',
     );
 }
 
@@ -162,11 +160,9 @@ const UNPROVEN = FAILURES.filter((failures) => failuresOf({ failures }).coq === 
 function refusePart(model: Model, { from, count, shard }: GenerateOptions): void {
   if (!isProvenInCoq(model))
     throw usageError(
-      'the theorem in Coq is about crashes, omissions, and the inputs 0 and 1',
-      `leave out --values and --failures ${UNPROVEN.join(' or ')}, or choose another format`,
+      'the Coq theorem covers only crashes, omissions and the inputs 0 and 1',
+      `remove --values and --failures ${UNPROVEN.join(' or ')}, or choose another format`,
     );
   if ((from ?? count ?? shard) !== undefined)
-    throw usageError(
-      'the theorem in Coq needs the whole chain: leave out --from, --count and --shard',
-    );
+    throw usageError('the Coq theorem needs the whole chain', 'remove --from, --count and --shard');
 }

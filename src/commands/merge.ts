@@ -10,39 +10,40 @@ import { shellWord, type UserShell } from '../text/shell.js';
 import type { AsyncWork } from '../work.js';
 import { readResultFile } from './check/result-file.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { type Files, reasonOf, unreadable } from './framework/files.js';
 import { openFile } from './framework/input.js';
 import { perform } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
-import { claimOption } from './options/claim.js';
+import { claimOption, whyOption } from './options/claim.js';
 import { modelArguments } from './options/model.js';
 import { reporterOption } from './reporters/report.js';
 
-const EXAMPLE = `
-Examples:
-  sameview check -n 4 -f 2 --shard 1/2 --result 1.json
-  sameview check -n 4 -f 2 --shard 2/2 --result 2.json
-  sameview merge 1.json 2.json
-`;
+const EXAMPLES: readonly HelpExample[] = [
+  ['Check the first of two shards', 'check -n 4 -f 2 --shard 1/2 --result 1.json'],
+  ['List the shards that are still missing', 'merge --missing 1.json'],
+  ['Check the second shard', 'check -n 4 -f 2 --shard 2/2 --result 2.json'],
+  ['Combine both results', 'merge 1.json 2.json'],
+];
 
 export const declare: Declare = (command, context, answering) => {
-  command
+  withExamples(command, EXAMPLES)
     .description(
-      'Reads the results that "check --shard I/K --result FILE" has written for the parts of a ' +
-        'chain, and says what the parts prove together. Every part must be there once and be ' +
-        'complete, and must begin with the execution with which the part before ends.',
+      'Combines the shard results that "check --shard I/K --result FILE" saved, and reports what ' +
+        'the whole chain proves. Each shard must appear once, be complete, and start where the ' +
+        'previous shard ends.',
     )
-    .argument('<path...>', 'results, or folders whose files *.json are results')
+    .argument('<path...>', 'result files, or directories of *.json result files')
     .addOption(claimOption())
+    .addOption(whyOption())
     .addOption(reporterOption())
-    .option('--missing', 'only list the numbers of the shards that are still missing, one a line')
-    .addHelpText('after', EXAMPLE)
+    .option('--missing', 'only list the numbers of the missing shards, one per line')
     .action(
-      answering(async (paths, { missing = false, claim }) => {
+      answering(async (paths, { missing = false, claim, why }) => {
         const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();
         const task = { doing: 'read', unit: 'results', total: files.length };
         const merged = await perform(context, task, mergeFiles(context, files, claim, missing));
-        if (!missing) return answerOf(merged, paths, context.shell);
+        if (!missing) return answerOf(merged, paths, context.shell, why);
         return { ...missingAnswer(merged, paths, context.shell), form: {} };
       }),
     );
@@ -56,11 +57,16 @@ function missingAnswer(merged: MergeResult, paths: readonly string[], shell?: Us
   return { ...answer, error: text! };
 }
 
-const EMPTY_HINT = '"sameview check --shard I/K --result FILE" writes a result';
+const EMPTY_HINT = 'create results with "sameview check --shard I/K --result FILE"';
 
-function answerOf(merged: MergeResult, paths: readonly string[], shell?: UserShell): Answer {
+function answerOf(
+  merged: MergeResult,
+  paths: readonly string[],
+  shell?: UserShell,
+  why = false,
+): Answer {
   const place = paths.length === 1 ? paths[0]! : dirname(paths[0]!);
-  if (merged.kind === 'accepted') return provenAnswer(place, merged);
+  if (merged.kind === 'accepted') return provenAnswer(place, merged, 0, why);
   const { kind, file = place, diagnostic } = merged;
   switch (kind) {
     case 'invalid': {
@@ -90,19 +96,19 @@ async function resultsIn(files: Files, path: string): Promise<readonly string[]>
 
 /**
  * Reads results and merges them; tells how many are read. A damaged one ends it, or with
- * `passesOver` is reported and counts as missing.
+ * `skipsDamaged` is reported and counts as missing.
  */
 async function* mergeFiles(
   context: Context,
   files: readonly string[],
   claim: Claim | undefined,
-  passesOver: boolean,
+  skipsDamaged: boolean,
 ): AsyncWork<MergeResult> {
   const shards: FiledShard[] = [];
   for (const file of files) {
     const read = await readResultFile(await openFile(context, file));
     if (read.kind === 'read') shards.push({ file, result: read.result, at: read.at });
-    else if (!passesOver) return { kind: 'invalid', file, diagnostic: read.diagnostic };
+    else if (!skipsDamaged) return { kind: 'invalid', file, diagnostic: read.diagnostic };
     else await context.note((style) => `${renderDiagnostic(read.diagnostic, file, style)}\n`);
     yield shards.length;
   }
@@ -131,16 +137,16 @@ function missingHint(
   const [path, ...others] = paths;
   const list = `sameview merge --missing ${others.length === 0 ? shellWord(path!, shell) : '…'}`;
   return (
-    `${checkWords(like)}; "${list}" lists them, and a job array takes ` +
+    `${checkWords(like)}; "${list}" lists them; for a job array, use ` +
     `--array=${formatRanges(missing, MOST_RANGES)}`
   );
 }
 
 /** The command that checks one of them, if the shards are of a generated chain. */
 function checkWords({ model, shard, generated }: Incomplete['like']): string {
-  if (generated === undefined) return 'check them';
+  if (generated === undefined) return 'check the missing shards';
   const { strategy } = generated;
   const built = strategy === 'textbook' ? '' : ` --strategy ${strategy}`;
   const command = `check ${modelArguments(model)}${built} --shard I/${shard.of}`;
-  return `for each I: sameview ${command} --resume --result …`;
+  return `for each missing I, run sameview ${command} --resume --result …`;
 }

@@ -6,34 +6,33 @@ import { count } from '../text/count.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare } from './framework/question.js';
 import { Refusal } from './framework/refusal.js';
-import { executionArgument } from './options/execution.js';
-import { type ModelOptions, withExecutionModel } from './options/model.js';
+import { executionArgument, parseArgument } from './options/execution.js';
+import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
+import { withExecutionModel } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { jsonOption } from './options/output.js';
 
 const HELP = `
+Without -f, the smallest model that contains both executions is used.
 Exit code: 0 if the executions are similar, 1 if not.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Find the processes that do not notice a crash', "similar '0000' '0000 p0@1-p3' -f 1"],
-  [
-    'Compare a send omission with a receive omission',
-    "similar '0000 p0!1-p3' '0000 p3?1-p0' -f 1 --failures general-omission",
-  ],
+  ['Find the processes that do not notice a crash', "similar '0000' '0000 p0@1-p3'"],
+  ['Compare a send omission with a receive omission', "similar '0000 p0!1-p3' '0000 p3?1-p0'"],
 ];
 
 export const declare: Declare = (command, _, answering) => {
   const ofExecutions = withExamples(command, EXAMPLES)
     .description(
-      'Compares two executions process by process: who sees the same in both, who is faulty, ' +
-        'and where the views of the others begin to differ.',
+      'Compares two executions. Shows which processes have the same view in both, which are ' +
+        'faulty, and where the other views first differ.',
     )
     .argument(
       '<execution>',
-      'as in "0000", or "0000 p0@1-p3": p0 crashes in round 1, and only p3 misses its message',
+      'inputs and failures, such as "0000 p0@1-p3" (p0 crashes in round 1, reaching all but p3)',
     )
-    .argument('<execution>', 'the other one');
+    .argument('<execution>', 'the execution to compare it with');
   withExecutionModel(ofExecutions)
     .addOption(firstOption())
     .addOption(jsonOption())
@@ -41,13 +40,18 @@ export const declare: Declare = (command, _, answering) => {
     .action(answering((first, second, options) => similar([first, second], options)));
 };
 
-interface SimilarOptions extends Omit<ModelOptions, 'processes'> {
+interface SimilarOptions extends ExecutionModelOptions {
   readonly first?: number | undefined;
 }
 
-function similar([one, other]: readonly [string, string], options: SimilarOptions): Answer {
-  const { execution: first, model } = executionArgument(one, 'the first execution', options);
-  const source = 'the second execution';
+function similar([one, other]: readonly [string, string], given: SimilarOptions): Answer {
+  const [firstSource, source] = ['the first execution', 'the second execution'];
+  const executions = [
+    parseArgument(one, firstSource, given.first).execution,
+    parseArgument(other, source, given.first).execution,
+  ];
+  const options = { ...given, ...inferredModel(executions, given) };
+  const { execution: first, model } = executionArgument(one, firstSource, options);
   const {
     execution: second,
     model: { n },
@@ -73,7 +77,7 @@ function withParting(standing: ProcessComparison): object {
 }
 
 function otherSize(first: number, second: number, source: string): Refusal {
-  const message = `this execution has ${count(second, 'process')}, the first one has ${first}`;
+  const message = `this execution has ${count(second, 'process')}, but the first has ${first}`;
   const at = { line: 1, column: 1 };
   return new Refusal({ code: 'execution.inputs-length', at, message }, source);
 }

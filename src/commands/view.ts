@@ -9,37 +9,43 @@ import {
 import { grouped, groupedCount, range } from '../text/count.js';
 import { jsonPieces } from '../text/json.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { perform } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
 import { Refusal, usageError } from './framework/refusal.js';
-import { executionArgument } from './options/execution.js';
-import { type ModelOptions, withExecutionModel } from './options/model.js';
+import { executionArgument, parseArgument } from './options/execution.js';
+import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
+import { withExecutionModel } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { processNumber } from './options/number.js';
 import { jsonOption } from './options/output.js';
 
-const EXAMPLES = `
-Examples:
-  sameview view '0100 p0@1-p3 p1@2' -f 2
-  sameview view '0120 p0!1-p3 p2?1-p1' -f 2 -r 1 --failures general-omission --values 3
+const HELP = `
+Without -f, the smallest model that contains the execution is used.
 `;
 
+const EXAMPLES: readonly HelpExample[] = [
+  ['Show every view in an execution with two crashes', "view '0100 p0@1-p3 p1@2'"],
+  ["Show only p3's view, over two rounds", "view '0100 p0@1-p3' -r 2 --process p3"],
+  ['Show the views in an execution with omissions', "view '0110 p0!1-p3 p2?1-p1'"],
+];
+
 export const declare: Declare = (command, context, answering) => {
-  const ofExecution = command
+  const ofExecution = withExamples(command, EXAMPLES)
     .description(
-      'Shows for each process and each round whom the process hears, whom it misses, and whose ' +
-        'inputs it knows after the round.',
+      "Shows each process's view, round by round: which messages it receives, which it misses, " +
+        'and which inputs it knows.',
     )
-    .argument('<execution>', 'as in "0000 p0@1-p3"');
+    .argument('<execution>', 'inputs and failures, such as "0000 p0@1-p3"');
   withExecutionModel(ofExecution)
-    .option('-p, --process <process>', 'only this process, as in p2', processNumber)
+    .option('-p, --process <process>', 'show only this process, such as p2', processNumber)
     .addOption(firstOption())
     .addOption(jsonOption())
-    .addHelpText('after', EXAMPLES)
+    .addHelpText('after', HELP)
     .action(answering((text, options) => view(context, text, options)));
 };
 
-interface ViewOptions extends Omit<ModelOptions, 'processes'> {
+interface ViewOptions extends ExecutionModelOptions {
   readonly process?: number | undefined;
   readonly first?: number | undefined;
 }
@@ -47,7 +53,9 @@ interface ViewOptions extends Omit<ModelOptions, 'processes'> {
 async function view(context: Context, text: string, options: ViewOptions): Promise<Answer> {
   const { first = 0, process: named } = options;
   const process = named === undefined ? undefined : named - first;
-  const { execution, model } = executionArgument(text, 'the execution', options);
+  const source = 'the execution';
+  const size = inferredModel([parseArgument(text, source, first).execution], options);
+  const { execution, model } = executionArgument(text, source, { ...size, first });
   if (process !== undefined && (process < 0 || process >= model.n))
     throw usageError(`--process ${named}: ${range('process', first, first + model.n - 1)}`);
   const processes = process === undefined ? [...execution.inputs.keys()] : [process];
@@ -76,8 +84,8 @@ function assertReadable({ n, rounds }: Model, processes: number): void {
     throw new Refusal({
       code: 'view.too-large',
       at: undefined,
-      message: `the views would name ${groupedCount(names, 'process')}: at most ${most}`,
-      hint: '--process p0 shows what one process sees',
+      message: `the views would list ${groupedCount(names, 'process name')}; the limit is ${most}`,
+      hint: 'use --process p0 to show a single view',
     });
 }
 

@@ -28,8 +28,9 @@ export function chainText(chain: Chain, options: ChainOutput): Pieces {
 function rangeOf(chain: Chain, { from = 0n, count, shard }: ChainOutput): Stretch {
   const last = length(chain.derivation);
   if (shard !== undefined) return stretchOf(shard, last);
-  if (from > last) throw usageError(`--from ${from}: this chain has the executions 0 to ${last}`);
-  if (count === 0n) throw usageError('--count 0: a chain has at least one execution');
+  if (from > last)
+    throw usageError(`--from ${from}: this chain's executions are numbered 0 to ${last}`);
+  if (count === 0n) throw usageError('--count 0: a chain needs at least one execution');
   return { from, to: count === undefined || count > last - from ? last : from + count - 1n };
 }
 

@@ -22,12 +22,12 @@ export const checkChain: CheckFile = async (source, options, context) => {
   if (judgement.kind === 'accepted') {
     const { verdict, first } = judgement;
     await keepResult(context, options, verdict.model, verdict);
-    return provenAnswer(file, { ...verdict, shard }, first);
+    return provenAnswer(file, { ...verdict, shard }, first, options.why);
   }
   const { model, faults, right: links, first } = judgement;
   const diagnostics = explainFaults(judgement, demands, hints);
   const [fault, diagnostic] = [faults[0], diagnostics[0]!];
-  // An execution that does not fit the model is rejected; other bad data was not judged.
+  // An execution that does not fit the model is rejected; any other bad data is unreadable.
   const isJudged = all || fault.kind !== 'unreadable' || diagnostic.code.startsWith('execution.');
   if (model === undefined || !isJudged)
     return faultAnswer({ kind: 'invalid', file, expected: 'a chain', diagnostic });

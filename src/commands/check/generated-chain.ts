@@ -45,14 +45,15 @@ export async function checkGeneratedChain(
   if (options === undefined) return (await import('../lying.js')).check(undefined, given);
   const chain = chainOf(options);
   const demanded = demandedOf(options);
-  if (demanded !== undefined) throw usageError(`${demanded} is for a chain in a file`);
+  if (demanded !== undefined) throw usageError(`${demanded} applies only to a chain in a file`);
   const { strategy = 'textbook', shard = WHOLE } = options;
   const stretch = stretchOf(shard, length(chain.derivation));
   const generated = { strategy, ...stretch };
   const origin = { tool: version(), model: chain.model, shard, generated };
   const task = { kind: 'stretch', model: chain.model, ...generated } as const;
   const outcome = await checked(context, chain, task, origin, options);
-  if (outcome.kind !== 'rejected') return provenAnswer(SOURCE, proven(chain, outcome, options));
+  if (outcome.kind !== 'rejected')
+    return provenAnswer(SOURCE, proven(chain, outcome, options), 0, options.why);
   const { model } = chain;
   const diagnostic = {
     code: outcome.fault.code,
@@ -66,8 +67,8 @@ function chainOf(options: CheckOptions): Chain {
   const { processes, faulty, strategy = 'textbook' } = options;
   if (processes === undefined || faulty === undefined)
     throw usageError(
-      'nothing to check: give a file, or -n and -f',
-      '- is standard input, as in "sameview generate -n 3 -f 1 | sameview check -"',
+      'nothing to check: pass a file, or -n and -f',
+      'use - for standard input, as in "sameview generate -n 3 -f 1 | sameview check -"',
     );
   return chainFor(strategy, modelOf({ ...options, processes, faulty }));
 }
@@ -160,21 +161,21 @@ async function earlierResult(
   const { outcome } = read.result;
   if (outcome.kind === 'rejected') return unusable(context, `${file}: the shard was rejected.`);
   if (origin.generated === undefined || !isOfChain(chain, origin.generated, outcome))
-    return unusable(context, `${file}: the chain is generated in another way now.`);
+    return unusable(context, `${file}: this version generates a different chain.`);
   const done =
-    outcome.kind === 'complete' ? 'checked before' : `${outcome.links} links were checked before`;
+    outcome.kind === 'complete' ? 'already checked' : `${outcome.links} links already checked`;
   await context.note(`${file}: ${done}.\n`);
   return outcome;
 }
 
 async function unusable(context: Context, why: string): Promise<undefined> {
-  await context.note(`${why}\nThe shard is checked from its beginning.\n`);
+  await context.note(`${why}\nChecking the shard from the start.\n`);
 }
 
 function assertSameShard(read: ReadShard, origin: Origin, file: string): void {
   const [found, expected] = [titleOf(read.result), titleOf(origin)];
   if (found === expected) return;
-  const message = `this is the result of ${found}, not of ${expected}`;
-  const hint = 'give every shard a file of its own';
+  const message = `this is the result for ${found}, not for ${expected}`;
+  const hint = 'use a separate result file for each shard';
   throw new Refusal({ code: 'shard.other', at: read.at('shard'), message, hint }, file);
 }

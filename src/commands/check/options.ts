@@ -21,6 +21,8 @@ export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
   readonly checkpoint: number;
   /** `few`: the reader is to find out why a link does not hold. */
   readonly hints: Hints;
+  /** Explain an accepted verdict. */
+  readonly why?: true | undefined;
   /** Report every fault, not only the first. */
   readonly all?: true | undefined;
   /** The maximum number of threads for a long chain. */
@@ -47,30 +49,26 @@ export function assertShardOptions(options: OrLying<CheckOptions>): void {
   const { claim, shard, result, resume } = options;
   if (result === '-')
     throw usageError(
-      '--result -: a result is kept in a file',
-      'name it after the shard, as in --result out/3.json',
+      '--result needs a file, not standard output',
+      'name the file after the shard, as in --result out/3.json',
     );
   if (claim !== undefined && (shard ?? result) !== undefined)
     throw usageError(
-      '--claim is for whole chains, not for shards',
-      '"merge --claim" demands it of all shards together',
+      '--claim applies to whole chains, not to shards',
+      'use "merge --claim" on the results of all shards',
     );
   const demanded = demandedOf(options);
   if (demanded !== undefined && (shard ?? result) !== undefined)
-    throw usageError(`${demanded} is for whole chains, not for shards`);
-  if (resume && result === undefined)
-    throw usageError('--resume continues a result: --result says where it is');
+    throw usageError(`${demanded} applies to whole chains, not to shards`);
+  if (resume && result === undefined) throw usageError('--resume requires --result');
 }
 
 /** @throws Refusal for options that apply only to chains */
 export function refuseDemands(options: CheckOptions): void {
   const demanded = demandedOf(options);
-  if (demanded !== undefined)
-    throw usageError(`${demanded} is for chains: other files do not list executions with links`);
+  if (demanded !== undefined) throw usageError(`${demanded} applies only to chains`);
   if ((options.failures ?? options.values) !== undefined)
-    throw usageError(
-      '--failures and --values are for chains: other files are about crashes and 0 and 1',
-    );
+    throw usageError('--failures and --values apply only to chains');
 }
 
 /** The first of the options that are for a whole chain in a file. */

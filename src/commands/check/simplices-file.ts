@@ -19,7 +19,7 @@ export const check: CheckFile = async ({ name: file, input }, options) => {
   refuseProofOptions(options);
   const sink = new CheckingSink();
   const read = await readSimplices(input, sink);
-  // An execution that does not fit the model is rejected; other bad data was not judged.
+  // An execution that does not fit the model is rejected; any other bad data is unreadable.
   if (read.kind === 'invalid' && !read.diagnostic.code.startsWith('execution.'))
     return faultAnswer({ ...read, file, expected: 'simplices' });
   const { checker, lines, isFull } = sink;
@@ -40,11 +40,9 @@ export const check: CheckFile = async ({ name: file, input }, options) => {
 function refuseProofOptions(options: CheckOptions): void {
   const { processes, faulty, rounds, claim, shard, result } = options;
   if ((processes ?? faulty ?? rounds) !== undefined)
-    throw usageError('-n, -f and -r are for chains and proofs: simplices name their own model');
+    throw usageError('-n, -f and -r do not apply to simplices, which specify their own model');
   if ((claim ?? shard ?? result) !== undefined)
-    throw usageError(
-      '--claim, --shard and --result are for chains: simplices have no ends or parts',
-    );
+    throw usageError('--claim, --shard and --result do not apply to simplices');
 }
 
 /** Checks each simplex as it comes, and remembers its line. */
@@ -69,6 +67,6 @@ class CheckingSink implements SimplexSink {
 }
 
 function tooLarge(at: Position): Diagnostic {
-  const message = `there are more than ${grouped(MOST_KEPT)} views and faces to keep`;
+  const message = `the simplices exceed the limit of ${grouped(MOST_KEPT)} views and faces`;
   return { code: 'simplices.too-large', at, message };
 }

@@ -44,10 +44,10 @@ const CHAIN_OPTIONS = ['values', 'format', 'from', 'count', 'shard', 'names'] as
 function refuseChainOptions(options: GenerateOptions): void {
   const other = CHAIN_OPTIONS.find((option) => options[option] !== undefined);
   if (other !== undefined)
-    throw usageError(`--${other} is for chains, and --agreement writes simplices`);
+    throw usageError(`--${other} applies to chains, but --agreement writes simplices`);
   if (options.strategy !== 'textbook')
     throw usageError(
-      `--strategy ${options.strategy} is for chains, and --agreement writes simplices`,
+      `--strategy ${options.strategy} applies to chains, but --agreement writes simplices`,
     );
 }
 

@@ -12,7 +12,7 @@ import { modelArguments } from './model.js';
 import { bigNumber } from './number.js';
 
 export function strategyOption() {
-  return new Option('--strategy <strategy>', 'how the chain is built (default: textbook)').choices(
+  return new Option('--strategy <strategy>', 'how to build the chain (default: textbook)').choices(
     STRATEGY_NAMES,
   );
 }
@@ -29,10 +29,10 @@ export function withExecutions<A extends unknown[], O extends OptionValues, G ex
   command: Command<A, O, G>,
 ) {
   return command
-    .option('--from <index>', 'begin at this execution; 0 is α^0', bigNumber)
-    .option('--count <executions>', 'write this many executions (default: all)', bigNumber)
+    .option('--from <index>', 'start at this execution (0 is the first)', bigNumber)
+    .option('--count <executions>', 'number of executions to write (default: all)', bigNumber)
     .option('--names', 'name every execution (default, except for ndjson)')
-    .option('--no-names', 'leave the names out');
+    .option('--no-names', 'omit execution names');
 }
 
 /** The chain of a strategy. @throws Refusal if the strategy builds none in this model */
@@ -46,6 +46,6 @@ export function assertBuilt(strategy: Strategy | 'shortest', model: Model): void
   const refused = notBuilt(strategy, model);
   if (refused === undefined) return;
   const needsSearch = notBuilt('textbook', model) && !notBuilt('shortest', model);
-  const hint = `"sameview generate ${modelArguments(model)} --strategy shortest" searches for one`;
+  const hint = `search with "sameview generate ${modelArguments(model)} --strategy shortest"`;
   throw new Refusal(needsSearch ? { ...refused, hint } : refused);
 }

@@ -22,12 +22,12 @@ export function withDemands<A extends unknown[], O extends OptionValues, G exten
 ) {
   return command
     .addOption(firstOption())
-    .option('--from <execution>', 'the chain must start here')
-    .option('--to <execution>', 'the chain must end here')
-    .option('--require-witnesses', 'every link must name its witness')
+    .option('--from <execution>', 'require the chain to start at this execution')
+    .option('--to <execution>', 'require the chain to end at this execution')
+    .option('--require-witnesses', 'require every link to name its witness')
     .option(
       '--min-links <count>',
-      'the chain must have this many links, without those between equal executions',
+      'minimum number of links, not counting links between equal executions',
       wholeNumber,
     );
 }

@@ -50,7 +50,7 @@ function parseAsMeant(text: string, first: number): Notation {
   return plain.kind === 'parsed' ? plain : notation;
 }
 
-const HINT = 'an execution is written as in "0000 p0@1-p3"';
+const HINT = 'write the inputs and then the failures, as in "0000 p0@1-p3"';
 
 /** Reads an argument, with the model that the options describe; n is the number of inputs. */
 export function executionArgument(

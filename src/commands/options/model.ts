@@ -41,8 +41,8 @@ export function withExecutionModel<
   G extends OptionValues,
 >(command: Command<A, O, G>) {
   return command
-    .addOption(faultyOption().makeOptionMandatory())
-    .addOption(roundsOption())
+    .addOption(faultyOption('maximum number of faulty processes (default: inferred)'))
+    .addOption(roundsOption('number of rounds (default: same as -f, or inferred)'))
     .addOption(failuresOption())
     .addOption(valuesOption());
 }
@@ -51,24 +51,27 @@ export function processesOption(description = 'number of processes') {
   return new Option('-n, --processes <count>', description).argParser(processCount);
 }
 
-export function faultyOption() {
-  return new Option(
-    '-f, --faulty <count>',
-    'most faulty processes, or lost messages per round',
-  ).argParser(wholeNumber);
+export function faultyOption(
+  description = 'maximum number of faulty processes (message-loss: lost messages per round)',
+) {
+  return new Option('-f, --faulty <count>', description).argParser(wholeNumber);
 }
 
-export function roundsOption(description = 'number of rounds (default: the same as -f)') {
+export function roundsOption(description = 'number of rounds (default: same as -f)') {
   return new Option('-r, --rounds <count>', description).argParser(wholeNumber);
 }
 
 export function failuresOption() {
-  return new Option('--failures <kind>', 'what may fail (default: crash)').choices(FAILURES);
+  return new Option('--failures <kind>', 'failure model (default: crash)').choices(FAILURES);
 }
 
 /** The same for commands that also know proofs about processes that lie. */
 export function failuresOrLyingOption() {
-  return failuresOption().choices([...FAILURES, 'lying'] as const);
+  const option = failuresOption().choices([...FAILURES, 'byzantine']);
+  const parseChoice = option.parseArg!;
+  return option.argParser((text): Failures | 'lying' =>
+    text === 'byzantine' || text === 'lying' ? 'lying' : (parseChoice(text, undefined) as never),
+  );
 }
 
 export type OrLying<O> = Omit<O, 'failures'> & {
@@ -85,14 +88,14 @@ export function withoutLying<O extends OrLying<object>>({ failures, ...others }:
 export function valuesOption() {
   return new Option(
     '--values <count>',
-    `number of values that can be proposed, from 2 to ${MAX_VALUES} (default: 2)`,
+    `number of possible input values, from 2 to ${MAX_VALUES} (default: 2)`,
   ).argParser(wholeNumber);
 }
 
 export function agreementOption() {
   return new Option(
     '--agreement <k>',
-    `k-set agreement: number of values that may be decided, from 1 to ${MAX_AGREEMENT} ` +
+    `allow k different decisions (k-set agreement), from 1 to ${MAX_AGREEMENT} ` +
       '(default: 1, which is consensus)',
   ).argParser(wholeNumber);
 }

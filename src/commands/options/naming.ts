@@ -26,32 +26,35 @@ const DOTS = ['…', '...', '\\dots', '\\ldots'];
 export function processNamesOption() {
   return new Option(
     '--process-names <names>',
-    'what to call the processes, the first one first, as in λ,q,r or p_0,…,p_{n-1}',
+    'process names in order, such as λ,q,r or p_0,…,p_{n-1}',
   ).argParser(namesOf);
 }
 
 export function firstProcessOption() {
-  return new Option('--first-process <number>', 'the number of the first process').argParser(
-    numberBetween(0, 1),
-  );
+  return new Option(
+    '--first-process <number>',
+    'number of the first process in the output (0 or 1)',
+  ).argParser(numberBetween(0, 1));
 }
 
 /** The same for what a command reads. */
 export function firstOption() {
-  return new Option('--first <number>', 'with 1, the input calls its processes p1 … pn').argParser(
-    numberBetween(0, 1),
-  );
+  return new Option(
+    '--first <number>',
+    'number of the first process in the input (0 or 1)',
+  ).argParser(numberBetween(0, 1));
 }
 
 export function valueNamesOption() {
-  return new Option('--value-names <names>', 'words for the values, as in abort,commit').argParser(
-    namesOf,
-  );
+  return new Option(
+    '--value-names <names>',
+    'names for the values, such as abort,commit',
+  ).argParser(namesOf);
 }
 
 function namesOf(text: string): readonly string[] {
   const names = text.split(',').map((name) => name.trim());
   if (names.some((name) => !/^[^\p{C}\p{Zl}\p{Zp}]{1,12}$/u.test(name)))
-    throw new InvalidArgumentError('It must be names of at most 12 characters, as in λ,q,r.');
+    throw new InvalidArgumentError('It must be a list such as λ,q,r (12 characters per name).');
   return names;
 }

@@ -75,7 +75,7 @@ export function explainDemand(fault: DemandFault, demands: ChainDemands, first =
         (it) => withDefaults(it)[key],
       );
       return {
-        message: `this chain is for ${key}=${found}, but one for ${key}=${wanted} is demanded`,
+        message: `this chain is for ${key}=${found}, but ${key}=${wanted} is required`,
       };
     }
     case 'claim.start':
@@ -89,9 +89,7 @@ export function explainDemand(fault: DemandFault, demands: ChainDemands, first =
     case 'claim.witness':
       return {
         message: `link ${fault.link} does not name its witness`,
-        hint:
-          'write the process that sees the same in both executions behind the ~, ' +
-          `as in "~p${first + 1}"`,
+        hint: `after the ~, name a process with the same view in both, as in "~p${first + 1}"`,
       };
     case 'claim.links':
       return { message: linksWords(fault.found, demands) };
@@ -106,15 +104,15 @@ function executionWords(
 ): string {
   const name = `execution ${index + 1}`;
   return wanted === undefined
-    ? `${name}, ${briefExecution(found, first)}, does not differ from the one before ` +
-        'as the task says'
+    ? `${name}, ${briefExecution(found, first)}, does not differ from the previous one ` +
+        'in the way that the exercise requires'
     : `${name} is ${briefExecution(found, first)}, not ${briefExecution(wanted, first)}`;
 }
 
 function linksWords(found: number, { links = 0, mostLinks = 0 }: ChainDemands): string {
   return found < links
     ? `the chain has ${count(found, 'link')} between different executions, ` +
-        `but at least ${links} ${plural(links, 'is', 'are')} demanded`
+        `but at least ${links} ${plural(links, 'is', 'are')} required`
     : `the chain has ${count(found, 'link')}, but at most ${mostLinks} ` +
         `${plural(mostLinks, 'is', 'are')} allowed`;
 }

@@ -36,18 +36,18 @@ export function modelDiagnostic(
 export function explainModelFault({ code, found }: ModelFault, model: Model): Explanation {
   switch (code) {
     case 'model.processes':
-      return { message: `n=${found}: a model has 1 to ${MAX_PROCESSES} processes` };
+      return { message: `n=${found}: the number of processes must be 1 to ${MAX_PROCESSES}` };
     case 'model.faulty':
       return { message: `f=${found}: ${failuresOf(model).rangeOfF(model.n)}` };
     case 'model.rounds':
-      return { message: `rounds=${found}: a model has 0 to ${MAX_ROUNDS} rounds` };
+      return { message: `rounds=${found}: the number of rounds must be 0 to ${MAX_ROUNDS}` };
     case 'model.failures':
       return {
-        message: `failures=${found}: this kind of failures is not known`,
-        hint: `the kinds are ${list(FAILURES)}`,
+        message: `failures=${found}: unknown failure model`,
+        hint: `use ${list(FAILURES, 'or')}`,
       };
     case 'model.values':
-      return { message: `values=${found}: a model has 2 to ${MAX_VALUES} values` };
+      return { message: `values=${found}: the number of values must be 2 to ${MAX_VALUES}` };
   }
 }
 
@@ -60,7 +60,7 @@ export function explainExecution(
 ): Explanation {
   const { message, ...rest } = explainExecutionFault(fault, model, first);
   const which = `the ${ordinal(index + 1)} execution`;
-  return { message: `${which} is not an execution of this model: ${message}`, ...rest };
+  return { message: `${which} is invalid: ${message}`, ...rest };
 }
 
 /**
@@ -78,12 +78,12 @@ export function explainExecutionFault(
       return {
         message:
           fault.found > MAX_PROCESSES
-            ? `${count(fault.found, 'input')}, but a model has 1 to ${MAX_PROCESSES} processes`
+            ? `${count(fault.found, 'input')}, but the limit is ${MAX_PROCESSES} processes`
             : `${count(fault.found, 'input')} for n=${count(model?.n ?? 0, 'process')}`,
-        hint: `give one digit, ${valuesWords(model)}, for each process, p${first} first`,
+        hint: `write one digit (${valuesWords(model)}) per process, starting with p${first}`,
       };
     case 'execution.input-value':
-      return { message: `the input of p${fault.process + first} must be ${valuesWords(model)}` };
+      return { message: `p${fault.process + first}'s input must be ${valuesWords(model)}` };
     case 'execution.process-range':
       return { message: `there is no p${fault.found + first}${processesWords(first, model)}` };
     case 'execution.round-range':
@@ -96,7 +96,7 @@ export function explainExecutionFault(
       return {
         message: `p${fault.process + first} crashes twice`,
         hint:
-          'a process crashes at most once: name all whom it does not reach in one place, as in ' +
+          'list all the processes that it misses in a single crash, as in ' +
           `"p${first}@1-p${first + 1},p${first + 2}"`,
       };
     case 'execution.reaches-itself':
@@ -104,7 +104,7 @@ export function explainExecutionFault(
     case 'execution.reached-twice':
       return {
         message:
-          `p${fault.reached + first} is named twice in ` +
+          `p${fault.reached + first} is listed twice in ` +
           `${isCrash(fault) ? 'the crash' : 'an omission'} of p${fault.process + first}`,
       };
     case 'execution.crash-round-taken':
@@ -112,13 +112,12 @@ export function explainExecutionFault(
     case 'execution.omission-kind':
       return {
         message: `${omissionWords(fault, first)}, but ${allowedFailures(first, model)}`,
-        hint: `the failures must be ${kindsThatOmit(fault.kind).join(' or ')}`,
+        hint: `set failures to ${kindsThatOmit(fault.kind).join(' or ')}`,
       };
     case 'execution.omits-twice':
       return {
-        message:
-          `the omissions of p${fault.process + first} ` + `in round ${fault.round} are given twice`,
-        hint: 'name all processes in one place',
+        message: `p${fault.process + first}'s round-${fault.round} omissions are listed twice`,
+        hint: 'combine them into one comma-separated list',
       };
     case 'execution.too-many-crashes':
       return {
@@ -130,13 +129,13 @@ export function explainExecutionFault(
       return {
         message:
           `${count(fault.found, 'message is', 'messages are')} lost in round ${fault.round}, ` +
-          `but at most f=${model?.f} may be`,
+          `but f=${model?.f} is the maximum`,
       };
     case 'execution.too-many-faulty':
       return {
         message:
           `${count(fault.found, 'process is', 'processes are')} faulty, ` +
-          `but at most f=${model?.f} may be`,
+          `but f=${model?.f} is the maximum`,
       };
   }
 }
@@ -149,7 +148,7 @@ function failureWords(
   if (isCrash(fault)) return `p${fault.process + first} crashes`;
   return failuresOf(model).blamesProcesses
     ? `p${fault.process + first} omits messages`
-    : `messages of p${fault.process + first} are lost`;
+    : `p${fault.process + first}'s messages are lost`;
 }
 
 function omissionWords(
@@ -158,12 +157,12 @@ function omissionWords(
 ): string {
   return isFault(kind)
     ? `p${process + first} omits to ${kind}`
-    : `messages of p${process + first} are lost on the way`;
+    : `the network loses p${process + first}'s messages`;
 }
 
 function crashLimit(first: number, model: Partial<Model> = {}): string {
   const { blamesProcesses } = failuresOf(model);
-  return blamesProcesses ? `at most f=${model.f} may` : allowedFailures(first, model);
+  return blamesProcesses ? `f=${model.f} is the maximum` : allowedFailures(first, model);
 }
 
 function allowedFailures(first: number, model: Partial<Model> = {}): string {
@@ -189,12 +188,12 @@ function crashRoundTaken(name: string, round: number, model: Partial<Model> = {}
   const most = Number.isFinite(mostAtOnce) ? mostAtOnce : 1;
   const others = most === 1 ? 'does another process' : `do ${most} others`;
   const message =
-    `${name} crashes in round ${round}, and so ${others}; in this model ` +
+    `${name} crashes in round ${round}, and so ${others}, but in this model ` +
     `${crashesAtMost(most)} in each round`;
   if (round === 1) return { message };
   const hint =
-    `a crash in round ${round} that reaches no process is the same as a crash in round ` +
-    `${round - 1} that reaches all: ${name}@${round - 1}-`;
+    `if the crash reaches no process, write ${name}@${round - 1}- instead, an equivalent ` +
+    `crash at the end of round ${round - 1}`;
   return { message, hint };
 }
 

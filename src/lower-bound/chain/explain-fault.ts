@@ -4,7 +4,7 @@ import type { Model } from '../../kernel/model/model.js';
 import type { ChainFault, FaultyChain } from './chain-judge.js';
 import { type ChainDemands, explainDemand } from './demands.js';
 import type { Explanation } from './explain-execution.js';
-import { explainRejection, linkName } from './explain-rejection.js';
+import { explainRejection, linkHeadline, linkName } from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
 
 /** `few`: the reader is to find out why a link does not hold. */
@@ -21,7 +21,7 @@ export function explainFaults(
     const isOneTooHigh =
       first === 0 && !it.at?.pointer && model && unknownProcess(fault) === model.n;
     if (!isOneTooHigh) return it;
-    const hint = `if you call them p1 to p${model.n}, add first=1 to the line with the model`;
+    const hint = `to number the processes p1 to p${model.n}, add first=1 to the model line`;
     return { ...it, hint };
   });
 }
@@ -64,20 +64,20 @@ function studentHint(rejected: Rejected, model: Model, first: number): Explanati
   switch (fault.code) {
     case 'link.view-differs':
       return {
-        message: `${linkName(rejected, first)}: p${fault.witness + first} sees a difference`,
+        message: `${linkName(rejected, first)}: ${linkHeadline(fault, first)}`,
         hint:
-          `go through the rounds of both executions: whom does p${fault.witness + first} hear, ` +
-          'and what have they heard before?',
+          `compare the executions round by round: which messages does p${fault.witness + first} ` +
+          'receive, and what do their senders know?',
       };
     case 'link.witness-faulty':
       return {
         message: `${linkName(rejected, first)}: the witness p${fault.witness + first} is faulty`,
-        hint: 'the witness of a link is correct in both of its executions',
+        hint: 'choose a witness that is correct in both executions',
       };
     case 'link.no-witness':
       return {
         message: `${linkName(rejected, first)} has no witness`,
-        hint: 'the two executions differ too much',
+        hint: 'add executions in between, with one change per link',
       };
     default:
       return explainRejection(rejected, model, first);

@@ -5,7 +5,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { range } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { type Explanation, explainExecution } from './explain-execution.js';
-import { explainStanding, sideName, standingWords } from './explain-standing.js';
+import { differenceStory, sideName, standingWords } from './explain-standing.js';
 import { briefExecution } from './notation.js';
 
 /** The reasons of this many processes are shown. */
@@ -16,10 +16,10 @@ const MOST_SHOWN = 6;
  * @param first the number to print for the first process
  */
 export function explainRejection(rejected: Rejected, model: Model, first = 0): Explanation {
-  const { fault, index, execution } = rejected;
+  const { fault, index, before, execution } = rejected;
   if (isClaimFault(fault)) return explainClaimFault(fault.code, execution, model, first);
   if (!isLinkFault(fault)) return explainExecution(index, fault, model, first);
-  const reason = explainLinkFault(fault, model, first);
+  const reason = explainLinkFault(fault, model, first, before && execution && [before, execution]);
   if (fault.code === 'link.first') return reason;
   const predicate = fault.code === 'link.no-witness' ? ' has no witness' : '';
   return { ...reason, message: `${linkName(rejected, first)}${predicate}: ${reason.message}` };
@@ -40,8 +40,8 @@ export function explainClaimFault(
   switch (code) {
     case 'chain.empty':
       return {
-        message: 'the chain has no execution, so it proves nothing',
-        hint: 'write at least one execution after the model',
+        message: 'the chain has no executions',
+        hint: 'add at least one execution after the model line',
       };
     case 'claim.start':
       return { message: `the chain starts at ${name}, not at α^0 = ${all('0', n)}` };
@@ -67,7 +67,12 @@ function isClaimFault(fault: Fault): fault is ClaimFault {
 }
 
 /** Explains why a link is invalid without naming it, for callers that already show the link. */
-export function explainLinkFault(fault: LinkFault, model: Model, first = 0): Explanation {
+export function explainLinkFault(
+  fault: LinkFault,
+  model: Model,
+  first = 0,
+  executions?: readonly [Execution, Execution],
+): Explanation {
   if (fault.code === 'link.no-witness') {
     const hint = silenceHint(fault.standings, model, first);
     return { message: reasons(fault.standings, first), ...(hint && { hint }) };
@@ -75,25 +80,49 @@ export function explainLinkFault(fault: LinkFault, model: Model, first = 0): Exp
   const witness = `p${fault.witness + first}`;
   switch (fault.code) {
     case 'link.first':
-      return { message: `no link leads to the first execution, so ${witness} is not a witness` };
+      return {
+        message: `the first execution has no link, so ${witness} cannot be its witness`,
+        hint: 'remove the witness, or add an execution before this one',
+      };
     case 'link.witness-range':
       return { message: `there is no ${witness}: ${range('process', first, first + model.n - 1)}` };
     case 'link.witness-faulty': {
-      const side = fault.standings[fault.witness]?.faulty ?? 'both';
+      // A crashed process has no view to compare, but one that only omits messages does.
+      const hasSameView =
+        fault.standings[fault.witness]?.difference === undefined &&
+        executions?.every(({ crashes }) => crashes.every((it) => it.process !== fault.witness));
+      const onlyFaulty =
+        `${witness} has the same view in both, but only uniform consensus constrains a faulty ` +
+        'process; add executions so that every link has a correct witness';
       return {
-        message: `the witness ${witness} is faulty in ${sideName(side)}`,
-        hint: witnessHint(fault.standings, first),
+        message: linkHeadline(fault, first),
+        hint: witnessHint(fault.standings, first) ?? (hasSameView ? onlyFaulty : NO_WITNESS),
       };
     }
     case 'link.view-differs': {
-      const difference = explainStanding(fault.witness, fault.standings, first);
+      const { standings } = fault;
+      const story = differenceStory(fault.witness, standings, first, executions);
       return {
-        message: `${witness} sees a difference: it ${difference}`,
-        hint: silenceHint(fault.standings, model, first) ?? witnessHint(fault.standings, first),
+        message: `${linkHeadline(fault, first)}: ${story}`,
+        hint: silenceHint(standings, model, first) ?? witnessHint(standings, first) ?? NO_WITNESS,
       };
     }
   }
 }
+
+/** What is wrong with a link between two valid executions, in one clause. */
+export function linkHeadline(
+  fault: Extract<LinkFault, { readonly standings: unknown }>,
+  first: number,
+): string {
+  if (fault.code === 'link.no-witness') return 'no process is a witness of this link';
+  const witness = `p${fault.witness + first}`;
+  if (fault.code === 'link.view-differs') return `${witness} can distinguish these two executions`;
+  const side = fault.standings[fault.witness]?.faulty ?? 'both';
+  return `the witness ${witness} is faulty in ${sideName(side)}`;
+}
+
+const NO_WITNESS = 'no process is a witness; add executions in between, with one change per link';
 
 /** The way out where one process notices a message and tells all others, if it may still crash. */
 function silenceHint(
@@ -110,16 +139,20 @@ function silenceHint(
   if (!mayCrash || correct.length === 0 || correct.some((it) => it.witness)) return undefined;
   const [name, { round }] = [`p${teller.process + first}`, teller.difference];
   return (
-    `${name} notices in round ${round} and can still tell in round ${round + 1}: ` +
-    `silence ${name} in round ${round + 1} first`
+    `silence ${name} in round ${round + 1} first, so that it cannot pass on what it notices in ` +
+    `round ${round}`
   );
 }
 
-function witnessHint(standings: readonly ProcessComparison[], first: number): string {
+/** Suggests a witness that would work. Returns undefined if there is none. */
+function witnessHint(standings: readonly ProcessComparison[], first: number): string | undefined {
   const witnesses = standings.filter((it) => it.witness).map((it) => `p${it.process + first}`);
-  return witnesses.length > 0
-    ? `this link has the ${witnesses.length === 1 ? 'witness' : 'witnesses'} ${list(witnesses)}`
-    : 'no process is a witness of this link: its two executions differ too much';
+  if (witnesses.length === 0) return undefined;
+  const advice = `use ${list(witnesses.slice(0, MOST_SHOWN), 'or')} as the witness`;
+  const changed = standings.find((it) => it.difference?.cause.kind === 'input');
+  return changed && witnesses.length === 1
+    ? `${advice}; it does not hear from p${changed.process + first}`
+    : advice;
 }
 
 /** Why each process is not a witness. */

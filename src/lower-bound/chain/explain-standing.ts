@@ -3,12 +3,12 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { plural } from '../../text/count.js';
 import { omittedBy } from '../failures/omissions.js';
 
-/** Of a longer explanation only both ends are shown. */
+/** Maximum number of steps to show in full. A longer explanation shows only its ends. */
 const LONGEST = 4;
 
 /**
- * Why a process sees a difference between two executions, or that it sees none. The words follow
- * its name. They lead back, from process to process, to the event that differs.
+ * Explains why a process can distinguish two executions, or says that it cannot. The phrase follows
+ * the name of the process, and traces the difference back to the event that caused it.
  * @param first the number to print for the first process
  */
 export function explainStanding(
@@ -16,40 +16,71 @@ export function explainStanding(
   standings: readonly ProcessComparison[],
   first = 0,
 ): string {
-  const steps: string[] = [];
-  for (let p: number | undefined = process; p !== undefined; ) {
-    const difference: FirstDifference | undefined = standings[p]?.difference;
-    steps.push(
-      p === process
-        ? differenceWords(difference, first)
-        : `p${p + first} ${differenceWords(difference, first)}`,
-    );
-    p = difference?.cause.kind === 'told' ? difference.cause.sender : undefined;
-  }
-  const skipped = `and so on through ${steps.length - LONGEST + 1} more`;
-  return (
-    steps.length > LONGEST ? [...steps.slice(0, 2), skipped, ...steps.slice(-1)] : steps
-  ).join('; ');
+  const steps = traceBack(process, standings).map(
+    ({ process: p, difference }) =>
+      (p === process ? '' : `p${p + first} `) + differenceWords(difference, first),
+  );
+  if (steps.length <= LONGEST) return steps.join(' because ');
+  const skipped = `and so on through ${steps.length - 3} more processes`;
+  return `${steps[0]} because ${steps[1]}, ${skipped}, because ${steps.at(-1)}`;
 }
 
-/** What the views of one process have to do with a link, as it stands after the name. */
+/**
+ * Tells how a difference reaches a process, starting from its cause: `p0's input changes from 0 to
+ * 1, and p1 receives p0's round-1 message`. The values are included if `executions` is given.
+ */
+export function differenceStory(
+  process: number,
+  standings: readonly ProcessComparison[],
+  first: number,
+  executions?: readonly [Execution, Execution],
+): string {
+  const steps = traceBack(process, standings).map(({ process: p, difference }) => {
+    const name = `p${p + first}`;
+    if (difference?.cause.kind === 'told')
+      return `${name} ${receives(difference.cause.sender + first, difference.round)}`;
+    if (difference?.cause.kind !== 'input') return `${name} ${differenceWords(difference, first)}`;
+    const values = executions && ` from ${executions[0].inputs[p]} to ${executions[1].inputs[p]}`;
+    return `${name}'s input changes${values ?? ''}`;
+  });
+  const [last, ...earlier] = steps;
+  const skipped = `the difference passes through ${steps.length - 3} more processes`;
+  const before =
+    steps.length > LONGEST ? [steps.at(-1), steps.at(-2), skipped] : earlier.toReversed();
+  return before.length === 0 ? last! : `${before.join(', ')}, and ${last}`;
+}
+
+/** The process, then each sender that passed the difference on, back to the first to notice it. */
+function traceBack(
+  process: number,
+  standings: readonly ProcessComparison[],
+): readonly Pick<ProcessComparison, 'process' | 'difference'>[] {
+  const difference = standings[process]?.difference;
+  const earlier =
+    difference?.cause.kind === 'told' ? traceBack(difference.cause.sender, standings) : [];
+  return [{ process, difference }, ...earlier];
+}
+
+/** Whether and why a process is a witness of a link, as a phrase that follows its name. */
 export function standingWords({ faulty, difference }: ProcessComparison, first = 0): string {
   return faulty ? `is faulty in ${sideName(faulty)}` : differenceWords(difference, first);
 }
 
 function differenceWords(difference: FirstDifference | undefined, first: number): string {
-  if (difference === undefined) return 'sees the same in both';
+  if (difference === undefined) return 'has the same view in both';
   const { cause, round } = difference;
   switch (cause.kind) {
     case 'input':
-      return 'proposes different values';
+      return 'has a different input';
     case 'only':
-      return `hears p${cause.sender + first} in round ${round} only in ${sideName(cause.side)}`;
-    case 'told': {
-      const sender = `p${cause.sender + first}`;
-      return `hears ${sender} in round ${round}, after ${sender} saw a difference`;
-    }
+      return `${receives(cause.sender + first, round)} only in ${sideName(cause.side)}`;
+    case 'told':
+      return `receives a different round-${round} message from p${cause.sender + first}`;
   }
+}
+
+function receives(sender: number, round: number): string {
+  return `receives p${sender}'s round-${round} message`;
 }
 
 export function sideName(side: Side | 'both'): string {

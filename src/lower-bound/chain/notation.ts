@@ -112,7 +112,7 @@ export function parseExecution(text: string, offset = 0, processes?: number, fir
   return new Parser(text, offset, first, [], processes).execution();
 }
 
-export const FROM_ONE = 'p1 or a later process (they count from 1 here)';
+export const FROM_ONE = 'p1 or higher (processes are numbered from 1 here)';
 
 class Parser {
   #at = 0;

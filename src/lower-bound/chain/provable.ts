@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
+import { count } from '../../text/count.js';
 import type { Bound } from '../failures/failure-kind.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import { modelWords } from './variant.js';
@@ -30,8 +31,8 @@ export function beyondBound<M extends Model>(
   const message = `there is no ${proof}: ${bound.reason(model)}`;
   const hint =
     most < 0
-      ? `take n of at least ${fewest}`
-      : `the most that can be proven for n=${n}, f=${f} is rounds=${most}`;
+      ? `use at least ${fewest} processes`
+      : `for n=${n} and f=${f}, use at most ${count(most, 'round')}`;
   return { code: 'bound.not-provable', at: undefined, message, hint };
 }
 
@@ -42,7 +43,7 @@ export function unbuilt(strategy: 'textbook' | 'short', model: Model): Diagnosti
   if (message === undefined) return undefined;
   const hint =
     kind.unbuilt('textbook', model) === undefined
-      ? 'the strategies textbook and shortest build a chain'
-      : 'the strategy shortest searches for a chain';
+      ? 'use the textbook or shortest strategy'
+      : 'use the shortest strategy to search for a chain';
   return { code: 'chain.strategy', at: undefined, message, hint };
 }

@@ -10,7 +10,7 @@ export const CRASHES: Bound<Model> = {
     reasonForConsensus(
       model,
       `despite f=${count(model.f, 'crash')} (FloodSet does it in f+1)`,
-      'crash, and in one of the n−1 rounds none does',
+      'crash, and one of the n−1 rounds is crash-free',
     ),
 };
 
@@ -23,24 +23,24 @@ export const OMISSIONS: Bound<Model> = {
   reason: (model) =>
     reasonForConsensus(
       model,
-      'even so (a value counts if it came through a different process in every round, as in ' +
-        'the algorithm of Dolev and Strong)',
-      'fail, and what comes through n−1 different processes comes through a correct one',
+      'despite omissions (accept a value only if a different process relayed it in every ' +
+        'round, as in the Dolev–Strong algorithm)',
+      'fail, and any n−1 processes that relay a value include a correct one',
     ),
 };
 
-/** A chain exists exactly for rounds ≤ min(f, n−2) (theory, existence). */
+/** A chain exists exactly for rounds ≤ min(f, n−2) (docs/explanation/lower-bound.md). */
 function mostForConsensus({ n, f }: Model): number {
   return Math.min(f, n - 2);
 }
 
 function reasonForConsensus({ n, f, rounds }: Model, solved: string, few: string): string {
-  if (n === 1) return 'a single process decides its own input, without any round';
+  if (n === 1) return 'a single process can decide its own input without communicating';
   if (rounds > f)
     return `${count(f + 1, 'round is', 'rounds are')} enough to solve consensus ${solved}`;
   return (
     `with n ≤ f+1, n−1 = ${count(n - 1, 'round is', 'rounds are')} enough to solve ` +
-    'consensus: two processes can disagree only if both stay correct, so at most n−2 others ' +
+    'consensus, because two processes can disagree only if both are correct, so at most n−2 others ' +
     few
   );
 }
@@ -52,13 +52,13 @@ function reasonForConsensus({ n, f, rounds }: Model, solved: string, few: string
 export const CRASHES_IN_SET_AGREEMENT = setAgreement(mostForSetAgreement, (model) => {
   const { n, f, agreement } = model;
   const why =
-    `in one of them fewer than ${agreement} processes crash, and after it there are at ` +
-    `most ${agreement} smallest values (FloodMin)`;
+    `some round has fewer than ${agreement} crashes, after which the processes hold at ` +
+    `most ${agreement} different minima (FloodMin)`;
   const start = `${enoughRounds(model)} enough to solve ${agreement}-set agreement: `;
   if (n >= f + agreement + 1) return start + why;
   return (
     `${start}${agreement + 1} processes decide differently only if all of them are ` +
-    `correct, so that at most n−${agreement + 1} = ${Math.max(0, n - agreement - 1)} ` +
+    `correct, so at most n−${agreement + 1} = ${Math.max(0, n - agreement - 1)} ` +
     `others crash; then ${why}`
   );
 });
@@ -66,8 +66,7 @@ export const CRASHES_IN_SET_AGREEMENT = setAgreement(mostForSetAgreement, (model
 export const OMISSIONS_IN_SET_AGREEMENT = setAgreement(
   mostForSetAgreement,
   (model) =>
-    'this way proves only what crashes alone make impossible, and with crashes ' +
-    `${enoughRounds(model)} enough`,
+    `this construction uses only crashes, and with crashes ${enoughRounds(model)} enough`,
 );
 
 /** A bound for a limit on the crashes of a round: fewer than k cannot delay k-set agreement. */
@@ -79,7 +78,7 @@ export function withFewCrashes(
     () => 0,
     ({ agreement }) =>
       `one round is enough to solve ${agreement}-set agreement: ${crashesAtMost(mostAtOnce)} in ` +
-      `it, so the smallest value of each process is one of ${mostAtOnce + 1}`,
+      `it, so the processes hold at most ${mostAtOnce + 1} different minima`,
   );
   const boundOf = ({ agreement }: SetAgreementModel) => (agreement > mostAtOnce ? few : bound);
   return { most: (it) => boundOf(it).most(it), reason: (it) => boundOf(it).reason(it) };
@@ -100,7 +99,7 @@ export function setAgreement(
       const { n, agreement } = model;
       if (n > agreement) return reason(model);
       const who = plural(n, 'process decides its own input', 'processes decide their own inputs');
-      return `if n=${n} ${who}, without any round, there are at most ${count(agreement, 'value')}`;
+      return `if n=${n} ${who} without communicating, there are at most ${count(agreement, 'value')}`;
     },
   };
 }

@@ -79,6 +79,8 @@ export interface FailureKind extends FailureModel {
    * `no process crashes`.
    */
   condition(f: number): string;
+  /** The same as a noun phrase that follows "with": `up to 2 crashes`, or `no crashes`. */
+  budget(f: number): string;
   /** The kinds of omissions that an execution may have. */
   readonly omits: readonly OmissionKind[];
   /** The kind of omission that can lose a message between running processes; undefined if none. */

@@ -20,7 +20,7 @@ import { executionOf, roundOutcomes } from './round-outcomes.js';
  * few lines for what an execution of a kind is.
  */
 const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
-  'one-per-round': faultyProcesses('crash (no two in the same round)', [], 1),
+  'one-per-round': faultyProcesses('crash (at most one per round)', [], 1),
   crash: {
     ...faultyProcesses('crash'),
     coq: 'Model',
@@ -34,7 +34,7 @@ const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
     coq: 'Failing ReceiveOmissions',
   },
   'general-omission': {
-    ...faultyProcesses('crash or omit to send or to receive', ['send', 'receive']),
+    ...faultyProcesses('crash or omit to send or receive', ['send', 'receive']),
     coq: 'Failing GeneralOmissions',
   },
   'message-loss': MESSAGE_LOSS,
@@ -62,14 +62,21 @@ function faultyProcesses(
   return {
     blamesProcesses: true,
     allows: `a faulty process may only ${may}`,
-    rangeOfF: (n) => `of n=${count(n, 'process')}, 0 to ${n} can be faulty`,
+    rangeOfF: (n) => `with n=${count(n, 'process')}, f must be between 0 and ${n}`,
     omits,
     lossOf: (isSenderFaulty, isReceiverFaulty) =>
       omits.find((kind) => (kind === 'send' ? isSenderFaulty : isReceiverFaulty)),
     mostLost: ({ n }) => n * (n - 1),
     mostAtOnce,
     condition: (f) =>
-      f > 0 ? `up to f=${f} of them may ${may}` : `no process ${mayOmit ? 'is faulty' : 'crashes'}`,
+      f > 0
+        ? `up to ${count(f, 'process')} may ${may}`
+        : `no process ${mayOmit ? 'is faulty' : 'crashes'}`,
+    budget: (f) => {
+      if (f === 0) return mayOmit ? 'no faulty processes' : 'no crashes';
+      if (mayOmit) return `up to ${count(f, 'faulty process')} (${omits.join(' and ')} omissions)`;
+      return `up to ${count(f, 'crash')}${isLimited ? ' (at most one per round)' : ''}`;
+    },
     consensus: mayOmit ? OMISSIONS : CRASHES,
     setAgreement: mayOmit
       ? OMISSIONS_IN_SET_AGREEMENT
@@ -78,7 +85,7 @@ function faultyProcesses(
     // The short chains use all crashes, also where there are more of them than rounds.
     unbuilt: (strategy, { f, rounds }) =>
       strategy === 'short' && rounds > 0 && f > mostAtOnce
-        ? 'the short chain has executions in which several processes crash in the same round; ' +
+        ? 'the short chain needs several crashes in the same round, but ' +
           `in this model ${crashesAtMost(mostAtOnce)} in each round`
         : undefined,
     ways: (situation) => roundOutcomes(omits, mostAtOnce, situation),

@@ -17,9 +17,10 @@ export const MESSAGE_LOSS: FailureKind = {
   allows: allowsNumbered(0),
   allowsNumbered,
   rangeOfF: (n) =>
-    `among n=${count(n, 'process')}, 0 to ${n * (n - 1)} messages of a round can be lost`,
+    `with n=${count(n, 'process')}, 0 to ${n * (n - 1)} messages can be lost per round`,
   condition: (f) =>
-    f > 0 ? `up to f=${count(f, 'message')} may be lost in each round` : 'no message is lost',
+    f > 0 ? `up to ${count(f, 'message')} may be lost per round` : 'no message is lost',
+  budget: (f) => (f > 0 ? `up to ${count(f, 'lost message')} per round` : 'no lost messages'),
   omits: ['network'],
   lossOf: () => 'network',
   mostLost: ({ f }) => f,
@@ -32,7 +33,7 @@ export const MESSAGE_LOSS: FailureKind = {
   consensus: { most: (model) => floodingRounds(model) - 1, reason: solution },
   setAgreement: setAgreement(
     () => 0,
-    () => 'this way proves only what crashes make impossible, and here no process crashes',
+    () => 'this construction relies on crashes, and this model has none',
   ),
   chain: lossChain,
   unbuilt,
@@ -52,21 +53,20 @@ function floodingRounds({ n, f }: Model): number {
 }
 
 function solution(model: Model): string {
-  if (model.n === 1) return 'a single process decides its own input, without any round';
+  if (model.n === 1) return 'a single process can decide its own input without communicating';
   return (
     `with f ≤ n−2, ${count(floodingRounds(model), 'round is', 'rounds are')} enough to solve ` +
-    'consensus: every process that knows the input of p0 sends it to all others, and all decide ' +
-    'it (if k processes know it, at most ⌊f/k⌋ do not know it one round later)'
+    "consensus by flooding p0's input (if k processes know it, all but at most ⌊f/k⌋ know it " +
+    'one round later)'
   );
 }
 
 function unbuilt(strategy: 'textbook' | 'short', { n, f, rounds }: Model): string | undefined {
-  if (strategy === 'short')
-    return 'the short chain is made of crashes; in this model there are none';
+  if (strategy === 'short') return 'the short chain relies on crashes, and this model has none';
   if (rounds === 0 || f >= n - 1) return undefined;
   return (
-    `there is a chain, but not the textbook's: that loses n−1 = ${n - 1} messages in a round, ` +
-    `and in this model at most f=${f} may be lost`
+    `the textbook chain loses n−1 = ${n - 1} messages in a round, ` +
+    `but this model allows at most f=${f}`
   );
 }
 
@@ -117,5 +117,5 @@ function losing(inputs: Execution['inputs'], all: readonly Omission[]): Executio
 
 function allowsNumbered(first: number): string {
   const example = `p${first}/1-p${first + 1}`;
-  return `processes do not fail: only the network loses messages, as in "${example}"`;
+  return `only the network can fail, by losing messages as in "${example}"`;
 }

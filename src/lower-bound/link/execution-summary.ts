@@ -23,12 +23,12 @@ export function shortNotation(execution: Execution): string | undefined {
 function inputWords({ inputs }: Execution): string {
   const values = [...new Set(inputs)].sort((a, b) => b - a);
   const smallest = values.pop();
-  if (values.length === 0) return `all propose ${smallest}`;
-  const proposals = values.map((value) => {
+  if (values.length === 0) return `all inputs are ${smallest}`;
+  const groups = values.map((value) => {
     const processes = inputs.flatMap((input, p) => (input === value ? [p] : []));
-    return `${value} from ${processNames(processes)}`;
+    return `input ${value} for ${processNames(processes)}`;
   });
-  return `${proposals.join(', ')}, ${smallest} from the others`;
+  return `${groups.join(', ')}, ${smallest} for the others`;
 }
 
 function failureWords(execution: Execution): string {

@@ -34,7 +34,7 @@ function changeWords(change: LinkChange): string {
   const name = `p${change.process}`;
   switch (change.kind) {
     case 'input':
-      return `${name} proposes ${change.after} instead of ${change.before}.`;
+      return `${name} has input ${change.after} instead of ${change.before}.`;
     case 'messages':
       return `${messageWords(change)}.`;
     case 'crash':
@@ -45,7 +45,7 @@ function changeWords(change: LinkChange): string {
 }
 
 function faultWords(isFaulty: boolean): string {
-  return isFaulty ? 'fails' : 'does not fail any more';
+  return isFaulty ? 'fails' : 'no longer fails';
 }
 
 function messageWords({
@@ -58,25 +58,25 @@ function messageWords({
   const peers = processNames(messages.map((it) => (cause === 'receive' ? it.from : it.to)));
   if (isFault(cause)) {
     const act = `${cause} ${cause === 'send' ? 'to' : 'from'} ${peers} in round ${round}`;
-    return isLost ? `p${process} omits to ${act}` : `p${process} does not omit to ${act} any more`;
+    return isLost ? `p${process} omits to ${act}` : `p${process} no longer omits to ${act}`;
   }
   const noun = plural(messages.length, 'message');
-  const subject = `p${process}’s ${noun} to ${peers} of round ${round}`;
+  const subject = `p${process}’s round-${round} ${noun} to ${peers}`;
   return messages.length === 1
     ? `${subject} ${isLost ? 'is lost' : 'gets through again'}`
     : `${subject} ${isLost ? 'are lost' : 'get through again'}`;
 }
 
 function crashChangeWords({ before, after }: Extract<LinkChange, { kind: 'crash' }>): string {
-  if (after === undefined) return 'does not crash any more';
+  if (after === undefined) return 'no longer crashes';
   return before === undefined
     ? crashWords(after)
-    : `${crashWords(after)}; before, it ${crashWords(before)}`;
+    : `${crashWords(after)}; previously it ${crashWords(before)}`;
 }
 
 function crashWords({ round, reaches }: Crash): string {
   return reaches.length === 0
-    ? `is silent from round ${round} on`
+    ? `is silent from round ${round} onwards`
     : `crashes in round ${round}, reaching ${processNames(reaches)}`;
 }
 
@@ -110,7 +110,7 @@ function tellingWords(news: readonly MessageSlot[]): readonly string[] {
   const inOrder = news.toSorted((a, b) => a.round - b.round);
   return groupsOf(inOrder, (it) => `${it.round} ${it.from}`).map((group) => {
     const { from, round } = group[0]!;
-    return `p${from} tells ${processNames(group.map(({ to }) => to))} of it in round ${round}.`;
+    return `p${from} tells ${processNames(group.map(({ to }) => to))} about it in round ${round}.`;
   });
 }
 

@@ -5,15 +5,17 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { heard } from '../../kernel/model/view.js';
 import type { FaultyChain } from '../../lower-bound/chain/chain-judge.js';
+import { linkHeadline } from '../../lower-bound/chain/explain-rejection.js';
+import { differenceStory } from '../../lower-bound/chain/explain-standing.js';
 import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
-import { count, plural } from '../../text/count.js';
+import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 import type { Answer } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { chanceData, conclusion, type ProvenChain } from './conclusion.js';
+import { chanceData, chanceWords, conclusion, type ProvenChain, reasoning } from './conclusion.js';
 import { renderStandings } from './similarity.js';
 
 /** The answer for a file of any format that was accepted: what it proves, a sentence per line. */
@@ -39,8 +41,8 @@ export function faultAnswer(result: NotAccepted): Answer {
   const { kind: verdict, file, diagnostic, ...details } = result;
   const lastLine = (style: Style): string =>
     result.kind === 'invalid'
-      ? `${style.bad(`not ${result.expected}`)}: nothing was judged.`
-      : `${style[verdict === 'rejected' ? 'bad' : 'warning'](verdict)}: nothing is proven.`;
+      ? `${style.bad(`could not read the input as ${result.expected}`)}; nothing is proven`
+      : `${style[verdict === 'rejected' ? 'bad' : 'warning'](verdict)}: nothing is proven`;
   return {
     outcome: verdict === 'rejected' ? 'fails' : verdict,
     text: ({ style }) => `${renderDiagnostic(diagnostic, file, style)}\n${lastLine(style)}\n`,
@@ -49,25 +51,37 @@ export function faultAnswer(result: NotAccepted): Answer {
   };
 }
 
-/** The answer for an accepted chain. `first` is the number of the first process in the file. */
-export function provenAnswer(file: string, proven: ProvenChain, first = 0): Answer {
+/**
+ * The answer for an accepted chain or proof.
+ * @param first the number of the first process in the file
+ * @param why whether to add the argument and its corollary to the verdict
+ */
+export function provenAnswer(file: string, proven: ProvenChain, first = 0, why = false): Answer {
   const { claim, model, links, start, end, shard } = proven;
-  const sentences = conclusion(proven, { withChance: true, first });
-  return acceptedAnswer(file, sentences, {
-    ...(shard && { shard: formatShard(shard) }),
-    claim,
-    model,
-    links: exactNumber(links),
-    start: formatExecution(start),
-    end: formatExecution(end),
-    conclusion: conclusion(proven).join(' '),
-    ...(claim === 'bound' && { chance: chanceData(links) }),
-  });
+  const [result, meaning] = conclusion(proven, { first });
+  const isBound = claim === 'bound';
+  const details = why
+    ? [...reasoning(proven), ...(isBound ? [chanceWords(model, links)] : [])]
+    : [];
+  const lines = [result.slice(0, -1), meaning, ...(why ? ['', ...details] : [])];
+  return {
+    ...acceptedAnswer(file, lines, {
+      ...(shard && { shard: formatShard(shard) }),
+      claim,
+      model,
+      links: exactNumber(links),
+      start: formatExecution(start),
+      end: formatExecution(end),
+      conclusion: [...conclusion(proven), ...reasoning(proven)].join(' '),
+      ...(isBound && { chance: chanceData(links) }),
+    }),
+    findings: [{ source: file, conclusion: [result, meaning, ...details].join(' ') }],
+  };
 }
 
 /**
- * The answer for a chain that was judged up to its first fault, before which `links` hold.
- * `rejected` is left out where the reader is to find the reason.
+ * The answer for a chain that was checked up to its first error, after `links` valid links.
+ * Without `rejected`, the reader is left to work out why a link is invalid.
  */
 export function firstFaultAnswer(
   result: Readonly<{ file: string; diagnostic: Diagnostic; model: Model; links: number }>,
@@ -75,15 +89,28 @@ export function firstFaultAnswer(
   first = 0,
 ): Answer {
   const { file, diagnostic, model, links } = result;
-  const before =
-    links === 0 ? '' : `${count(links, 'link')} before it ${plural(links, 'holds', 'hold')}, but `;
+  const valid = links === 1 ? ' (link 1 is valid)' : ` (links 1 to ${links} are valid)`;
+  const verdict = whatIsWrong(diagnostic, links) + (links === 0 ? '' : valid);
+  const report = (style: Style): string => {
+    const link = rejected && brokenLink(rejected, model, style, first);
+    if (link === undefined) return renderDiagnostic(diagnostic, file, style);
+    const { hint, ...located } = diagnostic;
+    const head = renderDiagnostic({ ...located, message: link.headline }, file, style);
+    const advice = hint === undefined ? '' : `\n  ${style.hint('hint:')} ${hint}\n`;
+    return `${head.trimEnd()}\n\n${link.details}${advice}`;
+  };
   return {
     ...faultAnswer({ kind: 'rejected', ...result }),
-    text: ({ style }) =>
-      `${renderDiagnostic(diagnostic, file, style)}\n` +
-      (rejected ? brokenLink(rejected, model, style, first) : '') +
-      `${style.bad('rejected')}: ${before}nothing is proven.\n`,
+    text: ({ style }) => `${report(style)}\n${style.bad('rejected')}: ${verdict}\n`,
   };
+}
+
+function whatIsWrong({ code }: Diagnostic, validLinks: number): string {
+  if (code === 'chain.empty') return 'the chain is empty';
+  if (code === 'link.first') return 'the first execution cannot have a witness';
+  if (code.startsWith('link.')) return `link ${validLinks + 1} is invalid`;
+  if (code.startsWith('execution.')) return 'the chain has an invalid execution';
+  return 'the chain does not meet the requirements';
 }
 
 /** The answer for a chain that was judged to its end; `diagnostics` explain its faults. */
@@ -92,37 +119,42 @@ export function allFaultsAnswer(
   { model, more, links, right }: FaultyChain,
   diagnostics: readonly Diagnostic[],
 ): Answer {
-  const others = more === 0 ? '' : `… and ${count(more, 'more fault', 'more faults')}\n`;
-  const share = links === 0 ? '' : `${right} of ${count(links, 'link')} are right, but `;
+  const others = more === 0 ? '' : `… and ${count(more, 'more error')}\n`;
+  const errors = count(diagnostics.length + more, 'error');
+  const share = links === 0 ? '' : ` (${right} of ${count(links, 'link')} valid)`;
   const extent = { links: right, of: links, moreDiagnostics: more };
   return {
     outcome: 'fails',
     text: ({ style }) =>
       diagnostics.map((it) => `${renderDiagnostic(it, file, style)}\n`).join('') +
-      `${others}${style.bad('rejected')}: ${share}nothing is proven.\n`,
+      `${others}${style.bad('rejected')}: ${errors}${share}\n`,
     data: { verdict: 'rejected', file, model, ...extent, diagnostics },
     findings: diagnostics.map((diagnostic) => ({ source: file, diagnostic })),
   };
 }
 
-/** The two executions of a link that does not hold, side by side; nothing for other faults. */
+/** Compares the two executions of an invalid link. Returns undefined for any other error. */
 function brokenLink(
   { fault, before, execution }: Rejected,
   model: Model,
   style: Style,
   first: number,
-): string {
-  if (before === undefined || execution === undefined) return '';
+): { readonly headline: string; readonly details: string } | undefined {
+  if (before === undefined || execution === undefined) return undefined;
   switch (fault.code) {
     case 'link.view-differs': {
-      const witness = fault.standings[fault.witness]!;
-      return `\n${viewsOf(witness, model, before, execution, style, first)}\n`;
+      const { witness, standings } = fault;
+      const story = differenceStory(witness, standings, first, [before, execution]);
+      const views = viewsOf(standings[witness]!, model, before, execution, style, first);
+      return { headline: linkHeadline(fault, first), details: `  ${story}.\n\n${views}` };
     }
     case 'link.no-witness':
-    case 'link.witness-faulty':
-      return `\n${renderStandings(before, execution, fault.standings, style, first)}\n`;
+    case 'link.witness-faulty': {
+      const details = renderStandings(before, execution, fault.standings, style, first);
+      return { headline: linkHeadline(fault, first), details };
+    }
     default:
-      return '';
+      return undefined;
   }
 }
 
@@ -159,8 +191,8 @@ function around(rows: readonly Cell[][], at: number): readonly Cell[][] {
 }
 
 function remarkOn({ cause }: FirstDifference, first: number): Cell {
-  const teller = cause.kind === 'told' ? `: what p${cause.sender + first} tells it` : '';
-  return { words: `← the first difference${teller}`, meaning: 'warning' };
+  const teller = cause.kind === 'told' ? `: the content of p${cause.sender + first}'s message` : '';
+  return { words: `← first difference${teller}`, meaning: 'warning' };
 }
 
 /** What process `p` proposes, and which processes it hears in each round. */
@@ -173,7 +205,7 @@ function viewRows(
   const rounds = heard(model, execution, p).map(
     (senders, i) => [`round ${i + 1}`, hearing(senders, first)] as const,
   );
-  return [[`p${p + first}`, `proposes ${execution.inputs[p]}`], ...rounds];
+  return [[`p${p + first}`, `input ${execution.inputs[p]}`], ...rounds];
 }
 
 function hearing(senders: readonly number[] | undefined, first: number): string {

@@ -1,93 +1,87 @@
 import type { Accepted } from '../../kernel/chain/verdict.js';
-import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
+import { isUnanimous } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
+import { claimOf } from '../../lower-bound/chain/demands.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { AcceptedLong, Merged } from '../../lower-bound/chain/shard/merge.js';
 import { formatShard, type Shard } from '../../lower-bound/chain/shard/shard.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
+import { sentence } from '../../text/sentence.js';
 
-/** An accepted chain, or a proof that stands for one. `shard` says which part of a chain it is. */
+/** An accepted chain, or a proof that expands to one. `shard` is set for part of a chain. */
 export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   readonly shard?: Shard | undefined;
 };
 
-/** What an accepted chain proves, or a proof that stands for one: a sentence per line. */
+/** The verdict on an accepted chain or proof in two sentences: what is valid, and what follows. */
 export function conclusion(
   proven: ProvenChain,
-  { withChance = false, first = 0 } = {},
-): readonly string[] {
-  const { claim, model, links, start, end } = proven;
+  { first = 0 } = {},
+): readonly [result: string, meaning: string] {
+  const { model, links, start, end, shard } = proven;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
-  if (links.toString() === '0')
-    return [`one execution, ${from}, and no link: this proves nothing about any other.`];
-  const ends =
-    `${lengthWords(proven)} from ${from} to ${to}, each ` +
-    'witnessed by a process that is correct in both executions and sees the same.';
-  const checked =
-    'cases' in proven
-      ? [`It takes ${count(proven.cases.length, 'case')} of its lemmas, each checked once.`]
-      : [];
-  const proves = claim === 'bound' ? boundWords(model) : similarWords(proven);
-  const chance = withChance && claim === 'bound' ? [chanceWords(model, links)] : [];
-  return [
-    ends,
-    ...checked,
-    ...proves,
-    ...chance,
-    ...('results' in proven ? [trustWords(proven)] : []),
-  ];
+  if (BigInt(links) === 0n)
+    return [`a single execution, ${from}, with no links.`, 'This proves nothing yet.'];
+  const isProof = 'cases' in proven;
+  const merged =
+    'results' in proven ? `, merged from ${count(proven.results, 'trusted result')}` : '';
+  const extent = `${lengthWords(proven)} from ${from} to ${to}${merged}`;
+  if (claimOf(start, end) === 'bound') {
+    const valid = isProof ? 'proof that expands to' : 'chain of';
+    return [`a valid ${valid} ${extent}.`, sentence(impossibility(model))];
+  }
+  const subject = shard ? `shard ${formatShard(shard)}` : isProof ? 'proof' : 'chain';
+  return [`a valid ${subject}, but not the lower bound (${extent}).`, whatIsMissing(proven)];
 }
 
-function trustWords({ results }: Merged): string {
-  return (
-    `This trusts ${count(results, 'result')} of earlier checks: no link was checked again, and ` +
-    'write access to such a file is enough to forge it.'
-  );
+/** The argument behind a verdict, one sentence per line. */
+export function reasoning(proven: ProvenChain): readonly string[] {
+  const { model, links, start, end } = proven;
+  if (BigInt(links) === 0n) return [];
+  return [
+    ...('cases' in proven
+      ? [`The proof uses ${count(proven.cases.length, 'lemma case')}, each checked once.`]
+      : []),
+    'Each link has a witness: a process that is correct in both executions and has the same ' +
+      'view in both.',
+    `So every algorithm that solves ${consensus(model)} ${modelPhrase(model)} decides the same ` +
+      'value at both ends.',
+    ...(claimOf(start, end) === 'bound'
+      ? ['But validity requires deciding 0 when all inputs are 0, and 1 when all inputs are 1.']
+      : []),
+    ...('results' in proven
+      ? ['Merging does not recheck any link, so anyone who can write a result file can forge it.']
+      : []),
+  ];
 }
 
 function lengthWords(proven: ProvenChain): string {
-  const links = count(proven.links, 'link');
-  if (!('cases' in proven)) return links;
   const digits = proven.links.toString().length;
-  return `a proof that stands for ${links}${digits > 12 ? ` (${digits} digits)` : ''}`;
+  const size = 'cases' in proven && digits > 12 ? ` (${digits} digits)` : '';
+  return count(proven.links, 'link') + size;
 }
 
-function boundWords(model: Model): readonly string[] {
-  return [
-    'So every algorithm decides alike at both ends. But validity demands 0 where all ' +
-      'propose 0, and 1 where all propose 1:',
-    impossibility(model),
-  ];
-}
-
-function similarWords({ model, start, end, shard }: ProvenChain): readonly string[] {
-  return [
-    `So every algorithm that solves ${consensus(model)} in ` +
-      `${count(model.rounds, 'round')} if ${crashes(model)} decides the same in both.`,
-    shard
-      ? `This is shard ${formatShard(shard)} of a chain. It takes all shards to prove more.`
-      : notTheBound(model, start, end),
-  ];
-}
-
-function notTheBound(model: Model, start: Execution, end: Execution): string {
-  const { n } = model;
-  if (isUnanimous(start, 0) && isUnanimous(end, 1))
-    return `With these ends the chain also proves the lower bound: ${impossibility(model)}`;
+function whatIsMissing({ model: { n }, start, end, shard }: ProvenChain): string {
+  if (shard) return 'Check the other shards, then merge the results.';
   if (isUnanimous(start, 1) && isUnanimous(end, 0))
-    return 'This is the chain of the lower bound read backwards: that begins where all propose 0.';
+    return 'Reverse the chain to prove the lower bound: it must start where all inputs are 0.';
   const [zeros, ones] = ['0', '1'].map((digit) => (n <= 12 ? digit.repeat(n) : `all-${digit}`));
-  return `This is not the lower bound: that needs a chain from ${zeros} to ${ones}.`;
+  return `Both ends have the same decision; the bound needs a chain from ${zeros} to ${ones}.`;
 }
 
 /** The theorem for one model. */
 export function impossibility(model: Model): string {
+  return `no algorithm solves ${consensus(model)} ${modelPhrase(model)}.`;
+}
+
+/** `in 1 round with n=3 processes and up to 1 crash`. */
+export function modelPhrase(model: Model): string {
   return (
-    `no algorithm solves ${consensus(model)} among n=${count(model.n, 'process')} in ` +
-    `${count(model.rounds, 'round')} if ${crashes(model)}.`
+    `in ${count(model.rounds, 'round')} with n=${count(model.n, 'process')} and ` +
+    failuresOf(model).budget(model.f)
   );
 }
 
@@ -96,24 +90,23 @@ export function consensus({ values = 2 }: Model): string {
   return values === 2 ? 'consensus' : `consensus on ${values} values`;
 }
 
-/** What may fail, as it stands after "if". */
+/** What may fail, as a clause that follows "if". */
 export function crashes(model: Model): string {
   return failuresOf(model).condition(model.f);
 }
 
 /*
- * What the length L of a chain from α^0 to α^n says (docs: the similarity graph, what a length
- * means). Any chain gives the bounds. The shortest one gives the best bounds, but they are reached
- * only if validity is demanded in α^0 and α^n alone: a chain between other executions in which all
- * propose the same can be shorter.
+ * Corollaries of the length of a chain from α^0 to α^n (docs/explanation/graph.md). Any chain gives
+ * valid bounds, and the shortest gives the best. They are tight only if validity is required in α^0
+ * and α^n alone, because a chain between other unanimous executions can be shorter.
  */
 
 /** What any chain of this length says about randomised algorithms. */
 export function chanceWords({ rounds }: Model, links: number | bigint): string {
   const share = links < 1e12 ? `1/${BigInt(links) + 1n}` : '1/(links+1)';
   return (
-    `Every randomised algorithm of ${count(rounds, 'round')} fails in some execution with ` +
-    `probability at least ${share}, if the failures are fixed before the coins are thrown.`
+    `Every randomised ${rounds}-round algorithm fails in some execution with ` +
+    `probability at least ${share}, if the failures are fixed before the coins are flipped.`
   );
 }
 
@@ -126,10 +119,10 @@ export function shortestWords(model: Model, links: number): readonly string[] {
   const apart = links === 2 ? '1' : `1/${links - 1}`;
   return [
     chanceWords(model, links),
-    `In approximate agreement on [0, 1], two correct processes sometimes decide ${apart} apart ` +
-      'or more.',
+    `In approximate agreement on [0, 1], two correct processes sometimes decide at least ` +
+      `${apart} apart.`,
     ...(isExact(model)
-      ? ['Both are exact with a common coin, if validity is demanded only where nothing fails.']
+      ? ['Both bounds are tight with a common coin, if validity applies only without failures.']
       : []),
   ];
 }

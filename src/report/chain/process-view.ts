@@ -61,7 +61,7 @@ export function renderProcessView(view: ProcessView, first = 0): string {
     ...(crash ? [crashWords(crash, first)] : []),
     ...omissions.map((it) => omissionWords(it, first)),
   ];
-  const head = `${[`p${process + first} proposes ${proposes}`, ...failures].join(', ')}\n`;
+  const head = `${[`p${process + first} has input ${proposes}`, ...failures].join(', ')}\n`;
   const rows = rounds.map(({ round, hears, misses, knows }) => [
     `round ${round}`,
     `hears ${names(hears, first)}`,
@@ -72,13 +72,12 @@ export function renderProcessView(view: ProcessView, first = 0): string {
 }
 
 function crashWords({ round, reaches }: Pick<Crash, 'round' | 'reaches'>, first: number): string {
-  return `crashes in round ${round} and reaches ${names(reaches, first)} in it`;
+  return `crashes in round ${round} after reaching ${names(reaches, first)}`;
 }
 
 function omissionWords({ round, kind, peers }: Omission, first: number): string {
   const others = names(peers, first);
-  const what = peers.length === 0 ? 'nothing that it sends' : `what it sends to ${others}`;
-  if (!isFault(kind)) return `${what} in round ${round} is lost`;
+  if (!isFault(kind)) return `loses its round-${round} message to ${others}`;
   return `omits to ${kind} ${kind === 'send' ? 'to' : 'from'} ${others} in round ${round}`;
 }
 

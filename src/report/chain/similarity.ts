@@ -4,11 +4,10 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { explainStanding, faultyWords } from '../../lower-bound/chain/explain-standing.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
-import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { consensus, crashes } from './conclusion.js';
+import { consensus, modelPhrase } from './conclusion.js';
 
 /** Whether two executions of a model are similar, and what follows for algorithms. */
 export function similarityWords(
@@ -18,15 +17,12 @@ export function similarityWords(
   first = 0,
 ): string {
   if (witnesses.length === 0)
-    return (
-      `${style.bad('not similar')}: no process that is correct in both executions sees the same ` +
-      'in both.'
-    );
+    return `${style.bad('not similar')}: no process is correct and has the same view in both`;
   const names = list(witnesses.map((p) => `p${p + first}`));
   return (
-    `${style.good('similar')}: ${names} cannot tell the executions apart, so every ` +
-    `algorithm that solves ${consensus(model)}\nin ${count(model.rounds, 'round')} if ` +
-    `${crashes(model)} decides the same in both.`
+    `${style.good('similar')}: ${names} cannot distinguish the executions\n` +
+    `Every algorithm that solves ${consensus(model)} ${modelPhrase(model)} decides the same ` +
+    'value in both.'
   );
 }
 

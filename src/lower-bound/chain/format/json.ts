@@ -117,8 +117,8 @@ export class JsonReader implements ChainReader {
     return invalid(
       'format.syntax',
       end,
-      'the input ends before its JSON is complete',
-      'the file may have been cut off',
+      'unexpected end of JSON input',
+      'check whether the file was truncated',
     );
   }
 
@@ -215,7 +215,7 @@ export class JsonReader implements ChainReader {
       return invalid(
         'format.syntax',
         at,
-        `nothing may follow the ${this.#isDocument ? 'document' : 'header on its line'}`,
+        `unexpected text after the ${this.#isDocument ? 'document' : 'header'}`,
       );
     }
     return this.#execution(bytes, start, end, { line, column: 1 }, isScanned);

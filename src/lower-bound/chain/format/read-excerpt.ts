@@ -41,7 +41,7 @@ export async function readExcerpt(
     return { kind: 'invalid', diagnostic: { code: fault.code, at: result.at, ...explanation } };
   }
   if (count === 0n) {
-    const message = 'the chain has no execution';
+    const message = 'the chain has no executions';
     return { kind: 'invalid', diagnostic: { code: 'chain.empty', at: result.at, message } };
   }
   if (steps.length > most) return { kind: 'too-long' };

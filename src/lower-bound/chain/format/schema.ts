@@ -27,7 +27,7 @@ export const modelSchema = {
   ...modelOne,
   description:
     'n processes p0 … p(n−1), of which at most f are faulty, and rounds from 1 to rounds. ' +
-    'With message-loss, f counts the lost messages of a round.',
+    'With message-loss, f counts lost messages per round.',
   properties: {
     ...sizes,
     failures: {
@@ -36,7 +36,7 @@ export const modelSchema = {
     },
     values: {
       type: 'integer',
-      description: 'The number of values that processes may propose. The default is 2.',
+      description: 'The number of possible input values. The default is 2.',
     },
   },
 } as const;
@@ -44,8 +44,8 @@ export const modelSchema = {
 const crash = {
   type: 'object',
   description:
-    'Before this round the process sends to all others, in it only to those that it reaches, ' +
-    'and after it to none.',
+    'The process sends to all others before this round, only to those it reaches in this round, ' +
+    'and to none afterwards.',
   properties: {
     process: { type: 'integer' },
     round: { type: 'integer' },
@@ -58,9 +58,9 @@ const crash = {
 const omission = {
   type: 'object',
   description:
-    'In the round the process does not send to the peers, or does not receive from them, ' +
-    'and goes on. With the kind network its messages to the peers are lost, and it stays ' +
-    'correct. Only where the failures of the model say so.',
+    'In this round the process omits to send to the peers, or to receive from them, ' +
+    'but keeps running. With kind network, its messages to the peers are lost, and it stays ' +
+    'correct. Allowed only if the failure model permits it.',
   properties: {
     process: { type: 'integer' },
     round: { type: 'integer' },
@@ -80,10 +80,10 @@ const execution = {
     witness: {
       type: 'integer',
       description:
-        'A process that sees the same in this execution and in the one before. If it is left ' +
-        'out, the checker looks for one.',
+        'A process that has the same view in this execution and the previous one. If ' +
+        'omitted, the checker finds one.',
     },
-    name: { type: 'string', description: 'For people. The checker ignores it.' },
+    name: { type: 'string', description: 'A label for readers. The checker ignores it.' },
   },
   required: ['inputs'],
   additionalProperties: false,

@@ -13,15 +13,35 @@ export function unexpected(
   text: string,
   at: Position,
   format: string,
+  typed = text,
 ): Diagnostic {
   const slip = syntaxHintAt(text, column - 1);
-  const instead = mended(text, column > 1);
+  const instead = corrected(text, column > 1);
   const hint = instead && `write "${instead}"`;
   if (slip)
     return diagnosticOf('format.syntax', { ...at, column: slip.offset + 1 }, slip.message, hint);
-  const rest = text.slice(column - 1);
-  const found = rest === '' ? 'the end of the line' : quote(rest);
+  const rest = typed.slice(column - 1);
+  const found = text.length < column ? 'the end of the line' : quote(rest);
   return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, hint ?? format);
+}
+
+/**
+ * Explains a line that follows an execution but does not start with `~`. It may be a link without
+ * its `~`, or text that does not belong to the chain.
+ */
+export function notALink(text: string, at: Position, typed = text): Diagnostic {
+  const [line, found] = [text.trim(), quote(typed.trim())];
+  const slip = syntaxHintAt(text, at.column - 1)?.message;
+  const fixed = corrected(line, true) ?? corrected(`~${line}`, true);
+  if (fixed === undefined && /^(?!p\d)\P{N}*\p{L}{2}/iu.test(line)) {
+    const hint = 'delete this line, or start it with # to make it a comment';
+    return diagnosticOf('format.syntax', at, slip ?? `expected a link, found ${found}`, hint);
+  }
+  const hint =
+    fixed === undefined
+      ? 'start the line with ~ and, optionally, its witness'
+      : `write "${fixed.startsWith('~') ? fixed : `~ ${fixed}`}"`;
+  return diagnosticOf('format.syntax', at, slip ?? `expected "~" before ${found}`, hint);
 }
 
 /** A usual mistake in the notation of executions, and what to write instead. */
@@ -54,40 +74,41 @@ const AND = String.raw`(?:\s*(?:[+&/;]|and)\s*)`;
 
 /** What people write by habit, from the slides or from other notations; the first match counts. */
 const SLIPS: readonly KnownSlip[] = [
-  { pattern: /\/\//g, say: () => 'a comment begins with #, not with //', write: '#' },
+  { pattern: /\/\//g, say: () => 'comments start with #, not //', write: '#' },
   {
     pattern: /([αβγ][\^_]?[\w^]*)\s*[=:]?\s*/gu,
-    say: ([, name]) => `${name} is a name: write the execution itself, and its name behind a #`,
+    say: ([, name]) => `${name} is a name, not an execution; names belong in a # comment`,
     write: '',
   },
   { pattern: /^\s*[a-z][^~=:@]*[=:]\s*/gi, write: '' },
   { pattern: /^\s*\d+[.)]\s+(?=[~\d])/g, write: '' },
   {
     pattern: /~p\?/g,
-    say: () => 'this witness is still to be filled in: write a process in the place of the ?',
+    say: () => 'the witness is missing; replace the ? with a process number',
   },
   {
     pattern: /(?<=^\s*|~\S*\s+)\?/g,
-    say: () => 'this execution is still to be filled in: write it in the place of the ?',
+    say: () => 'the execution is missing; replace the ? with it',
   },
   {
     pattern: /P(\d+)/g,
-    say: ([found, p]) => `${found} is written with a small letter: p${p}`,
+    say: ([found, p]) => `${found} must be lower case: p${p}`,
     write: 'p$1',
   },
   {
     pattern: /p_\{?(\d+)\}?/g,
-    say: ([found, p]) => `${found} is written without _: p${p}`,
+    say: ([found, p]) => `${found} must be written without the underscore: p${p}`,
     write: 'p$1',
   },
   {
     pattern: withSigns`(p\d+${SIGN}\d+)-+>\s*(p\d+)?`,
     say: ([, crash, to = 'p2']) =>
-      `there are no arrows: ${crash}:${to} reaches only ${to}, ${crash}-${to} all but ${to}`,
+      `arrows are not supported; write ${crash}:${to} to reach only ${to}, or ` +
+      `${crash}-${to} to reach all but ${to}`,
   },
   {
     pattern: /(?<=\d\s*)~(?:p\d+)?/g,
-    say: ([link]) => `every execution has a line of its own: ${link} begins the next one`,
+    say: ([link]) => `each execution needs its own line; start a new line at ${link}`,
   },
   { pattern: /[()[\]{}"'`]/g, write: '' },
   { pattern: new RegExp(withSigns`(?<=${SIGN})\s*(?:round|r)\s*(?=\d)`, 'gi'), write: '' },
@@ -99,29 +120,29 @@ const SLIPS: readonly KnownSlip[] = [
   {
     pattern: /([:-])(p\d+(?:,p\d+)*)[:-](p\d+)/g,
     say: ([found, sign, first, next]) =>
-      `${found}: several processes are parted by commas: ${sign}${first},${next}`,
+      `separate the processes in ${found} with commas: ${sign}${first},${next}`,
     write: '$1$2,$3',
   },
   {
     pattern: withSigns`,\s+(p\d+)(?!${FAILS})`,
-    say: ([, p]) => `no blank may follow a comma: write ,${p}`,
+    say: ([, p]) => `unexpected space between the comma and ${p}`,
     write: ',$1',
   },
   {
     pattern: /(?<=^\s*|~\S*\s+)\d(?:[\s,;]+\d)+(?![\d@])/g,
-    say: ([found]) => `the inputs stand together: write ${found.replace(/\D/g, '')}`,
+    say: ([found]) => `the inputs "${found}" must be written without separators`,
     write: without(/\D/g),
   },
   {
     pattern: /~\s+(p\d+)/g,
-    say: ([, p]) => `no blank may follow ~: write ~${p}`,
+    say: ([, p]) => `unexpected space between ~ and ${p}`,
     write: '~$1',
   },
   { pattern: /~(?=\d+\s+\d+(?:\s|$))/g, write: '~p' },
   { pattern: /(?<=~p\d+)\s*[,;:]\s*(?=\d)/g, write: ' ' },
   {
     pattern: /(?<=^\s*|\s)[\doO]*[oO][\doO]*/g,
-    say: ([found]) => `${found} has a letter O in it: write ${found.replace(/o/gi, '0')}`,
+    say: ([found]) => `${found} contains the letter O instead of the digit 0`,
     write: (found) => found.replace(/o/gi, '0'),
   },
   { pattern: withSigns`(?<=^\s*|~\S*\s+)(\d+)(?=p\d+${SIGN})`, write: '$1 ' },
@@ -135,7 +156,7 @@ const SLIPS: readonly KnownSlip[] = [
 ];
 
 /** The patterns take time with the square of a line's length. Longer lines are not searched. */
-const [LONGEST_SEARCHED, LONGEST_MENDED] = [10_000, 1000];
+const [LONGEST_SEARCHED, LONGEST_CORRECTED] = [10_000, 1000];
 
 /** The usual slip at an offset of a line where the notation cannot be read, if there is one. */
 export function syntaxHintAt(line: string, offset: number): SyntaxHint | undefined {
@@ -159,8 +180,8 @@ const MOST_TURNS = 4;
  * A line of notation without the usual slips; undefined if it still cannot be read. The witness is
  * left out if the line cannot have one.
  */
-function mended(line: string, hasWitness: boolean): string | undefined {
-  if (line.length > LONGEST_MENDED) return undefined;
+function corrected(line: string, hasWitness: boolean): string | undefined {
+  if (line.length > LONGEST_CORRECTED) return undefined;
   let text = withoutLookalikes(line);
   for (let turn = 0; turn < MOST_TURNS; turn++) text = rewritten(text);
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];

@@ -11,12 +11,13 @@ import { LINE_FEED, type TextLine, textLine, unwrapped } from '../../../input/li
 import { Reading } from '../../../input/reading.js';
 import type { FastPath, Meant, TextGrammar } from '../../../input/text-reader.js';
 import type { Failures, Model, Path } from '../../../kernel/model/model.js';
+import { quote } from '../../../text/json.js';
 import { explainExecution, modelDiagnostic } from '../explain-execution.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
 import { plainNotation, wrapSeparator } from './markup.js';
 import { OutlineReader } from './outline.js';
 import { type ChainSink, continuesAfterError, type LinkSyntax, type ReadResult } from './result.js';
-import { syntaxHintAt, unexpected } from './syntax-hint.js';
+import { notALink, unexpected } from './syntax-hint.js';
 import { TextScanner } from './text-scanner.js';
 
 /** An end before the last line. */
@@ -24,15 +25,21 @@ type Stop = Exclude<ReadResult, { readonly kind: 'complete' }>;
 
 const [HASH, TILDE] = [0x23, 0x7e];
 
+const MODEL_FIELD = /^\s*(?:rounds|failures|values|first)\s*=/;
+
 const MODEL: ModelGrammar = {
-  needed: ['n', 'f', 'rounds'],
-  optional: ['failures', 'values', 'first'],
+  needed: ['n', 'f'],
+  optional: ['rounds', 'failures', 'values', 'first'],
   words: ['failures'],
   example: 'n=3 f=1 rounds=1',
 };
 
 /** In the first version a model says less. */
-const FIRST_MODEL: ModelGrammar = { ...MODEL, optional: ['first'], later: ['failures', 'values'] };
+const FIRST_MODEL: ModelGrammar = {
+  ...MODEL,
+  optional: ['rounds', 'first'],
+  later: ['failures', 'values'],
+};
 
 /**
  * The text format of chains. After the model, `n=3 f=1 rounds=1`, stands one execution per line.
@@ -155,7 +162,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     const result = this.#read(line);
     if (!isSyntaxError(result) || this.reading.isStrict) return result;
     const plain = this.#plain(line);
-    if (plain) return this.#read({ ...plain, comment: line.comment });
+    if (plain) return this.#read({ ...plain, comment: line.comment }, line.text);
     // Below the first execution, a table row of words is not a header, and may stand for a link.
     return this.#count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : undefined;
   }
@@ -167,25 +174,27 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return textLine(plainNotation(text, note), number);
   }
 
-  #read(line: TextLine): Stop | undefined {
+  /** @param typed the line before its markup was removed, for quoting in diagnostics */
+  #read(line: TextLine, typed = line.text): Stop | undefined {
     const { text, indent, number } = line;
     const at = { line: number, column: indent + 1 };
     const [link = '', sign, name] = /^(~)(p\d+)?[ \t]*/.exec(text.slice(indent)) ?? [];
-    if (sign === undefined && this.#count > 0)
+    if (this.#count === 0 && MODEL_FIELD.test(text))
       return invalid(
         'format.syntax',
         at,
-        syntaxHintAt(text, indent)?.message ?? 'expected "~" before this execution',
-        'write "~p1 000" with its witness, or "~ 000" to have one found',
+        'the model must be on a single line',
+        `move ${quote(typed.trim())} to the end of the model line`,
       );
+    if (sign === undefined && this.#count > 0) return refused(notALink(text, at, typed));
     if (sign !== undefined && name === undefined && this.#count === 0)
       return invalid(
         'format.syntax',
         at,
-        'there is no execution before this one, so it has no link',
-        'write the first execution without "~"',
+        'the first execution has no link',
+        'remove the "~", or add an execution before this one',
       );
-    return this.#execution(line, indent + link.length, name);
+    return this.#execution(line, indent + link.length, name, typed);
   }
 
   end(end: Position): ReadResult {
@@ -196,13 +205,14 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     { text, indent, number: line, comment }: TextLine,
     start: number,
     name: string | undefined,
+    typed: string,
   ): Stop | undefined {
     const { first } = this.reading;
     const witness = name === undefined ? undefined : Number(name.slice(1)) - first;
     if (witness === -1)
       return invalid('format.syntax', { line, column: indent + 2 }, `expected ${FROM_ONE}`);
     const notation = parseExecution(text.slice(start), start, this.#model?.n, first);
-    if (notation.kind === 'invalid') return this.#notationFault(notation.fault, text, line);
+    if (notation.kind === 'invalid') return this.#notationFault(notation.fault, text, line, typed);
     this.#last = { line, column: start + 1 };
     this.#count++;
     this.#scanner ??= new TextScanner(this.#model!.n, first);
@@ -215,9 +225,9 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return { kind: 'stopped', at: { line, column } };
   }
 
-  #notationFault(notation: NotationFault, text: string, line: number): Stop {
+  #notationFault(notation: NotationFault, text: string, line: number, typed: string): Stop {
     const at = { line, column: notation.column };
-    if (notation.kind === 'syntax') return refused(unexpected(notation, text, at, HINT));
+    if (notation.kind === 'syntax') return refused(unexpected(notation, text, at, HINT, typed));
     const [index, { fault }] = [this.#count, notation];
     const diagnostic = { code: fault.code, at, ...explainExecution(index, fault, this.#model) };
     return { ...refused(diagnostic), cause: { index, fault } };
@@ -238,8 +248,8 @@ function commentIn(bytes: Uint8Array, hash: number, end: number): string | undef
 }
 
 const HINT =
-  'a line is written as in "~p1 0000 p0@1-p3": the witness, the inputs, and which process ' +
-  'crashes in which round, without reaching which others';
+  'write the witness, the inputs and the failures, as in "~p1 0000 p0@1-p3" (p0 crashes in ' +
+  'round 1 and reaches all but p3)';
 
 /** Nothing is told to the sink of a line that cannot be read, so that can be read again. */
 export function readAsMeant<Result extends ReadResult>(
@@ -262,7 +272,7 @@ export function modelOfLine(line: ModelLine): Model {
   return {
     n: line.number('n')!,
     f: line.number('f')!,
-    rounds: line.number('rounds')!,
+    rounds: line.number('rounds') ?? line.number('f')!,
     ...(failures === undefined ? {} : { failures }),
     ...(values === undefined ? {} : { values }),
   };

@@ -38,7 +38,7 @@ function otherCut(
     return {
       code: 'merge.model',
       at: at('model'),
-      message: `this is of ${words}, but ${file} is of ${others}`,
+      message: `this result is for ${words}, but ${file} is for ${others}`,
     };
   if (shard.of === first.shard.of) return undefined;
   return {
@@ -59,7 +59,8 @@ function otherChain(
   const expected = first?.result.generated?.strategy;
   if (generated === undefined || generated.strategy === expected) return undefined;
   const message =
-    `this is of the ${generated.strategy} chain, but ` + `${first?.file} is of the ${expected} one`;
+    `this result is for the ${generated.strategy} chain, but ` +
+    `${first?.file} is for the ${expected} chain`;
   return { code: 'merge.chain', at: at('generated', 'strategy'), message };
 }
 
@@ -76,7 +77,7 @@ function outOfPlace(
       code: 'merge.duplicate',
       at: at('shard'),
       message: `this is shard ${name}, and so is ${previous?.file}`,
-      hint: 'leave one of them out',
+      hint: 'remove one of the two files',
     };
   const expected = previous === undefined ? 0n : previous.result.generated?.to;
   if (
@@ -87,8 +88,7 @@ function outOfPlace(
   )
     return undefined;
   const message =
-    `shard ${name} begins with execution ${generated.from} of the chain, but should with ` +
-    `${expected}`;
+    `shard ${name} starts at execution ${generated.from} of the chain instead of ` + `${expected}`;
   return { code: 'merge.range', at: at('generated', 'from'), message };
 }
 
@@ -124,7 +124,7 @@ function chainOf({ result: { generated, model }, at }: FiledShard): Chain | Diag
   const strategy = generated!.strategy;
   const place = at('generated', 'strategy');
   if (!isStrategy(strategy))
-    return { code: 'merge.chain', at: place, message: `no chain is called ${strategy}` };
+    return { code: 'merge.chain', at: place, message: `unknown strategy ${strategy}` };
   const fault = notBuilt(strategy, model);
   return fault ? { ...fault, at: place } : STRATEGIES[strategy](model);
 }
@@ -137,7 +137,7 @@ function otherEnds({ result, at }: FiledShard): Diagnostic {
   const { start, end } = result.outcome as Similar;
   const { from, strategy } = result.generated!;
   const message =
-    `this leads from ${briefExecution(start)} to ${briefExecution(end)}, but from execution ` +
-    `${from} on the ${strategy} chain is another one`;
+    `this shard leads from ${briefExecution(start)} to ${briefExecution(end)}, but from execution ` +
+    `${from} onwards the ${strategy} chain has different executions`;
   return { code: 'merge.ends', at: at('start'), message, hint: 'check the shard again' };
 }

@@ -77,7 +77,7 @@ export function merge(shards: readonly FiledShard[], claim?: Claim): MergeResult
 const NOTHING: Diagnostic = {
   code: 'merge.empty',
   at: undefined,
-  message: 'there is no result of any shard',
+  message: 'no shard results found',
 };
 
 function rejected(sorted: readonly FiledShard[]): MergeResult | undefined {
@@ -115,8 +115,8 @@ function apart(sorted: readonly FiledShard[]): MergeResult | undefined {
       continue;
     const message =
       `shard ${formatShard(result.shard)} begins with ${briefExecution(begun.start)}, but the ` +
-      `shard before it (${before.file}) ends with ${briefExecution(ended.end)}`;
-    const hint = 'each shard begins with the execution with which the one before ends';
+      `previous shard (${before.file}) ends with ${briefExecution(ended.end)}`;
+    const hint = 'start each shard with the last execution of the previous shard';
     return rejectedAt(filed, 'start', 'merge.gap', { message, hint });
   }
   return undefined;
@@ -136,14 +136,14 @@ function unfinished(sorted: readonly FiledShard[]): MergeResult | undefined {
   );
   const [begun] = partial;
   if (lost.length > 0) {
-    const also = begun === undefined ? '' : `; of ${partial.length} more there is only a part`;
-    const message = `there is no result of shard ${formatRanges(lost, 20)}, out of ${of}${also}`;
+    const also = begun === undefined ? '' : `; ${partial.length} more only partly checked`;
+    const message = `no result for shard ${formatRanges(lost, 20)} of ${of}${also}`;
     const diagnostic = diagnosticOf('merge.missing', undefined, message);
     return { kind: 'incomplete', file: undefined, diagnostic, missing, like };
   }
   if (begun === undefined) return undefined;
   const others = partial.length > 1 ? `, and so are ${partial.length - 1} more` : '';
-  const message = `shard ${formatShard(begun.result.shard)} is checked only in part${others}`;
+  const message = `shard ${formatShard(begun.result.shard)} is only partly checked${others}`;
   const diagnostic = diagnosticOf('merge.partial', begun.at('state'), message);
   return { kind: 'incomplete', file: begun.file, diagnostic, missing, like };
 }

@@ -67,8 +67,7 @@ function digestFault(json: Located): Diagnostic | undefined {
   const { digest, ...data } = json.value as Data;
   if (digest === digestOf(data)) return undefined;
   const message =
-    'this is not the digest of the other fields: the result was changed after it was ' +
-    'written, or came to harm on its way';
+    'the digest does not match the other fields, so the result was edited or ' + 'corrupted';
   return { code: 'shard.digest', at: json.at(['digest']), message, hint: 'check the shard again' };
 }
 
@@ -83,7 +82,7 @@ function judged(json: Located): ReadShardResult {
   if (fault) return refused(fault);
   const shard = parseShard(data.shard);
   if (shard === undefined) {
-    const message = `there is no shard ${data.shard}: they are counted from 1 to their number`;
+    const message = `there is no shard ${data.shard}: in i/k, i must be between 1 and k`;
     return invalid('shard.index', json.at(['shard']), message);
   }
   const outcome = outcomeOf(json);
@@ -142,7 +141,7 @@ function linksFault(
   if (kind === 'complete' ? links === length : links <= length) return undefined;
   const message =
     length < 0n
-      ? `the part begins with execution ${generated.from}, but ends with ${generated.to}`
+      ? `the shard begins with execution ${generated.from}, but ends with ${generated.to}`
       : `${links} links, but from execution ${generated.from} to ${generated.to} there are ` +
         `${length}`;
   return { code: 'shard.links', at: json.at(['links']), message };

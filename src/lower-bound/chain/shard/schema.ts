@@ -29,7 +29,7 @@ export const shardSchema = {
       type: 'object',
       description:
         "Which stretch of which of sameview's own chains it is, from execution to " +
-        'execution; left out where the shard came from a file.',
+        'execution; omitted if the shard came from a file.',
       properties: {
         strategy: { type: 'string', minLength: 1, maxLength: 100 },
         from: count,
@@ -40,9 +40,9 @@ export const shardSchema = {
     },
     state: {
       enum: ['complete', 'partial', 'rejected'],
-      description: 'partial: the check has not ended yet.',
+      description: 'partial: the check has not finished yet.',
     },
-    links: { ...count, description: 'The number of links from start to end. All of them hold.' },
+    links: { ...count, description: 'The number of links from start to end. All are valid.' },
     start: { type: 'string', description: 'The first execution.' },
     end: { type: 'string', description: 'The last execution, or the last so far.' },
     fault: {

@@ -1,0 +1,47 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { type Failures, MAX_ROUNDS } from '../../kernel/model/model.js';
+import { FAILURES, failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import type { ModelOptions } from './model.js';
+
+/** The model options of a command that takes executions, where n is the number of inputs. */
+export type ExecutionModelOptions = Partial<Omit<ModelOptions, 'processes'>>;
+
+/**
+ * Without `-f`, fills in the missing options with the smallest model that contains all the
+ * executions. With `-f`, the usual defaults apply.
+ */
+export function inferredModel(
+  executions: readonly Execution[],
+  options: ExecutionModelOptions,
+): Omit<ModelOptions, 'processes'> {
+  if (options.faulty !== undefined) return { ...options, faulty: options.faulty };
+  const failures = options.failures ?? mildestFailures(executions);
+  const used = executions.flatMap(({ crashes, omissions = [] }) => [...crashes, ...omissions]);
+  const lastRound = used.reduce((last, { round }) => Math.max(last, round), 1);
+  // The limits keep the model valid, so that an error is reported in the execution that has it.
+  const n = Math.min(...executions.map((it) => it.inputs.length));
+  const faulty = failuresOf({ failures }).blamesProcesses
+    ? Math.min(n, Math.max(...executions.map((it) => faultyIn(it).size)))
+    : Math.min(n * (n - 1), Math.max(...executions.map(lostPerRound)));
+  return {
+    faulty,
+    failures,
+    rounds: options.rounds ?? Math.min(lastRound, MAX_ROUNDS),
+    values: options.values ?? 1 + Math.max(1, ...executions.flatMap((it) => it.inputs)),
+  };
+}
+
+function mildestFailures(executions: readonly Execution[]): Failures {
+  const kinds = executions.flatMap(({ omissions = [] }) => omissions.map((it) => it.kind));
+  const allowsAll = (failures: Failures): boolean =>
+    kinds.every((kind) => failuresOf({ failures }).omits.includes(kind));
+  return kinds.length === 0 ? 'crash' : (FAILURES.find(allowsAll) ?? 'general-omission');
+}
+
+/** The maximum number of messages that an execution loses in one round. */
+function lostPerRound({ omissions = [] }: Execution): number {
+  const lost = new Map<number, number>();
+  for (const { round, peers } of omissions) lost.set(round, (lost.get(round) ?? 0) + peers.length);
+  return Math.max(0, ...lost.values());
+}
