@@ -95,8 +95,8 @@ async function resultsIn(files: Files, path: string): Promise<readonly string[]>
 }
 
 /**
- * Reads results and merges them; tells how many are read. A damaged one ends it, or with
- * `skipsDamaged` is reported and counts as missing.
+ * Reads and merges results, yielding the number read. A damaged result is an error, unless
+ * `skipsDamaged` is set: then it is reported and counts as missing.
  */
 async function* mergeFiles(
   context: Context,

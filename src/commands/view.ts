@@ -73,7 +73,7 @@ async function view(context: Context, text: string, options: ViewOptions): Promi
   };
 }
 
-/** The most names of processes that views may have: of a thousand processes, two rounds. */
+/** Maximum number of process names in the output: two rounds with a thousand processes. */
 const MOST_NAMES = 4_000_000;
 
 /** A process hears, misses and knows others in every round. */
@@ -89,7 +89,7 @@ function assertReadable({ n, rounds }: Model, processes: number): void {
     });
 }
 
-/** The results one by one, when they are asked for: together they may not fit into memory. */
+/** Maps items on demand, because the results may not fit into memory together. */
 function* lazily<T, R>(items: Iterable<T>, result: (item: T) => R): Generator<R> {
   for (const item of items) yield result(item);
 }

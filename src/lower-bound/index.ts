@@ -1,7 +1,7 @@
 /**
- * The lower bound. Chains and their formats, proofs that stand for chains, simplices of
- * k-set agreement, shards, and the similarity graph. Processes count from 0, rounds from 1,
- * executions of a chain from 0.
+ * The consensus lower bound: chains and their formats, proofs that expand to chains, simplices for
+ * k-set agreement, shards, and the similarity graph. Processes and executions are numbered from 0,
+ * and rounds from 1.
  *
  * @module sameview/chain
  */

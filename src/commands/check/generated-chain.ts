@@ -103,8 +103,8 @@ async function checked(
 }
 
 /**
- * Checks what is left. It saves the links that hold at first, every `seconds`, when it is
- * interrupted and in the end, and tells how many are checked.
+ * Checks the remaining links, yielding the number checked. Saves progress at the start, every
+ * `seconds`, on an interrupt and at the end.
  */
 async function* checkAndSave(
   check: GeneratedLinks,
@@ -143,8 +143,9 @@ function proven(
 }
 
 /**
- * The links that an earlier run has checked of the same shard. Without a usable result it says why
- * and gives undefined. @throws Refusal for the result of another shard, which must not be lost
+ * Loads the progress of an earlier check of this shard. If the result is unusable, explains why and
+ * returns undefined.
+ * @throws Refusal if the file belongs to another shard, which must not be overwritten
  */
 async function earlierResult(
   context: Context,

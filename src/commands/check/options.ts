@@ -19,7 +19,7 @@ export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
   readonly resume?: true | undefined;
   /** Seconds after which the result is saved. */
   readonly checkpoint: number;
-  /** `few`: the reader is to find out why a link does not hold. */
+  /** With `few`, the reader is left to work out why a link is invalid. */
   readonly hints: Hints;
   /** Explain an accepted verdict. */
   readonly why?: true | undefined;

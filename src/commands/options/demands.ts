@@ -8,7 +8,7 @@ import { type ModelOptions, modelOf } from './model.js';
 import { firstOption } from './naming.js';
 import { wholeNumber } from './number.js';
 
-/** What the command line demands of a chain, besides its model and its claim. */
+/** Command-line requirements on a chain, besides its model and its claim. */
 export interface DemandOptions {
   readonly first?: number | undefined;
   readonly from?: string | undefined;
@@ -32,7 +32,7 @@ export function withDemands<A extends unknown[], O extends OptionValues, G exten
     );
 }
 
-/** The same for the library. @throws Refusal for an end that is not an execution of the model */
+/** Converts the options. @throws Refusal if `--from` or `--to` is invalid in the model */
 export function demandsFrom(options: DemandOptions & Partial<ModelOptions>): ChainDemands {
   const { from, to, requireWitnesses: witnesses, minLinks: links } = options;
   const model = modelDemand(options);
@@ -45,7 +45,7 @@ export function demandsFrom(options: DemandOptions & Partial<ModelOptions>): Cha
   };
 }
 
-/** The fields of a model that are demanded; `rounds` is f if f is given. */
+/** The required fields of the model. `rounds` defaults to f if f is given. */
 function modelDemand(options: Partial<ModelOptions>): Partial<Model> | undefined {
   const { processes: n, faulty: f, rounds = f, failures, values } = options;
   if (n !== undefined && f !== undefined) return modelOf({ ...options, processes: n, faulty: f });

@@ -9,15 +9,15 @@ import { Refusal } from '../framework/refusal.js';
 import { type ModelOptions, modelOf } from './model.js';
 
 /**
- * An execution given as an argument. `refusal` says at which place of the argument the execution
- * does not fit a model.
+ * An execution given as an argument. `refusal` builds an error that points at the part of the
+ * argument that is invalid in a model.
  */
 export interface ExecutionArgument {
   readonly execution: Execution;
   readonly refusal: (fault: ExecutionFault, model: Model | undefined) => Refusal;
 }
 
-/** Reads an argument, which diagnostics call `source`. No model has judged it yet. */
+/** Parses an argument without checking it against a model. Diagnostics call it `source`. */
 export function parseArgument(text: string, source: string, first = 0): ExecutionArgument {
   const notation = parseAsMeant(text, first);
   const refusal = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
@@ -36,7 +36,7 @@ export function parseArgument(text: string, source: string, first = 0): Executio
   throw new Refusal(unexpected(fault, text, at, HINT), source);
 }
 
-/** Signs that a text was copied with are read as the plain ones. */
+/** Reads look-alike characters in pasted text as their plain equivalents. */
 function parseAsMeant(text: string, first: number): Notation {
   const notation = parseExecution(text, 0, undefined, first);
   if (notation.kind === 'parsed' || notation.fault.kind === 'execution') return notation;

@@ -34,7 +34,7 @@ export function withModel<A extends unknown[], O extends OptionValues, G extends
     .addOption(valuesOption());
 }
 
-/** The same for a command that is given executions: n is the number of their inputs. */
+/** Adds the model options of a command that takes executions. See `inferredModel`. */
 export function withExecutionModel<
   A extends unknown[],
   O extends OptionValues,
@@ -65,7 +65,10 @@ export function failuresOption() {
   return new Option('--failures <kind>', 'failure model (default: crash)').choices(FAILURES);
 }
 
-/** The same for commands that also know proofs about processes that lie. */
+/**
+ * Like `failuresOption`, but also accepts `byzantine`. The parsed value is `lying`, which is the
+ * name in files and JSON and remains a hidden alias.
+ */
 export function failuresOrLyingOption() {
   const option = failuresOption().choices([...FAILURES, 'byzantine']);
   const parseChoice = option.parseArg!;
@@ -78,7 +81,7 @@ export type OrLying<O> = Omit<O, 'failures'> & {
   readonly failures?: Failures | 'lying' | undefined;
 };
 
-/** The options for a chain; undefined if they are about liars. */
+/** The options for a chain, or undefined if they select Byzantine failures. */
 export function withoutLying<O extends OrLying<object>>({ failures, ...others }: O) {
   return failures === 'lying'
     ? undefined

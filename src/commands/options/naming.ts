@@ -2,7 +2,7 @@ import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import type { Naming } from '../../report/pictures/naming.js';
 import { numberBetween } from './number.js';
 
-/** How the options say that processes and values are called. */
+/** The options that rename processes and values. */
 export interface NamingOptions {
   readonly processNames?: readonly string[] | undefined;
   readonly firstProcess?: number | undefined;
@@ -37,7 +37,7 @@ export function firstProcessOption() {
   ).argParser(numberBetween(0, 1));
 }
 
-/** The same for what a command reads. */
+/** Like `firstProcessOption`, but for the input of a command. */
 export function firstOption() {
   return new Option(
     '--first <number>',

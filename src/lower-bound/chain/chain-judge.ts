@@ -10,10 +10,7 @@ import { readChain } from './format/read.js';
 import type { ChainSink, InvalidExecution, ReadResult } from './format/result.js';
 import { hasSameMessages, isSame } from './same-execution.js';
 
-/**
- * What is wrong with a chain: the kernel rejects it, it is not what was demanded, or its text
- * cannot be read.
- */
+/** An error in a chain: the kernel rejects it, it misses a requirement, or it cannot be parsed. */
 export type ChainFault =
   | { readonly kind: 'rejected'; readonly at: Position; readonly rejected: Rejected }
   | { readonly kind: 'demand'; readonly at: Position; readonly fault: DemandFault }
@@ -23,7 +20,7 @@ export type ChainFault =
       readonly cause?: InvalidExecution;
     };
 
-/** What came of judging a chain. */
+/** The result of checking a chain. */
 export type ChainJudgement =
   | { readonly kind: 'accepted'; readonly verdict: Accepted; readonly first?: number }
   | FaultyChain;
@@ -32,23 +29,24 @@ export interface FaultyChain {
   readonly kind: 'faulty';
   /** The number of the first process in the text, if that is not 0. */
   readonly first?: number;
-  /** Undefined if the text is wrong before it names the model, or there. */
+  /** Undefined if the error is in or before the model line. */
   readonly model: Model | undefined;
   /** The first faults. */
   readonly faults: readonly [ChainFault, ...ChainFault[]];
-  /** How many more there are. */
+  /** The number of further faults. */
   readonly more: number;
-  /** How many links were read, and how many of them are right. */
+  /** The number of links read, and the number of valid ones. */
   readonly links: number;
   readonly right: number;
 }
 
-/** The most faults that are kept: more would not help the reader. */
+/** Maximum number of faults to keep. More would not help the reader. */
 const MOST_KEPT = 100;
 
 /**
- * Judges a chain while it is read. The kernel checks its links; what else is demanded is checked
- * here. It stops at the first fault; with `all` it goes on as if a new chain began there.
+ * Checks a chain while reading it. The kernel checks the links, and this function checks the other
+ * requirements. It stops at the first fault, unless `all` is set: then it continues as if a new
+ * chain started there.
  */
 export async function judgeChain(
   chunks: TextSource,
@@ -65,10 +63,10 @@ export class ChainJudge implements ChainSink {
   readonly ignoresNames = true;
   readonly #faults: ChainFault[] = [];
   #more = 0;
-  /** In another model than demanded, nothing else is worth judging. */
+  /** If the model is not the required one, nothing else is worth checking. */
   #isOtherModel = false;
   #checker: Checker | undefined;
-  /** All executions so far, also those that are wrong. */
+  /** The number of executions so far, including invalid ones. */
   #count = 0;
   #right = 0;
   /** The links between executions that differ. */
@@ -158,7 +156,7 @@ export class ChainJudge implements ChainSink {
     return this.all && !this.isOver;
   }
 
-  /** Goes on behind something that is not an execution. */
+  /** Continues after text that is not an execution. */
   #skip(diagnostic: Diagnostic, cause: InvalidExecution | undefined): void {
     this.#add({ kind: 'unreadable', diagnostic, ...(cause && { cause }) });
     this.#last = undefined;
@@ -212,7 +210,7 @@ export class ChainJudge implements ChainSink {
     return this.#checker;
   }
 
-  /** Whether nothing more is to be found out. */
+  /** Whether checking can stop. */
   get isOver(): boolean {
     return this.#isOtherModel || (!this.all && this.#faults.length > 0);
   }
@@ -222,7 +220,7 @@ export class ChainJudge implements ChainSink {
     else this.#more++;
   }
 
-  /** The next link is checked from this execution on, if it is one of the model. */
+  /** Restarts checking at this execution, if it is valid in the model. */
   #reject(rejected: Rejected, execution: Execution): Path {
     const { model } = this.checker;
     this.#checker = new Checker(model);
@@ -249,7 +247,7 @@ export class ChainJudge implements ChainSink {
       : undefined;
   }
 
-  /** A checker that began behind a fault claims nothing, so the end is looked at here. */
+  /** A checker that started after a fault makes no claim, so the end is checked here. */
   #claimFault(): Rejected | undefined {
     if (this.#faults.length === 0) {
       const verdict = this.#verdict();

@@ -15,10 +15,7 @@ import {
 } from './derivation.js';
 import { type ChainHeading, heading } from './heading.js';
 
-/**
- * A chain of executions: where it starts, how it goes on, and what to call the execution at the end
- * of a path.
- */
+/** A chain of executions: its start, the links that follow, and how to name each execution. */
 export interface Chain {
   readonly model: Model;
   readonly start: Execution;
@@ -45,8 +42,7 @@ function ownSteps(this: Chain): Generator<Step> {
 }
 
 /**
- * One level of the way from the whole derivation down to a link: part number `index` (from 0) of
- * `derivation`.
+ * One level of the path from the root derivation to a link: part `index` (from 0) of `derivation`.
  */
 export interface Place {
   readonly derivation: Derivation;
@@ -82,8 +78,8 @@ export function levelOf(place: Place): WalkLevel {
 }
 
 /**
- * One execution of a chain; `witness` is that of the link from the execution before, undefined for
- * the first.
+ * One execution of a chain. `witness` belongs to the link from the previous execution, and is
+ * undefined for the first.
  */
 export interface Step {
   readonly execution: Execution;
@@ -91,9 +87,9 @@ export interface Step {
 }
 
 /**
- * A place in a chain from which to read on: execution `from` (0 is the start), then one after the
- * other. Reaching any `from` takes time polynomial in n and rounds, whatever the length; each
- * further execution costs what its changes touch.
+ * A cursor that reads a chain from execution `from` (0 is the start). Seeking takes time polynomial
+ * in n and the number of rounds, whatever the length of the chain. Each further step costs only as
+ * much as it changes.
  */
 export class Walk {
   readonly #frames: WalkLevel[] = [];
@@ -104,7 +100,7 @@ export class Walk {
   #current: Step;
   #link: Link | undefined;
 
-  /** @throws RangeError where `from` is not between 0 and the chain's length */
+  /** @throws RangeError if `from` is not between 0 and the chain's length */
   constructor(chain: Chain, from = 0n) {
     if (from < 0n || from > length(chain.derivation))
       throw new RangeError(`execution ${from} of a chain of ${length(chain.derivation)} links`);
@@ -121,12 +117,12 @@ export class Walk {
     }
   }
 
-  /** Where the walk stands. */
+  /** The current step. */
   get current(): Step {
     return this.#current;
   }
 
-  /** What the current execution is called. */
+  /** The name of the current execution. */
   get name(): string {
     return this.#chain.name([...this.#frames]);
   }
@@ -139,7 +135,7 @@ export class Walk {
     return this.#chain.outline?.(this.#frames, this.#link) ?? heading(this.name);
   }
 
-  /** Goes one link on; undefined at the end of the chain, where it stays. */
+  /** Advances by one link. At the end of the chain, it stays there and returns undefined. */
   next(): Step | undefined {
     const frames = this.#frames;
     let level = frames.length - 1;
@@ -166,10 +162,7 @@ export class Walk {
     this.#frames.push(new WalkLevel(derivation));
   }
 
-  /**
-   * Passes over `links` links from where the walk stands, by the effects of whole parts; at least
-   * one link must remain.
-   */
+  /** Skips `links` links by applying the effects of whole parts. At least one link must remain. */
   #skip(links: bigint): void {
     let left = links;
     for (let frame = this.#frames.at(-1); frame !== undefined; frame = this.#frames.at(-1)) {
@@ -201,7 +194,7 @@ export class Walk {
   }
 }
 
-/** Passes over the parts that have no more than `links` links, and says how many links are left. */
+/** Skips whole parts, up to `links` links in total, and returns the number of links left. */
 function skipParts(frame: WalkLevel, links: bigint): bigint {
   const { parts } = frame;
   for (let left = links; frame.next < parts.length; ) {
@@ -230,15 +223,12 @@ function passed({ derivation, parts, next }: WalkLevel): readonly Change[] {
   return isBack ? [...effect(derivation), ...until(parts.length - next)] : until(next);
 }
 
-/**
- * Execution number `i` of the chain, 0 ≤ i ≤ its length, with the witness of its link from the one
- * before.
- */
+/** Returns execution `i` (0 ≤ i ≤ length), with the witness of the link that leads to it. */
 export function at(chain: Chain, i: bigint): Step {
   return new Walk(chain, i).current;
 }
 
-/** The executions of a chain one after the other, from number `from` on. */
+/** Yields the executions of a chain, starting at index `from`. */
 export function* stepsFrom(chain: Chain, from = 0n): Generator<Step> {
   const walk = new Walk(chain, from);
   for (let step: Step | undefined = walk.current; step !== undefined; step = walk.next())

@@ -15,9 +15,9 @@ import { type ChainNaming, PATH_NAMES, slideNames } from './name.js';
 import { messageTitle, silenceTitle } from './step-titles.js';
 
 /**
- * The textbook's chain of crashes from α^0 to α^n for any n, f and 1 ≤ rounds ≤ min(f, n−2), or
- * rounds = 0: for each process in turn, let it fall silent from round 1, flip its input, let it
- * speak again (theory, any f; for rounds = 1 the slides' α_j^i and β_j^i).
+ * The textbook chain from α^0 to α^n under crashes, for 0 ≤ rounds ≤ min(f, n−2). For each process
+ * in turn, it silences the process from round 1, flips its input, and restores its messages
+ * (docs/explanation/lower-bound.md).
  */
 export function crashChain(model: Model): Chain {
   const recursion = new Recursion(model.n, model.rounds);

@@ -7,31 +7,31 @@ import { briefExecution } from './notation.js';
 import { normalizeModel } from './variant.js';
 
 /**
- * What the caller demands of a chain, besides correct links. Without these demands, a chain for
- * another model or with other ends is accepted for what it proves itself.
+ * Requirements on a chain besides valid links. Without them, a chain with any model and any ends is
+ * accepted for whatever it proves.
  */
 export interface ChainDemands {
   readonly claim?: Claim | undefined;
-  /** Only the given fields must be the same; `failures` and `values` are as in the slides. */
+  /** The given fields must match. `failures` and `values` default to crashes and 2. */
   readonly model?: Partial<Model> | undefined;
   readonly from?: Execution | undefined;
   readonly to?: Execution | undefined;
   /** Every link must name its witness. */
   readonly witnesses?: boolean | undefined;
-  /** The fewest links, without those between two equal executions. */
+  /** Minimum number of links, not counting links between equal executions. */
   readonly links?: number | undefined;
-  /** The most links. */
+  /** Maximum number of links. */
   readonly mostLinks?: number | undefined;
   /** All executions, from the first to the last. */
   readonly executions?: readonly Execution[] | undefined;
   /**
-   * The last execution must have the inputs of this one, and lose the same messages. It is for the
-   * reader to find, so no diagnostic tells it.
+   * The last execution must have the same inputs and lost messages as this one. It is the answer to
+   * an exercise, so diagnostics never reveal it.
    */
   readonly lastMessages?: Execution | undefined;
 }
 
-/** Why a chain is not what was demanded, though its links may hold. */
+/** A requirement that a chain misses, even though its links may be valid. */
 export type DemandFault = { readonly path: Path } & (
   | { readonly code: 'claim.model'; readonly key: keyof Model; readonly found: Model }
   | {
@@ -42,7 +42,7 @@ export type DemandFault = { readonly path: Path } & (
   | {
       readonly code: 'claim.execution';
       readonly index: number;
-      /** Undefined if it is for the reader to find. */
+      /** Undefined if it is the answer to an exercise. */
       readonly wanted: Execution | undefined;
       readonly found: Execution;
     }
@@ -55,7 +55,7 @@ export function claimOf(start: Execution, end: Execution): Claim {
   return isUnanimous(start, 0) && isUnanimous(end, 1) ? 'bound' : 'similar';
 }
 
-/** The first field of the model in which it is another one than demanded. */
+/** Finds the first field in which the model differs from the required one. */
 export function otherModel(found: Model, wanted: ChainDemands['model']): DemandFault | undefined {
   if (wanted === undefined) return undefined;
   const [own, asked] = [withDefaults(found), withDefaults(wanted)];

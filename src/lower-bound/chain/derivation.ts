@@ -3,9 +3,9 @@ import { lostBy } from '../failures/omissions.js';
 import { messageTitle, oppositeTitle } from './step-titles.js';
 
 /**
- * One thing that a link changes: a process's input becomes another one, or its crash (undefined: it
- * does not crash), or the omissions of all processes. `receiver` is the one whose message from
- * `process` is taken away or given back, where the change is no more than that.
+ * One change that a link makes: to a process's input, to its crash (undefined means no crash), or
+ * to the omissions of all processes. `receiver` is set if the change only removes or restores the
+ * message from `process` to that receiver.
  */
 export type Change =
   | { readonly kind: 'input'; readonly process: number; readonly from: Value; readonly to: Value }
@@ -23,14 +23,14 @@ export type Change =
     };
 
 /**
- * One step of a chain: all of `changes` at once, at least one. `witness` sees the same before and
- * after.
+ * One link of a chain, which applies all of `changes` (at least one) at once. `witness` has the
+ * same view before and after.
  */
 export interface Link {
   readonly kind: 'link';
   readonly changes: readonly Change[];
   readonly witness: number;
-  /** What the step is called, where its changes do not say it well. */
+  /** A title for links that their changes do not describe well. */
   readonly title?: string | undefined;
 }
 
@@ -41,38 +41,35 @@ export interface Reversal {
 }
 
 /**
- * A named stretch of a chain, expanded on demand. It is relative: it says how executions change, so
- * that one lemma serves in many places. `effect` is what it changes from end to end, `length` the
- * number of its links; both must agree with the parts, of which there is at least one.
+ * A named part of a chain, expanded on demand. It describes changes rather than executions, so one
+ * lemma can be used in many places. `effect` is its net change and `length` its number of links.
+ * Both must agree with its parts, of which there is at least one.
  */
 export interface Lemma {
   readonly kind: 'lemma';
   readonly title: string;
   readonly length: bigint;
   readonly effect: readonly Change[];
-  /**
-   * What it changes from its start until part number `i`, for a lemma that knows it without going
-   * through the parts before.
-   */
+  /** The net change before part `i`, if the lemma can compute it without visiting those parts. */
   readonly until?: ((i: number) => readonly Change[]) | undefined;
   readonly parts: () => Parts;
 }
 
 /**
- * The parts of a lemma. An array will do. A lemma with a thousand parts makes each of them on
- * demand: the search for one link goes through a thousand such lemmas.
+ * The parts of a lemma. An array works, but a large lemma should build its parts on demand, because
+ * seeking one link may pass through a thousand lemmas with a thousand parts each.
  */
 export interface Parts {
   readonly length: number;
   readonly at: (i: number) => Derivation | undefined;
-  /** The number of links of part `i`, where it is known without making the part. */
+  /** The number of links in part `i`, if it is known without building that part. */
   readonly links?: (i: number) => bigint;
 }
 
 /**
- * A chain as a lazy tree. The chain is exponentially long, its description is not (theory, any f:
- * the textbook recursion): every node knows its length and its effect, so any position is reached
- * without walking.
+ * A chain as a lazy tree. The chain is exponentially long, but its description is short
+ * (docs/explanation/lower-bound.md). Every node knows its length and effect, so any position can be
+ * reached directly.
  */
 export type Derivation = Link | Reversal | Lemma;
 
@@ -85,7 +82,7 @@ export function length(derivation: Derivation): bigint {
   return derivation.kind === 'lemma' ? derivation.length : derivation.of.length;
 }
 
-/** The derivation from its end to its start. */
+/** Returns the derivation run backwards. */
 export function reverse(derivation: Derivation): Derivation {
   if (derivation.kind === 'link') return reverseLink(derivation);
   return derivation.kind === 'lemma' ? { kind: 'reversal', of: derivation } : derivation.of;
@@ -96,13 +93,13 @@ function reverseLink({ changes, witness, title }: Link): Link {
   return title === undefined ? link : { ...link, title: oppositeTitle(title) };
 }
 
-/** What it changes from end to end, in order. */
+/** Returns a derivation's net changes, in order. */
 export function effect(derivation: Derivation): readonly Change[] {
   if (derivation.kind === 'link') return derivation.changes;
   return derivation.kind === 'lemma' ? derivation.effect : inverted(derivation.of.effect);
 }
 
-/** How a derivation is called: by its lemma, or by what its one link changes. */
+/** Returns a derivation's title: the name of its lemma, or what its single link changes. */
 export function title(derivation: Derivation): string {
   if (derivation.kind === 'lemma') return derivation.title;
   if (derivation.kind === 'reversal') return oppositeTitle(derivation.of.title);
@@ -170,7 +167,7 @@ function receivers(
   return list.length === 0 ? [] : [`${word} p${process}→${names} in round ${round}`];
 }
 
-/** Does the change from one crash to the other take messages away? */
+/** Whether replacing one crash with the other removes messages. */
 function isLess(from: Crash | undefined, to: Crash | undefined): boolean {
   if (from === undefined || to === undefined) return from === undefined;
   return (
@@ -178,19 +175,19 @@ function isLess(from: Crash | undefined, to: Crash | undefined): boolean {
   );
 }
 
-/** The parts in the order in which the derivation goes through them; a link has none. */
+/** Returns a derivation's parts in order. A link has none. */
 export function children(derivation: Derivation): readonly Derivation[] {
   const parts = partsOf(derivation);
   return Array.from({ length: parts.length }, (_, i) => parts.at(i)!);
 }
 
-/** The same, without making all of them. */
+/** Like `children`, but builds the parts on demand. */
 export function partsOf(derivation: Derivation): Parts {
   if (derivation.kind === 'link') return [];
   return derivation.kind === 'lemma' ? derivation.parts() : backwards(derivation.of.parts());
 }
 
-/** Some parts, and then others. */
+/** Concatenates two lists of parts. */
 export function inSequence(first: Parts, second: Parts): Parts {
   const there = (i: number): readonly [Parts, number] =>
     i < first.length ? [first, i] : [second, i - first.length];

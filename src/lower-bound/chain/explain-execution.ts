@@ -16,13 +16,13 @@ import { crashesAtMost } from '../failures/bounds.js';
 import { FAILURES, failuresOf } from '../failures/failure-kinds.js';
 import { isFault } from '../failures/omissions.js';
 
-/** The words of a diagnostic. */
+/** The message and hint of a diagnostic. */
 export interface Explanation {
   readonly message: string;
   readonly hint?: string;
 }
 
-/** Explains why there is no such model; undefined if there is. `at` places its fields. */
+/** Explains why a model is invalid, or returns undefined. `at` locates its fields. */
 export function modelDiagnostic(
   model: Model,
   at: (key: string) => Position,
@@ -51,7 +51,7 @@ export function explainModelFault({ code, found }: ModelFault, model: Model): Ex
   }
 }
 
-/** Why an execution of a chain is not an execution of its model; the first one has index 0. */
+/** Explains why execution `index` (from 0) of a chain is invalid in its model. */
 export function explainExecution(
   index: number,
   fault: ExecutionFault,

@@ -7,10 +7,10 @@ import type { Explanation } from './explain-execution.js';
 import { explainRejection, linkHeadline, linkName } from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
 
-/** `few`: the reader is to find out why a link does not hold. */
+/** With `few`, the reader is left to work out why a link is invalid. */
 export type Hints = 'all' | 'few';
 
-/** All faults of a chain, with the numbers that its processes have in its text. */
+/** Turns every fault of a chain into a diagnostic, numbering processes as its text does. */
 export function explainFaults(
   { faults, model, first = 0 }: FaultyChain,
   demands: ChainDemands,
@@ -55,9 +55,8 @@ function unknownProcess(fault: ChainFault): number | undefined {
 }
 
 /**
- * Why a chain was rejected, for a student who is to find the reason: which link does not hold, and
- * what to look at. It does not say in which round, through which process, or which process is a
- * witness. Faults that are not about a link are explained in full.
+ * Tells a student which link is invalid and what to look at, without revealing the round, the cause
+ * or a valid witness. Other faults are explained in full.
  */
 function studentHint(rejected: Rejected, model: Model, first: number): Explanation {
   const { fault } = rejected;

@@ -8,7 +8,7 @@ import { type Explanation, explainExecution } from './explain-execution.js';
 import { differenceStory, sideName, standingWords } from './explain-standing.js';
 import { briefExecution } from './notation.js';
 
-/** The reasons of this many processes are shown. */
+/** Maximum number of processes to list in a message. */
 const MOST_SHOWN = 6;
 
 /**
@@ -124,7 +124,9 @@ export function linkHeadline(
 
 const NO_WITNESS = 'no process is a witness; add executions in between, with one change per link';
 
-/** The way out where one process notices a message and tells all others, if it may still crash. */
+/**
+ * Suggests silencing the one process that notices a message and tells the rest, if it may crash.
+ */
 function silenceHint(
   standings: readonly ProcessComparison[],
   model: Model,

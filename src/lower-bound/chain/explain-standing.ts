@@ -88,9 +88,9 @@ export function sideName(side: Side | 'both'): string {
 }
 
 /**
- * What makes a process faulty in one of two executions or in both, as it stands after its name:
- * `crashes in the second execution`; empty where it is correct. The verbs agree with `subjects`,
- * the number of processes that the phrase describes.
+ * How a process fails in either execution, as a phrase that follows its name: `crashes in the
+ * second execution`. Empty if it is correct. The verbs agree with `subjects`, the number of
+ * processes described.
  */
 export function faultyWords(
   process: number,
@@ -110,10 +110,7 @@ export function faultyWords(
   return sides.flat().join(', ');
 }
 
-/**
- * What a process leaves undone while it goes on: `omits to send and to receive`; empty where that
- * is nothing.
- */
+/** What a process omits, such as `omits to send and to receive`. Empty if it omits nothing. */
 export function omittingWords(process: number, execution: Execution, subjects = 1): string {
   const kinds = omittedBy(process, execution);
   return kinds.length === 0

@@ -21,11 +21,8 @@ export type Notation =
   | { readonly kind: 'invalid'; readonly fault: NotationFault };
 
 /**
- * The notation of an execution: `0000 p0@1-p3` is α_1^0 for n = 4. One digit per process, p0 first;
- * then for each crash the process, its round, and the processes that it reaches in that round: none
- * (nothing), exactly these (`:p1,p2`), or all but these (`-p3`; `-` alone: all). Omissions are
- * similar: `p0!1-p3` goes on, but in round 1 sends to all but p3; `p3?1-p0` receives from all but
- * p0; with `p0/1-p3` the network loses the message. At most `most` of each are written.
+ * Formats an execution, such as `0000 p0@1-p3` (docs/reference/notation.md).
+ * @param most the maximum number of crashes, and of omissions, to write
  */
 export function formatExecution(execution: Execution, most?: number): string {
   return formatNumbered(execution, most, 0);
@@ -74,7 +71,7 @@ export function compareOmissions(a: Omission, b: Omission): number {
   );
 }
 
-/** All but these and the process itself. */
+/** Every process except `these` and `process`. */
 function others(these: readonly number[], process: number, n: number): readonly number[] {
   const without = new Set([...these, process]);
   return Array.from({ length: n }, (_, q) => q).filter((q) => !without.has(q));
@@ -97,10 +94,11 @@ function peerList(peers: readonly number[], first: number): string {
 }
 
 /**
- * Reads an execution off `text`, in which it stands from column `offset` + 1. Processes and rounds
- * are left for the model to judge, save that "all but p9" needs to know p9. If p9 does not exist
- * because there are not as many inputs as `processes`, the inputs are what is wrong.
- * @param first the number that the first process has in the text
+ * Parses an execution. Processes and rounds are not checked against a model, except that "all but
+ * p9" requires p9 to exist. If p9 is missing because there are fewer inputs than `processes`, the
+ * inputs are blamed.
+ * @param offset the number of columns before `text` in its line
+ * @param first the number of the first process in the text
  */
 export function parseExecution(text: string, offset = 0, processes?: number, first = 0): Notation {
   const zero = first === 0 ? -1 : text.search(/p0+\b/);
@@ -240,7 +238,7 @@ class Parser {
     return pattern.exec(this.text)?.[0];
   }
 
-  /** Here stands what this path leads to. */
+  /** Records that the item at this path starts at the current position. */
   #mark(...path: Path): void {
     this.#markAt(this.#at, path);
   }
@@ -270,20 +268,17 @@ class Parser {
   }
 }
 
-/**
- * Where in the text something stands, found by reading it again: columns are only wanted where
- * something is wrong.
- */
+/** Finds the column of an item by parsing again, since only errors need columns. */
 function columnOf({ text, offset, first }: Parser, path: Path): number {
   const parser = new Parser(text, offset, first, path);
   parser.execution();
   return parser.column;
 }
 
-/** The most characters of an execution in a sentence, and the fewest that a process takes. */
+/** Maximum length of an execution in a message, and the minimum length of one failure. */
 const [LONGEST, SHORTEST_WORD] = [160, 4];
 
-/** The notation of an execution, cut where a thousand processes would fill the screen. */
+/** Formats an execution for a message, truncating it if it is very long. */
 export function briefExecution(execution: Execution, first = 0): string {
   const text = formatNumbered(execution, LONGEST / SHORTEST_WORD, first);
   return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;

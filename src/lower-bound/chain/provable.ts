@@ -6,19 +6,19 @@ import { failuresOf } from '../failures/failure-kinds.js';
 import { modelWords } from './variant.js';
 
 /**
- * The theorem holds for up to so many rounds, and for no more; less than 0 where it holds for none
- * (theory, existence).
+ * The maximum number of rounds for which the theorem holds, or a negative number if it never does
+ * (docs/explanation/lower-bound.md).
  */
 export function provableRounds(model: Model): number {
   return failuresOf(model).consensus.most(model);
 }
 
-/** Why there is no chain from α^0 to α^n in this model; undefined if there is one. */
+/** Explains why the model has no chain from α^0 to α^n. Returns undefined if it has one. */
 export function notProvable(model: Model): Diagnostic | undefined {
   return beyondBound(failuresOf(model).consensus, model, `chain for ${modelWords(model)}`, 2);
 }
 
-/** Why there is no such `proof` for a task that `fewest` processes cannot solve without a round. */
+/** Explains why no `proof` exists. The task needs communication only from `fewest` processes up. */
 export function beyondBound<M extends Model>(
   bound: Bound<M>,
   model: M,
@@ -36,7 +36,7 @@ export function beyondBound<M extends Model>(
   return { code: 'bound.not-provable', at: undefined, message, hint };
 }
 
-/** Why a strategy builds no chain in a model that has one; undefined if it builds one. */
+/** Explains why a strategy cannot build a chain that exists. Returns undefined if it can. */
 export function unbuilt(strategy: 'textbook' | 'short', model: Model): Diagnostic | undefined {
   const kind = failuresOf(model);
   const message = kind.unbuilt(strategy, model);

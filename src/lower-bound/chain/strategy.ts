@@ -6,8 +6,8 @@ import { short } from './short/short.js';
 import { textbook } from './textbook.js';
 
 /**
- * The ways to build a chain of lemmas from α^0 to α^n, by name; each throws RangeError where there
- * is no chain.
+ * The strategies that build a chain from α^0 to α^n, by name. Each throws a RangeError if it cannot
+ * build one.
  */
 export const STRATEGIES = { textbook, short } as const satisfies Record<
   string,
@@ -18,7 +18,7 @@ export type Strategy = keyof typeof STRATEGIES;
 
 export const STRATEGY_NAMES = Object.keys(STRATEGIES) as readonly Strategy[];
 
-/** Why a strategy builds no chain in this model; undefined if it builds one. */
+/** Explains why a strategy cannot build a chain in this model. Returns undefined if it can. */
 export function notBuilt(strategy: Strategy | 'shortest', model: Model): Diagnostic | undefined {
   return notProvable(model) ?? (strategy === 'shortest' ? undefined : unbuilt(strategy, model));
 }

@@ -4,8 +4,8 @@ import { type IterableChain, iterable } from './chain.js';
 import { notProvable, unbuilt } from './provable.js';
 
 /**
- * The textbook chain from α^0 to α^n for the failures of this model.
- * @throws RangeError where it builds no chain: ask `notBuilt` first
+ * Builds the textbook chain from α^0 to α^n for the model's kind of failures.
+ * @throws RangeError if there is no such chain; call `notBuilt` first
  */
 export function textbook(model: Model): IterableChain {
   const refused = notProvable(model) ?? unbuilt('textbook', model);

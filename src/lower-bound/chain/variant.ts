@@ -1,11 +1,11 @@
 import type { Model } from '../../kernel/model/model.js';
 
-/** Are failures crashes and inputs binary, as in the slides? */
+/** Whether the model has only crashes and binary inputs. */
 export function isBinaryCrashModel({ failures = 'crash', values = 2 }: Model): boolean {
   return failures === 'crash' && values === 2;
 }
 
-/** The same model; what is as in the slides is left out. */
+/** Returns the model without the fields that have default values. */
 export function normalizeModel({ n, f, rounds, failures = 'crash', values = 2 }: Model): Model {
   return {
     n,
@@ -17,8 +17,8 @@ export function normalizeModel({ n, f, rounds, failures = 'crash', values = 2 }:
 }
 
 /**
- * A model as it stands at the head of a chain: `n=4 f=2 rounds=2`, and what is not as in the
- * slides. No other model has the same text.
+ * Formats a model as in a chain file, `n=4 f=2 rounds=2`, omitting default failures and values.
+ * Different models never have the same text.
  */
 export function modelText(model: Model, separator = ' '): string {
   return Object.entries(normalizeModel(model))
@@ -26,7 +26,7 @@ export function modelText(model: Model, separator = ' '): string {
     .join(separator);
 }
 
-/** The same within a sentence: `n=4, f=2, rounds=2`. */
+/** Formats a model for use in a sentence: `n=4, f=2, rounds=2`. */
 export function modelWords(model: Model): string {
   return modelText(model, ', ');
 }

@@ -9,11 +9,11 @@ import type { Chain } from '../chain/chain.js';
  */
 export interface FailedSoFar {
   readonly n: number;
-  /** How many processes fail at most, in all rounds together. */
+  /** Maximum number of processes that fail over all rounds. */
   readonly f: number;
   readonly faulty: number;
   readonly stopped: number;
-  /** Is it the last round? After it only what correct processes hear matters. */
+  /** Whether this is the last round, in which only what correct processes hear matters. */
   readonly isLast: boolean;
 }
 
@@ -46,12 +46,15 @@ export interface History {
   readonly rounds: readonly Delivery[];
 }
 
-/** How a round may go, and which execution it makes. That is all that the similarity graph asks. */
+/**
+ * The possible outcomes of a round, and the executions that they make. The similarity graph needs
+ * nothing else.
+ */
 export interface FailureModel {
   /**
-   * Every way for the next round to go. Of those that no correct process can ever tell apart one is
-   * enough; more do no harm. In the last round all correct processes have the same choice, itself
-   * left aside, unless there are `coupledWays`.
+   * Every possible outcome of the next round. Outcomes that no correct process can ever distinguish
+   * need to be listed only once. In the last round, all correct processes have the same choice of
+   * senders (apart from themselves), unless `coupledWays` is defined.
    */
   ways(situation: FailedSoFar): readonly RoundOutcome[];
   /**
@@ -68,16 +71,13 @@ export interface FailureModel {
 export interface FailureKind extends FailureModel {
   /** Whether f counts faulty processes. If not, all processes are always correct. */
   readonly blamesProcesses: boolean;
-  /** All that may fail, as it stands after "in this model". */
+  /** What may fail, as a clause that follows "in this model". */
   readonly allows: string;
   /** Like `allows`, but numbers processes from `first`. Needed only if `allows` names one. */
   allowsNumbered?(first: number): string;
   /** What f may be for n processes, as a sentence. */
   rangeOfF(n: number): string;
-  /**
-   * What happens in a model, as it stands after "if": `up to f=2 of them may crash`, or
-   * `no process crashes`.
-   */
+  /** What may fail, as a clause that follows "if": `up to 2 processes may crash`. */
   condition(f: number): string;
   /** The same as a noun phrase that follows "with": `up to 2 crashes`, or `no crashes`. */
   budget(f: number): string;
@@ -106,7 +106,7 @@ export interface FailureKind extends FailureModel {
 
 /** How many rounds are too few to solve a task. */
 export interface Bound<M> {
-  /** The most rounds that are provably too few; less than 0 if none is needed. */
+  /** The maximum number of rounds that are provably too few. Negative if none is needed. */
   most(model: M): number;
   /** Why there is no proof for more rounds, such as those of this model. */
   reason(model: M): string;

@@ -15,9 +15,9 @@ import { MESSAGE_LOSS } from './message-loss.js';
 import { executionOf, roundOutcomes } from './round-outcomes.js';
 
 /**
- * All kinds of failures: those of processes from the mildest to the harshest, then that of the
- * network. Whatever depends on the kind asks this table. Only the kernel does not: it has its own
- * few lines for what an execution of a kind is.
+ * Every failure model: process failures from mildest to harshest, then network failures. Everything
+ * that depends on the failure model uses this table, except the kernel, which has its own
+ * definition of a valid execution.
  */
 const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
   'one-per-round': faultyProcesses('crash (at most one per round)', [], 1),
@@ -40,7 +40,7 @@ const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
   'message-loss': MESSAGE_LOSS,
 };
 
-/** The names of all failures; those of processes come first, the mildest at the front. */
+/** The names of all failure models. Process failures come first, starting with the mildest. */
 export const FAILURES = Object.keys(FAILURE_KINDS) as readonly Failures[];
 
 /** What may fail in a model. */

@@ -2,8 +2,8 @@ import type { Execution, Omission, Value } from '../../kernel/model/execution.js
 import type { OmissionKind } from '../../kernel/model/model.js';
 
 /**
- * The signs of the notation. Those of faults also stand at the name of the faulty process, and in a
- * text picture at the place of a message that is omitted.
+ * The character for each kind of omission. Diagrams also use the send and receive characters to
+ * mark a faulty process and, in text, an omitted message.
  */
 export const OMISSION_SIGNS: Readonly<Record<OmissionKind, string>> = {
   send: '!',
@@ -14,10 +14,10 @@ export const OMISSION_SIGNS: Readonly<Record<OmissionKind, string>> = {
 /** In the order in which they are named. */
 export const OMISSION_KINDS = Object.keys(OMISSION_SIGNS) as readonly OmissionKind[];
 
-/** For regular expressions: the sign of a crash, or of any omission. */
+/** A regular expression for the character of a crash or of any omission. */
 export const FAILURE_SIGN = `[@${Object.values(OMISSION_SIGNS).join('')}]`;
 
-/** The omissions that make their process faulty. Of any other one we say: a message is lost. */
+/** The omissions that make their process faulty. Any other kind is a lost message. */
 const FAULT_KINDS = ['send', 'receive'] as const;
 
 export function isFault(kind: string | undefined): kind is (typeof FAULT_KINDS)[number] {
@@ -60,7 +60,7 @@ export function withFailures(
   return omissions.length === 0 ? { inputs, crashes } : { inputs, crashes, omissions };
 }
 
-/** The execution without failures in which all propose `value`: α^0 for 0, α^n for 1. */
+/** The failure-free execution in which all inputs are `value`: α^0 for 0, α^n for 1. */
 export function allPropose(n: number, value: Value): Execution {
   return { inputs: new Array<Value>(n).fill(value), crashes: [] };
 }

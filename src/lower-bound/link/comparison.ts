@@ -41,7 +41,7 @@ export function compare(model: Model, first: Execution, second: Execution): Comp
   if (result.kind === 'invalid')
     throw new RangeError(`not an execution of the model: ${result.fault.code}`);
   const [a, b] = [prepared(model, first), prepared(model, second)];
-  const parted = partedAfter(model, a.pattern, b.pattern);
+  const differing = differingAfter(model, a.pattern, b.pattern);
   return {
     model,
     processes: first.inputs.map((_, process) => process),
@@ -49,7 +49,7 @@ export function compare(model: Model, first: Execution, second: Execution): Comp
     second: b,
     standings: result.standings,
     witnesses: result.witnesses,
-    hasParted: (process, round) => parted[round]?.[process] === 1,
+    hasParted: (process, round) => differing[round]?.[process] === 1,
   };
 }
 
@@ -87,18 +87,16 @@ function omittedMessages({ omissions = [] }: Execution): ReadonlyMap<string, Omi
   return lost;
 }
 
-/**
- * For every round k, from 0: 1 for each process that sees a difference by its end (theory: D_k).
- */
-function partedAfter(model: Model, a: PackedExecution, b: PackedExecution): readonly Uint8Array[] {
+/** For each round from 0, marks the processes whose views differ by the end of that round. */
+function differingAfter(model: Model, a: PackedExecution, b: PackedExecution): readonly Uint8Array[] {
   const difference = new Difference(model);
   const firstRound = difference.start(a, b);
   const now = (): Uint8Array =>
     Uint8Array.from({ length: model.n }, (_, p) => (difference.has(p) ? 1 : 0));
-  const parted = [now()];
+  const differing = [now()];
   for (let round = 1; round <= model.rounds; round++) {
     if (round >= firstRound) difference.step(a, b, round);
-    parted.push(now());
+    differing.push(now());
   }
-  return parted;
+  return differing;
 }

@@ -4,7 +4,7 @@ import { processNames } from '../../text/list.js';
 import { formatExecution } from '../chain/notation.js';
 import { faultyIn } from '../failures/omissions.js';
 
-/** The most processes, and the most characters, for which the notation is still readable. */
+/** Maximum number of processes, and of characters, at which the notation is readable. */
 const [MOST_PROCESSES, MOST_CHARACTERS] = [24, 96];
 
 /** An execution on one line: in its notation if that is short, else in words. */
@@ -19,7 +19,7 @@ export function shortNotation(execution: Execution): string | undefined {
   return notation.length <= MOST_CHARACTERS ? notation : undefined;
 }
 
-/** Which processes propose which value; those with the smallest one are not listed. */
+/** Lists the processes that have each input, except for the smallest input. */
 function inputWords({ inputs }: Execution): string {
   const values = [...new Set(inputs)].sort((a, b) => b - a);
   const smallest = values.pop();

@@ -5,13 +5,10 @@ import type { MessageSlot } from '../failures/delivery.js';
 import { isFault } from '../failures/omissions.js';
 import type { Informed, LinkChange, LinkReason } from './link-reason.js';
 
-/** The most sentences that are shown. */
+/** Maximum number of sentences to show. */
 const MOST = 12;
 
-/**
- * What is different in the second execution: a sentence for each change. Of many sentences only the
- * first ones are left.
- */
+/** Describes each change in the second execution in one sentence. A long list is truncated. */
 export function changeSentences({ changes }: LinkReason): readonly string[] {
   if (changes.length === 0) return ['Nothing that a process could notice.'];
   return shortened(changes.map(changeWords), 'changes');

@@ -31,7 +31,7 @@ export function acceptedAnswer(file: string, sentences: readonly string[], data:
 /** Why a file of any format proves nothing. */
 export type NotAccepted = { readonly file: string; readonly diagnostic: Diagnostic } & (
   | { readonly kind: 'rejected'; readonly model: object; readonly links?: number }
-  /** It is not what `expected` names, so nothing was judged. */
+  /** The file could not be read as what `expected` names. */
   | { readonly kind: 'invalid'; readonly expected: string }
   /** A limit was reached before an answer, or parts of the chain have not been checked yet. */
   | { readonly kind: 'incomplete' }
@@ -113,7 +113,7 @@ function whatIsWrong({ code }: Diagnostic, validLinks: number): string {
   return 'the chain does not meet the requirements';
 }
 
-/** The answer for a chain that was judged to its end; `diagnostics` explain its faults. */
+/** The answer for a chain that was checked to its end. `diagnostics` explain its errors. */
 export function allFaultsAnswer(
   file: string,
   { model, more, links, right }: FaultyChain,
@@ -176,7 +176,7 @@ function viewsOf(
   return columns([head, ...around(rows, difference?.round ?? 0)], style);
 }
 
-/** Of many rows the first and those around number `at`; the others are counted. */
+/** Shortens a long table to its first row and the rows around `at`. */
 function around(rows: readonly Cell[][], at: number): readonly Cell[][] {
   if (rows.length <= 12) return rows;
   const [first, last] = [Math.max(1, at - 2), Math.min(rows.length - 1, at + 2)];
@@ -195,7 +195,7 @@ function remarkOn({ cause }: FirstDifference, first: number): Cell {
   return { words: `← first difference${teller}`, meaning: 'warning' };
 }
 
-/** What process `p` proposes, and which processes it hears in each round. */
+/** The input of process `p`, and the processes that it hears in each round. */
 function viewRows(
   model: Model,
   execution: Execution,

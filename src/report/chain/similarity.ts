@@ -27,8 +27,8 @@ export function similarityWords(
 }
 
 /**
- * Two executions compared, a line per process: whether it is a witness or faulty, and otherwise
- * where its view begins to differ.
+ * Compares two executions with one line per process: whether it is a witness or faulty, or else
+ * where its views first differ.
  */
 export function renderStandings(
   one: Execution,

@@ -27,8 +27,8 @@ export class ByteWriter {
   }
 
   /**
-   * Returns all bytes, and begins anew. They stay as they are until something is written after the
-   * next `take`.
+   * Returns all bytes and starts again. They stay valid until the first write after the next
+   * `take`.
    */
   take(): Uint8Array {
     const all = this.#bytes.subarray(0, this.#length);
@@ -119,7 +119,7 @@ export class ByteWriter {
     if (length > this.#bytes.length) this.#grow(length);
   }
 
-  /** Stands apart, so that `#reserve` is small enough to be inlined. */
+  /** A separate method, so that `#reserve` is small enough to be inlined. */
   #grow(length: number): void {
     const room = new Uint8Array(Math.max(2 * this.#bytes.length, length));
     room.set(this.#bytes.subarray(0, this.#length));

@@ -11,7 +11,7 @@ const LONGEST_KEY = 6 * 'executions'.length;
 
 /** Receives the parts of a document. A result stops the cutter. */
 export interface DocumentParts {
-  /** The executions begin. `header` is all that stands before them, with their bracket. */
+  /** Called when the executions start. `header` is the text up to and including their bracket. */
   begin(header: HeaderText): ReadResult | undefined;
   /**
    * One element of the executions, valid only during the call. It is empty where a comma has
@@ -20,7 +20,7 @@ export interface DocumentParts {
   element(bytes: Uint8Array, at: Position): ReadResult | undefined;
   /** The object is closed. `header` is its text without the elements of the executions. */
   close(header: HeaderText): ReadResult | undefined;
-  /** The first bytes after the object, which stand at `at`. The cutter reads no further. */
+  /** The first bytes after the object, at position `at`. The cutter reads no further. */
   rest(bytes: Uint8Array, at: Position): ReadResult | undefined;
 }
 
@@ -95,7 +95,7 @@ export class DocumentCutter {
     return piece.length > LONGEST ? this.#refuseLength(isHeader) : undefined;
   }
 
-  /** Refuses a part that is too long, at its beginning, however the input is cut into chunks. */
+  /** Rejects an overlong part at its start, however the input is split into chunks. */
   #refuseLength(isHeader: boolean): ReadResult {
     return refused(tooLong(isHeader ? { line: 1, column: 1 } : this.#start));
   }

@@ -33,13 +33,13 @@ const headerFaults = [
 ] as const;
 const executionFault = validator(executionSchema, '"sameview schema chain" prints the schema');
 
-/** The most bytes of executions to keep until the model is known. */
+/** Maximum number of bytes of executions to buffer until the model is known. */
 const MAX_PENDING = 256 * 1024 * 1024;
 
 /** The bytes that each of them takes besides its text. */
 const PENDING_COST = 200;
 
-/** The most bytes of an execution to parse without a look at the memory that its value takes. */
+/** Maximum size of an execution that is parsed without checking its memory use. */
 const MOST_PARSED = 1 << 16;
 
 /** An execution in the file. */
@@ -177,7 +177,7 @@ export class JsonReader implements ChainReader {
     return undefined;
   }
 
-  /** Refuses text behind a document, and reads the lines behind a header. */
+  /** Rejects text after a document, and reads the lines after a header. */
   #rest(bytes: Uint8Array, at: Position): ReadResult | undefined {
     this.#closed = at;
     this.#lines = new LineCutter(
@@ -299,13 +299,13 @@ export class JsonReader implements ChainReader {
   }
 }
 
-/** Checks the header. In the first version a model says less. */
+/** Checks the header. Version 1 allows fewer model fields. */
 function headerFault(header: Located): Diagnostic | undefined {
   const { version } = (header.value ?? {}) as { version?: unknown };
   return headerFaults[version === 1 ? 0 : 1](header);
 }
 
-/** The value of a digit. The model refuses everything else. */
+/** The value of a digit. The model rejects anything else. */
 function inputOf(digit: string): number {
   return /[0-9]/.test(digit) ? Number(digit) : Number.NaN;
 }

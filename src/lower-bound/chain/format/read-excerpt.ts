@@ -10,9 +10,8 @@ import { readChain } from './read.js';
 import type { ChainSink } from './result.js';
 
 /**
- * The executions `from` to `to` of the chain in a file; without `to`, up to the end. `too-long`:
- * there are more than `most` of them. `beyond-end`: `to` is behind the last execution, which has
- * the number `last`.
+ * Executions `from` to `to` of a chain file, or up to the end without `to`. `too-long` means that
+ * there are more than `most`. `beyond-end` means that `to` is past the last index, `last`.
  */
 export type ReadExcerpt =
   | { readonly kind: 'excerpt'; readonly excerpt: Excerpt }

@@ -6,8 +6,8 @@ import type { ChainReader, ChainSink, ReadResult } from './result.js';
 import { ChainGrammar } from './text.js';
 
 /**
- * Reads a chain, as text, JSON or NDJSON, from bytes as they arrive. The memory does not grow with
- * the chain. With a known model, a text may lack its first lines.
+ * Reads a chain in text, JSON or NDJSON as a stream, in constant memory. If the model is known, a
+ * text may omit its header.
  */
 export function readChain(chunks: TextSource, sink: ChainSink, known?: Model): Promise<ReadResult> {
   return read<ReadResult>(chunks, (input) => chainReader(input, sink, known));

@@ -5,14 +5,11 @@ import type { Model, Path } from '../../../kernel/model/model.js';
 
 /** Receives a chain while it is read. */
 export interface ChainSink {
-  /**
-   * Takes the model, before any execution. `modelFault` has accepted it. `at` knows the places of
-   * its fields.
-   */
+  /** Receives the validated model, before any execution. `at` locates its fields. */
   model(model: Model, at: (path: Path) => Position): void;
   /**
-   * Takes the next execution, and the witness that the file names for its link. A path stops the
-   * reader: it leads, within the execution, to what is wrong.
+   * Receives the next execution and the witness that the file names for its link. To stop the
+   * reader, return the path of the invalid part of the execution.
    */
   execution(execution: Execution, witness: number | undefined, name?: string): Path | undefined;
   /** True if `execution` needs the name: the comment of a line, or `name` in JSON. It is slower. */
@@ -20,9 +17,9 @@ export interface ChainSink {
   /** True if `execution` never looks at the name. Comments are then skipped, which is faster. */
   readonly ignoresNames?: boolean;
   /**
-   * Is told where the reader stops at an execution, and answers whether to read on after it.
-   * `unreadable` says why the text there is not an execution. Left out: the reader stops. In JSON,
-   * it always stops at what it cannot read. `cause` is the fault behind `unreadable`, if any.
+   * Called when the reader would stop at an execution; return true to continue. `unreadable`
+   * explains why the text is not an execution, and `cause` is the underlying fault, if any. Without
+   * this method the reader stops. Malformed JSON always stops it.
    */
   continueAfterError?(
     at: Position,

@@ -163,7 +163,7 @@ export class ExecutionScanner {
     return at;
   }
 
-  /** The end of a string without escapes, behind its quote. Its letters are Latin or Greek. */
+  /** The position after the closing quote of a string of Latin or Greek letters without escapes. */
   #skipName(start: number): number {
     if (this.#byte(start) !== QUOTE) return -1;
     let at = start + 1;
@@ -171,19 +171,19 @@ export class ExecutionScanner {
     return this.#byte(at) === QUOTE ? at + 1 : -1;
   }
 
-  /** The bytes of a letter that stands in UTF-8 for itself; 0 for all that takes more than two. */
+  /** The length of an unescaped UTF-8 character, or 0 if it is longer than two bytes. */
   #letterAt(at: number): number {
     const byte = this.#byte(at);
     if (byte < 0x80) return byte >= SPACE && byte !== QUOTE && byte !== BACKSLASH ? 1 : 0;
     return byte >= 0xc2 && byte < 0xe0 && (this.#byte(at + 1) & 0xc0) === 0x80 ? 2 : 0;
   }
 
-  /** A byte, or NUL behind the last one. No execution has a NUL. */
+  /** A byte, or NUL past the end. No execution contains a NUL. */
   #byte(at: number): number {
     return at < this.#length ? this.#bytes[at]! : 0;
   }
 
-  /** The end of `text` if it stands at `start`, or −1. It has 8 to 16 bytes; see `#common`. */
+  /** The end of `text` if it occurs at `start`, or −1. It has 8 to 16 bytes; see `#common`. */
   #after(start: number, { view, length }: Literal): number {
     const end = start + length;
     if (start < 0 || end > this.#length) return -1;

@@ -5,8 +5,9 @@ import { FAILURE_SIGN as SIGN } from '../../failures/omissions.js';
 import { type NotationFault, parseExecution } from '../notation.js';
 
 /**
- * Names the usual slip in a line of notation; else says what was expected, and what is there. The
- * hint is the line as it should be, if that can be told.
+ * Describes a syntax error, naming the slip if it is a common one. The hint is the corrected line
+ * where that is unambiguous, and `format` otherwise.
+ * @param typed the line before its markup was removed, with the same columns
  */
 export function unexpected(
   { expected, column }: Extract<NotationFault, { readonly kind: 'syntax' }>,
@@ -44,7 +45,7 @@ export function notALink(text: string, at: Position, typed = text): Diagnostic {
   return diagnosticOf('format.syntax', at, slip ?? `expected "~" before ${found}`, hint);
 }
 
-/** A usual mistake in the notation of executions, and what to write instead. */
+/** A common mistake in the notation, and its offset in the line. */
 export interface SyntaxHint {
   readonly offset: number;
   readonly message: string;
@@ -52,9 +53,9 @@ export interface SyntaxHint {
 
 interface KnownSlip {
   readonly pattern: RegExp;
-  /** Left out where it is enough to show the line as it should be. */
+  /** Omitted if showing the corrected line is enough. */
   readonly say?: (match: RegExpMatchArray) => string;
-  /** What to write instead; left out where only the writer knows. */
+  /** The replacement. Omitted if only the author can know it. */
   readonly write?: string | ((found: string) => string);
 }
 
@@ -63,16 +64,16 @@ const without =
   (found: string): string =>
     found.replace(characters, '');
 
-/** A pattern with the signs of failures in it, so that it holds for a new sign, too. */
+/** Builds a global pattern from a template that contains the failure characters. */
 const withSigns = (...parts: Parameters<typeof String.raw>) =>
   new RegExp(String.raw(...parts), 'g');
 
-/** Behind a process that fails. People also part receivers by slashes, which no round follows. */
+/** Follows a process that fails. A slash without a round only separates receivers. */
 const FAILS = String.raw`(?!/(?!\d))${SIGN}`;
 
 const AND = String.raw`(?:\s*(?:[+&/;]|and)\s*)`;
 
-/** What people write by habit, from the slides or from other notations; the first match counts. */
+/** Common habits from lecture slides and other notations. The first match wins. */
 const SLIPS: readonly KnownSlip[] = [
   { pattern: /\/\//g, say: () => 'comments start with #, not //', write: '#' },
   {
@@ -155,10 +156,10 @@ const SLIPS: readonly KnownSlip[] = [
   { pattern: /[\s.,;:]+$/g, write: '' },
 ];
 
-/** The patterns take time with the square of a line's length. Longer lines are not searched. */
+/** The patterns take quadratic time, so longer lines are skipped. */
 const [LONGEST_SEARCHED, LONGEST_CORRECTED] = [10_000, 1000];
 
-/** The usual slip at an offset of a line where the notation cannot be read, if there is one. */
+/** Finds a common slip at the offset where parsing failed. */
 export function syntaxHintAt(line: string, offset: number): SyntaxHint | undefined {
   if (line.length > LONGEST_SEARCHED) return undefined;
   for (const { pattern, say } of SLIPS)
@@ -173,12 +174,12 @@ function touches({ 0: found, index = 0 }: RegExpMatchArray, offset: number): boo
   return index <= offset && offset < index + found.length;
 }
 
-/** Mending one slip can show another. */
+/** Fixing one slip can reveal another. */
 const MOST_TURNS = 4;
 
 /**
- * A line of notation without the usual slips; undefined if it still cannot be read. The witness is
- * left out if the line cannot have one.
+ * Returns the line with common slips fixed, or undefined if it still does not parse. The witness is
+ * dropped if the line cannot have one.
  */
 function corrected(line: string, hasWitness: boolean): string | undefined {
   if (line.length > LONGEST_CORRECTED) return undefined;

@@ -20,7 +20,7 @@ import { type ChainSink, continuesAfterError, type LinkSyntax, type ReadResult }
 import { notALink, unexpected } from './syntax-hint.js';
 import { TextScanner } from './text-scanner.js';
 
-/** An end before the last line. */
+/** A result that ends reading early. */
 type Stop = Exclude<ReadResult, { readonly kind: 'complete' }>;
 
 const [HASH, TILDE] = [0x23, 0x7e];
@@ -34,17 +34,14 @@ const MODEL: ModelGrammar = {
   example: 'n=3 f=1 rounds=1',
 };
 
-/** In the first version a model says less. */
+/** Version 1 has neither `failures` nor `values`. */
 const FIRST_MODEL: ModelGrammar = {
   ...MODEL,
   optional: ['rounds', 'first'],
   later: ['failures', 'values'],
 };
 
-/**
- * The text format of chains. After the model, `n=3 f=1 rounds=1`, stands one execution per line.
- * All but the first follow `~` and the witness, which may be left out.
- */
+/** The text format of chains (docs/reference/notation.md). */
 export class ChainGrammar implements TextGrammar<ReadResult> {
   readonly format = 'chain';
   #model: Model | undefined;
@@ -63,7 +60,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     beginsLine: (byte) => byte === TILDE || byte === HASH || byte === LINE_FEED,
   };
 
-  /** @param known the model, where it is known without the text */
+  /** @param known the model, if the caller knows it without the text */
   constructor(
     readonly sink: ChainSink,
     readonly known?: Model,
@@ -251,7 +248,7 @@ const HINT =
   'write the witness, the inputs and the failures, as in "~p1 0000 p0@1-p3" (p0 crashes in ' +
   'round 1 and reaches all but p3)';
 
-/** Nothing is told to the sink of a line that cannot be read, so that can be read again. */
+/** A line that fails to parse never reaches the sink, so it is safe to retry leniently. */
 export function readAsMeant<Result extends ReadResult>(
   line: TextLine,
   meant: Meant,

@@ -5,8 +5,7 @@ import { normalizeModel } from '../variant.js';
 import { formatShard, type ShardOutcome, type ShardResult } from './shard.js';
 
 /**
- * A result as the text of its file. Counts are strings, since JSON's readers may not know numbers
- * of any size.
+ * Formats a shard's result file. Counts are strings, because JSON parsers may round large numbers.
  */
 export function formatResult(result: ShardResult): string {
   const data = dataOf(result);

@@ -8,12 +8,12 @@ import { modelWords } from '../variant.js';
 import type { ReadShard } from './read.js';
 import { formatShard, type Generated, type Similar } from './shard.js';
 
-/** A result and the file in which it stands. */
+/** A result and the file that it came from. */
 export interface FiledShard extends Omit<ReadShard, 'kind'> {
   readonly file: string;
 }
 
-/** The first result that is of another chain or another cut than the others, and why. */
+/** Finds the first result that belongs to a different chain or split than the others. */
 export function findInconsistentShard(
   sorted: readonly FiledShard[],
 ): { readonly file: string; readonly diagnostic: Diagnostic } | undefined {
@@ -28,7 +28,7 @@ export function findInconsistentShard(
   return generated && notOfChain(sorted, generated);
 }
 
-/** A result of another model, or of one of another number of shards, than the first. */
+/** Rejects a result whose model or shard count differs from the first result's. */
 function otherCut(
   { result: { model, shard }, at }: FiledShard,
   { result: first, file }: FiledShard,
@@ -49,8 +49,8 @@ function otherCut(
 }
 
 /**
- * Shards from files may stand beside generated ones, but not those of one generated chain beside
- * those of another.
+ * Shards from files may be mixed with generated ones, but all generated shards must use the same
+ * strategy.
  */
 function otherChain(
   { result: { generated }, at }: FiledShard,
@@ -64,7 +64,7 @@ function otherChain(
   return { code: 'merge.chain', at: at('generated', 'strategy'), message };
 }
 
-/** A shard that is there twice, or whose stretch does not follow on that of the shard before. */
+/** Rejects a duplicate shard, or one that does not start where the previous one ends. */
 function outOfPlace(
   { result, at }: FiledShard,
   previous: FiledShard | undefined,

@@ -18,19 +18,19 @@ import {
   type Similar,
 } from './shard.js';
 
-/** What a chain proves whose length may be any number. */
+/** The verdict on a chain whose length may exceed a safe integer. */
 export interface AcceptedLong extends Omit<Accepted, 'links'> {
   readonly links: bigint;
 }
 
-/** What all shards prove together. `results` were believed: no link was checked again. */
+/** What all shards prove together. The `results` were trusted, and no link was rechecked. */
 export interface Merged extends AcceptedLong {
   readonly results: number;
 }
 
 /**
- * What came of merging. `invalid`: the results are not of one chain cut once. `rejected`: they are,
- * but it is no chain, or not one of what is claimed.
+ * The result of merging. `invalid`: the results do not come from one split of one chain.
+ * `rejected`: they do, but the chain is invalid or does not prove the claim.
  */
 export type MergeResult = Merged | Unmerged | Incomplete;
 
@@ -38,8 +38,7 @@ type Unmerged = Problem &
   ({ readonly kind: 'invalid' } | { readonly kind: 'rejected'; readonly model: Model });
 
 /**
- * `missing` shards have to be checked, or checked to their end, before there is an answer; `like`
- * is one of the same chain.
+ * The `missing` shards must be checked or completed first. `like` is a result for the same chain.
  */
 export interface Incomplete extends Problem {
   readonly kind: 'incomplete';
@@ -54,11 +53,10 @@ interface Problem {
 }
 
 /**
- * Merges what the shards of a chain prove into what the whole chain proves. That rests on two
- * things alone: that each result is true, and that every shard ends with the very execution with
- * which the next one begins (L3: ≈ is transitive). A result can be forged. So what can be known
- * without the links is compared, too: the numbers and origins of the shards, the ends of generated
- * ones, and whether the bound can hold at all.
+ * Merges shard results into a verdict on the whole chain. This is sound if every result is true and
+ * every shard ends where the next one starts, because ≈ is transitive. Since a result can be
+ * forged, everything that can be checked without the links is checked too: shard numbers and
+ * origins, the ends of generated shards, and whether the bound can hold at all.
  */
 export function merge(shards: readonly FiledShard[], claim?: Claim): MergeResult {
   const sorted = shards.toSorted((a, b) => Number(a.result.shard.index - b.result.shard.index));
@@ -100,7 +98,7 @@ function rejectedAt(
   return { kind: 'rejected', file, diagnostic: { code, at: at(field), ...words }, model };
 }
 
-/** Neighbours of which the one does not end where the other begins. */
+/** Finds a shard that does not start where the previous one ends. */
 function apart(sorted: readonly FiledShard[]): MergeResult | undefined {
   for (const [i, filed] of sorted.entries()) {
     const { result } = filed;
@@ -122,7 +120,7 @@ function apart(sorted: readonly FiledShard[]): MergeResult | undefined {
   return undefined;
 }
 
-/** Shards of which there is no result, or only one of a part. */
+/** Finds the shards whose results are missing or partial. */
 function unfinished(sorted: readonly FiledShard[]): MergeResult | undefined {
   const like = sorted[0]!.result;
   const { of } = like.shard;
@@ -148,7 +146,7 @@ function unfinished(sorted: readonly FiledShard[]): MergeResult | undefined {
   return { kind: 'incomplete', file: begun.file, diagnostic, missing, like };
 }
 
-/** The verdict on all shards, each of which is complete and goes on where the one before ends. */
+/** The verdict on a full set of complete, adjoining shards. */
 function whole(model: Model, sorted: readonly FiledShard[], claim: Claim | undefined): MergeResult {
   const outcomes = sorted.map(({ result }) => result.outcome as Similar);
   const [{ start }, { end }] = [outcomes[0]!, outcomes.at(-1)!];

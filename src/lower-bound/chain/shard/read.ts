@@ -20,11 +20,11 @@ import { digestOf } from './format-result.js';
 import { shardSchema } from './schema.js';
 import { type Generated, parseShard, type ShardOutcome, type ShardResult } from './shard.js';
 
-/** The result of a shard that was read. It agrees with itself. */
+/** A shard result that was read and is internally consistent. */
 export interface ReadShard {
   readonly kind: 'read';
   readonly result: ShardResult;
-  /** The place of a field in the file. */
+  /** The position of a field in the file. */
   readonly at: (...path: readonly string[]) => Position;
 }
 
@@ -47,9 +47,8 @@ interface Data {
 const readDocument = documentReader('shard', shardSchema);
 
 /**
- * Reads the result of a shard. Refuses one that was cut off or changed by hand, and one that does
- * not agree with itself. Which version of sameview wrote it does not matter, so `_tool` is not used
- * any more: the version of the format says whether it can be read.
+ * Reads a shard's result, and rejects one that is truncated, edited or inconsistent. `_tool` is
+ * ignored, because the format version alone decides whether the file can be read.
  */
 export function readShardResult(chunks: TextSource, _tool?: string): Promise<ReadShardResult> {
   return read<ReadShardResult>(chunks, () => new WholeReader(LONGEST, parseShardResult));

@@ -33,17 +33,17 @@ export function formatShard({ index, of }: Shard): string {
 }
 
 /**
- * Which stretch of a chain of so many links a shard is. Each shard begins with the execution with
- * which the one before ends; their lengths differ by one link at most, so where there are more
- * shards than links, some have none.
+ * Returns the range of executions that a shard covers. Each shard starts where the previous one
+ * ends. Lengths differ by at most one link, so some shards are empty if there are more shards than
+ * links.
  */
 export function stretchOf({ index, of }: Shard, links: bigint): Stretch {
   return { from: ((index - 1n) * links) / of, to: (index * links) / of };
 }
 
 /**
- * What came of checking one shard, to be merged with the others. It says all that a merge needs, so
- * that the shard itself can be forgotten: that its two ends are similar, by so many links.
+ * The result of checking one shard: its two ends, and the number of valid links between them.
+ * Merging needs nothing else.
  */
 export interface ShardResult extends Origin {
   readonly outcome: ShardOutcome;
@@ -55,9 +55,7 @@ export interface Origin {
   readonly tool: string;
   readonly model: Model;
   readonly shard: Shard;
-  /**
-   * Which chain of sameview's own it is a stretch of; undefined where the shard came from a file.
-   */
+  /** The generated chain that the shard belongs to. Undefined if the shard came from a file. */
   readonly generated: Generated | undefined;
 }
 
@@ -104,7 +102,7 @@ export function rangesWithout(present: readonly bigint[], last: bigint): readonl
   return ranges;
 }
 
-/** `3,7-9`, as job arrays take it; of more than `most` ranges only the first. */
+/** Formats up to `most` ranges as job arrays expect them: `3,7-9`. */
 export function formatRanges(ranges: readonly Range[], most = Number.POSITIVE_INFINITY): string {
   const shown = ranges
     .slice(0, most)

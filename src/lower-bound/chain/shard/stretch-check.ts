@@ -4,9 +4,8 @@ import { type Chain, Walk } from '../chain.js';
 import type { Similar, Stretch } from './shard.js';
 
 /**
- * Generates a stretch of a chain and checks it as it comes, in memory that does not grow with it.
- * It may stop anywhere, and another one goes on after what is known by then: the first execution
- * that it checks is the last that was.
+ * Generates part of a chain and checks it in constant memory. It can stop at any point, and a new
+ * instance can resume from the last execution that was checked.
  */
 export class StretchCheck {
   readonly #walk: Walk;
@@ -14,7 +13,7 @@ export class StretchCheck {
   readonly #known: Similar | undefined;
   readonly #length: bigint;
 
-  /** @throws RangeError where the stretch is not in the chain, or more is known than there is */
+  /** @throws RangeError if the range is outside the chain, or `known` is longer than the range */
   constructor(chain: Chain, { from, to }: Stretch, known?: Similar) {
     this.#known = known;
     this.#length = to - from - (known?.links ?? 0n);
@@ -39,7 +38,7 @@ export class StretchCheck {
     return this.#length - BigInt(this.checked);
   }
 
-  /** Checks so many links more, or all that are left. */
+  /** Checks up to this many more links. */
   advance(links: number): Rejected | undefined {
     const count = this.left < BigInt(links) ? Number(this.left) : links;
     for (let i = 0; i < count; i++) {
@@ -51,7 +50,7 @@ export class StretchCheck {
     return undefined;
   }
 
-  /** What is known by now; nothing was rejected. */
+  /** The links checked so far. Only valid if none was rejected. */
   get known(): Similar {
     const verdict = this.#checker.verdict();
     if (verdict.kind === 'rejected')

@@ -8,10 +8,10 @@ import { Recursion } from './recursion.js';
 import { bestSplit } from './split.js';
 
 /**
- * A chain from α^0 to α^n that is much shorter than the textbook's, for any n, f and rounds ≤
- * min(f, n−2); for one round there is none that is shorter. A link changes as much as one correct
- * process does not notice, and all crashes are used (docs: short chains).
- * @throws RangeError where it builds no chain: ask `notBuilt` first
+ * Builds a chain from α^0 to α^n that is much shorter than the textbook chain, for rounds ≤ min(f,
+ * n−2). For one round it is a shortest chain. Each link changes as much as it can without its
+ * witness noticing, and all f crashes are used (docs/explanation/short.md).
+ * @throws RangeError if there is no such chain; call `notBuilt` first
  */
 export function short(model: Model): IterableChain {
   const refused = notProvable(model) ?? unbuilt('short', model);
