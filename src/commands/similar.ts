@@ -3,6 +3,7 @@ import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Answer } from '../report/answer.js';
 import { renderStandings, similarityWords } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';
+import { visible } from '../text/escape.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare } from './framework/question.js';
 import { Refusal } from './framework/refusal.js';
@@ -40,6 +41,9 @@ export const declare: Declare = (command, _, answering) => {
     .action(answering((first, second, options) => similar([first, second], options)));
 };
 
+/** Longer executions are abbreviated instead of being quoted as typed. */
+const LONGEST_QUOTED = 320;
+
 interface SimilarOptions extends ExecutionModelOptions {
   readonly first?: number | undefined;
 }
@@ -60,11 +64,12 @@ function similar([one, other]: readonly [string, string], given: SimilarOptions)
   const result = similarity(model, first, second);
   if (result.kind === 'invalid') throw new Error(`an execution was accepted: ${result.fault.code}`);
   const { witnesses, standings: processes } = result;
+  const typed = one.length + other.length <= LONGEST_QUOTED ? [one, other].map(visible) : undefined;
   const isSimilar = witnesses.length > 0;
   return {
     outcome: isSimilar ? 'holds' : 'fails',
     text: ({ style }) =>
-      `${renderStandings(first, second, processes, style, options.first)}\n` +
+      `${renderStandings(first, second, processes, style, options.first, typed)}\n` +
       `${similarityWords(model, result, style, options.first)}\n`,
     data: { similar: isSimilar, model, witnesses, processes: processes.map(withParting) },
   };

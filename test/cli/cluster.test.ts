@@ -43,8 +43,8 @@ beforeEach(() => writeFileSync(join(folder, 'sbatch'), SBATCH, { mode: 0o755 }))
 test('the script for Slurm submits an array, then what is missing, until merge answers', () => {
   writeFileSync(join(folder, 'lost'), '1\n3\n4\n');
   const output = bash(`'${EXAMPLES}/slurm.sh' 4 2 4 out`);
-  expect(output).toContain('merge.missing: there is no result of shard 1,3-4, out of 4');
-  expect(output).toMatch(/\naccepted: 148 links from 0000 to 1111(.*\n){4}This trusts 4 results/);
+  expect(output).toContain('merge.missing: no result for shard 1,3-4 of 4');
+  expect(output).toMatch(/\naccepted: .* 148 links from 0000 to 1111, merged from 4 trusted/);
   expect(readFileSync(join(folder, 'submitted'), 'utf8')).toBe('--array=1-4\n--array=1,3,4\n');
   expect(JSON.parse(readFileSync(join(folder, 'out/2.json'), 'utf8')).shard).toBe('2/4');
 });

@@ -5,33 +5,40 @@ import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 
 describe('check', () => {
-  test('says of the chain read backwards that it is the bound backwards', async () => {
+  test('gives its verdict in two lines, and the argument only with --why', async () => {
+    const verdict =
+      'accepted: a valid chain of 15 links from 000 to 111\n' +
+      'No algorithm solves consensus in 1 round with n=3 processes and up to 1 crash.\n';
+    expect((await sameview('check -n 3 -f 1')).stdout).toBe(verdict);
+    expect((await sameview('check -n 3 -f 1 --why')).stdout).toContain(`${verdict}\nEach link`);
+    const { stdout } = await sameview('check -n 3 -f 1 --reporter json');
+    expect(JSON.parse(stdout).chance).toEqual({ failsOneIn: 16 });
+  });
+
+  test('suggests reversing a chain that leads from all-1 to all-0', async () => {
     const { stdout } = await sameview('check -', {
       stdin: 'sameview/chain 1\nn=2 f=0 rounds=0\n11\n~ 01\n~ 00\n',
     });
     expect(stdout).toBe(
-      'accepted: 2 links from 11 to 00, each witnessed by a process that is correct in both ' +
-        'executions and sees the same.\n' +
-        'So every algorithm that solves consensus in 0 rounds if no process crashes decides ' +
-        'the same in both.\n' +
-        'This is the chain of the lower bound read backwards: that begins where all propose 0.\n',
+      'accepted: 2 links, but not the lower bound (a valid chain from 11 to 00)\n' +
+        'Reverse the chain to prove the lower bound: it must start where all inputs are 0.\n',
     );
   });
 
-  test('never says of the whole chain that it is not the bound', async () => {
+  test('states the bound for a complete chain, even if less is claimed', async () => {
     const stdin = (await sameview('generate -n 3 -f 1')).stdout;
     const { stdout } = await sameview('check - --claim similar', { stdin });
     expect(stdout).not.toContain('not the lower bound');
-    expect(stdout).toMatch(/also proves the lower bound: no algorithm solves consensus among n=3/);
+    expect(stdout).toMatch(/No algorithm solves consensus in 1 round with n=3/);
   });
 
-  test('one execution is no chain of anything, and proves nothing', async () => {
+  test('a single execution proves nothing', async () => {
     const { exit, stdout } = await sameview('check -', {
       stdin: 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n',
     });
     expect([exit, stdout]).toEqual([
       0,
-      'accepted: one execution, 000, and no link: this proves nothing about any other.\n',
+      'accepted: a single execution, 000, with no links\nThis proves nothing yet.\n',
     ]);
   });
 
@@ -41,21 +48,21 @@ describe('check', () => {
     const chain = `sameview/chain 1\nn=60 f=58 rounds=58\n${links}`;
     const { stdout } = await sameview('check -', { stdin: chain });
     expect(stdout).toMatch(/… {2,}18 more/);
-    expect(stdout).toMatch(/round 21 .*← the first difference/);
+    expect(stdout).toMatch(/round 21 .*← first difference/);
     expect(stdout.split('\n').length).toBeLessThan(20);
   });
 
   test.each([
-    ['~p2 000 p0@1-p2', 'p2 sees a difference\n  hint: go through the rounds'],
+    ['~p2 000 p0@1-p2', 'p2 can distinguish these two executions\n'],
     ['~p0 000 p0@1-p2', 'the witness p0 is faulty'],
-    ['~ 000 p0@1', 'the two executions differ too much'],
+    ['~ 000 p0@1', 'add executions in between'],
     ['~p9 000 p0@1', 'there is no p9'],
   ])('with few hints, the link "%s" is rejected with the words "%s"', async (link, words) => {
     const { stdout } = await sameview('check - --hints few', {
       stdin: `sameview/chain 1\nn=3 f=1 rounds=1\n000\n${link}\n`,
     });
     expect(stdout).toContain(words);
-    expect(stdout).not.toMatch(/round 1|has the witness|hears p0/);
+    expect(stdout).not.toMatch(/round.1|as the witness|hears p0/);
   });
 
   test('a chain on more values than two says so, whatever it claims', async () => {
@@ -122,7 +129,7 @@ describe('check --all', () => {
     '',
   ].join('\n');
 
-  test('reports every fault, also behind unreadable lines, and counts right links', async () => {
+  test('reports every fault, even after unreadable lines, and counts valid links', async () => {
     const { exit, stdout } = await sameview('check - --strict --all --claim bound --hints few', {
       stdin: FAULTY,
     });
@@ -132,7 +139,7 @@ describe('check --all', () => {
       '9:13: format',
       '11:2: link',
     ]);
-    expect(stdout).toContain('rejected: 1 of 7 links are right, but nothing is proven.\n');
+    expect(stdout).toContain('rejected: 4 errors (1 of 7 links valid)\n');
     expect(exit).toBe(1);
   });
 
@@ -151,6 +158,6 @@ describe('check --all', () => {
   test('counts faults that it does not show', async () => {
     const wrong = '~p1 000\n~p1 111\n'.repeat(60);
     const { stdout } = await sameview('check - --all', { stdin: `${head(3, 1)}000\n${wrong}` });
-    expect(stdout).toContain('… and 19 more faults\n');
+    expect(stdout).toContain('… and 19 more errors\n');
   });
 });

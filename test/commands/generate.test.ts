@@ -78,12 +78,12 @@ describe('generate --shard', () => {
     );
     expect(exit).toBe(0);
     expect((await sameview('check -', { stdin: stdout })).stdout).toMatch(
-      /^accepted: \d\d links from /,
+      /^accepted: \d\d links, but not the lower bound /,
     );
   });
 });
 
-test('the ending .proof of the output asks for a proof', async () => {
+test('the extension .proof selects the proof format', async () => {
   const path = join(folder, 'mine.proof');
   expect(await sameview(['generate', '-n', '4', '-f', '2', '-o', path])).toMatchObject({ exit: 0 });
   expect(readFileSync(path, 'utf8')).toBe(
@@ -91,6 +91,6 @@ test('the ending .proof of the output asks for a proof', async () => {
   );
   expect(await sameview(['check', path])).toMatchObject({
     exit: 0,
-    stdout: expect.stringContaining('stands for 148 links from 0000 to 1111'),
+    stdout: expect.stringContaining('expands to 148 links from 0000 to 1111'),
   });
 });

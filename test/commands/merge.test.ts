@@ -55,7 +55,7 @@ describe('check', () => {
         await sameview(`check - --shard 2/3 --result ${at('read.json')}`, { stdin: stdout }),
       ];
       expect(own).toEqual(read);
-      expect(own.stdout).toMatch(/^accepted: 49 links from .*\n.*\nThis is shard 2\/3 of a chain/);
+      expect(own.stdout).toMatch(/^accepted: 49 links, but not the lower bound \(shard 2\/3 /);
       const { generated, digest, ...rest } = JSON.parse(textOf('2.json'));
       const { digest: other, ...same } = JSON.parse(textOf('read.json'));
       expect(rest).toEqual(same);
@@ -84,10 +84,8 @@ describe('check', () => {
 
 /** What merging adds to the verdict on the whole chain. */
 function trusting<T extends { readonly stdout: string }>(results: number, whole: T): T {
-  const trust =
-    `This trusts ${results} results of earlier checks: no link was checked again, and write ` +
-    'access to such a file is enough to forge it.\n';
-  return { ...whole, stdout: whole.stdout + trust };
+  const stdout = whole.stdout.replace('\n', `, merged from ${results} trusted results\n`);
+  return { ...whole, stdout };
 }
 
 describe('merge', () => {
@@ -128,11 +126,11 @@ describe('merge', () => {
     for (let i = 1; i <= 3; i++)
       await sameview(`check -n 2 -f 0 --shard ${i}/3 --result ${at(`${i}.json`)}`);
     expect((await sameview(`merge ${folder} --claim bound`)).stdout).toMatch(
-      /^accepted: 2 links from 00 to 11/,
+      /^accepted: a valid chain of 2 links from 00 to 11/,
     );
     await sameview(`check -n 2 -f 0 --result ${at('all.json')}`);
     expect((await sameview(`merge ${at('all.json')} --claim bound`)).stdout).toMatch(
-      /^accepted: 2 links from 00 to 11/,
+      /^accepted: a valid chain of 2 links from 00 to 11/,
     );
   });
 
@@ -140,10 +138,10 @@ describe('merge', () => {
     await checkShards(5, [1, 3, 4]);
     const { exit, stdout } = await sameview(`merge ${folder}`);
     expect(exit).toBe(3);
-    expect(stdout).toContain('merge.missing: there is no result of shard 1,3-4, out of 5');
+    expect(stdout).toContain('merge.missing: no result for shard 1,3-4 of 5');
     expect(stdout).toContain('sameview check -n 4 -f 2 --shard I/5 --resume');
     expect(stdout).toContain('--array=1,3-4');
-    expect(stdout).toContain('incomplete: nothing is proven.');
+    expect(stdout).toContain('incomplete: nothing is proven');
     expect(await sameview(`merge --missing ${folder}`)).toEqual({
       exit: 0,
       stdout: '1\n3\n4\n',
@@ -160,7 +158,7 @@ describe('merge', () => {
   test('lists missing shards as ranges, or one by one for as long as they are read', async () => {
     await sameview(`check -n 100 -f 98 --shard 7/1${'0'.repeat(191)} --result ${at('7.json')}`);
     expect((await sameview(`merge ${folder}`)).stdout).toContain(
-      `there is no result of shard 1-6,8-1${'0'.repeat(191)}, out of`,
+      `no result for shard 1-6,8-1${'0'.repeat(191)} of`,
     );
     const child = spawn(
       'bash',
@@ -184,7 +182,7 @@ describe('merge', () => {
       );
       await checkShard(3, 3);
       expect((await sameview(`merge ${folder}`)).stdout).toMatch(
-        /3\.json:12:17: merge\.chain: this is of the textbook chain, but .*1\.json is of the short/,
+        /3\.json:12:17: merge\.chain: this result is for the textbook chain, but .*1\.json is for the/,
       );
       await short(3);
       expect(await sameview(`merge ${folder}`)).toEqual(
@@ -224,7 +222,7 @@ describe('merge', () => {
     expect(stdout).toContain(
       '2.json:12:12: merge.rejected: shard 2/2 was rejected: link.no-witness: link 1, 0000 p1@2 ~',
     );
-    expect(stdout).toContain('rejected: nothing is proven.');
+    expect(stdout).toContain('rejected: nothing is proven');
   });
 });
 
@@ -260,7 +258,7 @@ describe('check --resume', () => {
         expect.stringContaining('; of 1 more there is only a part'),
       ]);
       const resumed = await sameview(big('--resume'));
-      expect(resumed.stderr).toBe(`${at('2.json')}: ${batch(7)} links were checked before.\n`);
+      expect(resumed.stderr).toBe(`${at('2.json')}: ${batch(7)} links already checked.\n`);
       const [text, { stdout }] = [textOf('2.json'), await sameview(big())];
       expect([resumed.stdout, text]).toEqual([stdout, textOf('2.json')]);
     },
@@ -280,8 +278,10 @@ describe('check --resume', () => {
     const { exit, stdout, stderr } = await sameview(
       `check -n 9 -f 7 --result ${at('1.json')} --resume`,
     );
-    expect([exit, stderr]).toEqual([0, `${at('1.json')}: checked before.\n`]);
-    expect(stdout).toMatch(/^accepted: 177733593 links from 000000000 to 111111111/);
+    expect([exit, stderr]).toEqual([0, `${at('1.json')}: already checked.\n`]);
+    expect(stdout).toMatch(
+      /^accepted: a valid chain of 177733593 links from 000000000 to 111111111/,
+    );
   });
 
   test('a result whose executions are elsewhere in the chain is computed anew', async () => {
@@ -289,7 +289,7 @@ describe('check --resume', () => {
     const { exit, stderr } = await sameview(`check -n 4 -f 2 --result ${at('1.json')} --resume`);
     expect([exit, stderr]).toEqual([
       0,
-      expect.stringMatching(/in another way now\.\nThe shard is checked from its beginning\.\n$/),
+      expect.stringMatching(/a different chain\.\nChecking the shard from the start\.\n$/),
     ]);
     expect(JSON.parse(textOf('1.json'))).toMatchObject({ state: 'complete', links: '148' });
   });
@@ -310,8 +310,8 @@ describe('check --resume', () => {
     const { exit, stderr } = await sameview(`check ${options} --result ${at('2.json')} --resume`);
     expect(exit).toBe(2);
     expect(stderr).toContain(
-      '2.json:10:12: shard.other: this is the result of shard 2/3 of the textbook chain for ' +
-        'n=4, f=2, rounds=2, not of ',
+      '2.json:10:12: shard.other: this is the result for shard 2/3 of the textbook chain for ' +
+        'n=4, f=2, rounds=2, not for ',
     );
     expect(stderr).toContain(words);
     expect(textOf('2.json')).toBe(before);
@@ -323,7 +323,7 @@ describe('check --resume', () => {
     const resume = () => sameview(`check -n 4 -f 2 --shard 1/2 --result ${at('1.json')} --resume`);
     writeFileSync(at('1.json'), whole.slice(0, 100));
     expect((await resume()).stderr).toMatch(
-      /1\.json:\d+:\d+: format\.syntax: .*\nThe shard is checked from its beginning\.\n$/,
+      /1\.json:\d+:\d+: format\.syntax: .*\nChecking the shard from the start\.\n$/,
     );
     expect(textOf('1.json')).toBe(whole);
     writeFileSync(at('1.json'), whole.replace('"links": "74"', '"links": "75"'));
@@ -348,7 +348,7 @@ describe('check --resume', () => {
       copyFileSync(at('2.json'), at('kept/2.json'));
       expect((await sameview(`merge ${at('kept')}`)).exit).toBe(3);
       expect((await sameview(big('--resume'))).stderr).toMatch(
-        /2\.json: (\d+ links were )?checked before\.\n$/,
+        /2\.json: (\d+ links )?already checked\.\n$/,
       );
       const resumed = textOf('2.json');
       await sameview(big());

@@ -8,7 +8,7 @@ test('the slides: p1 and p2 are witnesses, p0 is faulty, p3 misses a message', a
     /p0 {2}faulty/,
     /p1 {2}witness/,
     /p2 {2}witness/,
-    /p3 {2}differs {2}hears p0 in round 1 only in the first/,
+    /p3 {2}differs {2}receives p0's round-1 message only in the first/,
   ])
     expect(stdout).toMatch(line);
 });
@@ -17,12 +17,12 @@ test('exit 1 if the two executions are not similar', async () => {
   expect(await sameview(['similar', '000', '000 p0@1', '-f', '1'])).toMatchObject({
     exit: 1,
     stdout: expect.stringMatching(
-      /\n\nnot similar: no process that is correct in both executions sees the same in both\.\n$/,
+      /\n\nnot similar: no process is correct and has the same view in both\n$/,
     ),
   });
 });
 
-test('a way through many processes is told by its ends', async () => {
+test('a long path through many processes is shortened to its ends', async () => {
   const n = 9;
   const crashes = Array.from({ length: n - 2 }, (_, p) => `p${p}@${p + 1}:p${p + 1}`).join(' ');
   const { stdout } = await sameview([
@@ -33,21 +33,25 @@ test('a way through many processes is told by its ends', async () => {
     `${n - 2}`,
   ]);
   expect(stdout).toMatch(
-    /p7 {2}differs {2}hears p6 in round 7, after.*and so on through 5 more; p0 proposes/,
+    /p7 {2}differs {2}receives .* round-7 .*through 5 more processes, because p0 has a/,
   );
 });
 
 test('executions with more values than two are compared too', async () => {
   const { stdout } = await sameview("similar '0120 p1@1' '0220 p1@1' -f 1 --values 3");
   expect(stdout.split('\n').slice(3)).toEqual([
-    '  p0  witness  sees the same in both',
+    '  p0  witness  has the same view in both',
     '  p1  faulty   crashes in both executions',
-    '  p2  witness  sees the same in both',
-    '  p3  witness  sees the same in both',
+    '  p2  witness  has the same view in both',
+    '  p3  witness  has the same view in both',
     '',
-    'similar: p0, p2 and p3 cannot tell the executions apart, so every algorithm that solves ' +
-      'consensus on 3 values',
-    'in 1 round if up to f=1 of them may crash decides the same in both.',
+    'similar: p0, p2 and p3 cannot distinguish the executions',
+    'Every algorithm that solves consensus on 3 values in 1 round with n=4 processes and up to 1 ' +
+      'crash decides the same value in both.',
     '',
   ]);
+});
+
+test('the executions are quoted as typed', async () => {
+  expect((await sameview("similar 000 '000 p0@1:p1'")).stdout).toContain('second  000 p0@1:p1\n');
 });

@@ -14,5 +14,5 @@ test('a process can be named with or without its p', async () => {
     ['2', 'p2'].map((it) => sameview(`view 0000 -f 1 -p ${it}`)),
   );
   expect(name).toEqual(number);
-  expect(name?.stdout).toMatch(/^p2 proposes 0/);
+  expect(name?.stdout).toMatch(/^p2 has input 0/);
 });

@@ -4,7 +4,7 @@ import type { Model } from '../../kernel/model/model.js';
 import type { ChainFault, FaultyChain } from './chain-judge.js';
 import { type ChainDemands, explainDemand } from './demands.js';
 import type { Explanation } from './explain-execution.js';
-import { explainRejection, linkHeadline, linkName } from './explain-rejection.js';
+import { explainRejection, linkHeadline, linkName, SMALLER_LINKS } from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
 
 /** With `few`, the reader is left to work out why a link is invalid. */
@@ -76,7 +76,7 @@ function studentHint(rejected: Rejected, model: Model, first: number): Explanati
     case 'link.no-witness':
       return {
         message: `${linkName(rejected, first)} has no witness`,
-        hint: 'add executions in between, with one change per link',
+        hint: SMALLER_LINKS,
       };
     default:
       return explainRejection(rejected, model, first);

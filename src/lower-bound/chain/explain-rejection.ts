@@ -74,8 +74,8 @@ export function explainLinkFault(
   executions?: readonly [Execution, Execution],
 ): Explanation {
   if (fault.code === 'link.no-witness') {
-    const hint = silenceHint(fault.standings, model, first);
-    return { message: reasons(fault.standings, first), ...(hint && { hint }) };
+    const hint = silenceHint(fault.standings, model, first) ?? SMALLER_LINKS;
+    return { message: reasons(fault.standings, first), hint };
   }
   const witness = `p${fault.witness + first}`;
   switch (fault.code) {
@@ -122,7 +122,8 @@ export function linkHeadline(
   return `the witness ${witness} is faulty in ${sideName(side)}`;
 }
 
-const NO_WITNESS = 'no process is a witness; add executions in between, with one change per link';
+export const SMALLER_LINKS = 'add executions in between, with one change per link';
+const NO_WITNESS = `no process is a witness; ${SMALLER_LINKS}`;
 
 /**
  * Suggests silencing the one process that notices a message and tells the rest, if it may crash.

@@ -40,8 +40,8 @@ function reasonForConsensus({ n, f, rounds }: Model, solved: string, few: string
     return `${count(f + 1, 'round is', 'rounds are')} enough to solve consensus ${solved}`;
   return (
     `with n ≤ f+1, n−1 = ${count(n - 1, 'round is', 'rounds are')} enough to solve ` +
-    'consensus, because two processes can disagree only if both are correct, so at most n−2 others ' +
-    few
+    'consensus, because two processes can disagree only if both are correct, so at most ' +
+    `n−2 others ${few}`
   );
 }
 
@@ -65,8 +65,7 @@ export const CRASHES_IN_SET_AGREEMENT = setAgreement(mostForSetAgreement, (model
 
 export const OMISSIONS_IN_SET_AGREEMENT = setAgreement(
   mostForSetAgreement,
-  (model) =>
-    `this construction uses only crashes, and with crashes ${enoughRounds(model)} enough`,
+  (model) => `this construction uses only crashes, and with crashes ${enoughRounds(model)} enough`,
 );
 
 /** A bound for a limit on the crashes of a round: fewer than k cannot delay k-set agreement. */
@@ -99,7 +98,8 @@ export function setAgreement(
       const { n, agreement } = model;
       if (n > agreement) return reason(model);
       const who = plural(n, 'process decides its own input', 'processes decide their own inputs');
-      return `if n=${n} ${who} without communicating, there are at most ${count(agreement, 'value')}`;
+      const values = count(agreement, 'value');
+      return `if n=${n} ${who} without communicating, there are at most ${values}`;
     },
   };
 }

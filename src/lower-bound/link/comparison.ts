@@ -88,7 +88,11 @@ function omittedMessages({ omissions = [] }: Execution): ReadonlyMap<string, Omi
 }
 
 /** For each round from 0, marks the processes whose views differ by the end of that round. */
-function differingAfter(model: Model, a: PackedExecution, b: PackedExecution): readonly Uint8Array[] {
+function differingAfter(
+  model: Model,
+  a: PackedExecution,
+  b: PackedExecution,
+): readonly Uint8Array[] {
   const difference = new Difference(model);
   const firstRound = difference.start(a, b);
   const now = (): Uint8Array =>

@@ -89,7 +89,8 @@ export function firstFaultAnswer(
   first = 0,
 ): Answer {
   const { file, diagnostic, model, links } = result;
-  const valid = links === 1 ? ' (link 1 is valid)' : ` (links 1 to ${links} are valid)`;
+  const several = `links 1 ${links === 2 ? 'and' : 'to'} ${links} are`;
+  const valid = ` (${links === 1 ? 'link 1 is' : several} valid)`;
   const verdict = whatIsWrong(diagnostic, links) + (links === 0 ? '' : valid);
   const report = (style: Style): string => {
     const link = rejected && brokenLink(rejected, model, style, first);

@@ -25,19 +25,19 @@ export function conclusion(
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
   if (BigInt(links) === 0n)
     return [`a single execution, ${from}, with no links.`, 'This proves nothing yet.'];
-  const isProof = 'cases' in proven;
+  const length = `${'cases' in proven ? 'a proof that expands to ' : ''}${lengthWords(proven)}`;
   const merged =
     'results' in proven ? `, merged from ${count(proven.results, 'trusted result')}` : '';
-  const extent = `${lengthWords(proven)} from ${from} to ${to}${merged}`;
+  const ends = `from ${from} to ${to}${merged}`;
   if (claimOf(start, end) === 'bound') {
-    const valid = isProof ? 'proof that expands to' : 'chain of';
-    return [`a valid ${valid} ${extent}.`, sentence(impossibility(model))];
+    const subject = 'cases' in proven ? length : `a valid chain of ${length}`;
+    return [`${subject} ${ends}.`, sentence(impossibility(model))];
   }
-  const subject = shard ? `shard ${formatShard(shard)}` : isProof ? 'proof' : 'chain';
-  return [`a valid ${subject}, but not the lower bound (${extent}).`, whatIsMissing(proven)];
+  const part = shard ? `shard ${formatShard(shard)}` : 'a valid chain';
+  return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven)];
 }
 
-/** The argument behind a verdict, one sentence per line. */
+/** The argument for a verdict, one sentence per line. */
 export function reasoning(proven: ProvenChain): readonly string[] {
   const { model, links, start, end } = proven;
   if (BigInt(links) === 0n) return [];

@@ -36,13 +36,14 @@ export function renderStandings(
   standings: readonly ProcessComparison[],
   style: Style,
   first = 0,
+  names: readonly string[] = [one, other].map((it) => briefExecution(it, first)),
 ): string {
   const rows = standings.map((it) => [
     `p${it.process + first}`,
     judgement(it),
     it.faulty ? faultyWords(it.process, one, other) : explainStanding(it.process, standings, first),
   ]);
-  const head = `  first   ${briefExecution(one, first)}\n  second  ${briefExecution(other, first)}`;
+  const head = `  first   ${names[0]}\n  second  ${names[1]}`;
   return `${head}\n\n${columns(rows, style)}`;
 }
 

@@ -47,7 +47,7 @@ test('a claim is held against the ends, also behind a fault', async () => {
   expect(codes).toEqual(['link.view-differs', 'claim.end']);
 });
 
-const NO_EXECUTION = 'is not an execution of this model';
+const NO_EXECUTION = 'is invalid';
 
 /** The faults of a chain, each with its place, and how many links it has. */
 async function faultsOf(text: string) {
@@ -61,21 +61,21 @@ async function faultsOf(text: string) {
   return { faults, links: judgement.links };
 }
 
-test('a text is read on behind what is not an execution, and that counts as one', async () => {
+test('reading continues after a bad line, which counts as an execution', async () => {
   const lines = ['x', '~ 000 p0@1-p7', '~p1 000', '~p1 111', '000', '~ 000 p0@1-p8', '~ 000'];
   expect(await faultsOf(`sameview/chain 1\nn=3 f=1 rounds=1\n${lines.join('\n')}\n`)).toEqual({
     faults: [
       '3:1 expected the inputs, one digit per process, as in "0110", found "x"',
       `4:12 the second execution ${NO_EXECUTION}: there is no p7: the processes are p0 to p2`,
       '6:2 link.view-differs',
-      '7:1 expected "~" before this execution',
+      '7:1 expected "~" before "000"',
       `8:12 the 6th execution ${NO_EXECUTION}: there is no p8: the processes are p0 to p2`,
     ],
     links: 6,
   });
 });
 
-test('JSON is read on behind an execution that is wrong, but not behind what is none', async () => {
+test('JSON is read past an invalid execution, but not past a malformed one', async () => {
   const head = '{"format":"sameview/chain","version":1,"model":{"n":3,"f":1,"rounds":1}';
   const executions = ['"000"', '"111","witness":1', ' "111","witness":7', '0'];
   const lines = executions.map((inputs) => `{"inputs":${inputs}}`);

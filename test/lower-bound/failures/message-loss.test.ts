@@ -129,11 +129,11 @@ test.each([
 });
 
 test.each([
-  ['-n 3 -f 1', '--strategy shortest" searches'],
-  ['-n 4 -f 2 -r 3', '3 rounds are enough to solve consensus: every process that knows'],
-  ['-n 2 -f 1 --strategy short', 'made of crashes'],
-  ['-n 12 -f 9 -r 2 --strategy shortest', 'take fewer processes'],
-  ['-n 4 -f 3 --agreement 2', 'no process crashes'],
+  ['-n 3 -f 1', 'search with "sameview generate -n 3'],
+  ['-n 4 -f 2 -r 3', '3 rounds are enough to solve consensus by flooding'],
+  ['-n 2 -f 1 --strategy short', 'relies on crashes'],
+  ['-n 12 -f 9 -r 2 --strategy shortest', 'use fewer processes'],
+  ['-n 4 -f 3 --agreement 2', 'this model has none'],
 ])('generate %s says why it writes no chain', async (options, words) => {
   const { stdout, stderr } = await sameview(`generate ${options} --failures message-loss`);
   expect(stdout).toBe('');

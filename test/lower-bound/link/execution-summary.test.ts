@@ -7,11 +7,14 @@ test('a short execution is summed up by its notation', () => {
 });
 
 test.each([
-  [`${'1'.repeat(30)}${'0'.repeat(70)} p3@1`, '1 from p0–p29, 0 from the others; 1 of 100 crashes'],
-  ['0'.repeat(100), 'all propose 0; no process crashes'],
+  [
+    `${'1'.repeat(30)}${'0'.repeat(70)} p3@1`,
+    'input 1 for p0–p29, 0 for the others; 1 of 100 crashes',
+  ],
+  ['0'.repeat(100), 'all inputs are 0; no process crashes'],
   [
     `02${'1'.repeat(98)} p3@1 p3!1 p4?1-p0`,
-    '2 from p1, 1 from p2–p99, 0 from the others; 2 of 100 are faulty',
+    'input 2 for p1, input 1 for p2–p99, 0 for the others; 2 of 100 are faulty',
   ],
 ])('a long execution is summed up in words: %#', (notation, summary) => {
   expect(executionSummary(x(notation))).toBe(summary);

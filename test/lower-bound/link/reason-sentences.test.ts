@@ -11,17 +11,17 @@ const words = (first: string, second: string, rounds = 3) =>
 
 describe('what is different in the second execution', () => {
   test.each([
-    ['0000', '1000', 'p0 proposes 1 instead of 0.'],
-    ['0000', '0000 p0@3-p3', 'p0’s message to p3 of round 3 is lost.'],
-    ['0000 p0@3', '0000 p0@3:p1', 'p0’s message to p1 of round 3 gets through again.'],
-    ['0000 p1@3', '0000 p1@2-p0', 'p1’s message to p0 of round 2 is lost.'],
-    ['0000 p1@3 p0@1', '0000 p1@2-p0,p2 p0@1', 'p1’s message to p2 of round 2 is lost.'],
-    ['0000', '0000 p0@1', 'p0 is silent from round 1 on.'],
-    ['0000 p0@1:p1,p2', '0000', 'p0 does not crash any more.'],
+    ['0000', '1000', 'p0 has input 1 instead of 0.'],
+    ['0000', '0000 p0@3-p3', 'p0’s round-3 message to p3 is lost.'],
+    ['0000 p0@3', '0000 p0@3:p1', 'p0’s round-3 message to p1 gets through again.'],
+    ['0000 p1@3', '0000 p1@2-p0', 'p1’s round-2 message to p0 is lost.'],
+    ['0000 p1@3 p0@1', '0000 p1@2-p0,p2 p0@1', 'p1’s round-2 message to p2 is lost.'],
+    ['0000', '0000 p0@1', 'p0 is silent from round 1 onwards.'],
+    ['0000 p0@1:p1,p2', '0000', 'p0 no longer crashes.'],
     [
       '0000 p2@1:p0,p1',
       '0000 p2@3:p3',
-      'p2 crashes in round 3, reaching p3; before, it crashes in round 1, reaching p0 and p1.',
+      'p2 crashes in round 3, reaching p3; previously it crashes in round 1, reaching p0 and p1.',
     ],
     ['0110', '0110', 'Nothing that a process could notice.'],
   ])('%s to %s: %s', (first, second, expected) => {
@@ -36,23 +36,19 @@ describe('what is different in the second execution', () => {
       '0000 p0!1:p1 p0!2-p2',
       'p0 omits to send to p2 in round 1. p0 omits to send to p2 in round 2.',
     ],
-    [
-      '0000 p3?2',
-      '0000 p3?2-p0',
-      'p3 does not omit to receive from p1 and p2 in round 2 any more.',
-    ],
+    ['0000 p3?2', '0000 p3?2-p0', 'p3 no longer omits to receive from p1 and p2 in round 2.'],
     [
       '0000 p0!1-p3',
       '0000 p3?1-p0',
-      'p0 does not fail any more, but this changes no message. p3 fails, but this changes no ' +
+      'p0 no longer fails, but this changes no message. p3 fails, but this changes no ' +
         'message.',
     ],
     ['0000', '0000 p0!1-', 'p0 fails, but this changes no message.'],
-    ['0000 p0?1-', '0000', 'p0 does not fail any more, but this changes no message.'],
+    ['0000 p0?1-', '0000', 'p0 no longer fails, but this changes no message.'],
     [
       '0000',
       '2000 p0@3-p1 p0!1-p2',
-      'p0 proposes 2 instead of 0. p0 omits to send to p2 in round 1. p0’s message to p1 of ' +
+      'p0 has input 2 instead of 0. p0 omits to send to p2 in round 1. p0’s message to p1 of ' +
         'round 3 is lost.',
     ],
   ])('%s to %s: %s', (first, second, expected) => {
@@ -90,7 +86,7 @@ describe('what is different in the second execution', () => {
 });
 
 const ONE_CHANGE =
-  /^(No.*|p\d(’s message to p\d of round \d (is lost|gets through again)| proposes 1 .* 0))\.$/;
+  /^(No.*|p\d(’s round-\d message to p\d (is lost|gets through again)| has input 1 .* 0))\.$/;
 
 describe('which processes notice it, and why no other does', () => {
   test.each([
@@ -101,9 +97,9 @@ describe('which processes notice it, and why no other does', () => {
       'Only p3 notices it, but no process hears it afterwards: it crashes in round 3.',
     ],
     ['0000 p0@1', '1000 p0@1', 'Only p0 knows it, but no process hears it: it crashes in round 1.'],
-    ['0000', '1000', 'p0 tells p1–p3 of it in round 1.'],
+    ['0000', '1000', 'p0 tells p1–p3 about it in round 1.'],
     ['0000', '0000', ''],
-    ['0000', '0000 p0@2-p3', 'p3 notices it in round 2. p3 tells p1 and p2 of it in round 3.'],
+    ['0000', '0000 p0@2-p3', 'p3 notices it in round 2. p3 tells p1 and p2 about it in round 3.'],
     ['0000', '0000 p0@1', 'p1–p3 notice it in round 1.'],
   ])('%s to %s: %s', (first, second, expected) => {
     const comparison = compare({ n: 4, f: 4, rounds: 3 }, x(first), x(second));

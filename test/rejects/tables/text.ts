@@ -74,7 +74,7 @@ export const TEXT: readonly Case[] = [
     n=3 rounds=1
     000
   `,
-  invalid('format.schema', '2:1', 'the model is spread over two lines')`
+  invalid('format.syntax', '3:1', 'the model is spread over two lines')`
     sameview/chain 1
     n=3 f=1
     rounds=1

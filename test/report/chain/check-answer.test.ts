@@ -21,20 +21,25 @@ test('an accepted chain holds, with the same conclusion for people, programs and
   const conclusion = String(report.text?.({ style: PLAIN }))
     .replace('accepted: ', '')
     .trimEnd()
-    .replaceAll('\n', ' ');
+    .replace('\n', '. ');
   expect(report.outcome).toBe('holds');
-  expect(report.data).toMatchObject({ verdict: 'accepted', links: 1, conclusion });
+  expect(report.data).toMatchObject({ verdict: 'accepted', links: 1 });
+  expect(report.data).toMatchObject({ conclusion: expect.stringContaining(conclusion) });
   expect(report.findings).toEqual([{ source: 'a.chain', conclusion }]);
 });
 
 test.each([
-  [{ kind: 'invalid', expected: 'a proof' }, 'invalid', 'not a proof: nothing was judged.'],
-  [{ kind: 'incomplete' }, 'incomplete', 'incomplete: nothing is proven.'],
-  [{ kind: 'rejected', model: MODEL, links: 0 }, 'fails', 'rejected: nothing is proven.'],
+  [
+    { kind: 'invalid', expected: 'a proof' },
+    'invalid',
+    'could not read the input as a proof; nothing is proven',
+  ],
+  [{ kind: 'incomplete' }, 'incomplete', 'incomplete: nothing is proven'],
+  [{ kind: 'rejected', model: MODEL, links: 0 }, 'fails', 'rejected: link 1 is invalid'],
   [
     { kind: 'rejected', model: MODEL, links: 2 },
     'fails',
-    'rejected: 2 links before it hold, but nothing is proven.',
+    'rejected: link 3 is invalid (links 1 and 2 are valid)',
   ],
 ] as const)('%j: %s', (result, outcome, words) => {
   const found = { ...result, file: 'a.chain', diagnostic };

@@ -23,7 +23,15 @@ export function unexpected(
     return diagnosticOf('format.syntax', { ...at, column: slip.offset + 1 }, slip.message, hint);
   const rest = typed.slice(column - 1);
   const found = text.length < column ? 'the end of the line' : quote(rest);
-  return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, hint ?? format);
+  const advice = hint ?? roundHint(text, column - 1) ?? format;
+  return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, advice);
+}
+
+/** Shows where a missing round belongs in the user's own line. Only the user knows which round. */
+function roundHint(text: string, offset: number): string | undefined {
+  const [before, after] = [text.slice(0, offset), text.slice(offset)];
+  const example = withSigns`p\d+${SIGN}$`.test(before) && corrected(`${before}1${after}`, true);
+  return example ? `add the round, as in "${example}"` : undefined;
 }
 
 /**

@@ -137,7 +137,7 @@ function otherEnds({ result, at }: FiledShard): Diagnostic {
   const { start, end } = result.outcome as Similar;
   const { from, strategy } = result.generated!;
   const message =
-    `this shard leads from ${briefExecution(start)} to ${briefExecution(end)}, but from execution ` +
-    `${from} onwards the ${strategy} chain has different executions`;
+    `this shard leads from ${briefExecution(start)} to ${briefExecution(end)}, but from ` +
+    `execution ${from} onwards the ${strategy} chain has different executions`;
   return { code: 'merge.ends', at: at('start'), message, hint: 'check the shard again' };
 }

@@ -7,7 +7,7 @@ import { anExecution } from '../../../arbitraries.js';
 import { sameview } from '../../../cli/sameview.js';
 import { law } from '../../../law.js';
 
-/** A line behind the execution 000 of a chain, where it is wrong, and what is said about it. */
+/** A line that follows the execution 000, the column of its error, and the message. */
 const SLIPS: readonly (readonly [line: string, column: number, message: string])[] = [
   ['∼p1 000 p0@1-p2', 1, '∼ is a tilde operator (U+223C): write ~'],
   ['˜p1 000 p0@1-p2', 1, '˜ is a small tilde (U+02DC): write ~'],
@@ -19,53 +19,58 @@ const SLIPS: readonly (readonly [line: string, column: number, message: string])
   ['~p₁ 000 p0@1-p2', 3, '₁ is a subscript (U+2081): write 1'],
   ['~p1 000 p₀@1-p2', 10, '₀ is a subscript (U+2080): write 0'],
   ['~р1 000 p0@1-p2', 2, 'р is a Cyrillic letter (U+0440): write p'],
-  ['~P12 000 p0@1-p2', 2, 'P12 is written with a small letter: p12'],
-  ['~p1 000 P0@1-p2', 9, 'P0 is written with a small letter: p0'],
-  ['~p_{12} 000 p0@1-p2', 2, 'p_{12} is written without _: p12'],
-  ['~p1 000 p_0@1-p2', 9, 'p_0 is written without _: p0'],
-  ['~p1 000 p0@1->p2', 14, 'there are no arrows: p0@1:p2 reaches only p2, p0@1-p2 all but p2'],
-  ['~p1 000 p0@1->', 14, 'there are no arrows: p0@1:p2 reaches only p2, p0@1-p2 all but p2'],
+  ['~P12 000 p0@1-p2', 2, 'P12 must be lower case: p12'],
+  ['~p1 000 P0@1-p2', 9, 'P0 must be lower case: p0'],
+  ['~p_{12} 000 p0@1-p2', 2, 'p_{12} must be written without the underscore: p12'],
+  ['~p1 000 p_0@1-p2', 9, 'p_0 must be written without the underscore: p0'],
+  [
+    '~p1 000 p0@1->p2',
+    14,
+    'arrows are not supported; write p0@1:p2 to reach only p2, or p0@1-p2 to reach all but p2',
+  ],
+  [
+    '~p1 000 p0@1->',
+    14,
+    'arrows are not supported; write p0@1:p2 to reach only p2, or p0@1-p2 to reach all but p2',
+  ],
   [
     '~p1 000 p10@11-->  p12',
     16,
-    'there are no arrows: p10@11:p12 reaches only p12, p10@11-p12 all but p12',
+    'arrows are not supported; write p10@11:p12 to reach only p12, ' +
+      'or p10@11-p12 to reach all but p12',
   ],
   [
     '~p1 000 p0@1:p10,p11:p12',
     21,
-    ':p10,p11:p12: several processes are parted by commas: :p10,p11,p12',
+    'separate the processes in :p10,p11:p12 with commas: :p10,p11,p12',
   ],
-  ['~p1 000 p0@1-p1-p2', 16, '-p1-p2: several processes are parted by commas: -p1,p2'],
-  ['~p1 000 p0@1-p1,  p12', 17, 'no blank may follow a comma: write ,p12'],
-  ['~p1 0 0 0', 7, 'the inputs stand together: write 000'],
-  ['~p1  0, 0, 0', 7, 'the inputs stand together: write 000'],
+  ['~p1 000 p0@1-p1-p2', 16, 'separate the processes in -p1-p2 with commas: -p1,p2'],
+  ['~p1 000 p0@1-p1,  p12', 17, 'unexpected space between the comma and p12'],
+  ['~p1 0 0 0', 7, 'the inputs "0 0 0" must be written without separators'],
+  ['~p1  0, 0, 0', 7, 'the inputs "0, 0, 0" must be written without separators'],
   ['~p1 0 00', 7, 'expected a crash, as in "p0@1-p3", found "00"'],
   ['~p1 0 0@1', 7, 'expected a crash, as in "p0@1-p3", found "0@1"'],
-  ['~p1 0,0,0', 6, 'the inputs stand together: write 000'],
-  ['~p1 0O0', 6, '0O0 has a letter O in it: write 000'],
-  ['~p1 O0', 5, 'O0 has a letter O in it: write 00'],
-  ['~p1 00o', 7, '00o has a letter O in it: write 000'],
-  ['0O0', 1, '0O0 has a letter O in it: write 000'],
+  ['~p1 0,0,0', 6, 'the inputs "0,0,0" must be written without separators'],
+  ['~p1 0O0', 6, '0O0 contains the letter O instead of the digit 0'],
+  ['~p1 O0', 5, 'O0 contains the letter O instead of the digit 0'],
+  ['~p1 00o', 7, '00o contains the letter O instead of the digit 0'],
+  ['0O0', 1, '0O0 contains the letter O instead of the digit 0'],
   ['~p1O0', 4, 'expected the inputs, one digit per process, as in "0110", found "O0"'],
   ['~p1 000 p0@O', 12, 'expected a round number, found "O"'],
   ['~p1 000 p0@?', 12, 'expected a round number, found "?"'],
   ['~p1 000 x P0@1-p2', 9, 'expected a crash, as in "p0@1-p3", found "x P0@1-p2"'],
   ['~p1 000 x p0@1–p2', 9, 'expected a crash, as in "p0@1-p3", found "x p0@1–p2"'],
-  ['~p1 β 000', 5, 'β is a name: write the execution itself, and its name behind a #'],
-  ['~p1  ?', 6, 'this execution is still to be filled in: write it in the place of the ?'],
-  ['  ?', 3, 'this execution is still to be filled in: write it in the place of the ?'],
-  ['~p1 α^0 000', 5, 'α^0 is a name: write the execution itself, and its name behind a #'],
-  ['α_1^0', 1, 'α_1^0 is a name: write the execution itself, and its name behind a #'],
-  [
-    '~p? 000 p0@1-p2',
-    2,
-    'this witness is still to be filled in: write a process in the place of the ?',
-  ],
-  ['~p1 ?', 5, 'this execution is still to be filled in: write it in the place of the ?'],
-  ['~  p12 000 p0@1-p2', 4, 'no blank may follow ~: write ~p12'],
-  ['~p1 000 // the same', 9, 'a comment begins with #, not with //'],
+  ['~p1 β 000', 5, 'β is a name, not an execution; names belong in a # comment'],
+  ['~p1  ?', 6, 'the execution is missing; replace the ? with it'],
+  ['  ?', 3, 'the execution is missing; replace the ? with it'],
+  ['~p1 α^0 000', 5, 'α^0 is a name, not an execution; names belong in a # comment'],
+  ['α_1^0', 1, 'α_1^0 is a name, not an execution; names belong in a # comment'],
+  ['~p? 000 p0@1-p2', 2, 'the witness is missing; replace the ? with a process number'],
+  ['~p1 ?', 5, 'the execution is missing; replace the ? with it'],
+  ['~  p12 000 p0@1-p2', 4, 'unexpected space between ~ and p12'],
+  ['~p1 000 // the same', 9, 'comments start with #, not //'],
   ['~p1 000 p0@x', 12, 'expected a round number, found "x"'],
-  ['000 p0@1-p2', 1, 'expected "~" before this execution'],
+  ['000 p0@1-p2', 1, 'expected "~" before "000 p0@1-p2"'],
 ];
 
 test.each(SLIPS)('%s is named at column %i', async (line, column, message) => {
@@ -78,8 +83,12 @@ test.each(SLIPS)('%s is named at column %i', async (line, column, message) => {
 });
 
 test.each([
-  ['0 0 0', 3, 'the inputs stand together: write 000'],
-  ['000 p0@1->p2', 10, 'there are no arrows: p0@1:p2 reaches only p2, p0@1-p2 all but p2'],
+  ['0 0 0', 3, 'the inputs "0 0 0" must be written without separators'],
+  [
+    '000 p0@1->p2',
+    10,
+    'arrows are not supported; write p0@1:p2 to reach only p2, or p0@1-p2 to reach all but p2',
+  ],
 ])('on the command line, too: %s', async (execution, column, message) => {
   const { exit, stderr } = await sameview(['view', execution, '-f', '1']);
   expect([exit, stderr.split('\n')[0]]).toEqual([
@@ -88,12 +97,12 @@ test.each([
   ]);
 });
 
-test('too few inputs are what is wrong, not the process that has none', async () => {
+test('too few inputs are blamed, not the process without one', async () => {
   const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 00 p0@1-p2\n';
   const { stdout } = await sameview('check - --strict', { stdin });
   expect(stdout).toContain(
-    '<stdin>:4:5: execution.inputs-length: the second execution is not an execution of this ' +
-      'model: 2 inputs for n=3 processes',
+    '<stdin>:4:5: execution.inputs-length: the second execution is invalid: ' +
+      '2 inputs for n=3 processes',
   );
 });
 

@@ -125,11 +125,11 @@ const tooManyRounds = resultsOf(MODEL, 2, false).map((it) =>
 const TOGETHER: ByCode<readonly [texts: readonly string[], said: RegExp]> = {
   'merge.empty': [[[], /^invalid nowhere/]],
   'merge.missing': [
-    [[one, three], /^incomplete nowhere .*shard 2, out of 3/],
-    [[two], /^incomplete nowhere .*shard 1,3, out of 3/],
-    [[forged(FIRST, KILLED), three], /^incomplete nowhere .*of 1 more there is only a part/],
+    [[one, three], /^incomplete nowhere .*shard 2 of 3/],
+    [[two], /^incomplete nowhere .*shard 1,3 of 3/],
+    [[forged(FIRST, KILLED), three], /^incomplete nowhere .*1 more only partly checked/],
   ],
-  'merge.partial': [[withSecond(KILLED), /^incomplete 2.json:16:12 #.state shard 2.3 .* in part/]],
+  'merge.partial': [[withSecond(KILLED), /^incomplete 2.json:16:12 #.state shard 2.3 .* partly/]],
   'merge.model': [[[one, otherModel[1]!, three], /^invalid 2.json:5:12 #.model .*n=5/]],
   'merge.count': [[[one, two, three, otherCount[3]!], /^invalid 4.json:10:12 #.shard /]],
   'merge.chain': [[withSecond(stretch('short', 49)), /^invalid 2.json:12:17 #.generated.strategy/]],
