@@ -182,7 +182,7 @@ describe('merge', () => {
       );
       await checkShard(3, 3);
       expect((await sameview(`merge ${folder}`)).stdout).toMatch(
-        /3\.json:12:17: merge\.chain: this result is for the textbook chain, but .*1\.json is for the/,
+        /3\.json:12:17: merge\.chain: .* for the textbook chain, but .*1\.json is for the short/,
       );
       await short(3);
       expect(await sameview(`merge ${folder}`)).toEqual(

@@ -5,8 +5,8 @@ import { type Change, crashChange, type Lemma, type Link } from './derivation.js
 import { LEMMA_NAMES } from './name.js';
 
 /**
- * What has to change for one execution to become the other: inputs first, then crashes, each by
- * increasing process, then omissions.
+ * The changes that turn one execution into the other: inputs, then crashes (each in process order),
+ * then omissions.
  */
 export function changesBetween(from: Execution, to: Execution): readonly Change[] {
   const flips = to.inputs.flatMap((value, process): Change[] =>
@@ -21,7 +21,7 @@ export function changesBetween(from: Execution, to: Execution): readonly Change[
   ];
 }
 
-/** The part of it that is about crashes. */
+/** The changes to crashes. */
 export function crashesBetween(start: readonly Crash[], end: readonly Crash[]): readonly Change[] {
   const from = new Map(start.map((crash) => [crash.process, crash]));
   const to = new Map(end.map((crash) => [crash.process, crash]));
@@ -40,8 +40,8 @@ function isSame(one: Crash | undefined, other: Crash | undefined): boolean {
 }
 
 /**
- * The chain of these executions, of which there are at least two and each but the first has a
- * witness: one lemma, whose parts are the links.
+ * Builds a chain from two or more executions, as a single lemma whose parts are the links. Every
+ * execution except the first needs a witness.
  */
 export function chainFromSteps(model: Model, steps: readonly Step[]): Chain {
   const [first, ...rest] = steps;

@@ -1,15 +1,15 @@
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, type Step, Walk } from './chain.js';
 
-/** Executions of a chain that follow each other. */
+/** Consecutive executions of a chain. */
 export interface Excerpt {
   readonly model: Model;
   readonly steps: readonly NumberedStep[];
 }
 
 /**
- * An execution of a chain with its number from 0. `witness` is of the link from the execution
- * before; `name` is what the chain's construction calls the execution.
+ * An execution with its index (from 0). `witness` belongs to the link from the previous execution,
+ * and `name` comes from the chain's construction.
  */
 export interface NumberedStep extends Step {
   readonly index: bigint;

@@ -43,7 +43,7 @@ export function explainModelFault({ code, found }: ModelFault, model: Model): Ex
       return { message: `rounds=${found}: the number of rounds must be 0 to ${MAX_ROUNDS}` };
     case 'model.failures':
       return {
-        message: `failures=${found}: unknown failure model`,
+        message: `failures=${found}: unsupported failure model`,
         hint: `use ${list(FAILURES, 'or')}`,
       };
     case 'model.values':

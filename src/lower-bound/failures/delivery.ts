@@ -14,7 +14,7 @@ export function crashRound({ crashes }: Execution, p: number): number {
   return crashes.find(({ process }) => process === p)?.round ?? Number.POSITIVE_INFINITY;
 }
 
-/** What loses a message; undefined if nothing does. */
+/** The cause of a lost message, or undefined if the message arrives. */
 export function lossAt(
   { crashes, omissions = [] }: Execution,
   slot: MessageSlot,

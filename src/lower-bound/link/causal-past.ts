@@ -4,8 +4,8 @@ import { emptySet, has, insert, type ProcessSet } from '../../kernel/model/proce
 import type { ComparedExecution } from './comparison.js';
 
 /**
- * Everything that happened before the last event of `process`, round by round. `causalPast` of a
- * run says the same, but the run of a hundred processes in a hundred rounds has a million messages.
+ * The causal past of a process's last event, round by round. `causalPast` gives the same for a run,
+ * but a run with 100 processes and 100 rounds has a million messages.
  */
 export class CausalPast {
   /** For each round, from 0: the processes whose state at its end belongs to the past. */

@@ -3,8 +3,8 @@ import type { Comparison } from './comparison.js';
 import { type LinkReason, linkReason } from './link-reason.js';
 
 /**
- * What a picture of a link marks: exactly what the sentences about the link name. Messages have
- * their `messageNumber`.
+ * The marks in the diagram of a link, which match the sentences about it. Messages are identified
+ * by their `messageNumber`.
  */
 export interface LinkMarks {
   /** What is different: inputs, messages, and the ways in which processes fail. */
@@ -13,11 +13,11 @@ export interface LinkMarks {
   readonly faults: ReadonlySet<number>;
   /** Processes that notice it, but fail, so that no process hears them afterwards. */
   readonly silent: ReadonlySet<number>;
-  /** Messages that tell other processes of it. */
+  /** Messages that pass the change on to other processes. */
   readonly news: ReadonlySet<number>;
 }
 
-/** A number of its own for each message between `n` processes. */
+/** A unique number for each message among `n` processes. */
 export function messageNumber({ from, to, round }: MessageSlot, n: number): number {
   return (round * n + from) * n + to;
 }

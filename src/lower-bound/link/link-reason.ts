@@ -43,8 +43,8 @@ export type LinkChange =
     };
 
 /**
- * A process whose views differ from the end of round `since` on (0: from the start) though no
- * process tells it of the change: it notices the change itself.
+ * A process that notices the change directly, without being told. Its views differ from the end of
+ * round `since` (0 means from the start).
  */
 export interface Informed {
   readonly process: number;
@@ -60,8 +60,8 @@ export interface Informed {
 export type Silence = 'end' | 'crash' | 'omission' | 'lost' | 'unheard';
 
 /**
- * Why two executions look alike: what changes, which processes notice it, and how far the news
- * gets. The sentences about a link and the marks in its picture both come from here.
+ * Why two executions are similar: what changes, which processes notice, and how far the news
+ * spreads. Both the sentences about a link and the marks in its diagram are derived from this.
  */
 export interface LinkReason {
   readonly changes: readonly LinkChange[];
@@ -92,7 +92,7 @@ function changesOf(p: number, comparison: Comparison): readonly LinkChange[] {
   return before === after ? faults : [input, ...faults];
 }
 
-/** What changes because `p` fails otherwise. */
+/** The changes caused by `p` failing differently. */
 function faultChanges(p: number, comparison: Comparison): readonly LinkChange[] {
   const { first, second } = comparison;
   const groups = changedMessages(p, comparison);
@@ -180,7 +180,7 @@ export function silenceAfter(
   return one === other ? one : undefined;
 }
 
-/** Why each message is lost that `p` would send after `round`; undefined for one that is not. */
+/** Why each message that `p` would send after `round` is lost; undefined if it arrives. */
 function reasonsAfter(
   round: number,
   p: number,

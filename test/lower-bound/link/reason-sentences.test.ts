@@ -48,8 +48,8 @@ describe('what is different in the second execution', () => {
     [
       '0000',
       '2000 p0@3-p1 p0!1-p2',
-      'p0 has input 2 instead of 0. p0 omits to send to p2 in round 1. p0’s message to p1 of ' +
-        'round 3 is lost.',
+      'p0 has input 2 instead of 0. p0 omits to send to p2 in round 1. p0’s round-3 message ' +
+        'to p1 is lost.',
     ],
   ])('%s to %s: %s', (first, second, expected) => {
     expect(changeSentences(linkReason(compare(general, x(first), x(second)))).join(' ')).toBe(

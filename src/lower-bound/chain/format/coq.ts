@@ -13,9 +13,9 @@ Import ListNotations.
 `;
 
 /**
- * Writes a chain from α^0 to α^n as a file for Coq that ends in the theorem for its model, by
- * `check_sound` in formal/Checker.v. @throws RangeError for a model that formal/Model.v does not
- * have: ask `isProvenInCoq` first
+ * Writes a chain from α^0 to α^n as a Coq file that proves the theorem for its model with
+ * `check_sound` from formal/Checker.v.
+ * @throws RangeError if formal/Model.v lacks the model; call `isProvenInCoq` first
  */
 export class CoqWriter extends ByteWriter {
   #model = '';

@@ -16,7 +16,7 @@ const TILDE = 0x7e;
 
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-/** The kind of omission that each byte is the sign of. */
+/** Maps each byte to the kind of omission that it denotes. */
 const KINDS: readonly (OmissionKind | undefined)[] = Array.from({ length: 256 }, (_, byte) =>
   OMISSION_KINDS.find((kind) => OMISSION_SIGNS[kind].charCodeAt(0) === byte),
 );

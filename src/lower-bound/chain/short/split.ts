@@ -29,12 +29,14 @@ export class Split {
     return this.#silent[k]!;
   }
 
-  /** s_k: in so many groups the others lose the messages of the silent ones in round `k`. */
+  /**
+   * s_k: the number of groups in which the others lose the messages of those silent in round `k`.
+   */
   groups(k: number): number {
     return Math.ceil((this.n - this.silent(k)) / this.size(k + 1));
   }
 
-  /** m: in so many blocks all processes flip their inputs. */
+  /** m: the number of blocks in which the processes flip their inputs. */
   get blocks(): number {
     return Math.ceil(this.n / this.size(1));
   }
@@ -45,8 +47,8 @@ export class Split {
   }
 
   /**
-   * Only two processes are ever correct: then an act takes two links, save the whole chain's first
-   * and last.
+   * Whether only two processes are ever correct. An act then takes two links, except for the first
+   * and last of the chain.
    */
   get isTight(): boolean {
     return this.silent(this.rounds) === this.n - 2;
@@ -98,9 +100,8 @@ export class Split {
 }
 
 /**
- * The split of at most `f` crashes that makes the shortest chain: later groups are at least as
- * large as earlier ones, save those of round 1. For 1 ≤ rounds ≤ min(f, n−2) there always is one: a
- * single process in every round.
+ * The split of at most `f` crashes that gives the shortest chain. After round 1, group sizes never
+ * decrease. One exists for 1 ≤ rounds ≤ min(f, n−2): a single process in every round.
  */
 export function bestSplit(n: number, f: number, rounds: number): Split {
   const splits = [
@@ -174,8 +175,7 @@ class Search {
   }
 
   /**
-   * log T_k of log T_(k+1) (see `Split`): lengths themselves can be larger than any floating
-   * number.
+   * Computes log T_k from log T_(k+1) (see `Split`), because the lengths would overflow a float.
    */
   #log(below: number, groups: number, isInTwo: boolean): number {
     const acts = 2 * groups - (isInTwo ? 2 : 3);
