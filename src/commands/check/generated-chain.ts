@@ -45,14 +45,15 @@ export async function checkGeneratedChain(
   if (options === undefined) return (await import('../lying.js')).check(undefined, given);
   const chain = chainOf(options);
   const demanded = demandedOf(options);
-  if (demanded !== undefined) throw usageError(`${demanded} is for a chain in a file`);
+  if (demanded !== undefined) throw usageError(`${demanded} applies only to a chain in a file`);
   const { strategy = 'textbook', shard = WHOLE } = options;
   const stretch = stretchOf(shard, length(chain.derivation));
   const generated = { strategy, ...stretch };
   const origin = { tool: version(), model: chain.model, shard, generated };
   const task = { kind: 'stretch', model: chain.model, ...generated } as const;
   const outcome = await checked(context, chain, task, origin, options);
-  if (outcome.kind !== 'rejected') return provenAnswer(SOURCE, proven(chain, outcome, options));
+  if (outcome.kind !== 'rejected')
+    return provenAnswer(SOURCE, proven(chain, outcome, options), 0, options.why);
   const { model } = chain;
   const diagnostic = {
     code: outcome.fault.code,
@@ -66,8 +67,8 @@ function chainOf(options: CheckOptions): Chain {
   const { processes, faulty, strategy = 'textbook' } = options;
   if (processes === undefined || faulty === undefined)
     throw usageError(
-      'nothing to check: give a file, or -n and -f',
-      '- is standard input, as in "sameview generate -n 3 -f 1 | sameview check -"',
+      'nothing to check: pass a file, or -n and -f',
+      'use - for standard input, as in "sameview generate -n 3 -f 1 | sameview check -"',
     );
   return chainFor(strategy, modelOf({ ...options, processes, faulty }));
 }
@@ -102,8 +103,8 @@ async function checked(
 }
 
 /**
- * Checks what is left. It saves the links that hold at first, every `seconds`, when it is
- * interrupted and in the end, and tells how many are checked.
+ * Checks the remaining links, yielding the number checked. Saves progress at the start, every
+ * `seconds`, on an interrupt and at the end.
  */
 async function* checkAndSave(
   check: GeneratedLinks,
@@ -142,8 +143,9 @@ function proven(
 }
 
 /**
- * The links that an earlier run has checked of the same shard. Without a usable result it says why
- * and gives undefined. @throws Refusal for the result of another shard, which must not be lost
+ * Loads the progress of an earlier check of this shard. If the result is unusable, explains why and
+ * returns undefined.
+ * @throws Refusal if the file belongs to another shard, which must not be overwritten
  */
 async function earlierResult(
   context: Context,
@@ -160,21 +162,21 @@ async function earlierResult(
   const { outcome } = read.result;
   if (outcome.kind === 'rejected') return unusable(context, `${file}: the shard was rejected.`);
   if (origin.generated === undefined || !isOfChain(chain, origin.generated, outcome))
-    return unusable(context, `${file}: the chain is generated in another way now.`);
+    return unusable(context, `${file}: this version generates a different chain.`);
   const done =
-    outcome.kind === 'complete' ? 'checked before' : `${outcome.links} links were checked before`;
+    outcome.kind === 'complete' ? 'already checked' : `${outcome.links} links already checked`;
   await context.note(`${file}: ${done}.\n`);
   return outcome;
 }
 
 async function unusable(context: Context, why: string): Promise<undefined> {
-  await context.note(`${why}\nThe shard is checked from its beginning.\n`);
+  await context.note(`${why}\nChecking the shard from the start.\n`);
 }
 
 function assertSameShard(read: ReadShard, origin: Origin, file: string): void {
   const [found, expected] = [titleOf(read.result), titleOf(origin)];
   if (found === expected) return;
-  const message = `this is the result of ${found}, not of ${expected}`;
-  const hint = 'give every shard a file of its own';
+  const message = `this is the result for ${found}, not for ${expected}`;
+  const hint = 'use a separate result file for each shard';
   throw new Refusal({ code: 'shard.other', at: read.at('shard'), message, hint }, file);
 }

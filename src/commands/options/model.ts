@@ -34,15 +34,15 @@ export function withModel<A extends unknown[], O extends OptionValues, G extends
     .addOption(valuesOption());
 }
 
-/** The same for a command that is given executions: n is the number of their inputs. */
+/** Adds the model options of a command that takes executions. See `inferredModel`. */
 export function withExecutionModel<
   A extends unknown[],
   O extends OptionValues,
   G extends OptionValues,
 >(command: Command<A, O, G>) {
   return command
-    .addOption(faultyOption().makeOptionMandatory())
-    .addOption(roundsOption())
+    .addOption(faultyOption('maximum number of faulty processes (default: inferred)'))
+    .addOption(roundsOption('number of rounds (default: same as -f, or inferred)'))
     .addOption(failuresOption())
     .addOption(valuesOption());
 }
@@ -51,31 +51,37 @@ export function processesOption(description = 'number of processes') {
   return new Option('-n, --processes <count>', description).argParser(processCount);
 }
 
-export function faultyOption() {
-  return new Option(
-    '-f, --faulty <count>',
-    'most faulty processes, or lost messages per round',
-  ).argParser(wholeNumber);
+export function faultyOption(
+  description = 'maximum number of faulty processes (message-loss: lost messages per round)',
+) {
+  return new Option('-f, --faulty <count>', description).argParser(wholeNumber);
 }
 
-export function roundsOption(description = 'number of rounds (default: the same as -f)') {
+export function roundsOption(description = 'number of rounds (default: same as -f)') {
   return new Option('-r, --rounds <count>', description).argParser(wholeNumber);
 }
 
 export function failuresOption() {
-  return new Option('--failures <kind>', 'what may fail (default: crash)').choices(FAILURES);
+  return new Option('--failures <kind>', 'failure model (default: crash)').choices(FAILURES);
 }
 
-/** The same for commands that also know proofs about processes that lie. */
+/**
+ * Like `failuresOption`, but also accepts `byzantine`. The parsed value is `lying`, which is the
+ * name in files and JSON and remains a hidden alias.
+ */
 export function failuresOrLyingOption() {
-  return failuresOption().choices([...FAILURES, 'lying'] as const);
+  const option = failuresOption().choices([...FAILURES, 'byzantine']);
+  const parseChoice = option.parseArg!;
+  return option.argParser((text): Failures | 'lying' =>
+    text === 'byzantine' || text === 'lying' ? 'lying' : (parseChoice(text, undefined) as never),
+  );
 }
 
 export type OrLying<O> = Omit<O, 'failures'> & {
   readonly failures?: Failures | 'lying' | undefined;
 };
 
-/** The options for a chain; undefined if they are about liars. */
+/** The options for a chain, or undefined if they select Byzantine failures. */
 export function withoutLying<O extends OrLying<object>>({ failures, ...others }: O) {
   return failures === 'lying'
     ? undefined
@@ -85,14 +91,14 @@ export function withoutLying<O extends OrLying<object>>({ failures, ...others }:
 export function valuesOption() {
   return new Option(
     '--values <count>',
-    `number of values that can be proposed, from 2 to ${MAX_VALUES} (default: 2)`,
+    `number of possible input values, from 2 to ${MAX_VALUES} (default: 2)`,
   ).argParser(wholeNumber);
 }
 
 export function agreementOption() {
   return new Option(
     '--agreement <k>',
-    `k-set agreement: number of values that may be decided, from 1 to ${MAX_AGREEMENT} ` +
+    `allow k different decisions (k-set agreement), from 1 to ${MAX_AGREEMENT} ` +
       '(default: 1, which is consensus)',
   ).argParser(wholeNumber);
 }

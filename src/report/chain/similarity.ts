@@ -4,11 +4,10 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { explainStanding, faultyWords } from '../../lower-bound/chain/explain-standing.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
-import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { consensus, crashes } from './conclusion.js';
+import { consensus, modelPhrase } from './conclusion.js';
 
 /** Whether two executions of a model are similar, and what follows for algorithms. */
 export function similarityWords(
@@ -18,21 +17,18 @@ export function similarityWords(
   first = 0,
 ): string {
   if (witnesses.length === 0)
-    return (
-      `${style.bad('not similar')}: no process that is correct in both executions sees the same ` +
-      'in both.'
-    );
+    return `${style.bad('not similar')}: no process is correct and has the same view in both`;
   const names = list(witnesses.map((p) => `p${p + first}`));
   return (
-    `${style.good('similar')}: ${names} cannot tell the executions apart, so every ` +
-    `algorithm that solves ${consensus(model)}\nin ${count(model.rounds, 'round')} if ` +
-    `${crashes(model)} decides the same in both.`
+    `${style.good('similar')}: ${names} cannot distinguish the executions\n` +
+    `Every algorithm that solves ${consensus(model)} ${modelPhrase(model)} decides the same ` +
+    'value in both.'
   );
 }
 
 /**
- * Two executions compared, a line per process: whether it is a witness or faulty, and otherwise
- * where its view begins to differ.
+ * Compares two executions with one line per process: whether it is a witness or faulty, or else
+ * where its views first differ.
  */
 export function renderStandings(
   one: Execution,
@@ -40,13 +36,14 @@ export function renderStandings(
   standings: readonly ProcessComparison[],
   style: Style,
   first = 0,
+  names: readonly string[] = [one, other].map((it) => briefExecution(it, first)),
 ): string {
   const rows = standings.map((it) => [
     `p${it.process + first}`,
     judgement(it),
     it.faulty ? faultyWords(it.process, one, other) : explainStanding(it.process, standings, first),
   ]);
-  const head = `  first   ${briefExecution(one, first)}\n  second  ${briefExecution(other, first)}`;
+  const head = `  first   ${names[0]}\n  second  ${names[1]}`;
   return `${head}\n\n${columns(rows, style)}`;
 }
 

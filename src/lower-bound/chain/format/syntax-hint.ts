@@ -5,26 +5,55 @@ import { FAILURE_SIGN as SIGN } from '../../failures/omissions.js';
 import { type NotationFault, parseExecution } from '../notation.js';
 
 /**
- * Names the usual slip in a line of notation; else says what was expected, and what is there. The
- * hint is the line as it should be, if that can be told.
+ * Describes a syntax error, naming the slip if it is a common one. The hint is the corrected line
+ * where that is unambiguous, and `format` otherwise.
+ * @param typed the line before its markup was removed, with the same columns
  */
 export function unexpected(
   { expected, column }: Extract<NotationFault, { readonly kind: 'syntax' }>,
   text: string,
   at: Position,
   format: string,
+  typed = text,
 ): Diagnostic {
   const slip = syntaxHintAt(text, column - 1);
-  const instead = mended(text, column > 1);
+  const instead = corrected(text, column > 1);
   const hint = instead && `write "${instead}"`;
   if (slip)
     return diagnosticOf('format.syntax', { ...at, column: slip.offset + 1 }, slip.message, hint);
-  const rest = text.slice(column - 1);
-  const found = rest === '' ? 'the end of the line' : quote(rest);
-  return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, hint ?? format);
+  const rest = typed.slice(column - 1);
+  const found = text.length < column ? 'the end of the line' : quote(rest);
+  const advice = hint ?? roundHint(text, column - 1) ?? format;
+  return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, advice);
 }
 
-/** A usual mistake in the notation of executions, and what to write instead. */
+/** Shows where a missing round belongs in the user's own line. Only the user knows which round. */
+function roundHint(text: string, offset: number): string | undefined {
+  const [before, after] = [text.slice(0, offset), text.slice(offset)];
+  const example = withSigns`p\d+${SIGN}$`.test(before) && corrected(`${before}1${after}`, true);
+  return example ? `add the round, as in "${example}"` : undefined;
+}
+
+/**
+ * Explains a line that follows an execution but does not start with `~`. It may be a link without
+ * its `~`, or text that does not belong to the chain.
+ */
+export function notALink(text: string, at: Position, typed = text): Diagnostic {
+  const [line, found] = [text.trim(), quote(typed.trim())];
+  const slip = syntaxHintAt(text, at.column - 1)?.message;
+  const fixed = corrected(line, true) ?? corrected(`~${line}`, true);
+  if (fixed === undefined && /^(?!p\d)\P{N}*\p{L}{2}/iu.test(line)) {
+    const hint = 'delete this line, or start it with # to make it a comment';
+    return diagnosticOf('format.syntax', at, slip ?? `expected a link, found ${found}`, hint);
+  }
+  const hint =
+    fixed === undefined
+      ? 'start the line with ~ and, optionally, its witness'
+      : `write "${fixed.startsWith('~') ? fixed : `~ ${fixed}`}"`;
+  return diagnosticOf('format.syntax', at, slip ?? `expected "~" before ${found}`, hint);
+}
+
+/** A common mistake in the notation, and its offset in the line. */
 export interface SyntaxHint {
   readonly offset: number;
   readonly message: string;
@@ -32,9 +61,9 @@ export interface SyntaxHint {
 
 interface KnownSlip {
   readonly pattern: RegExp;
-  /** Left out where it is enough to show the line as it should be. */
+  /** Omitted if showing the corrected line is enough. */
   readonly say?: (match: RegExpMatchArray) => string;
-  /** What to write instead; left out where only the writer knows. */
+  /** The replacement. Omitted if only the author can know it. */
   readonly write?: string | ((found: string) => string);
 }
 
@@ -43,51 +72,52 @@ const without =
   (found: string): string =>
     found.replace(characters, '');
 
-/** A pattern with the signs of failures in it, so that it holds for a new sign, too. */
+/** Builds a global pattern from a template that contains the failure characters. */
 const withSigns = (...parts: Parameters<typeof String.raw>) =>
   new RegExp(String.raw(...parts), 'g');
 
-/** Behind a process that fails. People also part receivers by slashes, which no round follows. */
+/** Follows a process that fails. A slash without a round only separates receivers. */
 const FAILS = String.raw`(?!/(?!\d))${SIGN}`;
 
 const AND = String.raw`(?:\s*(?:[+&/;]|and)\s*)`;
 
-/** What people write by habit, from the slides or from other notations; the first match counts. */
+/** Common habits from lecture slides and other notations. The first match wins. */
 const SLIPS: readonly KnownSlip[] = [
-  { pattern: /\/\//g, say: () => 'a comment begins with #, not with //', write: '#' },
+  { pattern: /\/\//g, say: () => 'comments start with #, not //', write: '#' },
   {
     pattern: /([αβγ][\^_]?[\w^]*)\s*[=:]?\s*/gu,
-    say: ([, name]) => `${name} is a name: write the execution itself, and its name behind a #`,
+    say: ([, name]) => `${name} is a name, not an execution; names belong in a # comment`,
     write: '',
   },
   { pattern: /^\s*[a-z][^~=:@]*[=:]\s*/gi, write: '' },
   { pattern: /^\s*\d+[.)]\s+(?=[~\d])/g, write: '' },
   {
     pattern: /~p\?/g,
-    say: () => 'this witness is still to be filled in: write a process in the place of the ?',
+    say: () => 'the witness is missing; replace the ? with a process number',
   },
   {
     pattern: /(?<=^\s*|~\S*\s+)\?/g,
-    say: () => 'this execution is still to be filled in: write it in the place of the ?',
+    say: () => 'the execution is missing; replace the ? with it',
   },
   {
     pattern: /P(\d+)/g,
-    say: ([found, p]) => `${found} is written with a small letter: p${p}`,
+    say: ([found, p]) => `${found} must be lower case: p${p}`,
     write: 'p$1',
   },
   {
     pattern: /p_\{?(\d+)\}?/g,
-    say: ([found, p]) => `${found} is written without _: p${p}`,
+    say: ([found, p]) => `${found} must be written without the underscore: p${p}`,
     write: 'p$1',
   },
   {
     pattern: withSigns`(p\d+${SIGN}\d+)-+>\s*(p\d+)?`,
     say: ([, crash, to = 'p2']) =>
-      `there are no arrows: ${crash}:${to} reaches only ${to}, ${crash}-${to} all but ${to}`,
+      `arrows are not supported; write ${crash}:${to} to reach only ${to}, or ` +
+      `${crash}-${to} to reach all but ${to}`,
   },
   {
     pattern: /(?<=\d\s*)~(?:p\d+)?/g,
-    say: ([link]) => `every execution has a line of its own: ${link} begins the next one`,
+    say: ([link]) => `each execution needs its own line; start a new line at ${link}`,
   },
   { pattern: /[()[\]{}"'`]/g, write: '' },
   { pattern: new RegExp(withSigns`(?<=${SIGN})\s*(?:round|r)\s*(?=\d)`, 'gi'), write: '' },
@@ -99,29 +129,29 @@ const SLIPS: readonly KnownSlip[] = [
   {
     pattern: /([:-])(p\d+(?:,p\d+)*)[:-](p\d+)/g,
     say: ([found, sign, first, next]) =>
-      `${found}: several processes are parted by commas: ${sign}${first},${next}`,
+      `separate the processes in ${found} with commas: ${sign}${first},${next}`,
     write: '$1$2,$3',
   },
   {
     pattern: withSigns`,\s+(p\d+)(?!${FAILS})`,
-    say: ([, p]) => `no blank may follow a comma: write ,${p}`,
+    say: ([, p]) => `unexpected space between the comma and ${p}`,
     write: ',$1',
   },
   {
     pattern: /(?<=^\s*|~\S*\s+)\d(?:[\s,;]+\d)+(?![\d@])/g,
-    say: ([found]) => `the inputs stand together: write ${found.replace(/\D/g, '')}`,
+    say: ([found]) => `the inputs "${found}" must be written without separators`,
     write: without(/\D/g),
   },
   {
     pattern: /~\s+(p\d+)/g,
-    say: ([, p]) => `no blank may follow ~: write ~${p}`,
+    say: ([, p]) => `unexpected space between ~ and ${p}`,
     write: '~$1',
   },
   { pattern: /~(?=\d+\s+\d+(?:\s|$))/g, write: '~p' },
   { pattern: /(?<=~p\d+)\s*[,;:]\s*(?=\d)/g, write: ' ' },
   {
     pattern: /(?<=^\s*|\s)[\doO]*[oO][\doO]*/g,
-    say: ([found]) => `${found} has a letter O in it: write ${found.replace(/o/gi, '0')}`,
+    say: ([found]) => `${found} contains the letter O instead of the digit 0`,
     write: (found) => found.replace(/o/gi, '0'),
   },
   { pattern: withSigns`(?<=^\s*|~\S*\s+)(\d+)(?=p\d+${SIGN})`, write: '$1 ' },
@@ -134,10 +164,10 @@ const SLIPS: readonly KnownSlip[] = [
   { pattern: /[\s.,;:]+$/g, write: '' },
 ];
 
-/** The patterns take time with the square of a line's length. Longer lines are not searched. */
-const [LONGEST_SEARCHED, LONGEST_MENDED] = [10_000, 1000];
+/** The patterns take quadratic time, so longer lines are skipped. */
+const [LONGEST_SEARCHED, LONGEST_CORRECTED] = [10_000, 1000];
 
-/** The usual slip at an offset of a line where the notation cannot be read, if there is one. */
+/** Finds a common slip at the offset where parsing failed. */
 export function syntaxHintAt(line: string, offset: number): SyntaxHint | undefined {
   if (line.length > LONGEST_SEARCHED) return undefined;
   for (const { pattern, say } of SLIPS)
@@ -152,15 +182,15 @@ function touches({ 0: found, index = 0 }: RegExpMatchArray, offset: number): boo
   return index <= offset && offset < index + found.length;
 }
 
-/** Mending one slip can show another. */
+/** Fixing one slip can reveal another. */
 const MOST_TURNS = 4;
 
 /**
- * A line of notation without the usual slips; undefined if it still cannot be read. The witness is
- * left out if the line cannot have one.
+ * Returns the line with common slips fixed, or undefined if it still does not parse. The witness is
+ * dropped if the line cannot have one.
  */
-function mended(line: string, hasWitness: boolean): string | undefined {
-  if (line.length > LONGEST_MENDED) return undefined;
+function corrected(line: string, hasWitness: boolean): string | undefined {
+  if (line.length > LONGEST_CORRECTED) return undefined;
   let text = withoutLookalikes(line);
   for (let turn = 0; turn < MOST_TURNS; turn++) text = rewritten(text);
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];

@@ -8,12 +8,12 @@ import { modelWords } from '../variant.js';
 import type { ReadShard } from './read.js';
 import { formatShard, type Generated, type Similar } from './shard.js';
 
-/** A result and the file in which it stands. */
+/** A result and the file that it came from. */
 export interface FiledShard extends Omit<ReadShard, 'kind'> {
   readonly file: string;
 }
 
-/** The first result that is of another chain or another cut than the others, and why. */
+/** Finds the first result that belongs to a different chain or split than the others. */
 export function findInconsistentShard(
   sorted: readonly FiledShard[],
 ): { readonly file: string; readonly diagnostic: Diagnostic } | undefined {
@@ -28,7 +28,7 @@ export function findInconsistentShard(
   return generated && notOfChain(sorted, generated);
 }
 
-/** A result of another model, or of one of another number of shards, than the first. */
+/** Rejects a result whose model or shard count differs from the first result's. */
 function otherCut(
   { result: { model, shard }, at }: FiledShard,
   { result: first, file }: FiledShard,
@@ -38,7 +38,7 @@ function otherCut(
     return {
       code: 'merge.model',
       at: at('model'),
-      message: `this is of ${words}, but ${file} is of ${others}`,
+      message: `this result is for ${words}, but ${file} is for ${others}`,
     };
   if (shard.of === first.shard.of) return undefined;
   return {
@@ -49,8 +49,8 @@ function otherCut(
 }
 
 /**
- * Shards from files may stand beside generated ones, but not those of one generated chain beside
- * those of another.
+ * Shards from files may be mixed with generated ones, but all generated shards must use the same
+ * strategy.
  */
 function otherChain(
   { result: { generated }, at }: FiledShard,
@@ -59,11 +59,12 @@ function otherChain(
   const expected = first?.result.generated?.strategy;
   if (generated === undefined || generated.strategy === expected) return undefined;
   const message =
-    `this is of the ${generated.strategy} chain, but ` + `${first?.file} is of the ${expected} one`;
+    `this result is for the ${generated.strategy} chain, but ` +
+    `${first?.file} is for the ${expected} chain`;
   return { code: 'merge.chain', at: at('generated', 'strategy'), message };
 }
 
-/** A shard that is there twice, or whose stretch does not follow on that of the shard before. */
+/** Rejects a duplicate shard, or one that does not start where the previous one ends. */
 function outOfPlace(
   { result, at }: FiledShard,
   previous: FiledShard | undefined,
@@ -76,7 +77,7 @@ function outOfPlace(
       code: 'merge.duplicate',
       at: at('shard'),
       message: `this is shard ${name}, and so is ${previous?.file}`,
-      hint: 'leave one of them out',
+      hint: 'remove one of the two files',
     };
   const expected = previous === undefined ? 0n : previous.result.generated?.to;
   if (
@@ -87,8 +88,7 @@ function outOfPlace(
   )
     return undefined;
   const message =
-    `shard ${name} begins with execution ${generated.from} of the chain, but should with ` +
-    `${expected}`;
+    `shard ${name} starts at execution ${generated.from} of the chain instead of ` + `${expected}`;
   return { code: 'merge.range', at: at('generated', 'from'), message };
 }
 
@@ -124,7 +124,7 @@ function chainOf({ result: { generated, model }, at }: FiledShard): Chain | Diag
   const strategy = generated!.strategy;
   const place = at('generated', 'strategy');
   if (!isStrategy(strategy))
-    return { code: 'merge.chain', at: place, message: `no chain is called ${strategy}` };
+    return { code: 'merge.chain', at: place, message: `unknown strategy ${strategy}` };
   const fault = notBuilt(strategy, model);
   return fault ? { ...fault, at: place } : STRATEGIES[strategy](model);
 }
@@ -137,7 +137,7 @@ function otherEnds({ result, at }: FiledShard): Diagnostic {
   const { start, end } = result.outcome as Similar;
   const { from, strategy } = result.generated!;
   const message =
-    `this leads from ${briefExecution(start)} to ${briefExecution(end)}, but from execution ` +
-    `${from} on the ${strategy} chain is another one`;
+    `this shard leads from ${briefExecution(start)} to ${briefExecution(end)}, but from ` +
+    `execution ${from} onwards the ${strategy} chain has different executions`;
   return { code: 'merge.ends', at: at('start'), message, hint: 'check the shard again' };
 }

@@ -20,11 +20,11 @@ import { digestOf } from './format-result.js';
 import { shardSchema } from './schema.js';
 import { type Generated, parseShard, type ShardOutcome, type ShardResult } from './shard.js';
 
-/** The result of a shard that was read. It agrees with itself. */
+/** A shard result that was read and is internally consistent. */
 export interface ReadShard {
   readonly kind: 'read';
   readonly result: ShardResult;
-  /** The place of a field in the file. */
+  /** The position of a field in the file. */
   readonly at: (...path: readonly string[]) => Position;
 }
 
@@ -47,9 +47,8 @@ interface Data {
 const readDocument = documentReader('shard', shardSchema);
 
 /**
- * Reads the result of a shard. Refuses one that was cut off or changed by hand, and one that does
- * not agree with itself. Which version of sameview wrote it does not matter, so `_tool` is not used
- * any more: the version of the format says whether it can be read.
+ * Reads a shard's result, and rejects one that is truncated, edited or inconsistent. `_tool` is
+ * ignored, because the format version alone decides whether the file can be read.
  */
 export function readShardResult(chunks: TextSource, _tool?: string): Promise<ReadShardResult> {
   return read<ReadShardResult>(chunks, () => new WholeReader(LONGEST, parseShardResult));
@@ -67,8 +66,7 @@ function digestFault(json: Located): Diagnostic | undefined {
   const { digest, ...data } = json.value as Data;
   if (digest === digestOf(data)) return undefined;
   const message =
-    'this is not the digest of the other fields: the result was changed after it was ' +
-    'written, or came to harm on its way';
+    'the digest does not match the other fields, so the result was edited or ' + 'corrupted';
   return { code: 'shard.digest', at: json.at(['digest']), message, hint: 'check the shard again' };
 }
 
@@ -83,7 +81,7 @@ function judged(json: Located): ReadShardResult {
   if (fault) return refused(fault);
   const shard = parseShard(data.shard);
   if (shard === undefined) {
-    const message = `there is no shard ${data.shard}: they are counted from 1 to their number`;
+    const message = `there is no shard ${data.shard}: in i/k, i must be between 1 and k`;
     return invalid('shard.index', json.at(['shard']), message);
   }
   const outcome = outcomeOf(json);
@@ -142,7 +140,7 @@ function linksFault(
   if (kind === 'complete' ? links === length : links <= length) return undefined;
   const message =
     length < 0n
-      ? `the part begins with execution ${generated.from}, but ends with ${generated.to}`
+      ? `the shard begins with execution ${generated.from}, but ends with ${generated.to}`
       : `${links} links, but from execution ${generated.from} to ${generated.to} there are ` +
         `${length}`;
   return { code: 'shard.links', at: json.at(['links']), message };
