@@ -12,6 +12,7 @@ import { isVacuous } from '../report/refute/judgement.js';
 import { trialsPlot } from '../report/refute/trials.js';
 import { judge, refusedAlgorithm } from './algorithm/judgement.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import type { Declare, Reply } from './framework/question.js';
 import { Refusal, usageError } from './framework/refusal.js';
@@ -19,6 +20,7 @@ import {
   algorithmArgument,
   coinOption,
   demandsOf,
+  HOW_TO_TAKE_COIN,
   type LimitOptions,
   type ProblemOptions,
   TAKES_NO_COIN,
@@ -39,36 +41,42 @@ import { anySeed, seedOption } from './options/random.js';
 import { jsonReporterOption, reporterOption } from './reporters/report.js';
 
 const HELP = `
-The algorithm runs in a process with limits of time and memory. Apart from that it can do
-everything that you can do.
+The algorithm runs in a separate process with time and memory limits. It is not sandboxed: it runs
+with your permissions.
 
-Exit codes: 1 refuted or a "sometimes" is never reached,
-0 no execution refutes it, 3 only some were tried.
-
-Examples:
-  sameview refute floodset -n 4 -f 2 -r 2
-  sameview refute early-floodset -n 4 -f 2 --exhaustive
-  sameview refute floodset -n 5 -f 2 --agreement 2 -r 1
-  sameview refute handshake -n 2 -f 1 --failures message-loss --validity commit
-  sameview refute floodset -n 7 -f 5 --random --seed 1 --accept-unproven
+Exit code: 0 if proven, 1 if refuted or a "sometimes" check is never reached, 3 if the search was
+incomplete.
 `;
 
+const EXAMPLES: readonly HelpExample[] = [
+  ['Find a counterexample to FloodSet with too few rounds', 'refute floodset -n 4 -f 2 -r 2'],
+  ['Check every execution', 'refute early-floodset -n 4 -f 2 --exhaustive'],
+  [
+    'Refute a handshake over lossy links',
+    'refute handshake -n 2 -f 1 --failures message-loss --validity commit',
+  ],
+  [
+    'Test a larger system with random executions',
+    'refute floodset -n 7 -f 5 --random --seed 1 --accept-unproven',
+  ],
+];
+
 export const declare: Declare = (command, context, answering) => {
-  const ofAlgorithm = command
+  const ofAlgorithm = withExamples(command, EXAMPLES)
     .description(
-      'Runs an algorithm along the chain of the proof, finds the link where its decision ' +
-        'changes, and shows an execution in which it breaks agreement, validity or termination. ' +
-        'An algorithm that takes more rounds than the proof is about runs in all executions.',
+      'Finds an execution in which an algorithm violates agreement, validity or termination. ' +
+        "If the algorithm uses fewer rounds than the lower bound, the search follows the proof's " +
+        'chain. Otherwise it covers all executions.',
     )
     .addArgument(algorithmArgument())
     .addOption(processesOption().makeOptionMandatory())
     .addOption(faultyOption().makeOptionMandatory())
-    .addOption(roundsOption('stop it after this many rounds (default: as many as it takes)'))
+    .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
     .addOption(failuresOption())
     .addOption(
       new Option(
         '--exhaustive',
-        'try all executions; those in which every process comes to the same are one',
+        'search all executions, merging those that reach the same state',
       ).conflicts('random'),
     )
     .option('--random', 'try random executions')
@@ -81,29 +89,29 @@ export const declare: Declare = (command, context, answering) => {
         'property',
       ]),
     )
-    .option('--plot <file>', 'with --trials: draw the failures beside the bound 1/(L+1), as SVG')
+    .option('--plot <file>', 'plot the --trials failure rates against the bound 1/(L+1), as SVG')
     .addOption(themeOption())
     .addOption(seedOption())
     .option(
       '--limit <count>',
-      'with --exhaustive the most states (default: all), with --random the executions ' +
-        '(default: 10000)',
+      'maximum number of states for --exhaustive (default: no limit), or of executions for ' +
+        '--random (default: 10000)',
       wholeNumber,
     )
-    .option('--accept-unproven', 'exit with 0 also where only some executions were tried')
+    .option('--accept-unproven', 'exit with 0 if an incomplete search finds no counterexample')
     .option(
       '--assume-stateless',
       "assume that variables outside a process's state, such as a cache, never affect a result",
     )
     .option(
       '--shrink <executions>',
-      'run at most this many executions to simplify the counterexample',
+      'maximum number of executions for shrinking the counterexample',
       wholeNumber,
       1000,
     )
-    .option('--smallest', 'also find the smallest n, and then f, for which it fails')
-    .option('--why', 'also show how the counterexample was found, and the link of the chain')
-    .option('--watch', 'run again whenever the file, or one that it imports, changes');
+    .option('--smallest', 'also find the smallest n, and then f, with a counterexample')
+    .option('--why', 'explain how the counterexample was found')
+    .option('--watch', 'rerun whenever the file or its imports change');
   withLimits(withProblem(ofAlgorithm))
     .addOption(reporterOption())
     .addOption(jsonReporterOption())
@@ -157,7 +165,7 @@ async function reply(
   if ((options.coin ?? options.trials) !== undefined && !usesCoin) {
     // The user expects a coin, so a proof without one would be about another algorithm.
     if (judgement.kind === 'proven')
-      throw usageError('the algorithm got no coin', TAKES_NO_COIN.trim());
+      throw usageError('the algorithm does not take a coin', HOW_TO_TAKE_COIN);
     await context.note(TAKES_NO_COIN);
   }
   const again = (refuted: Refuted) =>
@@ -173,7 +181,7 @@ async function reply(
   const { algorithm, trials } = judgement;
   const worst = { ...repetitionOf(judgement), execution: trials.worst.execution, coin: undefined };
   const command = runCommand(reference, worst, context.shell, options);
-  const notes = [`Count again: ${command} --trials ${trials.count} --seed ${trials.seed}`];
+  const notes = [`Reproduce: ${command} --trials ${trials.count} --seed ${trials.seed}`];
   const answer = judgementAnswer(judgement, { ...remarks, notes });
   if (options.plot === undefined) return answer;
   const document = svg(trialsPlot(algorithm, trials), { theme: options.theme });
@@ -188,9 +196,9 @@ function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[
     judgement.kind === 'not-found' && !judgement.isCompleteForCoins && !isVacuous(judgement);
   const more =
     isLimited && !judgement.sideEffects?.changes
-      ? ['With --exhaustive the search has no limit.']
+      ? ['Use --exhaustive to search without a limit.']
       : [];
-  return [`This was a search of all executions: ${notByProof}.`, ...more];
+  return [`The search did not use the lower bound's chain because ${notByProof}.`, ...more];
 }
 
 interface MethodOptions extends ProblemOptions {
@@ -203,23 +211,23 @@ interface MethodOptions extends ProblemOptions {
 }
 
 /**
- * How to look for a counterexample; undefined if no option says it.
- * @throws Refusal for options that do not go together
+ * How to look for a counterexample; undefined if no option selects a method.
+ * @throws Refusal for conflicting options
  */
 function methodOf(options: MethodOptions): Method | undefined {
   const { exhaustive, random, seed = anySeed(), limit, trials, plot } = options;
-  if (plot !== undefined && trials === undefined) throw usageError('--plot is for --trials');
+  if (plot !== undefined && trials === undefined) throw usageError('--plot requires --trials');
   if (plot !== undefined && !/\.svg$/i.test(plot))
-    throw usageError('--plot writes SVG', 'name a file such as plot.svg');
+    throw usageError('--plot can only write SVG', 'use a file name such as plot.svg');
   if (trials !== undefined) return { kind: 'proof', trials, seed };
   if (options.seed !== undefined && !random)
-    throw usageError('--seed is for --random and --trials');
+    throw usageError('--seed requires --random or --trials');
   if (random) return { kind: 'random', limit: limit ?? 10_000, seed };
   if (exhaustive) return { kind: 'exhaustive', limit };
   if (limit !== undefined)
     throw usageError(
-      '--limit is for --exhaustive and --random',
-      'the proof leads to a counterexample in a few executions',
+      '--limit requires --exhaustive or --random',
+      'add one of these options, or remove --limit',
     );
   return undefined;
 }
@@ -246,8 +254,8 @@ function withoutChain(
   return diagnosticOf(
     'bound.not-provable',
     undefined,
-    `--trials counts failures along the chain of the proof, and cannot do so here: ${because}`,
-    `leave out --trials to search for a counterexample${cut ? `, take -r ${most}` : ''}, or ` +
-      `count in one execution: ${run} --trials ${trials}`,
+    `--trials cannot follow the lower bound's chain because ${because}`,
+    `remove --trials to search for a counterexample${cut ? `, use -r ${most}` : ''}, or ` +
+      `count failures in one execution: ${run} --trials ${trials}`,
   );
 }

@@ -4,6 +4,7 @@ import { replayIsolated } from '../isolation/isolate.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import type { Replayed } from '../refute/replay.js';
+import { renamePicture } from '../report/pictures/naming.js';
 import { outcomePicture } from '../report/pictures/outcome-picture.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';
@@ -11,6 +12,7 @@ import { sentRun } from '../report/refute/decisions.js';
 import { coinWords } from '../report/refute/judgement.js';
 import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import type { Declare } from './framework/question.js';
 import { usageError } from './framework/refusal.js';
@@ -27,37 +29,43 @@ import {
 } from './options/algorithm.js';
 import { parseArgument } from './options/execution.js';
 import { failuresOption, faultyOption, type ModelOptions, roundsOption } from './options/model.js';
+import { firstOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
 import { formatOption } from './options/output.js';
 import { anySeed, seedOption } from './options/random.js';
 import { jsonReporterOption, reporterOption } from './reporters/report.js';
 
 const HELP = `
-The algorithm can do everything that you can do.
+The algorithm is not sandboxed: it runs with your permissions.
 
-Exit codes: 0 it breaks no property, 1 it breaks one.
-
-Examples:
-  sameview run floodset '0111 p0@1:p1 p1@2:p2' -f 2 -r 2
-  sameview run floodset '0111 p0@1:p1' -f 1 --trace
-  sameview run floodset '0111 p0!1 p0!2-p3' -f 1 --failures send-omission
-  sameview run random-threshold 01 -f 1 --trials 1000 --seed 1
+Exit code: 0 if all properties hold, 1 if any is violated.
 `;
 
+const EXAMPLES: readonly HelpExample[] = [
+  ['Run FloodSet with two crashes', "run floodset '0111 p0@1:p1 p1@2:p2' -f 2 -r 2"],
+  ['Show every message and state', "run floodset '0111 p0@1:p1' -f 1 --trace"],
+  ['Number the processes from p1', "run floodset '011 p1@1:p2' -f 1 --first 1"],
+  [
+    'Count how often a randomised algorithm fails',
+    'run random-threshold 01 -f 1 --trials 1000 --seed 1',
+  ],
+];
+
 export const declare: Declare = (command, context, answering) => {
-  const ofAlgorithm = command
+  const ofAlgorithm = withExamples(command, EXAMPLES)
     .description(
       'Runs an algorithm in one execution, and shows what each process decides and which ' +
-        'properties that breaks.',
+        'properties are violated.',
     )
     .addArgument(algorithmArgument())
-    .argument('<execution>', 'as in "0000 p0@1-p3"')
+    .argument('<execution>', 'the execution, such as "0000 p0@1-p3"')
     .addOption(faultyOption().makeOptionMandatory())
-    .addOption(roundsOption('stop it after this many rounds (default: as many as it takes)'))
-    .addOption(failuresOption());
+    .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
+    .addOption(failuresOption())
+    .addOption(firstOption());
   withLimits(withProblem(ofAlgorithm))
-    .option('--trace', 'show the messages and the state of each process, round by round')
-    .option('--why', 'say why a property breaks; this also runs similar executions')
+    .option('--trace', 'show every message and state, round by round')
+    .option('--why', 'explain the cause of a violation (runs extra executions)')
     .addOption(
       new Option('--inspect', 'wait for a debugger, and stop at the first call of init').conflicts(
         'trials',
@@ -66,7 +74,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(
       new Option(
         '--inspect-port <port>',
-        'its port on 127.0.0.1; 0 is any free one (default: 9229)',
+        'debugger port on 127.0.0.1, or 0 for any free port (default: 9229)',
       )
         .argParser(numberBetween(0, 65_535))
         .conflicts('trials')
@@ -78,21 +86,22 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(reporterOption())
     .addOption(jsonReporterOption())
     .addOption(formatOption(PICTURE_FORMATS))
-    .option('-o, --output <file>', 'draw the execution into this file; - is standard output')
+    .option('-o, --output <file>', 'write a diagram to this file (- for standard output)')
     .addHelpText('after', HELP)
     .action(
       answering(async (reference, text, options) => {
-        const { format, output, reporter } = options;
+        const { format, output, reporter, first } = options;
         const isDrawn = (format ?? output) !== undefined;
         const isReported = !isDrawn || reporter !== 'human';
         if (isDrawn && isReported && (output ?? '-') === '-')
           throw usageError(
-            'the picture and the report cannot both go to standard output',
+            'the diagram and the report cannot both go to standard output',
             'add -o FILE',
           );
         const replayed = await replay(context, reference, text, options);
-        const answer = replayAnswer(replayed, sourceOf(reference, context.files.directory));
-        const picture = () => drawing(replayed);
+        const answer = replayAnswer(replayed, sourceOf(reference, context.files.directory), first);
+        const picture = () =>
+          first ? renamePicture(drawing(replayed), { first }) : drawing(replayed);
         const drawn = { outcome: answer.outcome, picture, form: { format, output } };
         if (!isReported) return drawn;
         return { ...answer, form: { reporter }, ...(isDrawn && { attachment: drawn }) };
@@ -104,6 +113,7 @@ interface RunOptions
   extends Omit<ModelOptions, 'processes' | 'values'>,
     LimitOptions,
     ProblemOptions {
+  readonly first?: number | undefined;
   readonly why?: true | undefined;
   readonly inspect?: true | undefined;
   readonly inspectPort?: number | undefined;
@@ -121,10 +131,10 @@ async function replay(
 ): Promise<Replayed> {
   const { faulty: f, rounds, failures, coin, trials, inspectPort = 9229 } = options;
   if (options.seed !== undefined && trials === undefined)
-    throw usageError('--seed is for --trials');
+    throw usageError('--seed requires --trials');
   const shown = { isTraced: options.trace, explain: options.why };
   const coins = { coin, trials, seed: options.seed ?? anySeed() };
-  const { execution, refusal } = parseArgument(text, 'the execution');
+  const { execution, refusal } = parseArgument(text, 'the execution', options.first);
   const setting = { execution, f, rounds, failures, ...shown, ...coins, ...demandsOf(options) };
   if (options.inspect) {
     if (!context.developerTools) throw needsShell('--inspect');

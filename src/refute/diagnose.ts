@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import type { Execution } from '../kernel/model/execution.js';
-import { formatExecution } from '../lower-bound/chain/notation.js';
+import { formatNumbered } from '../lower-bound/chain/notation.js';
 import { closest } from '../text/closest.js';
 import { visible } from '../text/escape.js';
 import { quote } from '../text/json.js';
@@ -13,53 +13,58 @@ import type {
 } from './algorithm/fault.js';
 import { DEMANDS } from './algorithm/property.js';
 
-/** Why an algorithm cannot be judged: what it did, in which call, and in which execution. */
+/** Describes why an algorithm cannot be checked: what it did, in which call and execution. */
 export function diagnose(fault: AlgorithmFault): Diagnostic {
+  return diagnoseNumbered(fault, 0);
+}
+
+/** Like `diagnose`, but numbers processes from `first`. */
+export function diagnoseNumbered(fault: AlgorithmFault, first: number): Diagnostic {
   const hint = hintFor(fault);
-  const coin = fault.coin !== undefined && 'execution' in fault ? `, with coin ${fault.coin}` : '';
+  const coin = fault.coin !== undefined && 'execution' in fault ? ` with coin ${fault.coin}` : '';
   return diagnosticOf(
     fault.code,
     undefined,
-    visible(messageOf(fault) + coin),
+    visible(messageOf(fault, first) + coin),
     hint && visible(hint),
   );
 }
 
-function messageOf(fault: AlgorithmFault): string {
+function messageOf(fault: AlgorithmFault, first: number): string {
   switch (fault.code) {
     case 'algorithm.unloadable':
     case 'algorithm.shape':
     case 'algorithm.size':
       return fault.reason;
     case 'algorithm.rounds':
-      return `rounds(n, f) gives ${fault.found}`;
+      return `rounds(n, f) returned ${fault.found}`;
     case 'algorithm.built-in-changed':
-      return `the module changes ${fault.name}, which its judge uses, too`;
+      return `the module modifies ${fault.name}, which sameview relies on`;
     case 'algorithm.property':
       return 'known' in fault
-        ? `there is no property ${quote(fault.name)}`
-        : `its property "${fault.name}" ${fault.found}`;
+        ? `unknown property ${quote(fault.name)}`
+        : `property "${fault.name}" ${fault.found}`;
     case 'algorithm.not-comparable':
-      return `executions of this algorithm cannot be merged: ${fault.reason}`;
+      return `executions of this algorithm cannot be merged because ${fault.reason}`;
     case 'algorithm.threw':
-      return `${show(fault.call)} throws ${fault.error}, ${where(fault.execution)}`;
+      return `${show(fault.call, first)} threw ${fault.error} ${where(fault.execution, first)}`;
     case 'algorithm.async':
-      return `${show(fault.call)} gives a promise, ${where(fault.execution)}`;
+      return `${show(fault.call, first)} returned a promise ${where(fault.execution, first)}`;
     case 'algorithm.inbox-changed':
-      return `${show(fault.call)} changes its inbox, ${where(fault.execution)}`;
+      return `${show(fault.call, first)} modified its inbox ${where(fault.execution, first)}`;
     case 'algorithm.message':
-      return `${show(fault.call)} gives ${fault.reason}, ${where(fault.execution)}`;
+      return `${show(fault.call, first)} returned ${fault.reason} ${where(fault.execution, first)}`;
     case 'algorithm.decision':
-      return `${show(fault.call)} gives ${fault.found}, ${where(fault.execution)}`;
+      return `${show(fault.call, first)} returned ${fault.found} ${where(fault.execution, first)}`;
     case 'algorithm.not-deterministic':
-      return notDeterministic(fault);
+      return notDeterministic(fault, first);
     case 'algorithm.time':
-      return `${stoppedAt(fault)} does not come to an end`;
+      return `${stoppedAt(fault, first)} exceeded the time limit`;
     case 'algorithm.memory':
-      return `${stoppedAt(fault)} takes more memory than it may`;
+      return `${stoppedAt(fault, first)} exceeded the memory limit`;
     case 'algorithm.exited': {
       const error = fault.error === undefined ? '' : `: ${fault.error}`;
-      return `${stoppedAt(fault)} ends the process that it runs in${error}`;
+      return `${stoppedAt(fault, first)} terminated its host process${error}`;
     }
   }
 }
@@ -70,56 +75,56 @@ function hintFor(fault: AlgorithmFault): string | undefined {
 }
 
 const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
-  'algorithm.rounds': 'it must be a whole number from 0 to 1000',
-  'algorithm.built-in-changed': 'write a function of your own instead',
-  'algorithm.property': 'it must give true, false, or a text that says what is wrong',
-  'algorithm.not-comparable': 'keep plain data in the state; or try random executions',
-  'algorithm.async': 'a round does not wait: write functions without async and await',
-  'algorithm.inbox-changed': 'copy what you want to change: [...inbox]',
+  'algorithm.rounds': 'return an integer from 0 to 1000',
+  'algorithm.built-in-changed': 'write a helper function instead of patching a built-in',
+  'algorithm.property': 'return true, false, or a string that describes the violation',
+  'algorithm.not-comparable': 'keep plain data in the state, or try random executions',
+  'algorithm.async': 'remove async and await, because all functions must be synchronous',
+  'algorithm.inbox-changed': 'copy the inbox before you modify it: [...inbox]',
   'algorithm.message':
-    'a message is made of null, booleans, numbers, strings, arrays and plain objects: ' +
-    'send [...set], not set',
+    'send only null, booleans, numbers, strings, arrays and plain objects ' +
+    '(for a Set, send [...set])',
   'algorithm.decision':
-    'a decision is one of the values that can be proposed; undefined means not yet',
+    'return one of the possible input values, or undefined if there is no decision yet',
   'algorithm.not-deterministic':
-    'what a process does may depend on nothing but what it is given: no random numbers, ' +
-    'no clock, no variable that outlives the run; for chance, init can take a coin',
-  'algorithm.time': 'allow more time, or look for a loop that never ends',
-  'algorithm.memory': 'allow more memory, or keep less in the state',
+    'remove random numbers, clocks and variables that outlive an execution ' +
+    '(for randomness, use the coin parameter of init)',
+  'algorithm.time': 'raise the time limit, or look for an infinite loop',
+  'algorithm.memory': 'raise the memory limit, or keep less data in the state',
 };
 
-/** @param own the properties that the algorithm brings along */
+/** @param own the algorithm's custom properties */
 function propertyHint(name: string, own: readonly string[]): string {
   const known = [...DEMANDS, ...own];
   const meant = closest(name, known);
   if (meant !== undefined) return `did you mean ${quote(meant)}?`;
   return (
-    `the properties are ${list(known)}; an algorithm can bring its own: ` +
+    `use ${list(known, 'or')}, or define a custom property: ` +
     'properties: { name: ({ inputs, decisions }) => … }'
   );
 }
 
-function notDeterministic({ execution, other, process, decisions }: NotDeterministicFault): string {
+function notDeterministic(fault: NotDeterministicFault, first: number): string {
+  const { execution, other, process, decisions } = fault;
   const [one, two] = decisions;
+  const name = `p${process + first}`;
   return execution === other
-    ? `the same execution run twice: p${process} decides ${one}, then ${two}, ${where(execution)}`
-    : `p${process} sees the same in two executions and decides ${one}, ` +
-        `${where(execution)}, but ${two}, ${where(other)}`;
+    ? `${name} decided ${one} ${where(execution, first)}, but ${two} when it was repeated`
+    : `${name} decided ${one} ${where(execution, first)} but ${two} ${where(other, first)}, ` +
+        'although it has the same view in both';
 }
 
-/** A module that ends its own process at once may have come further than it reported. */
-function stoppedAt({ code, execution, call }: StoppedFault): string {
+/** A module that exits abruptly may have got further than it reported. */
+function stoppedAt({ code, execution, call }: StoppedFault, first: number): string {
   if (call !== undefined)
-    return execution === undefined ? show(call) : `${show(call)}, ${where(execution)},`;
-  return code === 'algorithm.time'
-    ? 'loading the module'
-    : 'loading the module, or its first call,';
+    return show(call, first) + (execution === undefined ? '' : ` ${where(execution, first)}`);
+  return code === 'algorithm.time' ? 'loading the module' : 'loading or first calling the module';
 }
 
-function show({ function: name, process, round }: Call): string {
-  return round === 0 ? `${name} for p${process}` : `${name} for p${process} in round ${round}`;
+function show({ function: name, process, round }: Call, first: number): string {
+  return `${name} for p${process + first}${round === 0 ? '' : ` in round ${round}`}`;
 }
 
-function where(execution: Execution): string {
-  return `in the execution ${formatExecution(execution)}`;
+function where(execution: Execution, first: number): string {
+  return `in execution ${formatNumbered(execution, undefined, first)}`;
 }

@@ -2,7 +2,6 @@ import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { omittingWords } from '../lower-bound/chain/explain-standing.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
-import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
 import { abbreviated, grouped, groupedCount } from '../text/count.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
@@ -19,21 +18,25 @@ import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { Refuted, SearchExtent } from './refutation.js';
 import type { Tipping } from './search/tipping.js';
 
-/** What is wrong in a counterexample, as a clause. */
-export function explainViolation({ execution, decisions, violation }: Counterexample): string {
+/** Describes the violation in a counterexample as a clause, numbering processes from `first`. */
+export function explainViolation(
+  { execution, decisions, violation }: Counterexample,
+  first = 0,
+): string {
+  const name = (p: number) => `p${p + first}`;
   switch (violation.property) {
     case 'validity':
-      return `p${violation.process} decides ${violation.value}, ${NOT_ALLOWED[violation.validity]}`;
+      return `${name(violation.process)} decides ${violation.value}, ${NOT_ALLOWED[violation.validity]}`;
     case 'termination':
-      return `p${violation.process} is correct and has decided nothing when the last round is over`;
+      return `${name(violation.process)} is correct but has not decided by the end of the last round`;
     case 'own': {
-      const { round, reason = 'it does not hold' } = violation;
-      const when = round === 0 ? 'at the beginning, ' : `after round ${round}, `;
+      const { round, reason = 'the property does not hold' } = violation;
+      const when = round === 0 ? 'initially, ' : `after round ${round}, `;
       return (round === undefined ? '' : when) + safeSnippet(() => reason);
     }
     default: {
       const deciding = violation.processes.map(
-        (p) => `p${p} decides ${decisions[p]?.value}${failingWords(p, execution)}`,
+        (p) => `${name(p)} decides ${decisions[p]?.value}${failingWords(p, execution)}`,
       );
       const all = violation.processes.length === 2 ? 'both' : 'all of them';
       const words = list(deciding);
@@ -43,10 +46,10 @@ export function explainViolation({ execution, decisions, violation }: Counterexa
 }
 
 const NOT_ALLOWED: Readonly<Record<Validity, string>> = {
-  proposed: 'which no process proposes',
-  unanimous: 'and all propose another value',
+  proposed: "which is not any process's input",
+  unanimous: 'although the inputs are unanimous for another value',
   commit: 'which the votes do not allow',
-  weak: 'although all propose another value and nothing fails',
+  weak: 'although the inputs are unanimous for another value and nothing fails',
 };
 
 function failingWords(process: number, execution: Execution): string {
@@ -59,24 +62,21 @@ function failingWords(process: number, execution: Execution): string {
   return failures.length === 0 ? '' : ` (and ${failures.join(' and ')})`;
 }
 
-/**
- * A refutation as the proof tells it, one sentence a line; the executions themselves are left to
- * tables and pictures.
- */
+/** Explains how a counterexample was found, one sentence per line. */
 export function explainRefutation(refuted: Refuted): readonly string[] {
   const { coin } = refuted;
-  const fixed = `The common coin is fixed at ${coin}; with other coins this execution may go well.`;
+  const fixed = `The common coin is fixed at ${coin}. This execution may succeed with other coins.`;
   return [...(coin === undefined ? [] : [fixed]), ...explainSearch(refuted)];
 }
 
 function explainSearch(refuted: Refuted): readonly string[] {
   const { model, problem, found, runs, counterexample } = refuted;
   if (found.method === 'random')
-    return [`It is number ${grouped(found.tried)} of those that seed ${found.seed} draws.`];
+    return [`It is random execution number ${grouped(found.tried)} for seed ${found.seed}.`];
   if (found.method === 'exhaustive') return [explainCoverage(found.coverage)];
   if (problem.agreement > 1)
     return [
-      'It is among the executions that prove the lower bound for ' +
+      'It is one of the executions that prove the lower bound for ' +
         `${problem.agreement}-set agreement.`,
     ];
   return found.tipping === undefined
@@ -86,15 +86,16 @@ function explainSearch(refuted: Refuted): readonly string[] {
 
 function explainCoverage(coverage: SearchExtent): string {
   return coverage.kind === 'merged'
-    ? `It was found after ${groupedCount(coverage.states, 'state')} of all executions.`
-    : `It is number ${grouped(coverage.executions)} of all.`;
+    ? `An exhaustive search found it after ${groupedCount(coverage.states, 'state')}.`
+    : `An exhaustive search found it after ${groupedCount(coverage.executions, 'execution')}.`;
 }
 
 function explainEnd(model: Model, { execution, violation }: Counterexample): readonly string[] {
   const value = execution.inputs[0];
   const end = value === 0 ? 'α^0' : `α^${model.n}`;
-  const demanded = violation.property === 'validity' ? `, so validity demands ${value}` : '';
-  return [`In ${end} ${failuresOf(model).condition(0)} and all propose ${value}${demanded}.`];
+  const demanded =
+    violation.property === 'validity' ? `, so validity requires deciding ${value}` : '';
+  return [`In ${end}, nothing fails and all inputs are ${value}${demanded}.`];
 }
 
 /** @lemma tipping point */
@@ -107,16 +108,15 @@ function explainTipping(
   const { links, index, before, witness, name: called } = tipping;
   const culprit = execution === before.execution ? 'first' : 'second';
   return [
-    `In α^0 all propose 0 and it decides 0; in α^${n} all propose 1 and it decides 1, as ` +
-      'validity demands.',
-    `A chain of ${groupedCount(links, 'link')} leads from the one to the other, each ` +
-      'witnessed by a process that cannot tell its two executions apart.',
-    `So the decision tips somewhere; ${runs} executions find a place: link ` +
-      `${abbreviated(index)}, to ` +
+    `By validity, the algorithm decides 0 in α^0 (all inputs are 0) and 1 in α^${n} (all are 1).`,
+    `A chain of ${groupedCount(links, 'link')} connects them, and each link has a witness that ` +
+      'cannot distinguish its two executions.',
+    `So the decision must change at some link. Running ${runs} executions located it at link ` +
+      `${abbreviated(index)}, which leads to ` +
       `${called.length > 160 ? `${called.slice(0, 160)}…` : called}.`,
-    `There p${witness} sees the same in both executions, and it ` +
+    `p${witness} has the same view in both executions of that link, so it ` +
       `${decided(before, witness)} in both.`,
-    `But in one of the two a process decides otherwise: it is the ${culprit} that is wrong.`,
+    `But the decision changes across the link, so the ${culprit} execution is a counterexample.`,
   ];
 }
 
@@ -125,25 +125,25 @@ function decided({ decisions }: Outcome, process: number): string {
   return decision === undefined ? 'decides nothing' : `decides ${decision.value}`;
 }
 
-/** The property that a violation breaks, as people call it. */
+/** The display name of the violated property. */
 export function brokenProperty(violation: Violation): string {
   return propertyName(nameOfProperty(violation));
 }
 
-/** The name of a property in a sentence; one of the algorithm's own is quoted. */
+/** The display name of a property. Custom properties are quoted. */
 export function propertyName(property: string): string {
   if (property === 'uniform') return 'uniform agreement';
   return DEMANDS.some((it) => it === property) ? property : quote(safeSnippet(() => property));
 }
 
-/** Which answer of `decide` does not count, and why. */
+/** Explains which result of `decide` was ignored, and why. */
 export function explainUncounted(uncounted: UncountedAnswer): string {
   const { process, answer, counts, execution } = uncounted;
-  const where = `in the execution ${formatExecution(execution)}`;
+  const where = `in execution ${formatExecution(execution)}`;
   const words = describeDecision(answer);
   return counts === undefined
-    ? `The algorithm answers before its last round: p${process} would decide ${words}, ${where}. ` +
-        'Such answers do not count, because the algorithm does not say "early: true".'
-    : `The algorithm changes its answer: p${process} decides ${describeDecision(counts)}, but ` +
-        `would decide ${words}, ${where}. The first answer counts.`;
+    ? `The algorithm decides before its last round: p${process} would decide ${words} ${where}. ` +
+        'Early decisions are ignored unless the algorithm sets "early: true".'
+    : `The algorithm changes its decision: p${process} decides ${describeDecision(counts)}, but ` +
+        `would decide ${words} ${where}. Only the first decision counts.`;
 }

@@ -224,7 +224,7 @@ function* refuteWithBestMethod(inquiry: Inquiry): Work<Searched> {
 
 const OTHER_PROPERTIES: NotByProof = {
   kind: 'too-slow',
-  because: 'the proof does not say which property breaks',
+  because: 'the proof does not determine which property is violated',
 };
 
 /** The proof is about agreement, validity and termination, whatever else is asked. */

@@ -24,35 +24,38 @@ import { WAIVERS } from '../report/refute/side-effects.js';
 import { PLAIN } from '../report/style.js';
 import { shellOf } from '../text/shell.js';
 
-/** What is expected of an algorithm. Only `n` and `f` must be given. */
+/** Options for `expectCorrect`. Only `n` and `f` are required. */
 export interface Expectation<State = unknown>
   extends Omit<Request, 'method' | 'explain' | 'overview'> {
-  /** Default: `exhaustive`. With `random` it passes if no execution that is drawn fails. */
+  /** Default: `exhaustive`. With `random`, the test passes if no sampled execution fails. */
   readonly method?: Method['kind'];
-  /** The most states (default: all), or the number of random executions (default: 10,000). */
+  /** Maximum number of states (default: no limit), or of random executions (default: 10,000). */
   readonly limit?: number;
-  /** For `random`; default 1. */
+  /** The seed for `random`. Default: 1. */
   readonly seed?: number;
-  /** Whether it passes if a search ends at `limit`, or has tried only some coins; default no. */
+  /**
+   * Whether to pass if the search stops at `limit` or tries only some coins. Default: true for
+   * `random`, otherwise false.
+   */
   readonly acceptUnproven?: boolean;
-  /** More of `always` and `sometimes`. With these, also a file runs in the thread of the test. */
+  /** Extra `always` and `sometimes` checks. With these, even a file runs in the test's thread. */
   readonly checks?: readonly AlgorithmCheck<State>[];
-  /** Runs only this execution, as in "0111 p0@1:p1". */
+  /** Runs only this execution, such as "0111 p0@1:p1". */
   readonly execution?: string | Execution;
-  /** Ends the search, and rejects with its reason. Test runners have one for each test. */
+  /** Aborts the search and rejects with the signal's reason. */
   readonly signal?: AbortSignal;
-  /** The most milliseconds for one execution, and for loading; default 10,000. */
+  /** Time limit in milliseconds for each execution and for loading. Default: 10,000. */
   readonly timeout?: number;
-  /** The most mebibytes, for an algorithm in a process of its own; default 1024. */
+  /** Memory limit in MiB for an algorithm that runs in its own process. Default: 1024. */
   readonly memory?: number;
 }
 
 /**
- * Runs an algorithm in every execution of the model, and holds it to agreement, validity and
- * termination, or to what else is asked. It does not block the thread.
- * @param algorithm its module as a path or a URL, with `#name` for one of several exports: then it
- * runs in a process of its own; or itself
- * @throws NotCorrect with a drawing of the simplest execution in which it fails
+ * Checks an algorithm in every execution of the model, without blocking the thread. By default it
+ * checks agreement, validity and termination.
+ * @param algorithm an algorithm object, or a module path or URL (with `#name` to select an export),
+ * which runs in a separate process
+ * @throws NotCorrect with a diagram of the shrunk counterexample
  */
 export async function expectCorrect<State>(
   algorithm: Algorithm<State> | string | URL,
@@ -104,11 +107,11 @@ function jobOf({
   if (!['exhaustive', 'random', 'proof'].includes(method))
     throw new RangeError("method must be 'exhaustive', 'random' or 'proof'");
   if (limit !== undefined && !(Number.isInteger(limit) && limit > 0))
-    throw new RangeError(`limit must be a whole number from 1, not ${limit}`);
+    throw new RangeError(`limit must be a positive integer, not ${limit}`);
   if (seed !== undefined && !Number.isInteger(seed))
-    throw new RangeError(`seed must be a whole number, not ${seed}`);
+    throw new RangeError(`seed must be an integer, not ${seed}`);
   if (asked.properties?.some((it) => typeof it !== 'string'))
-    throw new TypeError('properties are names; always and sometimes belong in "checks"');
+    throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
   const setting = { ...asked, explain: true };
   if (execution !== undefined)
     return { kind: 'replay', execution: executionOf(execution, asked.n), setting };
@@ -121,7 +124,7 @@ function jobOf({
 function executionOf(given: string | Execution, n: number): Execution {
   const read = typeof given === 'string' ? parseExecution(given) : { execution: given };
   if ('execution' in read && read.execution.inputs.length === n) return read.execution;
-  throw new RangeError(`execution must have n=${n} inputs, and be written as in "0111 p0@1:p1"`);
+  throw new RangeError(`execution must have n=${n} inputs and use notation such as "0111 p0@1:p1"`);
 }
 
 function nameInShell(reference: string): string {
@@ -131,22 +134,22 @@ function nameInShell(reference: string): string {
   return `${near.startsWith('..') ? near : `./${near}`}${name === undefined ? '' : `#${name}`}`;
 }
 
-/** No command can name an object, or a check that stands in a test. */
+/** The options that reproduce an execution, since a command line cannot refer to test code. */
 function optionsFor({ execution, model: { n, f }, coin }: Repetition): string {
   const options = `n: ${n}, f: ${f}, execution: '${formatExecution(execution)}'`;
   return `expectCorrect(…, { …, ${options}${coin === undefined ? '' : `, coin: ${coin}`} })`;
 }
 
-/** An algorithm that is not correct, or that cannot be judged; the message shows why. */
+/** Thrown if an algorithm is incorrect or cannot be checked. The message is the full report. */
 export class NotCorrect extends Error {
   override readonly name = 'NotCorrect';
-  /** The simplest execution in which it fails or throws, as in "0111 p0@1:p1". */
+  /** The shrunk execution in which the algorithm fails or throws, such as "0111 p0@1:p1". */
   declare readonly counterexample?: string;
-  /** The picture of a counterexample and its decisions, as text. */
+  /** A text diagram of the counterexample and its decisions. */
   declare readonly picture?: string;
-  /** The command, or else the options of `expectCorrect`, that run this execution again. */
+  /** The command line or `expectCorrect` options that reproduce the counterexample. */
   declare readonly again?: string;
-  /** All that was found, as `refute` returns it. */
+  /** The full result, as returned by `refute`. */
   declare readonly refutation: Refutation;
 
   constructor(
@@ -176,7 +179,7 @@ function errorFor(result: Refutation | Replay, again: (it: Repetition) => string
     case 'no-execution':
       return new RangeError(explainExecutionFault(result.fault, result.model).message);
     case 'too-slow':
-      return new NotCorrect(`the method 'proof' cannot judge it: ${result.because}`, result);
+      return new NotCorrect(`method 'proof' does not apply because ${result.because}`, result);
     case 'faulty': {
       const { fault } = result;
       const diagnostic = faultDiagnostic(fault, process.cwd(), again);
@@ -189,7 +192,7 @@ function errorFor(result: Refutation | Replay, again: (it: Repetition) => string
     case 'refuted': {
       const { counterexample } = result.shrunk;
       const picture = renderDecisions(counterexample, result, counterexample.violation, PLAIN);
-      const remark = (it: Refuted) => `Again: ${again(repetitionOf(it))}`;
+      const remark = (it: Refuted) => `Reproduce: ${again(repetitionOf(it))}`;
       const message = renderJudgement(result, PLAIN, { remark });
       return new NotCorrect(message, result, { ...repeating(repetitionOf(result)), picture });
     }
@@ -198,7 +201,7 @@ function errorFor(result: Refutation | Replay, again: (it: Repetition) => string
   }
 }
 
-/** One given execution is a search of one. */
+/** Presents a failing replay as a search of one execution. */
 function asRefuted({ outcome, violations, trace: _, trials: __, ...judged }: Replayed): Refuted {
   const counterexample = { ...outcome, violation: violations[0]! };
   const coverage = { kind: 'each', executions: 1, because: 'one execution was given' } as const;

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { algorithmFile } from './algorithm-files.js';
 
 const folder = sharedFolder();
 
@@ -32,4 +33,31 @@ test.skipIf(process.platform === 'win32')('a folder that was deleted is named', 
   const { status, stderr } = spawnSync('sh', ['-c', script, process.execPath, program]);
   expect(status).toBe(2);
   expect(String(stderr)).toMatch(/^sameview: file.unreadable: cannot read the current folder: /);
+});
+
+test('--first 1 numbers the processes from p1 in the input and the whole report', async () => {
+  const flags = '-f 1 -r 1 --why --trace';
+  const fromZero = await sameview(`run floodset '101 p1@1-p2' ${flags}`);
+  const fromOne = await sameview(`run floodset '101 p2@1-p3' ${flags} --first 1`);
+  expect(fromOne.exit).toBe(1);
+  expect(fromOne.stdout).toContain('p1 decides 0 and p3 decides 1');
+  expect(fromOne.stdout).toBe(fromZero.stdout.replace(/p(\d)/g, (_, p) => `p${Number(p) + 1}`));
+});
+
+test('--first 1 renumbers diagrams and errors, but not JSON or the text of an error', async () => {
+  const line = "run floodset '011 p1@1:p2' -f 1 --first 1";
+  expect((await sameview(`${line} --format text`)).stdout).toMatch(/^p3 1/m);
+  expect(JSON.parse((await sameview(`${line} --json`)).stdout).execution).toBe('011 p0@1-p2');
+  const file = algorithmFile(folder, 'throws', "decide() { throw new Error('p0'); }");
+  const { stderr } = await sameview(`run ${file} '01 p1@1' -f 1 --first 1`);
+  expect(stderr).toMatch(/decide for p2 .*Error: p0 in execution 01 p1@1/);
+  expect(stderr).toContain('--first 1');
+});
+
+test('the table mentions only messages that the algorithm sent', async () => {
+  const file = algorithmFile(folder, 'to-p1', 'send: (own, _, to) => (to === 1 ? own : undefined)');
+  const crash = await sameview(`run ${file} '0000 p0@1-p3' -f 1`);
+  expect(crash.stdout).toMatch(/crashes in round 1, reaches p1$/m);
+  const loss = await sameview(`run ${file} '000 p0/1' -f 2 --failures message-loss`);
+  expect(loss.stdout.match(/p\d(?= .*misses)/g)).toEqual(['p1']);
 });

@@ -1,9 +1,9 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { ReplaySetting } from '../../refute/replay.js';
 
-/** What only a shell can do for the author of an algorithm. */
+/** Tools for algorithm authors that are only available in a terminal. */
 export interface DeveloperTools {
-  /** Answers this command line now and after each change of the module, until it is interrupted. */
+  /** Runs the command now and whenever the module changes, until interrupted. */
   watch(reference: string): Promise<never>;
   /** Runs one execution under a debugger. Does nothing if it cannot be run. */
   inspect(

@@ -5,7 +5,7 @@ import type { NoModel, Setting } from '../../refute/algorithm/judged-model.js';
 import type { Limits, SearchProgress } from '../../refute/algorithm/limits.js';
 import type { Judgement, TooSlow } from '../../refute/refutation.js';
 import type { Request } from '../../refute/refute.js';
-import { runCommand } from '../../report/refute/again.js';
+import { type Repetition, runCommand } from '../../report/refute/again.js';
 import { faultDiagnostic } from '../../report/refute/judgement.js';
 import { groupedCount } from '../../text/count.js';
 import { type Context, Interrupted } from '../framework/context.js';
@@ -43,22 +43,21 @@ export async function judge(
   return refutation;
 }
 
-/** Refuses an n, f or number of rounds that is out of range. */
+/** Rejects an n, f or number of rounds that is out of range. */
 export function refusedSetting({ fault }: NoModel, setting: Setting): Refusal {
   const { n, f, rounds = 0, failures = 'crash' } = setting;
   return refusedModel(fault, { n, f, rounds, failures });
 }
 
-/** Refuses an algorithm that does not keep the rules of the model. */
+/** Rejects an algorithm that breaks the rules of the model. */
 export function refusedAlgorithm(
   { files, shell }: Context,
   reference: string,
   { fault }: Unjudged,
-  limits: LimitOptions,
+  options: LimitOptions & { readonly first?: number | undefined },
 ): Refusal {
-  const diagnostic = faultDiagnostic(fault, files.directory, (it) =>
-    runCommand(reference, it, shell, limits),
-  );
+  const again = (it: Repetition) => runCommand(reference, it, shell, options);
+  const diagnostic = faultDiagnostic(fault, files.directory, again, options.first);
   return new Refusal(diagnostic, sourceOf(reference, files.directory));
 }
 
@@ -66,8 +65,8 @@ export function refusedAlgorithm(
 function soFar({ executions, states, isFound }: SearchProgress): string {
   const tried = states > 0 ? groupedCount(states, 'state') : groupedCount(executions, 'execution');
   return isFound
-    ? `interrupted: a counterexample was found after ${tried}, but not made simpler yet.\n`
-    : `interrupted: ${tried} tried, nothing found so far.\n`;
+    ? `interrupted: found a counterexample after ${tried}, but had not finished shrinking it\n`
+    : `interrupted: no counterexample found after ${tried}\n`;
 }
 
 /**
@@ -90,7 +89,7 @@ export async function performIsolated<T>(
     ...(total === undefined ? {} : { total }),
   });
   const printed = new UserOutputSanitizer((text) => void context.note(text));
-  // At Ctrl-C the command reports how far it came. This thread is idle, so it gets every signal.
+  // On Ctrl-C the command reports its progress. This thread is idle, so it gets every signal.
   const release = context.holdInterrupts();
   try {
     return await run({

@@ -21,10 +21,10 @@ export function algorithmArgument() {
   );
 }
 
-/** The names of the algorithms that come with the program. */
+/** The names of the bundled algorithms. */
 export const ALGORITHMS: readonly string[] = [...bundled.keys()];
 
-/** The limits of user code: seconds for an execution, and mebibytes. */
+/** Limits on user code: seconds per execution, and MiB. */
 export interface LimitOptions {
   readonly timeout: number;
   readonly memory: number;
@@ -34,11 +34,11 @@ export function withLimits<A extends unknown[], O extends OptionValues, G extend
   command: Command<A, O, G>,
 ) {
   return command
-    .option('--timeout <seconds>', 'the longest time for one execution', wholeNumber, 10)
-    .option('--memory <MiB>', 'the most memory for the algorithm', wholeNumber, 1024);
+    .option('--timeout <seconds>', 'time limit per execution', wholeNumber, 10)
+    .option('--memory <MiB>', 'memory limit for the algorithm', wholeNumber, 1024);
 }
 
-/** What an algorithm is to solve. */
+/** The problem that the algorithm must solve. */
 export interface ProblemOptions {
   readonly property?: readonly string[] | undefined;
   readonly agreement?: number | undefined;
@@ -54,9 +54,9 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
       offering(
         new Option(
           '--property <property>',
-          'a property to check: agreement, validity, termination, uniform (agreement among all ' +
-            'processes, also faulty ones), all of these, or one that the module exports; can be ' +
-            'given several times (default: agreement, validity and termination)',
+          'property to check (repeatable): agreement, validity, termination, uniform (agreement ' +
+            'including faulty processes), all, or a custom property (default: agreement, ' +
+            'validity and termination)',
         ).argParser((name, names: readonly string[] | undefined) => [...(names ?? []), name]),
         [...DEMANDS, 'all'],
       ),
@@ -65,15 +65,15 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
     .addOption(
       new Option(
         '--validity <kind>',
-        'what may be decided: a proposed value; anything unless all propose the same; as in ' +
-          'atomic commit, 1 if all vote 1, and 0 if one votes 0 or fails or a message is lost; ' +
-          'or anything unless all propose the same and nothing fails',
+        'validity condition: proposed (decide some input), unanimous (if all inputs are equal, ' +
+          'decide that value), commit (as in atomic commit), or weak (unanimous, but only in ' +
+          'failure-free executions)',
       ).choices(VALIDITIES),
     )
     .addOption(valuesOption());
 }
 
-/** The same for the library. */
+/** Converts the problem options to the library's form. */
 export function demandsOf({ property, agreement, validity, values }: ProblemOptions) {
   const properties = property?.flatMap((name): readonly string[] =>
     name === 'all' ? DEMANDS : [name],
@@ -84,20 +84,22 @@ export function demandsOf({ property, agreement, validity, values }: ProblemOpti
 export function coinOption(otherwise: string) {
   return new Option(
     '--coin <number>',
-    `the common coin of a randomised algorithm, from 0 to below 1 (default: ${otherwise})`,
+    `common coin for a randomised algorithm, in [0, 1) (default: ${otherwise})`,
   ).argParser((text) => {
     if (/^\d*\.?\d+(e-\d+)?$/.test(text) && Number(text) < 1) return Number(text);
-    throw new InvalidArgumentError('It must be a number from 0 to below 1, such as 0.25.');
+    throw new InvalidArgumentError('It must be at least 0 and less than 1, such as 0.25.');
   });
 }
 
 export function trialsOption(where: string) {
-  return new Option('--trials <count>', `count the failures ${where} with this many random coins`)
+  return new Option('--trials <count>', `count failures ${where} over this many random coins`)
     .argParser(numberBetween(1, 100_000_000))
     .conflicts('coin');
 }
 
-/** Tells a user who gives or draws coins that the algorithm takes none. */
+export const HOW_TO_TAKE_COIN = 'declare init(p, n, f, input, coin), or add usesCoin: true';
+
+/** The note for `--coin` or `--trials` with an algorithm that ignores the coin. */
 export const TAKES_NO_COIN =
-  'The algorithm takes no coin, so every coin gives the same result. To take it, write ' +
-  'init(p, n, f, input, coin), or add usesCoin: true.\n';
+  'The algorithm does not take a coin, so every coin gives the same result. ' +
+  `To use the coin, ${HOW_TO_TAKE_COIN}.\n`;

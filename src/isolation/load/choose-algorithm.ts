@@ -12,11 +12,11 @@ export type Choice =
 
 const WHAT_TO_WRITE =
   `write export default { name: 'mine', ${FUNCTIONS.join(', ')} }, ` +
-  'or export these functions one by one';
+  'or export these functions individually';
 
 const CHECKS_BESIDE: Choice = {
   reason: 'the module exports "checks", but its algorithm has none',
-  hint: 'put them into the algorithm, as in { …, checks }; with checks: [] it runs without them',
+  hint: 'add them to the algorithm with { …, checks }, or set checks: [] to ignore them',
 };
 
 /**
@@ -49,18 +49,18 @@ function findAlgorithm(module: Exports, name: string | undefined, path: string):
   if (found !== undefined) return { algorithm: found };
   const reason =
     algorithms.length === 0
-      ? `the module exports no algorithm: ${shapeFault(named)}`
+      ? `the module does not export an algorithm: ${shapeFault(named)}`
       : `the module exports several algorithms: ${list(algorithms)}`;
   const hint =
-    algorithms.length === 0 ? WHAT_TO_WRITE : `choose one, as in ${path}#${algorithms[0]}`;
+    algorithms.length === 0 ? WHAT_TO_WRITE : `choose one, for example ${path}#${algorithms[0]}`;
   return { reason, hint };
 }
 
 function exportCalled(name: string, all: Exports, algorithms: readonly string[]): Choice {
   const it = all[name];
   if (isAlgorithm(it)) return { algorithm: it };
-  const hint = algorithms.length === 0 ? WHAT_TO_WRITE : `it exports ${list(algorithms)}`;
-  if (it === undefined) return { reason: `the module exports no ${quote(name)}`, hint };
+  const hint = algorithms.length === 0 ? WHAT_TO_WRITE : `use ${list(algorithms, 'or')}`;
+  if (it === undefined) return { reason: `the module has no export named ${quote(name)}`, hint };
   return { reason: `${quote(name)} is not an algorithm: ${shapeFault(it)}`, hint };
 }
 

@@ -87,16 +87,16 @@ function unloadable(error: unknown, path: string): AlgorithmFault {
   const meant = closest(path, names);
   return {
     code,
-    reason: `there is no algorithm and no package called ${quote(path)}`,
+    reason: `cannot find an algorithm or package named ${quote(path)}`,
     hint:
       `${meant === undefined ? '' : `did you mean ${meant}? `}` +
-      `A file begins with ./, as in ./mine.ts; these names are known: ${names.join(', ')}`,
+      `for a file, write a path such as ./mine.ts; the bundled algorithms are ${names.join(', ')}`,
   };
 }
 
 const MISSING_IMPORT =
-  'install the package; or, if it is an alias, add it to "paths" in the tsconfig.json beside or ' +
-  'above the file (aliases of a bundler or test runner are not read)';
+  'install the package, or add the alias to "paths" in the nearest tsconfig.json ' +
+  '(bundler and test runner aliases are not supported)';
 
 /** Without where it was required from, which is us. */
 function reasonOf(error: unknown): string {

@@ -17,7 +17,7 @@ export function withCoin(algorithm: Algorithm, coin: () => number | undefined): 
 /** @throws RangeError unless 0 ≤ coin < 1 */
 export function checkedCoin(coin: number): number {
   if (coin >= 0 && coin < 1) return coin;
-  throw new RangeError(`a coin must be from 0 to below 1, not ${coin}`);
+  throw new RangeError(`a coin must be at least 0 and less than 1, not ${coin}`);
 }
 
 /**
@@ -38,6 +38,6 @@ export function takesCoin({ usesCoin, init }: Algorithm): boolean | undefined {
  */
 export const NO_COIN = Object.assign(() => undefined, {
   [Symbol.toPrimitive]() {
-    throw new Error('an algorithm that reads the coin this way must say "usesCoin: true"');
+    throw new Error('an algorithm that reads the coin this way must set "usesCoin: true"');
   },
 }) as unknown as number;

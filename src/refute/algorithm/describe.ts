@@ -97,6 +97,6 @@ export function safeSnippet(text: () => string, longest = LONGEST): string {
     const whole = text();
     return visible(whole.length > longest ? `${whole.slice(0, longest)}…` : whole);
   } catch {
-    return 'something that cannot be shown';
+    return 'an unprintable value';
   }
 }

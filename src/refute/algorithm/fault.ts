@@ -137,10 +137,10 @@ export function answerOf(name: string, ask: () => unknown): boolean | string {
   try {
     answer = ask();
   } catch (error) {
-    throw new NoAnswer({ code: 'algorithm.property', name, found: `throws ${describe(error)}` });
+    throw new NoAnswer({ code: 'algorithm.property', name, found: `threw ${describe(error)}` });
   }
   if (typeof answer === 'boolean' || typeof answer === 'string') return answer;
   // It is not awaited, so its rejection would end the process.
   if (types.isPromise(answer)) answer.catch(() => undefined);
-  throw new NoAnswer({ code: 'algorithm.property', name, found: `gives ${describe(answer)}` });
+  throw new NoAnswer({ code: 'algorithm.property', name, found: `returned ${describe(answer)}` });
 }

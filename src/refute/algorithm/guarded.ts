@@ -68,6 +68,6 @@ function guard<Arguments extends unknown[], Result>(
     if (typeof answer !== 'object' || !types.isPromise(answer)) return answer;
     // The promise is not awaited, so its rejection would end the process.
     answer.catch(() => undefined);
-    throw new GivesPromise('a promise instead of an answer');
+    throw new GivesPromise('a promise instead of a value');
   };
 }

@@ -57,8 +57,9 @@ function sizeFault(algorithm: Algorithm, { n, f }: Model): AlgorithmFault | unde
   try {
     const answer = algorithm.supportsSize ? algorithm.supportsSize(n, f) : true;
     if (answer === true) return undefined;
-    const needs = typeof answer === 'string' ? `: it needs ${safeSnippet(() => answer)}` : '';
-    return { code, reason: `${algorithm.name} is not meant for n=${n}, f=${f}${needs}` };
+    const needs =
+      typeof answer === 'string' ? ` because it requires ${safeSnippet(() => answer)}` : '';
+    return { code, reason: `${algorithm.name} does not support n=${n}, f=${f}${needs}` };
   } catch (error) {
     return { code, reason: `supportsSize(${n}, ${f}) throws ${describe(error)}` };
   }

@@ -14,7 +14,7 @@ export function copyMessage(message: unknown, depth = 0): unknown {
     throw new NotData(`a ${typeof message}`);
   if (typeof message !== 'object' || message === null) return message;
   if (depth > MAX_DEPTH)
-    throw new NotData('data that contains itself, or is nested deeper than 1000 levels');
+    throw new NotData('data that is circular or nested more than 1000 levels deep');
   return Object.freeze(copyParts(message, depth + 1));
 }
 

@@ -79,8 +79,7 @@ export class Recorder {
       cells[i++] = peers.length;
       for (const q of peers) cells[i++] = q;
     }
-    if (i > cells.length)
-      throw new RangeError('an execution with more omissions than there is room for');
+    if (i > cells.length) throw new RangeError('the execution has too many omissions to record');
     cells[RUNS] = cells[RUNS]! + 1;
     Atomics.add(cells, VERSION, 1);
   }

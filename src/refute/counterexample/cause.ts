@@ -18,7 +18,7 @@ import {
 } from '../algorithm/property.js';
 import type { Simulator } from '../simulator/simulator.js';
 
-/** This many lost messages are delivered on trial, and this many are named in a sentence. */
+/** Maximum numbers of lost messages to try delivering, and to name in a sentence. */
 const [MOST_TRIED, MOST_NAMED] = [24, 3];
 
 /** What the algorithm does if one lost message arrives after all. */
@@ -28,8 +28,8 @@ interface Experiment {
 }
 
 /**
- * Why a counterexample goes wrong, in sentences. Each "because" was tried: the algorithm does
- * something else without a failure that it names.
+ * Explains a counterexample in sentences. Every "because" is verified by rerunning the algorithm
+ * without the failure that it names.
  */
 export function causesOf(
   simulator: Simulator,
@@ -58,16 +58,17 @@ export function causesOf(
   if (causes.length > 0) return causes;
   if (cures[0])
     return [
-      `It breaks because ${lossWords(execution, [cures[0].slot])}; with that message it holds.`,
+      `The property fails because ${lossWords(execution, [cures[0].slot])}. ` +
+        'It would hold if that message arrived.',
     ];
   const byCrash = causesByCrash(simulator, broken, found, sent);
   if (byCrash.length > 0) return byCrash;
-  if (lost.length > 0) return [`In this execution ${lossWords(execution, lost)}.`];
+  if (lost.length > 0) return [`In this execution, ${lossWords(execution, lost)}.`];
   const faulty = [...faultyIn(execution)].map((p) => `p${p}`);
   return [
     faulty.length === 0
-      ? 'No process fails, and every message that is sent arrives.'
-      : `Every message that is sent to a running process arrives; faulty: ${list(faulty)}.`,
+      ? 'No process fails, and every message arrives.'
+      : `Every message sent to a running process arrives. Faulty processes: ${list(faulty)}.`,
     ...processes.flatMap((p) => unheardBy(p, found, sent)),
   ];
 }
@@ -83,15 +84,16 @@ function causesByCrash(
   for (const [i, { process, round }] of execution.crashes.slice(0, MOST_TRIED).entries()) {
     const outcome = simulator.observe({ ...execution, crashes: execution.crashes.toSpliced(i, 1) });
     if (outcome.kind === 'faulty' || !holdsIn(outcome, broken)) continue;
-    const crashed = `p${process} crashed in round ${round} and sent nothing after it`;
+    const crashed = `p${process} crashed in round ${round} and sent nothing afterwards`;
     const changed = involved(violation).filter((p) => decided(outcome, p) !== decided(found, p));
-    if (changed.length === 0) return [`It breaks because ${crashed}; without that crash it holds.`];
+    if (changed.length === 0)
+      return [`The property fails because ${crashed}. It would hold without that crash.`];
     return changed.map((p) => {
       const instead = decided(outcome, p);
       const [origin] = unheard(instead, p, execution, sent);
       const cause = origin
         ? `p${origin.process}'s ${instead} never reached it: ${crashed}`
-        : `${crashed}; without that crash it decides ${instead}`;
+        : `${crashed}. Without that crash it would decide ${instead}`;
       return `p${p} decides ${decided(found, p)} because ${cause}.`;
     });
   }
@@ -124,7 +126,7 @@ function causeFor(
   const carries = ({ heard }: Proposer, it: MessageSlot) => heard[it.from]! < it.round;
   const origin = proposers.find((it) => carries(it, slot));
   if (origin === undefined)
-    return `${head} ${lossWords(execution, [slot])}; with that message it decides ${instead}.`;
+    return `${head} ${lossWords(execution, [slot])}. With that message it would decide ${instead}.`;
   const slots = changing
     .map((it) => it.slot)
     .filter((it) => it.to === slot.to && carries(origin, it));
@@ -141,7 +143,7 @@ function unheardBy(
   return involved(found.violation).flatMap((q) => {
     const value = decided(found, q);
     const [origin] = q === p ? [] : unheard(value, p, found.execution, sent);
-    return origin ? [`No messages lead from p${origin.process}'s ${value} to p${p} in time.`] : [];
+    return origin ? [`p${origin.process}'s ${value} cannot reach p${p} in time.`] : [];
   });
 }
 
@@ -151,7 +153,7 @@ interface Proposer {
   readonly heard: readonly number[];
 }
 
-/** Those that propose a value, if messages lead from none of them to `receiver`. */
+/** The processes with input `value`, provided that none has a message path to `receiver`. */
 function unheard(
   value: number | string,
   receiver: number,
@@ -180,7 +182,7 @@ function lossWords(execution: Execution, slots: readonly MessageSlot[]): string 
       const { from, to, round } = slot;
       const kind = lossAt(execution, slot);
       if (kind === 'crash') return `p${from} crashed in round ${round} before sending to p${to}`;
-      if (!isFault(kind)) return `p${from}'s message to p${to} was lost in round ${round}`;
+      if (!isFault(kind)) return `p${from}'s round-${round} message to p${to} was lost`;
       return kind === 'send'
         ? `p${from} omitted to send to p${to} in round ${round}`
         : `p${to} omitted to receive from p${from} in round ${round}`;

@@ -151,7 +151,7 @@ function keysAndValues(map: object): readonly unknown[] {
 
 function withoutFields(object: object, content: readonly unknown[]): readonly unknown[] {
   if (Reflect.ownKeys(object).length > 0)
-    throw new Opaque(`a ${object.constructor.name} with fields of its own`);
+    throw new Opaque(`a ${object.constructor.name} with extra properties`);
   return content;
 }
 
@@ -159,9 +159,8 @@ function withoutFields(object: object, content: readonly unknown[]): readonly un
 const HOLE = Symbol('an element that is not there');
 
 function elements(array: readonly unknown[], lock: Lock): readonly unknown[] {
-  if (!Array.isArray(array)) throw new Opaque('an object that is only like an array');
-  if (isLengthWritable(array) !== lock < 3)
-    throw new Opaque('an array with a length that cannot be changed');
+  if (!Array.isArray(array)) throw new Opaque('an array-like object');
+  if (isLengthWritable(array) !== lock < 3) throw new Opaque('an array with a read-only length');
   const content: unknown[] = new Array(array.length);
   let held = 0;
   for (let i = 0; i < array.length; i++) {
@@ -170,7 +169,7 @@ function elements(array: readonly unknown[], lock: Lock): readonly unknown[] {
     content[i] = element ? ordinaryValue(element, lock) : HOLE;
   }
   // Besides its elements it has its length.
-  if (Reflect.ownKeys(array).length > held + 1) throw new Opaque('an array with fields of its own');
+  if (Reflect.ownKeys(array).length > held + 1) throw new Opaque('an array with extra properties');
   return content;
 }
 
@@ -186,7 +185,7 @@ function fillArray(array: unknown[], { length, copy }: Content): void {
 const CHUNK = 1 << 12;
 
 function textOf(buffer: ArrayBuffer & { readonly resizable?: boolean }): string {
-  if (buffer.resizable) throw new Opaque('a buffer that can grow');
+  if (buffer.resizable) throw new Opaque('a resizable buffer');
   const bytes = new Uint8Array(buffer);
   let text = '';
   for (let i = 0; i < bytes.length; i += CHUNK)
@@ -205,7 +204,7 @@ function placeOf(view: Uint8Array): readonly unknown[] {
   const [buffer, start, length] = ['buffer', 'byteOffset', 'length'].map((name) =>
     Reflect.get(VIEW, name, view),
   );
-  if (Reflect.ownKeys(view).length > length) throw new Opaque('an array with fields of its own');
+  if (Reflect.ownKeys(view).length > length) throw new Opaque('an array with extra properties');
   return [buffer, start, length];
 }
 
@@ -224,7 +223,7 @@ function ordinaryValue(field: PropertyDescriptor, lock: Lock): unknown {
   if (!field.enumerable || field.get || field.set)
     throw new Opaque('an object with a hidden field');
   if (field.writable !== lock < 3 || field.configurable !== lock < 2)
-    throw new Opaque('an object with a field that cannot be changed');
+    throw new Opaque('an object with a read-only field');
   return field.value;
 }
 

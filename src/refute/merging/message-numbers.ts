@@ -37,13 +37,13 @@ export class MessageNumbers {
   #numberOf(data: unknown, start: number, depth: number): number {
     if (typeof data === 'number' && Object.is((data << 2) >> 2, data)) return (data << 2) | INTEGER;
     if (typeof data !== 'object' || data === null) return this.#numberOfPrimitive(data);
-    if (depth > MAX_DEPTH) throw new NotData('data that is nested too deep');
+    if (depth > MAX_DEPTH) throw new NotData('data that is nested too deeply');
     const list = partsOf(data);
     const end = start + list.length;
     while (end > this.#parts.length) this.#parts = doubled(this.#parts);
     for (let i = 0; i < end - start; i++) {
       const part = list[i];
-      if (part === undefined && !(i in list)) throw new NotData('an array with a hole');
+      if (part === undefined && !(i in list)) throw new NotData('a sparse array');
       const number = this.#numberOf(part, end, depth + 1);
       this.#parts[start + i] = number;
     }
@@ -66,5 +66,5 @@ function partsOf(data: object): readonly unknown[] {
   if (Array.isArray(data)) {
     if (data.constructor === Array && data.map === Array.prototype.map) return data;
   } else if (isPlainObject(data)) return Object.entries(data);
-  throw new NotData('an object of a class');
+  throw new NotData('a class instance');
 }

@@ -56,15 +56,15 @@ export function beyondProof(
   if (rounds <= most) return kind.unbuilt('textbook', model);
   if (!kind.blamesProcesses) return kind.consensus.reason(model);
   return most < 0
-    ? 'the theorem is about 2 processes or more'
-    : `${algorithm} takes ${count(rounds, 'round')} for n=${n}, f=${f}; the theorem is about at ` +
+    ? 'the theorem requires at least 2 processes'
+    : `${algorithm} takes ${count(rounds, 'round')} for n=${n}, f=${f} and the theorem covers at ` +
         `most min(f, n−2) = ${most}`;
 }
 
 function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint | NotByProof {
   const simplices = simplicesFor(simulator, problem);
   if (simplices instanceof LimitReached)
-    return { kind: 'too-slow', because: `the proof is too large: ${simplices.message}` };
+    return { kind: 'too-slow', because: `the proof is too large (${simplices.message})` };
   const executions = simplices.flatMap(({ execution, processes }) => [
     execution,
     ...processes.map((p) => withoutUnheard(execution, p, simulator.model)),
@@ -74,7 +74,7 @@ function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint 
   if (problem.validity !== 'proposed')
     return {
       kind: 'too-slow',
-      because: 'the theorem is about algorithms that decide only proposed values',
+      because: 'the theorem only covers algorithms that decide input values',
     };
   throw new Error('no simplex has a process for each of k + 1 decisions');
 }

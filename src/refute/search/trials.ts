@@ -70,14 +70,13 @@ export function trialsAlongChain(
   problem: Problem,
   coins: Coins,
 ): ChainTrials | NotByProof {
-  if (problem.agreement > 1)
-    return { kind: 'too-slow', because: 'trials follow a chain, and k-set agreement has none' };
+  if (problem.agreement > 1) return { kind: 'too-slow', because: 'k-set agreement has no chain' };
   const chain = textbook(simulator.model);
   const links = length(chain.derivation);
   if (links > MOST_LINKS) {
     const because =
-      `the chain has ${abbreviated(links)} links, and trials allow at most ` +
-      `${grouped(MOST_LINKS)}: take fewer rounds or processes`;
+      `the chain has ${abbreviated(links)} links and the limit for trials is ` +
+      `${grouped(MOST_LINKS)} (use fewer rounds or processes)`;
     return { kind: 'too-slow', because };
   }
   const executionAt = (index: number) => at(chain, BigInt(index)).execution;

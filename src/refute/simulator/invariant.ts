@@ -73,7 +73,7 @@ export function propertyOfCheck(
     const found = firstBreak(execution, 0);
     // The check has seen the real states of earlier rounds, and might have spoiled them.
     if (!found || firstBreak(execution, found.round)?.round === found.round) return found;
-    const spoils = 'changes the states, or remembers earlier calls';
+    const spoils = 'modifies the states or depends on earlier calls';
     throw new NoAnswer({ code: 'algorithm.property', name, found: spoils });
   };
   return {

@@ -55,7 +55,7 @@ export function problemFor(
 
 function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty {
   if (typeof name !== 'string')
-    throw new TypeError('properties are names; always and sometimes belong in "checks"');
+    throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
   const holds = Object.hasOwn(properties, name) ? properties[name] : undefined;
   if (holds === undefined)
     throw new NoAnswer({ code: 'algorithm.property', name, known: Object.keys(properties) });

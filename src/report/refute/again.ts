@@ -1,19 +1,19 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
 import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
 import type { Refuted } from '../../refute/refutation.js';
 import type { Demands } from '../../refute/simulator/problem.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
 
-/** All that it takes to run an algorithm in an execution again. */
+/** Everything needed to reproduce an execution of an algorithm. */
 export interface Repetition extends Demands {
   readonly execution: Execution;
   readonly model: Model;
   readonly coin?: number | undefined;
 }
 
-/** The counterexample, held to the property that it breaks. */
+/** The counterexample, restricted to the property that it violates. */
 export function repetitionOf({ model, problem, shrunk, coin }: Refuted): Repetition {
   const { execution, violation } = shrunk.counterexample;
   const broken = nameOfProperty(violation);
@@ -21,26 +21,35 @@ export function repetitionOf({ model, problem, shrunk, coin }: Refuted): Repetit
   return { ...problem, properties: isUsual ? undefined : [broken], execution, model, coin };
 }
 
-/** The command line. `timeout` is in seconds, `memory` in mebibytes. */
+/** Options that the command line repeats. `timeout` is in seconds and `memory` in MiB. */
+interface RunFlags {
+  readonly timeout?: number;
+  readonly memory?: number;
+  readonly first?: number | undefined;
+}
+
+/** The `sameview run` command line that reproduces an execution. */
 export function runCommand(
   reference: string,
   repetition: Repetition,
   shell: UserShell | undefined,
-  { timeout = 10, memory = 1024 } = {},
+  { timeout = 10, memory = 1024, first = 0 }: RunFlags = {},
 ): string {
   const { execution, model, coin } = repetition;
   const { properties = [], agreement = 1, validity = CONSENSUS.validity } = repetition;
   const { values = 2 } = model;
-  // What begins with a hyphen looks like an option.
+  // A path that starts with a hyphen would be parsed as an option.
   const algorithm = reference.replace(/^-/, './-');
+  const notation = formatNumbered(execution, undefined, first);
   return [
-    `sameview run ${shellWord(algorithm, shell)} ${shellWord(formatExecution(execution), shell)}`,
+    `sameview run ${shellWord(algorithm, shell)} ${shellWord(notation, shell)}`,
     `-f ${model.f} -r ${model.rounds}`,
     model.failures !== undefined && `--failures ${model.failures}`,
     ...properties.map((name) => `--property ${shellWord(name, shell)}`),
     agreement !== 1 && `--agreement ${agreement}`,
     values !== agreement + 1 && `--values ${values}`,
     validity !== CONSENSUS.validity && `--validity ${validity}`,
+    first !== 0 && `--first ${first}`,
     timeout !== 10 && `--timeout ${timeout}`,
     memory !== 1024 && `--memory ${memory}`,
     coin !== undefined && `--coin ${coin}`,
@@ -52,9 +61,9 @@ export function runCommand(
 /** Longer executions do not fit on a line. */
 const LONGEST_EXECUTION = 160;
 
-/** The same as a line for a person. */
+/** The "Reproduce" line of a report. */
 export function againLine(command: string, { shrunk }: Refuted): string {
   return formatExecution(shrunk.counterexample.execution).length > LONGEST_EXECUTION
-    ? 'Again: the command is too long for a line; with --json it is the field "again".'
-    : `Again: ${command}`;
+    ? 'Reproduce: the command is too long to print; use --json and read the "again" field'
+    : `Reproduce: ${command}`;
 }

@@ -1,22 +1,27 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import { unreached } from '../../refute/reach.js';
 import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
-import { count } from '../../text/count.js';
+import { list } from '../../text/list.js';
 import type { Answer, Finding } from '../answer.js';
+import { renameProcesses } from '../pictures/naming.js';
 import type { Style } from '../style.js';
 import { againLine } from './again.js';
 import { renderDecisions } from './decisions.js';
 import { judgementData, replayData } from './json.js';
 import {
+  coinNote,
   coinWords,
+  executionScope,
   isVacuous,
   lookedWords,
   missingWords,
+  modelWords,
   propertyNames,
+  refutedWords,
   renderJudgement,
   scopeOf,
   setting,
@@ -25,15 +30,15 @@ import { sideEffectWords } from './side-effects.js';
 import { renderTrace } from './trace.js';
 import { trialsWords } from './trials.js';
 
-/** What the report on a judgement says besides. */
+/** Extra information for the report on a judgement. */
 export interface JudgementRemarks {
   /** The algorithm, as the user named it. */
   readonly source: string;
   /** Sentences for the end of the report. */
   readonly notes: readonly string[];
-  /** The command that runs a counterexample again. */
+  /** Returns the command that reproduces a counterexample. */
   readonly again: (refuted: Refuted) => string;
-  /** Where nothing was found, that is enough, though it proves nothing. */
+  /** Whether finding no counterexample counts as success, even without a proof. */
   readonly acceptUnproven: boolean;
   /** Whether the text says how a counterexample was found. */
   readonly why: boolean;
@@ -61,24 +66,25 @@ const OUTCOMES = { refuted: 'fails', proven: 'holds', 'not-found': 'incomplete' 
 
 function judgementFinding(judgement: Judgement, source: string, isEnough: boolean): Finding {
   const { algorithm, model, problem } = judgement;
-  const subject = `${algorithm}, ${setting(model)},`;
   if (judgement.kind === 'refuted') {
     const { counterexample } = judgement.shrunk;
     const message =
-      `${subject} breaks ${brokenProperty(counterexample.violation)}: ` +
-      `${explainViolation(counterexample)}, in ${formatExecution(counterexample.execution)}` +
-      coinWords(judgement);
+      `${refutedWords(judgement)}: in execution ${formatExecution(counterexample.execution)}, ` +
+      explainViolation(counterexample);
     return failure(source, 'algorithm.refuted', message);
   }
-  const satisfies = `${subject} satisfies ${propertyNames(problem)}`;
+  const satisfies = `${algorithm} satisfies ${propertyNames(problem)}`;
   const effects = sideEffectWords(judgement);
   if (judgement.kind === 'proven')
     return {
       source,
       verdict: 'proven',
-      conclusion: `${satisfies} in every execution. ${[...scopeOf(model), ...effects].join(' ')}`,
+      conclusion: [`${satisfies} in ${executionScope(model)}.`, ...scopeOf(model), ...effects].join(
+        ' ',
+      ),
     };
   const conclusion = [
+    `No counterexample was found ${setting(model)}.`,
     `${satisfies} ${lookedWords(judgement)}.`,
     missingWords(judgement),
     ...effects,
@@ -89,20 +95,22 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     : failure(source, 'algorithm.not-proven', conclusion);
 }
 
-/** An algorithm in one execution. */
-export function replayAnswer(replayed: Replayed, source: string): Answer {
+/** The answer of `run`. Text numbers the processes from `first`; JSON always numbers from 0. */
+export function replayAnswer(replayed: Replayed, source: string, first = 0): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
   const notes = uncountedNote(replayed);
-  const where = `in ${formatExecution(outcome.execution)}${coinWords(replayed)}`;
+  const where = `in execution ${formatNumbered(outcome.execution, undefined, first)}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
   const broken = violations.map((violation) => {
-    const how = explainViolation({ ...outcome, violation });
-    const message = `${algorithm} breaks ${brokenProperty(violation)} ${where}: ${how}`;
+    const how = explainViolation({ ...outcome, violation }, first);
+    const message = `${algorithm} violates ${brokenProperty(violation)} ${where}: ${how}`;
     return failure(source, 'algorithm.refuted', message);
   });
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
-    text: ({ style }) => renderReplay(replayed, style) + notesText(notes),
+    text: ({ style }) =>
+      renderReplay(replayed, style, first) +
+      notesText(notes.map((it) => renameProcesses(it, { first }))),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
@@ -120,27 +128,29 @@ function notesText(notes: readonly string[]): string {
   return notes.map((note) => `\n${note}\n`).join('');
 }
 
-/** An algorithm in one execution, for a person. */
-function renderReplay(replayed: Replayed, style: Style): string {
-  const { algorithm, model, problem, outcome, violations, trace, coin, trials } = replayed;
-  const { n, f, rounds } = model;
-  const failures = model.failures === undefined ? '' : `, ${model.failures}`;
-  const head = `${algorithm}, ${count(rounds, 'round')}, n=${n}, f=${f}${failures}`;
-  const broken = violations.map(
-    (violation) =>
-      `${style.bad(brokenProperty(violation))}: ` +
-      `${explainViolation({ ...outcome, violation })}.`,
-  );
-  const holds =
-    `${style.good('holds')}: ${propertyNames(problem)} in this ` +
-    `execution${coinWords(replayed)}.`;
-  const shown = broken.length === 0 ? 'The last trial is shown.' : 'The first failure is shown.';
+/** The text report on one execution: the verdict, then the details. */
+function renderReplay(replayed: Replayed, style: Style, first: number): string {
+  const { algorithm, model, problem, outcome, violations, trace, trials, causes = [] } = replayed;
+  const verdict =
+    violations.length === 0
+      ? `${style.good('holds')}: ${algorithm} satisfies ${propertyNames(problem)}`
+      : `${style.bad('violated')}: ${algorithm} does not satisfy ` +
+        list(violations.map(brokenProperty), 'or');
+  const reasons = [
+    ...violations.map(
+      (violation) =>
+        `${style.bad(brokenProperty(violation))}: ` +
+        `${explainViolation({ ...outcome, violation }, first)}.`,
+    ),
+    ...causes.map((it) => renameProcesses(it, { first })),
+  ];
+  const shown = violations.length === 0 ? 'last trial' : 'first failure';
   const paragraphs = [
-    `${head}${coin === undefined ? '' : `, coin ${coin}`}\n`,
-    renderDecisions(outcome, replayed, violations[0], style),
-    ...(trace === undefined ? [] : [renderTrace(trace)]),
-    `${broken.length === 0 ? holds : [...broken, ...(replayed.causes ?? [])].join('\n')}\n`,
-    ...(trials === undefined ? [] : [`${trialsWords(trials)}. ${shown}\n`]),
+    `${verdict} in this execution\nThe execution has ${modelWords(model)}${coinNote(replayed)}.\n`,
+    renderDecisions(outcome, { ...replayed, first }, violations[0], style),
+    ...(trace === undefined ? [] : [renderTrace(trace, first)]),
+    ...(reasons.length === 0 ? [] : [`${reasons.join('\n')}\n`]),
+    ...(trials === undefined ? [] : [`${trialsWords(trials)}. The ${shown} is shown.\n`]),
   ];
   return paragraphs.join('\n');
 }

@@ -40,28 +40,28 @@ export const judged = {
     properties: {
       ...texts,
       description:
-        'agreement, validity, termination, uniform (agreement among all processes, also faulty ' +
-        'ones), or a property that the algorithm brings along.',
+        'agreement, validity, termination, uniform (agreement among all processes, including ' +
+        'faulty ones), or a custom property of the algorithm.',
     },
-    agreement: { ...number, description: 'This many different values may be decided.' },
+    agreement: { ...number, description: 'Maximum number of distinct decided values.' },
     validity: { enum: VALIDITIES },
   }),
-  notes: { ...texts, description: 'More about the result, in sentences.' },
+  notes: { ...texts, description: 'Additional notes on the result.' },
 };
 
 /** What an algorithm did in an execution. */
 export const outcome = {
-  execution: { ...text, description: 'Written as in "0000 p0@1-p3".' },
+  execution: { ...text, description: 'In execution notation, such as "0000 p0@1-p3".' },
   decisions: {
     type: 'array',
-    description: 'For each process, p0 first; null where it decides nothing.',
+    description: 'Indexed by process; null if the process does not decide.',
     items: {
       anyOf: [{ type: 'null' }, object({ value: number, round: number })],
     },
   },
 };
 
-export const causes = { ...texts, description: 'Why the property breaks, in sentences.' };
+export const causes = { ...texts, description: 'Why the property is violated.' };
 
 const explanation = { explanation: text };
 const processes = { type: 'array', items: number } as const;
@@ -99,7 +99,7 @@ export function invalid(format: { readonly format: string; readonly version: num
         items: object({ code: text, message: text }, { earlierCode: text, at: place, hint: text }),
       },
     },
-    { source: { ...text, description: 'The algorithm or the argument that is refused.' } },
+    { source: { ...text, description: 'The algorithm or argument that was rejected.' } },
   );
 }
 

@@ -10,7 +10,7 @@ import { columns } from '../table.js';
 import { renderDecisions } from './decisions.js';
 import { percent } from './trials.js';
 
-/** A paragraph on the `sometimes` of an algorithm; nothing if it has none. */
+/** A paragraph on the `sometimes` checks. Empty if there are none. */
 export function renderSometimes({ sometimes }: Judgement): string {
   if (sometimes === undefined) return '';
   const lines = sometimes.map((it) => `  sometimes ${propertyName(it.name)}: ${reachWords(it)}\n`);
@@ -19,44 +19,43 @@ export function renderSometimes({ sometimes }: Judgement): string {
 
 function reachWords(it: Reachability): string {
   if (it.status !== 'reached')
-    return it.status === 'never' ? 'in no execution' : 'in none of the executions that were tried';
+    return it.status === 'never' ? 'never reached' : 'not reached in the executions tried';
   const coin = it.coin === undefined ? '' : ` with coin ${it.coin}`;
   return `reached in ${briefExecution(it.execution)}${coin}`;
 }
 
-/** Paragraphs on how early a proven algorithm decides, and on one of its runs. */
+/** Paragraphs on how early a proven algorithm decides, and an example execution. */
 export function renderOverview(
   { example, sent, decisionRounds }: ProvenOverview,
   model: Model,
   style: Style,
 ): string {
   const run = renderDecisions(example, { model, sent }, undefined, style);
-  return `${decisionRounds ? renderRounds(decisionRounds) : ''}\nA run without failures:\n\n${run}`;
+  return `${decisionRounds ? renderRounds(decisionRounds) : ''}\nA failure-free execution:\n\n${run}`;
 }
 
 function renderRounds({ isSample, executions, byRound }: DecisionRounds): string {
   const never = executions - byRound.reduce((sum, it) => sum + it, 0);
   const rows = [...byRound, never].flatMap((count, round) => {
-    const when = round < byRound.length ? `after round ${round}` : 'never';
+    const when = round < byRound.length ? `round ${round}` : 'never';
     return count === 0 ? [] : [[when, grouped(count), percent(count / executions)]];
   });
   const counted = isSample
     ? `a sample of ${groupedCount(executions, 'random execution')}`
     : `all ${groupedCount(executions, 'execution')}`;
-  return `\nWhen the last correct process decides, in ${counted}:\n${columns(rows)}`;
+  return `\nRound in which the last correct process decides (${counted}):\n${columns(rows)}`;
 }
 
 /**
- * How early an algorithm can have decided if only f′ processes fail: min(f′ + 2, f + 1), also
- * with uniform agreement (Charron-Bost and Schiper 2004).
+ * The round by which an algorithm can decide if only f′ processes fail: min(f′ + 2, f + 1). This
+ * also holds for uniform agreement (Charron-Bost and Schiper 2004).
  */
 export function earliestGoal(faulty: number, { f }: Model): number {
   return Math.min(faulty + 2, f + 1);
 }
 
 /**
- * Of an algorithm that may decide early: after which round the last correct process has decided,
- * for each number of processes that fail.
+ * For an early-deciding algorithm, the latest decision round for each number of faulty processes.
  */
 export function renderLastDecisions(lastDecisions: readonly number[], model: Model): string {
   const rows = lastDecisions.map((round, faulty) => [

@@ -4,32 +4,32 @@ import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { omittingWords } from '../../lower-bound/chain/explain-standing.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
-import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
+import { lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { isFault } from '../../lower-bound/failures/omissions.js';
 import { describeDecision, type Outcome } from '../../refute/algorithm/outcome.js';
 import { correct, involved, type Violation } from '../../refute/algorithm/property.js';
 import { count } from '../../text/count.js';
+import { renamePicture } from '../pictures/naming.js';
 import { outcomePicture } from '../pictures/outcome-picture.js';
 import { renderPicture } from '../pictures/render.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 
-/** With more processes than this, a table shows only those that break a property. */
+/** Above this many processes, the table lists only those involved in the violation. */
 const MOST_ROWS = 20;
 
-/** Rounds wrap, but one round must fit a line; and the picture should end after a few screens. */
+/** Size limits for a text diagram: a round must fit on a line, and the whole on a few screens. */
 const MOST_DRAWN = { n: 20, slots: 4000 };
 
 /** The model of an outcome, and the messages that were sent if they are known. */
 interface Shown {
   readonly model: Model;
   readonly sent?: readonly MessageSlot[] | undefined;
+  /** The number that the first process is shown with. Default: 0. */
+  readonly first?: number;
 }
 
-/**
- * What an algorithm decides in an execution, a line per process. Processes that break a property
- * are marked.
- */
+/** Renders an execution as a diagram and a table of decisions, highlighting the violation. */
 export function renderDecisions(
   outcome: Outcome,
   within: Shown,
@@ -37,16 +37,23 @@ export function renderDecisions(
   style: Style,
 ): string {
   const { inputs } = outcome.execution;
+  const { first = 0 } = within;
   const marked = violation === undefined ? [] : involved(violation);
   const shown = inputs.length <= MOST_ROWS ? [...inputs.keys()] : marked;
   const rows = shown.map((p): Cell[] => {
     const words = decisionWords(outcome, p);
     const decision: Cell = marked.includes(p) ? { words, meaning: 'bad' } : words;
-    return [`p${p}`, `proposes ${inputs[p]}`, failureWords(outcome.execution, p), decision];
+    return [
+      `p${p + first}`,
+      `input ${inputs[p]}`,
+      failureWords(outcome.execution, p, within),
+      decision,
+    ];
   });
   const rest = inputs.length - shown.length;
   return (
-    `  ${briefExecution(outcome.execution)}\n\n${picture(outcome, within)}${columns(rows, style)}` +
+    `  ${briefExecution(outcome.execution, first)}\n\n` +
+    `${picture(outcome, within)}${columns(rows, style)}` +
     `${rest === 0 ? '' : `  and ${count(rest, 'more process', 'more processes')}\n`}`
   );
 }
@@ -57,43 +64,61 @@ function decisionWords(outcome: Outcome, process: number): string {
   return correct(outcome).includes(process) ? 'decides nothing' : '';
 }
 
-/** The picture in characters, if the model is small enough for a terminal. */
-function picture(outcome: Outcome, { model, sent }: Shown): string {
+/** The text diagram, if the model is small enough for a terminal. */
+function picture(outcome: Outcome, { model, sent, first }: Shown): string {
   const { n, rounds } = model;
   if (n > MOST_DRAWN.n || n * n * rounds > MOST_DRAWN.slots)
-    return '  The picture is too large for a terminal; "sameview run … -o FILE.svg" draws it.\n\n';
+    return '  The diagram is too large for a terminal. Use "sameview run … -o FILE.svg".\n\n';
   const run = sentRun(outcome.execution, rounds, sent);
-  const text = renderPicture(outcomePicture(outcome, model, { run }), {
+  const drawn = outcomePicture(outcome, model, { run });
+  const text = renderPicture(first ? renamePicture(drawn, { first }) : drawn, {
     format: 'text',
     width: { kind: 'plain', value: 78 },
   });
   return `${text.replace(/^(?=.)/gm, '  ')}\n`;
 }
 
-function failureWords(execution: Execution, process: number): string {
+function failureWords(execution: Execution, process: number, within: Shown): string {
   const crash = execution.crashes.find((it) => it.process === process);
   return [
     omittingWords(process, execution),
-    missingWords(execution, process),
-    ...(crash === undefined ? [] : [crashWords(crash)]),
+    missingWords(execution, process, within),
+    ...(crash === undefined ? [] : [crashWords(execution, crash, within)]),
   ]
     .filter((it) => it !== '')
     .join(', ');
 }
 
-/** The messages to a process that the network loses. */
-function missingWords({ omissions = [] }: Execution, to: number): string {
-  const lost = omissions.filter(({ kind, peers }) => !isFault(kind) && peers.includes(to));
-  if (lost.length > 1) return `misses ${lost.length} messages`;
-  return lost[0] ? `misses p${lost[0].process}'s message of round ${lost[0].round}` : '';
+/** The messages to a process that were sent, but lost by the network. */
+function missingWords({ omissions = [] }: Execution, to: number, within: Shown): string {
+  const { sent, first = 0 } = within;
+  const incoming = sent?.filter((it) => it.to === to);
+  const lost = omissions.filter(
+    ({ kind, peers, process, round }) =>
+      !isFault(kind) &&
+      peers.includes(to) &&
+      (incoming?.some((it) => it.from === process && it.round === round) ?? true),
+  );
+  if (lost[0] === undefined) return '';
+  const misses = sent === undefined ? 'may miss' : 'misses';
+  return lost.length > 1
+    ? `${misses} ${lost.length} messages`
+    : `${misses} p${lost[0].process + first}'s round-${lost[0].round} message`;
 }
 
-function crashWords({ round, reaches }: Crash): string {
-  if (reaches.length === 0) return `crashes in round ${round}, reaches no process`;
-  return `crashes in round ${round}, reaches ${reaches.map((p) => `p${p}`).join(' ')}`;
+/** A crash lists the processes it could still reach, but the algorithm may send to fewer. */
+function crashWords(execution: Execution, crash: Crash, { sent, first = 0 }: Shown): string {
+  const { process, round, reaches } = crash;
+  const delivered = sent?.filter(
+    (it) => it.from === process && it.round === round && !lossAt(execution, it),
+  );
+  const reached = delivered ? reaches.filter((p) => delivered.some(({ to }) => to === p)) : reaches;
+  if (reached.length === 0) return `crashes in round ${round}, reaches no process`;
+  const names = reached.map((p) => `p${p + first}`).join(' ');
+  return `crashes in round ${round}, ${delivered ? 'reaches' : 'can reach'} ${names}`;
 }
 
-/** The run of an algorithm that sends only these messages; without them, all are sent. */
+/** The run restricted to the messages in `sent`. Keeps all messages if `sent` is undefined. */
 export function sentRun(
   execution: Execution,
   rounds: number,

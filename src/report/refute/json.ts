@@ -163,8 +163,7 @@ function outcomeData({ execution, decisions }: Outcome): object {
 }
 
 /*
- * Fields of the first release, for programs that were written for it. They stand beside those of
- * today, which say the same and more.
+ * Legacy fields from the first release, kept for compatibility alongside their replacements.
  */
 
 /** What was tried, and for what: `executions` is how many there are. */

@@ -6,7 +6,7 @@ import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { type Counterexample, correct } from '../../refute/algorithm/property.js';
-import { diagnose } from '../../refute/diagnose.js';
+import { diagnoseNumbered } from '../../refute/diagnose.js';
 import {
   brokenProperty,
   explainRefutation,
@@ -18,7 +18,6 @@ import type { Judgement, NotFound, Proven, Refuted } from '../../refute/refutati
 import type { Tipping } from '../../refute/search/tipping.js';
 import { abbreviated, count, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { crashes } from '../chain/conclusion.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import type { Repetition } from './again.js';
@@ -27,17 +26,17 @@ import { renderDecisions } from './decisions.js';
 import { sideEffectWords } from './side-effects.js';
 import { chainTrialsWords } from './trials.js';
 
-/** What stands below a counterexample. */
+/** Optional sections below a counterexample. */
 interface Extras {
-  /** A line such as how to run it again. */
+  /** An extra line, such as how to reproduce it. */
   readonly remark?: (refuted: Refuted) => string;
-  /** How it was found. */
+  /** Whether to explain how it was found. */
   readonly why?: boolean;
   /** How the reader would waive the check for module state. */
   readonly waiver?: string;
 }
 
-/** The judgement on an algorithm, for a person. */
+/** Renders a judgement as text: the verdict, then the details. */
 export function renderJudgement(judgement: Judgement, style: Style, extras: Extras = {}): string {
   switch (judgement.kind) {
     case 'refuted':
@@ -50,13 +49,12 @@ export function renderJudgement(judgement: Judgement, style: Style, extras: Extr
 }
 
 function renderRefuted(refuted: Refuted, style: Style, extras: Extras): string {
-  const { algorithm, model, causes = [] } = refuted;
+  const { causes = [] } = refuted;
   const { counterexample } = refuted.shrunk;
   const property = brokenProperty(counterexample.violation);
   const broken = `${style.bad(property)}: ${explainViolation(counterexample)}.`;
   const paragraphs = [
-    `${style.bad('refuted')}: ${algorithm}, ${setting(model)}, breaks ${property}` +
-      `${coinWords(refuted)}.`,
+    `${style.bad('refuted')}: ${refutedWords(refuted)}`,
     renderDecisions(counterexample, refuted, counterexample.violation, style).trimEnd(),
     [broken, ...causes].map((line) => `  ${line}`).join('\n'),
     ...sideEffectWords(refuted, extras.waiver).slice(0, 1),
@@ -65,6 +63,13 @@ function renderRefuted(refuted: Refuted, style: Style, extras: Extras): string {
     ...(refuted.trials === undefined ? [] : [chainTrialsWords(refuted.trials).join('\n')]),
   ];
   return `${paragraphs.join('\n\n')}\n${renderSmallest(refuted, style, extras)}`;
+}
+
+/** The verdict on a refuted algorithm, without its first word. */
+export function refutedWords(refuted: Refuted): string {
+  const { algorithm, model, shrunk } = refuted;
+  const property = brokenProperty(shrunk.counterexample.violation);
+  return `${algorithm} violates ${property} ${setting(model)}${coinNote(refuted)}`;
 }
 
 function renderSmallest(
@@ -77,9 +82,9 @@ function renderSmallest(
   const more = unsettled.length > sizes.length ? [`${unsettled.length - sizes.length} more`] : [];
   const open =
     sizes.length === 0 ? '' : ` Neither refuted nor proven: ${list([...sizes, ...more])}.`;
-  if (smallest === 'none') return `\nIt was refuted for no smaller n or f.${open}\n`;
+  if (smallest === 'none') return `\nNo counterexample was found for a smaller n or f.${open}\n`;
   const { n, f } = smallest.model;
-  const head = `The smallest size at which it was refuted is n=${n}, f=${f}.${open}`;
+  const head = `The smallest counterexample found has n=${n}, f=${f}.${open}`;
   return `\n${head}\n\n${renderRefuted(smallest, style, extras)}`;
 }
 
@@ -87,28 +92,28 @@ function renderProven(proven: Proven, style: Style, { waiver }: Extras): string 
   const { algorithm, model, problem, lastDecisions, overview } = proven;
   const scope = [...scopeOf(model), ...sideEffectWords(proven, waiver)];
   return (
-    `${style.good('proven')}: in every execution, ${setting(model)}, ${algorithm} satisfies ` +
-    `${propertyNames(problem)}.\n${coverageWords(proven)}\n` +
+    `${style.good('proven')}: ${algorithm} satisfies ${propertyNames(problem)}\n` +
+    `This covers ${executionScope(model)}.\n\n${coverageWords(proven)}\n` +
     `${scope.join('\n')}\n${renderSometimes(proven)}` +
     (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`) +
     (overview === undefined ? '' : renderOverview(overview, model, style))
   );
 }
 
-/** What a proof covers and what it does not: a real network may do more than the model. */
+/** States the assumptions of a proof, because a real network may behave worse than the model. */
 export function scopeOf(model: Model): readonly string[] {
   const { blamesProcesses, omits } = failuresOf(model);
-  const never = 'No message came late, twice or changed.';
-  if (model.f === 0) return [`No process failed, and no message was lost. ${never}`];
+  const never = 'Messages are never delayed, duplicated or corrupted.';
+  if (model.f === 0) return ['The model has no faulty processes and no lost messages.', never];
   if (!blamesProcesses)
     return [
-      `Any message could be lost, up to ${model.f} in each round.`,
-      `No process crashed. ${never}`,
+      `In this model, the network may lose up to ${count(model.f, 'message')} per round.`,
+      `Processes never crash. ${never}`,
     ];
-  const omitting = omits.length === 0 ? '' : `, or omit to ${omits.join(' or to ')} any message`;
+  const omitting = omits.length === 0 ? '' : `, or fail to ${omits.join(' or ')} any message`;
   return [
-    `A faulty process could stop for good, also halfway through sending${omitting}.`,
-    `No message between correct processes was lost. ${never}`,
+    `In this model, a faulty process may crash, even partway through sending${omitting}.`,
+    'Messages between correct processes always arrive, on time, once and unchanged.',
   ];
 }
 
@@ -119,16 +124,24 @@ function coverageWords({ coverage, executions, sideEffects }: Proven): string {
   return coverage.kind === 'merged'
     ? `${all}${executions === undefined ? '' : ' executions'} were merged into ` +
         `${groupedCount(coverage.states, 'state')}.`
-    : `${groupedCount(coverage.executions, 'execution')} were tried; every other one looks to ` +
-        `every process like one of them. They could not be merged: ${coverage.because}.`;
+    : `${groupedCount(coverage.executions, 'execution')} were run, and every other execution is ` +
+        `indistinguishable from one of them. Merging was not possible because ${coverage.because}.`;
 }
 
 function renderNotFound(notFound: NotFound, style: Style, { waiver }: Extras): string {
   const { algorithm, model, problem } = notFound;
   const verdict = isVacuous(notFound) ? style.bad('not reached') : style.warning('not refuted');
+  const never = (notFound.sometimes ?? []).filter(({ status }) => status === 'never');
+  const finding = isVacuous(notFound)
+    ? `${algorithm} never reaches ${list(
+        never.map(({ name }) => propertyName(name)),
+        'or',
+      )}`
+    : `${algorithm} passed all tests`;
   return (
-    `${verdict}: ${algorithm}, ${setting(model)}, satisfies ` +
-    `${propertyNames(problem)} ${lookedWords(notFound)}.\n${missingWords(notFound)}\n` +
+    `${verdict}: ${finding} ${setting(model)}\n` +
+    `It satisfies ${propertyNames(problem)} ${lookedWords(notFound)}. ` +
+    `${missingWords(notFound)}\n` +
     sideEffectWords(notFound, waiver)
       .map((it) => `${it}\n`)
       .join('') +
@@ -144,33 +157,58 @@ export function isVacuous({ sometimes = [] }: Judgement): boolean {
 export function missingWords(notFound: NotFound): string {
   const names = unreached(notFound).map(({ name }) => propertyName(name));
   return names.length === 0
-    ? 'Nothing is proven.'
-    : `But none of them reaches ${list(names, 'or')}.`;
+    ? 'This is not a proof.'
+    : `However, none of these executions reaches ${list(names, 'or')}.`;
 }
 
-/** Nothing for an algorithm that uses no coin. */
+/** Empty if the algorithm uses no coin. */
 export function coinWords({ coin }: { readonly coin?: number }): string {
   return coin === undefined ? '' : ` with coin ${coin}`;
+}
+
+/** Like `coinWords`, for the end of a sentence that already contains "with". */
+export function coinNote({ coin }: { readonly coin?: number }): string {
+  return coin === undefined ? '' : ` (coin ${coin})`;
 }
 
 export function lookedWords(notFound: NotFound): string {
   const { coins, isComplete, isCompleteForCoins } = notFound;
   const where = isComplete || isCompleteForCoins ? 'in every execution' : extentWords(notFound);
   if (coins === undefined) return where;
-  const tried = `${coins.length === 1 ? 'coin' : 'the coins'} ${list(coins.map(String))}`;
-  return `${where}, with ${tried}; other coins were not tried`;
+  const tried = `${coins.length === 1 ? 'coin' : 'coins'} ${list(coins.map(String))}`;
+  return `${where}, but only ${tried} ${coins.length === 1 ? 'was' : 'were'} tried`;
 }
 
 function extentWords({ looked, executions }: NotFound): string {
   if (looked.kind === 'random')
-    return `in ${groupedCount(looked.tried, 'execution')} drawn at random with seed ${looked.seed}`;
+    return `in ${groupedCount(looked.tried, 'random execution')} (seed ${looked.seed})`;
   if (looked.kind === 'merged') return `up to the limit of ${groupedCount(looked.states, 'state')}`;
-  const all = executions === undefined ? 'many more' : abbreviated(executions);
-  return `in ${groupedCount(looked.executions, 'execution')} of ${all}`;
+  const all = executions === undefined ? '' : ` out of ${abbreviated(executions)}`;
+  return `in the first ${groupedCount(looked.executions, 'execution')}${all}`;
 }
 
 export function setting(model: Model): string {
-  return `in ${count(model.rounds, 'round')} among n=${model.n} processes if ${crashes(model)}`;
+  return `in ${modelWords(model)}`;
+}
+
+/** What a proof covers, as a noun phrase. */
+export function executionScope(model: Model): string {
+  return `every execution of ${modelWords(model)}`;
+}
+
+/** For example, "1 round with n=3 processes and up to 1 crash". */
+export function modelWords(model: Model): string {
+  const processes = count(model.n, 'process', 'processes');
+  return `${count(model.rounds, 'round')} with n=${processes} and ${failureBudget(model)}`;
+}
+
+function failureBudget(model: Model): string {
+  const { f, failures = 'crash' } = model;
+  if (f === 0) return 'no failures';
+  if (failures === 'crash') return `up to ${count(f, 'crash', 'crashes')}`;
+  return failuresOf(model).blamesProcesses
+    ? `up to ${count(f, 'faulty process', 'faulty processes')} (${failures.replace('-', ' ')})`
+    : `up to ${count(f, 'lost message')} per round`;
 }
 
 export function propertyNames({ properties, agreement }: Judgement['problem']): string {
@@ -182,7 +220,7 @@ export function propertyNames({ properties, agreement }: Judgement['problem']): 
   return list(properties.map(name));
 }
 
-/** Paragraphs on how a counterexample was found, and how it was made simpler. */
+/** Paragraphs on how a counterexample was found and shrunk. */
 function whyParagraphs(refuted: Refuted): readonly string[] {
   const { found, counterexample } = refuted;
   const tipping = found.method === 'proof' ? found.tipping : undefined;
@@ -200,7 +238,7 @@ function renderLink({ before, after }: Tipping, { execution }: Counterexample): 
     const decisions = correct(outcome)
       .slice(0, 8)
       .map((p) => `p${p}:${outcome.decisions[p]?.value ?? '-'}`);
-    const mark = outcome.execution === execution ? '← wrong' : '';
+    const mark = outcome.execution === execution ? '← violation' : '';
     return [side, briefExecution(outcome.execution), decisions.join(' '), mark];
   };
   return columns([row('before', before), row('after', after)]);
@@ -217,29 +255,31 @@ function shrinkingWords({ shrunk: { minimal, runs, counterexample } }: Refuted):
   const { execution } = counterexample;
   const tried = `(${count(runs, 'execution')} tried)`;
   if (execution.crashes.length === 0 && !execution.omissions?.length)
-    return 'The counterexample needs no failure.';
-  if (!minimal) return `The search for a simpler counterexample ended at its limit ${tried}.`;
+    return 'The counterexample has no failures.';
+  if (!minimal) return `The search for a simpler counterexample reached its limit ${tried}.`;
   const failure = execution.omissions ? 'failure' : 'crash';
-  const others = faultyIn(execution).size > 0 ? `no ${failure} and ` : '';
-  return `In the counterexample above ${others}no lost message can be left out ${tried}.`;
+  const others = faultyIn(execution).size > 0 ? `${failure} or ` : '';
+  return `The counterexample is minimal: no ${others}lost message can be removed ${tried}.`;
 }
 
-/** Why an algorithm cannot be judged. An exception has its stack, and the line that repeats it. */
+/** Explains why an algorithm cannot be checked. Exceptions get a stack trace and a command. */
 export function faultDiagnostic(
   fault: AlgorithmFault,
   directory: string,
   again: (repetition: Repetition) => string,
+  first = 0,
 ): Diagnostic {
-  if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnose(fault);
+  const diagnostic = diagnoseNumbered(fault, first);
+  if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnostic;
   const { execution, model, coin, stack = [] } = fault;
   // On Windows, a frame has backslashes or slashes, depending on how its module was loaded.
   const prefixes = [`${directory}\\`, `${directory.replaceAll('\\', '/')}/`] as const;
   const relative = (frame: string): string =>
     frame.replace(prefixes[0], '').replace(prefixes[1], '');
   const frames = stack.map((it) => `    at ${relative(it)}\n`).join('');
-  const head = frames === '' ? 'what it throws has no stack' : 'it was thrown';
+  const head = frames === '' ? 'the thrown value has no stack trace' : 'stack trace:';
   return {
-    ...diagnose(fault),
-    hint: `${head}\n${frames}Again: ${again({ execution, model, coin })}`,
+    ...diagnostic,
+    hint: `${head}\n${frames}Reproduce: ${again({ execution, model, coin })}`,
   };
 }

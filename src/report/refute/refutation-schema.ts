@@ -32,12 +32,12 @@ const coverage = {
     object(
       { kind: { const: 'merged' }, states: counted, transitions: counted },
       {},
-      { description: 'All executions at once; those that come to the same state are one.' },
+      { description: 'All executions, merging those that reach the same state.' },
     ),
     object(
       { kind: { const: 'each' }, executions: counted, because: text },
       {},
-      { description: 'One execution after the other, because they cannot be merged.' },
+      { description: 'Executions run one by one, because they cannot be merged.' },
     ),
     object({ kind: { const: 'random' }, executions: counted, seed: number }),
   ],
@@ -45,16 +45,16 @@ const coverage = {
 
 const executions = {
   ...counted,
-  description: 'How many executions the model has. Left out if they were not counted.',
+  description: 'How many executions the model has. Omitted if they were not counted.',
 };
 
 const refuted = {
-  property: { ...text, description: 'The property that breaks.' },
+  property: { ...text, description: 'The violated property.' },
   explanation: texts,
   found: object(
     {
       method: { enum: ['proof', 'exhaustive', 'random'] },
-      runs: { ...counted, description: 'The executions that were run one by one.' },
+      runs: { ...counted, description: 'Number of executions run individually.' },
     },
     { coverage, ...earlierFound },
   ),
@@ -62,9 +62,9 @@ const refuted = {
   shrunk: object(
     { ...outcome, violation, runs: counted, minimal: { type: 'boolean' } },
     { explanation: { ...text, deprecated } },
-    { description: 'A simpler counterexample; minimal: nothing more can be left out.' },
+    { description: 'The shrunk counterexample. It is minimal if nothing more can be removed.' },
   ),
-  again: { ...text, description: 'The command that runs the simpler counterexample again.' },
+  again: { ...text, description: 'The command that reproduces the shrunk counterexample.' },
 };
 
 const tipping = object(
@@ -83,14 +83,14 @@ const tipping = object(
 const lastDecisions = {
   type: 'array',
   description:
-    'Of an algorithm that may decide early: after which round the last correct process has ' +
+    'For an early-deciding algorithm, the round by which every correct process has ' +
     'decided, for each number of faulty processes. The goal is min(faulty + 2, f + 1).',
   items: object({ faulty: number, round: number, goal: number }),
 };
 
 const sometimes = {
   type: 'array',
-  description: 'What some execution must reach. Unless all is reached, nothing is proven.',
+  description: 'Reachability checks. A proof requires all of them to be reached.',
   items: object(
     { name: text, status: { enum: ['reached', 'never', 'not-seen'] } },
     { execution: text, coin },
@@ -104,7 +104,7 @@ const decisionRounds = object(
     byRound: { type: 'array', items: counted },
   },
   {},
-  { description: 'In how many executions the last correct process decides after round 0, 1, …' },
+  { description: 'Execution counts, indexed by the round of the last correct decision.' },
 );
 
 /** The JSON Schema (2020-12) of what `sameview refute --json` writes. */
@@ -112,8 +112,8 @@ export const refutationSchema = {
   $schema: DIALECT,
   title: 'sameview/refutation 1',
   description:
-    'What is known about an algorithm: it is refuted, proven, or no counterexample was found ' +
-    '(not-found); or it could not be judged (invalid). Every count is a string.',
+    'The result of checking an algorithm: refuted, proven, no counterexample found ' +
+    '(not-found), or could not be checked (invalid). Every count is a string.',
   oneOf: [
     object(
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
@@ -138,7 +138,7 @@ export const refutationSchema = {
         smallest: object(
           { model: modelSchema, ...refuted },
           { algorithm: text, tipping, coin, causes },
-          { description: 'The same for the smallest n and f.' },
+          { description: 'The counterexample for the smallest n and f.' },
         ),
       },
     ),
@@ -149,10 +149,10 @@ export const refutationSchema = {
         lastDecisions,
         sometimes,
         decisionRounds,
-        example: object(outcome, {}, { description: 'A run without failures.' }),
+        example: object(outcome, {}, { description: 'A failure-free execution.' }),
         scope: {
           ...texts,
-          description: 'What could happen in the executions, and what could not.',
+          description: 'The assumptions of the model.',
         },
         ...earlierSearch,
       },
@@ -173,8 +173,8 @@ const messages = {
 const trace = {
   type: 'array',
   description:
-    'What happened in each round, with messages and states as text. In round 0 every process ' +
-    'only begins. A process that crashes in the round has no state.',
+    'What happened in each round, with messages and states as text. Round 0 holds the initial ' +
+    'states. A process that crashes in the round has no state.',
   items: object({
     round: number,
     steps: {
@@ -192,7 +192,7 @@ export const runResultSchema = {
   $schema: DIALECT,
   title: 'sameview/run-result 1',
   description:
-    'What an algorithm does in one execution: all properties hold, or some are violated; or it ' +
+    'The result of one execution: all properties hold, some are violated, or the algorithm ' +
     'could not be run (invalid).',
   oneOf: [
     object(

@@ -7,8 +7,8 @@ export const WAIVERS = { command: '--assume-stateless', test: 'assumeStateless: 
 
 const UNCHECKED: Readonly<Record<NonNullable<SideEffects['unchecked']>, string>> = {
   waived: 'You turned that check off.',
-  host: 'That cannot be checked here; the sameview command checks it.',
-  module: 'That could not be checked, because its code reaches too much, or hidden, data.',
+  host: 'That cannot be checked here, but the sameview command checks it.',
+  module: 'That could not be checked, because the code uses hidden data or too much data.',
 };
 
 /** What a verdict assumes about side effects, or why they prevent a proof. */
@@ -38,8 +38,8 @@ function changeWords(name: string, isShared: boolean): readonly string[] {
   const head = `The algorithm changes ${name}, which is not part of a process's state.`;
   return isShared
     ? [
-        `${head} All processes had to share it.`,
-        'To separate them, keep it in a variable of a module, and pass the path of that module.',
+        `${head} It was shared by all processes.`,
+        "To give each process a copy, keep it in a module variable and pass the module's path.",
       ]
     : [`${head} Each process got its own copy, and executions could not be merged.`];
 }

@@ -2,7 +2,7 @@ import type { TracedMessage, TracedRound, TracedStep } from '../../refute/simula
 import { count } from '../../text/count.js';
 import { columns } from '../table.js';
 
-/** This many processes are shown in a round. */
+/** Maximum number of processes shown per round. */
 const MOST_ROWS = 20;
 
 const WIDTH = 100;
@@ -10,10 +10,25 @@ const WIDTH = 100;
 /** Up to 80 characters that end before a space, or else any 80. */
 const LINE = /\S.{0,79}(?= |$)|\S{80}/gu;
 
-/** What each process sent, received and then knew in each round: a table for each. */
-export function renderTrace(rounds: readonly TracedRound[]): string {
+/** Renders one table per round with the messages and state of each process. */
+export function renderTrace(rounds: readonly TracedRound[], first = 0): string {
   const n = rounds[0]?.steps.length ?? 0;
-  return rounds.map((it) => roundText(it, n)).join('\n');
+  return rounds.map((it) => roundText(numberedFrom(first, it), n)).join('\n');
+}
+
+/** Shifts process numbers for display. States and messages are user data, so they are kept. */
+function numberedFrom(first: number, { round, steps }: TracedRound): TracedRound {
+  const shift = (messages: readonly TracedMessage[]) =>
+    messages.map((it) => ({ ...it, peers: it.peers.map((p) => p + first) }));
+  return {
+    round,
+    steps: steps.map((it) => ({
+      ...it,
+      process: it.process + first,
+      sends: shift(it.sends),
+      receives: shift(it.receives),
+    })),
+  };
 }
 
 function roundText({ round, steps }: TracedRound, n: number): string {
@@ -22,12 +37,12 @@ function roundText({ round, steps }: TracedRound, n: number): string {
   const fits = table.split('\n').every((line) => line.length <= WIDTH);
   const rest = steps.length - MOST_ROWS;
   return (
-    `${round === 0 ? 'At the beginning' : `Round ${round}`}\n${fits ? table : asList(shown, n)}` +
+    `${round === 0 ? 'Initial states' : `Round ${round}`}\n${fits ? table : asList(shown, n)}` +
     (rest > 0 ? `  and ${count(rest, 'more process', 'more processes')}\n` : '')
   );
 }
 
-/** A column in which nothing stands is left out. */
+/** Omits empty columns. */
 function asTable(steps: readonly TracedStep[], n: number): string {
   const shown = PARTS.filter(([, textsOf]) => steps.some((step) => textsOf(step, n).length > 0));
   const rows = steps.map((step) => [

@@ -7,19 +7,19 @@ import { grouped, groupedCount } from '../../text/count.js';
 /** How often an execution failed, as a clause. */
 export function trialsWords({ count, seed, failures }: Trials): string {
   return (
-    `${grouped(failures)} of ${groupedCount(count, 'trial')} with seed ${seed} broke a ` +
+    `${grouped(failures)} of ${groupedCount(count, 'trial')} with seed ${seed} violated a ` +
     `property (${percent(failures / count)})`
   );
 }
 
-/** The worst execution of the chain beside the bound, one sentence a line. */
+/** Compares the chain's worst execution with the bound, one sentence per line. */
 export function chainTrialsWords(trials: ChainTrials): readonly string[] {
   const { along, worst } = trials;
   const bound = `1/(L+1) = 1/${along.length} (${percent(1 / along.length)})`;
   return [
-    `Of the chain's ${grouped(along.length)} executions the worst is ` +
+    `The worst of the chain's ${grouped(along.length)} executions is ` +
       `${briefExecution(worst.execution)}.`,
-    `There ${trialsWords(trials)}.`,
+    `In that execution, ${trialsWords(trials)}.`,
     `Every algorithm fails in one of these executions with probability at least ${bound}.`,
   ];
 }
