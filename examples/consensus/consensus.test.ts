@@ -12,13 +12,13 @@ test('it solves consensus in every execution with four processes and two crashes
   await expectCorrect(MODULE, { n: 4, f: 2 });
 });
 
-test('a round less is not enough, and the message shows where it fails', async () => {
+test('one round fewer is not enough, and the message shows where it fails', async () => {
   await expect(expectCorrect(MODULE, { n: 4, f: 2, rounds: 2 })).rejects.toThrow(
     'p2 decides 0 and p3 decides 1, and both are correct',
   );
 });
 
-test('no process ever holds a value that nobody proposes', async ({ signal }) => {
+test('no process ever holds a value that is not an input', async ({ signal }) => {
   await expectCorrect(algorithm, {
     n: 4,
     f: 2,
@@ -29,7 +29,7 @@ test('no process ever holds a value that nobody proposes', async ({ signal }) =>
   });
 });
 
-test('no process decides a larger value than it proposes', () => {
+test('no process decides a value larger than its input', () => {
   const model = { n: 5, f: 2, rounds: 3 };
   fc.assert(
     fc.property(executions(model), (execution) => {

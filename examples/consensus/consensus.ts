@@ -1,7 +1,7 @@
 import type { Algorithm } from 'sameview';
 
 /**
- * Every process keeps the smallest value that it has heard of, tells it to all others, and decides
+ * Every process keeps the smallest value that it has seen, sends it to all the others, and decides
  * it after f + 1 rounds.
  */
 export const algorithm: Algorithm<number, number> = {

@@ -18,7 +18,7 @@ interface State {
 /** Paxos in rounds. The coordinator must take the newest vote that it hears of. */
 export const newest = lastVoting('LastVoting', (a, b) => b.phase - a.phase);
 
-/** A mistake that one crash does not show, but lost messages do. */
+/** A bug that lost messages expose, but a single crash does not. */
 export const oldest = lastVoting('LastVoting with the oldest vote', (a, b) => a.phase - b.phase);
 
 /** Two phases, led by p0 and p1. */

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import type { Execution } from '../kernel/model/execution.js';
-import { formatNumbered } from '../lower-bound/chain/notation.js';
+import { formatExecution } from '../lower-bound/chain/notation.js';
 import { closest } from '../text/closest.js';
 import { visible } from '../text/escape.js';
 import { quote } from '../text/json.js';
@@ -15,22 +15,27 @@ import { DEMANDS } from './algorithm/property.js';
 
 /** Describes why an algorithm cannot be checked: what it did, in which call and execution. */
 export function diagnose(fault: AlgorithmFault): Diagnostic {
-  return diagnoseNumbered(fault, 0);
+  return diagnoseRenamed(fault, (text) => text);
 }
 
-/** Like `diagnose`, but numbers processes from `first`. */
-export function diagnoseNumbered(fault: AlgorithmFault, first: number): Diagnostic {
+/** Renames the processes in a piece of text. It is never applied to the user's own text. */
+type Rename = (text: string) => string;
+
+/** Like `diagnose`, with other names for the processes. */
+export function diagnoseRenamed(fault: AlgorithmFault, rename: Rename): Diagnostic {
   const hint = hintFor(fault);
   const coin = fault.coin !== undefined && 'execution' in fault ? ` with coin ${fault.coin}` : '';
   return diagnosticOf(
     fault.code,
     undefined,
-    visible(messageOf(fault, first) + coin),
+    visible(messageOf(fault, rename) + coin),
     hint && visible(hint),
   );
 }
 
-function messageOf(fault: AlgorithmFault, first: number): string {
+function messageOf(fault: AlgorithmFault, rename: Rename): string {
+  const did = ({ call, execution }: { call: Call; execution: Execution }, action: string) =>
+    `${show(call, rename)} ${action} ${where(execution, rename)}`;
   switch (fault.code) {
     case 'algorithm.unloadable':
     case 'algorithm.shape':
@@ -47,24 +52,24 @@ function messageOf(fault: AlgorithmFault, first: number): string {
     case 'algorithm.not-comparable':
       return `executions of this algorithm cannot be merged because ${fault.reason}`;
     case 'algorithm.threw':
-      return `${show(fault.call, first)} threw ${fault.error} ${where(fault.execution, first)}`;
+      return did(fault, `threw ${fault.error}`);
     case 'algorithm.async':
-      return `${show(fault.call, first)} returned a promise ${where(fault.execution, first)}`;
+      return did(fault, 'returned a promise');
     case 'algorithm.inbox-changed':
-      return `${show(fault.call, first)} modified its inbox ${where(fault.execution, first)}`;
+      return did(fault, 'modified its inbox');
     case 'algorithm.message':
-      return `${show(fault.call, first)} returned ${fault.reason} ${where(fault.execution, first)}`;
+      return did(fault, `returned ${fault.reason}`);
     case 'algorithm.decision':
-      return `${show(fault.call, first)} returned ${fault.found} ${where(fault.execution, first)}`;
+      return did(fault, `returned ${fault.found}`);
     case 'algorithm.not-deterministic':
-      return notDeterministic(fault, first);
+      return notDeterministic(fault, rename);
     case 'algorithm.time':
-      return `${stoppedAt(fault, first)} exceeded the time limit`;
+      return `${stoppedAt(fault, rename)} exceeded the time limit`;
     case 'algorithm.memory':
-      return `${stoppedAt(fault, first)} exceeded the memory limit`;
+      return `${stoppedAt(fault, rename)} exceeded the memory limit`;
     case 'algorithm.exited': {
       const error = fault.error === undefined ? '' : `: ${fault.error}`;
-      return `${stoppedAt(fault, first)} terminated its host process${error}`;
+      return `${stoppedAt(fault, rename)} terminated its host process${error}`;
     }
   }
 }
@@ -104,27 +109,27 @@ function propertyHint(name: string, own: readonly string[]): string {
   );
 }
 
-function notDeterministic(fault: NotDeterministicFault, first: number): string {
+function notDeterministic(fault: NotDeterministicFault, rename: Rename): string {
   const { execution, other, process, decisions } = fault;
   const [one, two] = decisions;
-  const name = `p${process + first}`;
+  const name = rename(`p${process}`);
   return execution === other
-    ? `${name} decided ${one} ${where(execution, first)}, but ${two} when it was repeated`
-    : `${name} decided ${one} ${where(execution, first)} but ${two} ${where(other, first)}, ` +
+    ? `${name} decided ${one} ${where(execution, rename)}, but ${two} when it was repeated`
+    : `${name} decided ${one} ${where(execution, rename)} but ${two} ${where(other, rename)}, ` +
         'although it has the same view in both';
 }
 
 /** A module that exits abruptly may have got further than it reported. */
-function stoppedAt({ code, execution, call }: StoppedFault, first: number): string {
+function stoppedAt({ code, execution, call }: StoppedFault, rename: Rename): string {
   if (call !== undefined)
-    return show(call, first) + (execution === undefined ? '' : ` ${where(execution, first)}`);
+    return show(call, rename) + (execution === undefined ? '' : ` ${where(execution, rename)}`);
   return code === 'algorithm.time' ? 'loading the module' : 'loading or first calling the module';
 }
 
-function show({ function: name, process, round }: Call, first: number): string {
-  return `${name} for p${process + first}${round === 0 ? '' : ` in round ${round}`}`;
+function show({ function: name, process, round }: Call, rename: Rename): string {
+  return `${name} for ${rename(`p${process}`)}${round === 0 ? '' : ` in round ${round}`}`;
 }
 
-function where(execution: Execution, first: number): string {
-  return `in execution ${formatNumbered(execution, undefined, first)}`;
+function where(execution: Execution, rename: Rename): string {
+  return `in execution ${rename(formatExecution(execution))}`;
 }

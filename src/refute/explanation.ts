@@ -18,17 +18,13 @@ import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { Refuted, SearchExtent } from './refutation.js';
 import type { Tipping } from './search/tipping.js';
 
-/** Describes the violation in a counterexample as a clause, numbering processes from `first`. */
-export function explainViolation(
-  { execution, decisions, violation }: Counterexample,
-  first = 0,
-): string {
-  const name = (p: number) => `p${p + first}`;
+/** Describes the violation in a counterexample as a clause. */
+export function explainViolation({ execution, decisions, violation }: Counterexample): string {
   switch (violation.property) {
     case 'validity':
-      return `${name(violation.process)} decides ${violation.value}, ${NOT_ALLOWED[violation.validity]}`;
+      return `p${violation.process} decides ${violation.value}, ${NOT_ALLOWED[violation.validity]}`;
     case 'termination':
-      return `${name(violation.process)} is correct but has not decided by the end of the last round`;
+      return `p${violation.process} is correct but has not decided by the end of the last round`;
     case 'own': {
       const { round, reason = 'the property does not hold' } = violation;
       const when = round === 0 ? 'initially, ' : `after round ${round}, `;
@@ -36,7 +32,7 @@ export function explainViolation(
     }
     default: {
       const deciding = violation.processes.map(
-        (p) => `${name(p)} decides ${decisions[p]?.value}${failingWords(p, execution)}`,
+        (p) => `p${p} decides ${decisions[p]?.value}${failingWords(p, execution)}`,
       );
       const all = violation.processes.length === 2 ? 'both' : 'all of them';
       const words = list(deciding);

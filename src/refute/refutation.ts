@@ -32,7 +32,7 @@ export type WhereFound =
     }
   | { readonly method: 'random'; readonly tried: number; readonly seed: number };
 
-/** What was judged, and by what. */
+/** The algorithm that was checked, with its model and problem. */
 interface Judged {
   readonly algorithm: string;
   readonly model: Model;

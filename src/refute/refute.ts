@@ -51,7 +51,7 @@ export type Method =
       readonly trials?: number;
       readonly seed?: number;
     }
-  /** `limit`: the most states, or executions where these cannot be merged; default: all. */
+  /** `limit`: maximum number of states (or executions, if they cannot be merged). */
   | { readonly kind: 'exhaustive'; readonly limit?: number | undefined }
   /** `limit`: how many executions, default 10,000. The same seed draws the same ones; default 1. */
   | {
@@ -208,7 +208,7 @@ interface Inquiry {
   readonly request: Request;
 }
 
-/** The most states that are searched if the caller did not ask for all executions. */
+/** The state limit when the caller did not request an exhaustive search. */
 const MOST_STATES = 100_000;
 
 /** How many random executions are tried by default. */

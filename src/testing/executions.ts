@@ -9,8 +9,8 @@ import { withFailures } from '../lower-bound/failures/omissions.js';
 type Arbitrary<T> = import('fast-check').Arbitrary<T>;
 
 /**
- * Executions of a model for fast-check, which must be installed. They shrink towards fewer
- * failures, earlier ones, fewer lost messages, and processes that propose 0.
+ * A fast-check arbitrary for the executions of a model. Requires fast-check to be installed.
+ * Executions shrink towards fewer and earlier failures, fewer lost messages, and inputs of 0.
  */
 export function executions(model: Model): Arbitrary<Execution> {
   const { n, rounds, values = 2 } = model;

@@ -1,5 +1,5 @@
 /**
- * For the tests of an algorithm: with vitest, node:test or any other runner, and with fast-check.
+ * Helpers for testing an algorithm with vitest, node:test, fast-check or any other test runner.
  *
  * @module sameview/testing
  */

@@ -12,9 +12,9 @@ export async function performInWorker(task: Task, limits: Limits): Promise<TaskR
 
 const LOOK_EVERY_MS = 50;
 
-/** Does a task in a new worker, which loads the module anew, and ends it. */
+/** Runs a task in a new worker, which reloads the module, and then terminates the worker. */
 async function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
-  // A page that is a file has no right to the address of its own script here.
+  // A page opened from a file may not load its own script URL here.
   const address = URL.createObjectURL(new Blob([place.script]));
   const worker = new Worker(address);
   try {

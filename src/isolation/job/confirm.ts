@@ -8,7 +8,7 @@ import type { Task, TaskResult } from './task.js';
 /**
  * Does a task, and runs each counterexample that it finds again. If a process then decides
  * otherwise, its decisions do not depend on its view alone: the algorithm is faulty, not refuted.
- * @param perform does a task in a new thread, which loads the module anew
+ * @param perform runs a task in a new thread, which reloads the module
  */
 export async function performConfirmed(
   task: Task,

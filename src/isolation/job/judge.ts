@@ -51,7 +51,7 @@ function changedFault(name: string | undefined): TaskResult | undefined {
     : { kind: 'faulty', fault: { code: 'algorithm.built-in-changed', name } };
 }
 
-/** The objects of the language that our own code uses while an algorithm is judged. */
+/** The built-ins that sameview relies on while it checks an algorithm. */
 const NAMES = [
   'Object',
   'Function',

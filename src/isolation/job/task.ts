@@ -13,7 +13,7 @@ import type { Translations } from '../load/modules.js';
 export interface Task {
   readonly reference: string;
   readonly directory: string;
-  /** A bundled algorithm keeps nothing in its module, so loading it anew would show nothing. */
+  /** A bundled algorithm has no module state, so reloading it would reveal nothing. */
   readonly isBundled?: boolean;
   readonly job:
     | { readonly kind: 'refute'; readonly setting: Request }

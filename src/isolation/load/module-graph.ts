@@ -9,14 +9,14 @@ export interface TranslatedModule {
   readonly imports: Readonly<Record<string, number>>;
 }
 
-/** A module, which comes first, and all that it imports by a fixed name, except for sameview. */
+/** A module followed by all its static imports, except sameview itself. */
 export interface ModuleGraph {
   readonly modules: readonly TranslatedModule[];
   /** Imports that are no file: those of Node, or mistakes. */
   readonly missing: readonly { readonly name: string; readonly from: string }[];
 }
 
-/** Comments and strings are matched, too, so that a `require` inside of them is passed over. */
+/** Comments and strings are matched, too, so that a `require` inside them is skipped. */
 const REQUIRE = /\brequire\((["'])(.+?)\1\)|^\s*\/\*[\s\S]*?\*\/|\/\/.*|"[^"\n]*"|'[^'\n]*'/gm;
 
 /** Reads a module and its imports, as far as they are `wanted`, and runs none of them. */

@@ -55,7 +55,7 @@ process.stdin
   // The program that could stop this process is gone.
   .on('close', endAll);
 
-/** Ends this process and all that the algorithm started. */
+/** Ends this process and every process that the algorithm started. */
 function endAll(): void {
   if (mark !== undefined) endMarked(mark);
   endGroup(process.pid);

@@ -26,7 +26,7 @@ const OUT_OF_MEMORY: readonly unknown[] = ['SIGKILL', 'SIGABRT', 'SIGTRAP', 'SIG
 /** How V8 begins what it prints when it gives up. */
 const LAST_WORDS = /\s*(<--- Last few GCs|#\s+# Fatal|FATAL ERROR:)/;
 
-/** Does a task in a new process; at the end, all that the algorithm started there ends, too. */
+/** Runs a task in a new process, then ends it and any processes that the algorithm started. */
 export async function performInProcess(task: Task, limits: Limits): Promise<TaskResult> {
   limits.signal?.throwIfAborted();
   const mark = randomBytes(16).toString('hex');

@@ -1,87 +1,78 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 
-/**
- * A message as it arrives. Both are frozen: what has been sent is the receiver's to read, not to
- * change.
- */
+/** A delivered message. It is frozen, so the receiver can read it but not modify it. */
 export interface Received<Message> {
   readonly from: number;
   readonly message: Message;
 }
 
-/** What an execution comes to, per process, p0 first. */
+/** The result of an execution. Arrays are indexed by process. */
 export interface Summary {
   readonly inputs: readonly Value[];
-  /** Undefined where a process decides nothing. */
+  /** Undefined for a process that does not decide. */
   readonly decisions: readonly (Value | undefined)[];
   /** True for a process that neither crashes nor omits a message. */
   readonly isCorrect: readonly boolean[];
-  /** True if the network loses a message, which makes no process faulty; otherwise left out. */
+  /** True if the network loses a message, which does not make any process faulty. */
   readonly isMessageLost?: boolean;
 }
 
-/** A property of one's own: does it hold? A text says why not. */
+/** A custom property. Returns true if it holds, or false or a reason if it is violated. */
 export type Predicate = (summary: Summary) => boolean | string;
 
 /**
- * A synchronous consensus algorithm as a module of plain functions. Processes count from 0, rounds
- * from 1. Every function must depend on its arguments alone (L1: equal views give equal decisions);
- * what it answers to the same arguments twice must be the same.
+ * A synchronous consensus algorithm, written as plain functions. Processes count from 0 and rounds
+ * from 1. Every function must be deterministic and depend only on its arguments, so that equal
+ * views lead to equal decisions.
  *
- * In round k every process that has not crashed before sends, then every process that does not
- * crash in round k or before receives what reached it. An omitting process does all of this, but
- * some messages from it or to it do not arrive.
+ * In round k, every process that has not yet crashed sends its messages. Then every process that
+ * survives round k receives the messages that reached it. A process with omission failures takes
+ * the same steps, but some messages from or to it are lost.
  */
 export interface Algorithm<State = unknown, Message = unknown> {
   readonly name: string;
   /**
-   * When `decide` is asked. Left out or false: once, after the last round. True, for an algorithm
-   * that may decide early: after `init` and after every round until it answers; its first answer is
-   * final, and the process goes on sending and receiving.
+   * Set this if the algorithm may decide early. `decide` is then called after `init` and after
+   * every round until it returns a value. That decision is final, but the process keeps sending and
+   * receiving. By default, `decide` is called once, after the last round.
    */
   readonly early?: boolean;
   /**
-   * Whether `init` gets the common coin. Left out: it does if its fifth parameter has no default
-   * value, or is called `coin`.
+   * Whether `init` receives the common coin. By default it does if its fifth parameter is named
+   * `coin` or has no default value.
    */
   readonly usesCoin?: boolean;
-  /**
-   * How many rounds it takes among `n` processes of which at most `f` are faulty: a whole number
-   * from 0.
-   */
+  /** The number of rounds for `n` processes and up to `f` failures: a non-negative integer. */
   rounds(n: number, f: number): number;
   /**
-   * The state in which process `p` begins, proposing `input`. States are never copied: a function
-   * may change its own, but no other process's.
-   * @param coin from 0 to below 1, the same for all processes, drawn after the failures are fixed
+   * The initial state of process `p`. States are never copied: a function may modify its own
+   * process's state, but no other.
+   * @param coin a number in [0, 1) shared by all processes, drawn after the failures are fixed
    */
   init(p: number, n: number, f: number, input: Value, coin?: number): State;
   /**
-   * What it sends to process `to` (never itself) in `round`: null, booleans, numbers, strings, and
-   * arrays and plain objects of these. Undefined: nothing, and then `to` receives nothing from it.
-   * It is asked for every other process in turn, also where the message will be lost.
+   * The message to process `to` in `round`, or undefined to send nothing. Messages consist of null,
+   * booleans, numbers, strings, arrays and plain objects. Called once for every other process, even
+   * if the message will be lost.
    */
   send(state: State, round: number, to: number): Message | undefined;
-  /**
-   * Its state after `round`, given the messages that reached it, in increasing order of their
-   * senders.
-   */
+  /** The state after `round`. `inbox` holds the delivered messages, sorted by sender. */
   receive(state: State, round: number, inbox: readonly Received<Message>[]): State;
-  /** What it decides in this state; undefined: nothing yet. */
+  /** The decision in this state, or undefined if there is none yet. */
   decide(state: State): Value | undefined;
-  /** Properties of one's own that it can be held to, by name. */
+  /** Custom properties, which can be selected by name. */
   readonly properties?: Readonly<Record<string, Predicate>>;
   // The second type lets `{ ...algorithm, init }` have another type of state.
-  /** Invariants (`always`) and things to reach (`sometimes`), beside whatever else is asked. */
+  /** Invariants (`always`) and reachability checks (`sometimes`), which are always checked. */
   readonly checks?: readonly (AlgorithmCheck<State> | Pick<AlgorithmCheck, 'kind' | 'name'>)[];
-  /** Whether it is meant for this size; a text says what it needs, as in "n > 3f". Default: yes. */
+  /** Returns true if this size is supported, or else false or a requirement such as "n > 3f". */
   supportsSize?(n: number, f: number): boolean | string;
 }
 
-/** What an algorithm must be able to do. */
+/** The functions that every algorithm must have. */
 export const FUNCTIONS = ['rounds', 'init', 'send', 'receive', 'decide'] as const;
 
-/** Why a value that a user's module exports is not an algorithm; undefined if it is one. */
+/** Explains why an exported value is not an algorithm. Returns undefined if it is one. */
 export function shapeFault(candidate: unknown): string | undefined {
   if (candidate === null || candidate === undefined) return `it is ${candidate}, not an object`;
   if (typeof candidate !== 'object') return `it is a ${typeof candidate}, not an object`;
@@ -96,18 +87,18 @@ export function shapeFault(candidate: unknown): string | undefined {
 }
 
 /**
- * An execution after one of its rounds. Lists by process begin with p0. It does not say which
- * messages were lost: a search merges executions that differ only in that.
+ * An execution after one of its rounds. Arrays are indexed by process. It does not record which
+ * messages were lost, because searches merge executions that differ only in that.
  */
 export interface RoundSnapshot<State = unknown> {
-  /** 0 is the beginning, before any message. */
+  /** The round that just ended, or 0 before the first round. */
   readonly round: number;
   /** By process; undefined for one that has crashed. A check must not change them. */
   readonly states: readonly (State | undefined)[];
-  /** The numbers of the processes that have neither crashed nor begun to omit so far. */
+  /** The processes that have not crashed or omitted a message so far. */
   readonly correct: readonly number[];
   readonly inputs: readonly Value[];
-  /** By process, also for one that crashed later; undefined if it has not decided. */
+  /** By process, including those that crashed later. Undefined before a decision. */
   readonly decisions: readonly (Value | undefined)[];
   /** By process, the round after which it decided. */
   readonly decidedAfter: readonly (number | undefined)[];
@@ -115,7 +106,7 @@ export interface RoundSnapshot<State = unknown> {
   readonly isMessageLost: boolean;
 }
 
-/** What `always` and `sometimes` return; it belongs in a list called `checks`. */
+/** The result of `always` or `sometimes`. Put it in the algorithm's `checks`. */
 export interface AlgorithmCheck<State = unknown> {
   readonly kind: 'always' | 'sometimes';
   readonly name: string;
@@ -123,8 +114,8 @@ export interface AlgorithmCheck<State = unknown> {
 }
 
 /**
- * An invariant: `holds` must return true at the beginning and after every round of every execution.
- * A text says what is wrong.
+ * An invariant: `holds` must return true initially and after every round of every execution. It may
+ * return a string that describes the violation.
  */
 export function always<State>(holds: AlgorithmCheck<State>['holds']): AlgorithmCheck<State>;
 /** An invariant with a name for reports. */
@@ -140,7 +131,7 @@ export function always(
   return { kind: 'always', name, holds };
 }
 
-/** Something that must be true at the end of some execution; otherwise nothing is proven. */
+/** A reachability check: a proof requires `holds` to be true at the end of some execution. */
 export function sometimes<State>(
   name: string,
   holds: (execution: RoundSnapshot<State>) => boolean,
@@ -148,7 +139,7 @@ export function sometimes<State>(
   return { kind: 'sometimes', name, holds };
 }
 
-/** What came of a `sometimes`: an execution reaches it, none does, or none of those tried. */
+/** The result of a `sometimes` check: reached, never reached, or not seen in a partial search. */
 export type Reachability = { readonly name: string } & (
   | { readonly status: 'reached'; readonly execution: Execution; readonly coin?: number }
   | { readonly status: 'never' | 'not-seen' }

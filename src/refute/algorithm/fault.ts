@@ -5,10 +5,7 @@ import type { Work } from '../../work.js';
 import { describe } from './describe.js';
 import { describeDecision, type Outcome } from './outcome.js';
 
-/**
- * One call of a function of the algorithm: for which process, in which round (0: `init`, or
- * `decide` before any round).
- */
+/** A call to the algorithm. Round 0 means `init`, or `decide` before the first round. */
 export interface Call {
   readonly function: 'init' | 'send' | 'receive' | 'decide';
   readonly process: number;
@@ -16,8 +13,8 @@ export interface Call {
 }
 
 /**
- * What keeps an algorithm from being judged at all. It is no counterexample: the algorithm did not
- * play by the rules of the model. `coin` is the common coin of that run, if it uses one.
+ * A reason why an algorithm cannot be checked. This is not a counterexample: the algorithm broke
+ * the rules of the model. `coin` is the execution's common coin, if any.
  */
 export type AlgorithmFault = { readonly coin?: number } & (
   | { readonly code: 'algorithm.unloadable'; readonly reason: string; readonly hint?: string }
@@ -31,7 +28,7 @@ export type AlgorithmFault = { readonly coin?: number } & (
   | StoppedFault
 );
 
-/** The algorithm does not play by the rules, so that nothing can be said about it. */
+/** The algorithm broke the rules of the model, so there is no verdict. */
 export interface Unjudged {
   readonly kind: 'faulty';
   readonly fault: AlgorithmFault;
@@ -42,7 +39,7 @@ export function faultWithCoin(unjudged: Unjudged, coin: number | undefined): Unj
   return coin === undefined ? unjudged : { ...unjudged, fault: { coin, ...unjudged.fault } };
 }
 
-/** A property of its own that it does not have (`known` are those that it has), or that fails. */
+/** A custom property that misbehaves, or does not exist (`known` lists those that do). */
 type PropertyFault = { readonly code: 'algorithm.property'; readonly name: string } & (
   | { readonly known: readonly string[] }
   | { readonly found: string }
@@ -66,8 +63,8 @@ export type MisbehaviourFault =
   | NotDeterministicFault;
 
 /**
- * `other` is the execution in which the process saw the same and decided otherwise: often the same
- * execution, run again.
+ * The process has the same view in `execution` and `other` but decides differently. The two are
+ * often the same execution, run twice.
  */
 export interface NotDeterministicFault {
   readonly code: 'algorithm.not-deterministic';
@@ -77,7 +74,7 @@ export interface NotDeterministicFault {
   readonly decisions: readonly [string, string];
 }
 
-/** The fault if one of these processes, which see the same in both runs, decides differently. */
+/** Returns a fault if any of `processes` decides differently despite having the same view. */
 export function nondeterminism(
   one: Outcome,
   other: Outcome,
@@ -98,8 +95,8 @@ export function nondeterminism(
 }
 
 /**
- * It had to be stopped, or stopped itself (`error`: by what it threw outside of any call); without
- * an execution it was while it loaded.
+ * The algorithm was stopped or exited. `error` is an exception thrown outside any call. `execution`
+ * is undefined if this happened while loading.
  */
 export interface StoppedFault {
   readonly code: 'algorithm.time' | 'algorithm.memory' | 'algorithm.exited';

@@ -43,7 +43,7 @@ export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Al
   return its;
 }
 
-/** The guarded algorithm, with more checks than it brings along. */
+/** The guarded algorithm, with additional checks. */
 export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck[]): Algorithm {
   const its = { ...guarded(algorithm), checks: [algorithm.checks ?? [], checks].flat() };
   origins.set(its, originOf(algorithm));

@@ -17,7 +17,7 @@ export interface NoModel {
   readonly fault: ModelFault;
 }
 
-/** What an algorithm is judged in; it is told `n` and `f` alone. */
+/** The setting in which an algorithm is checked. The algorithm only learns `n` and `f`. */
 export interface Setting {
   readonly n: number;
   readonly f: number;
@@ -33,7 +33,7 @@ export interface Setting {
 }
 
 /**
- * The model in which an algorithm is judged: with its own number of rounds, unless `rounds` cuts
+ * The model in which an algorithm is checked: with its own number of rounds, unless `rounds` cuts
  * it.
  */
 export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel | Unjudged {

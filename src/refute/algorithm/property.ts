@@ -4,22 +4,21 @@ import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
 import type { Outcome } from './outcome.js';
 
 /**
- * What consensus demands. Agreement: no two correct processes decide differently. Uniform
- * agreement: no two processes at all, also not one that decides and crashes later, or that omits.
- * Validity: whatever is decided is allowed by the inputs. Termination: every correct process
- * decides by the last round.
+ * The standard properties of consensus. Agreement: no two correct processes decide differently.
+ * Uniform agreement: no two processes decide differently, even if they are faulty. Validity: every
+ * decision is allowed by the inputs. Termination: every correct process decides by the last round.
  */
 export type Demand = 'agreement' | 'validity' | 'termination' | 'uniform';
 
-/** A property that the algorithm brings along. */
+/** A custom property defined by the algorithm. */
 export interface OwnProperty {
   readonly name: string;
   readonly holds: Predicate;
-  /** What it demands of the rounds, besides. */
+  /** An additional condition on every round. */
   readonly invariant?: RoundInvariant;
 }
 
-/** A demand on every round, as a merged search and as a single run ask it. */
+/** A condition on every round, in the forms that a merged search and a single execution need. */
 export interface RoundInvariant {
   /** @param snapshot makes copies of the states */
   readonly holdsAfter: (round: number, snapshot: () => RoundSnapshot) => boolean;
@@ -27,31 +26,31 @@ export interface RoundInvariant {
   readonly violationIn: (execution: Execution) => Violation | undefined;
 }
 
-/** Every demand, in the order in which they are looked at. */
+/** The standard properties, in the order in which they are checked. */
 export const DEMANDS: readonly Demand[] = ['agreement', 'validity', 'termination', 'uniform'];
 
 /**
- * What may be decided. `proposed`: what some process proposes. `unanimous`: where all propose the
- * same, that; otherwise anything. `commit` (1 is "yes", or to commit; 0 is "no", or to abort): 1
- * only if all say yes, and 0 only if a process says no or fails, or a message is lost. `weak`: as
- * `unanimous`, but only where nothing fails; this is all that a chain needs.
+ * The validity condition. `proposed`: the decision is some process's input. `unanimous`: if all
+ * inputs are equal, that value is decided. `commit`: 1 (commit) only if all inputs are 1, and 0
+ * (abort) only if an input is 0, a process fails or a message is lost. `weak`: like `unanimous`,
+ * but only in failure-free executions, which is enough for a chain.
  */
 export type Validity = (typeof VALIDITIES)[number];
 
 export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak'] as const;
 
-/** What an algorithm is to solve. */
+/** The problem that an algorithm must solve. */
 export interface Problem {
-  /** What it is held to, in the order in which it is looked at. */
+  /** The properties to check, in order. */
   readonly properties: readonly (Demand | OwnProperty)[];
-  /** This many different values may be decided: 1 in consensus, k in k-set agreement. */
+  /** Maximum number of distinct decisions: 1 for consensus, k for k-set agreement. */
   readonly agreement: number;
   readonly validity: Validity;
   /** A merged search leaves out the executions for which this is false in some round. */
   readonly within?: RoundInvariant['holdsAfter'];
 }
 
-/** Consensus as the theorem means it. */
+/** Consensus as defined for the lower bound. */
 export const CONSENSUS: Problem = {
   properties: ['agreement', 'validity', 'termination'],
   agreement: 1,
@@ -59,8 +58,8 @@ export const CONSENSUS: Problem = {
 };
 
 /**
- * How one execution breaks a property: `processes` decide as many different values, `process`
- * decides what it may not, or not at all; of a property of one's own, `reason` is what it says.
+ * How an execution violates a property. `processes` all decide different values. `process` decides
+ * an invalid value or does not decide. `reason` is the string that a custom property returned.
  */
 export type Violation =
   | { readonly property: 'agreement' | 'uniform'; readonly processes: readonly number[] }
@@ -79,12 +78,12 @@ export type Violation =
       readonly round?: number;
     };
 
-/** An execution in which an algorithm breaks a property. */
+/** An execution in which an algorithm violates a property. */
 export interface Counterexample extends Outcome {
   readonly violation: Violation;
 }
 
-/** The first property of the problem that the outcome breaks. */
+/** The first violation in the outcome, or undefined if all properties hold. */
 export function counterexample(outcome: Outcome, problem: Problem): Counterexample | undefined {
   const violation = violationIn(summaryOf(outcome), problem, outcome.execution);
   const { execution, decisions } = outcome;

@@ -14,7 +14,7 @@ interface State {
 }
 
 /**
- * Exponential information gathering: in each round, every process relays all that it heard in the
+ * Exponential information gathering: in each round, every process relays everything it heard in the
  * round before, and from which process.
  */
 export const eig: Algorithm<State, readonly Heard[]> = {

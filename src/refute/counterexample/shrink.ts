@@ -161,7 +161,7 @@ class Shrinker {
 
   /**
    * Tries to do without pieces of a list, first halves, in the end one by one. The list is read
-   * anew after every success.
+   * again after every success.
    */
   #inPieces<T>(list: () => readonly T[], without: (piece: readonly T[]) => Execution): void {
     let items = list();

@@ -15,7 +15,7 @@ export interface UncountedAnswer {
   readonly counts: Decision | undefined;
 }
 
-/** The most executions that are searched for such answers. */
+/** Maximum number of executions to search for such answers. */
 const MOST = 50;
 
 /**

@@ -3,11 +3,11 @@ import type { Crash, Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 
 /*
- * Two failure patterns can look the same to every process that matters (theory, the synchronous
- * crash model). A last message to a process that takes no step in that round is never seen. And a
- * crash that reaches all others that still take a step is, to them, a crash one round later that
- * reaches none, or after the last round no crash at all; there the process takes one step more, and
- * no less is demanded of it. So an algorithm that breaks a property in any execution breaks it in a
+ * Two failure patterns can be indistinguishable to every process that matters. A final message to a
+ * process that takes no step in that round is never seen. A crash that reaches all running
+ * processes looks to them like a crash one round later that reaches none (or, in the last round,
+ * like no crash). In that case the process takes one more step, and no less is required of it.
+ * So an algorithm that violates a property in any execution also violates it in a
  * canonical one: each crash reaches some or none, but not all, of the processes that take their
  * step in its round, and no others.
  */

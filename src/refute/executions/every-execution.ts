@@ -10,7 +10,7 @@ import { allInputs } from './canonical.js';
  * process becomes faulty or crashes, or in a message to a process that takes its step.
  */
 
-/** All executions of a model, also those that only a property of one's own tells apart. */
+/** All executions of a model, including those that only a custom property distinguishes. */
 export function* everyExecution(model: Model): Generator<Execution> {
   for (const inputs of allInputs(model.n, model.values ?? 2))
     yield* continuations(model, { inputs, crashes: [] }, 0);

@@ -10,7 +10,7 @@ import type { Outbox, StepTables } from '../merging/step-tables.js';
 export interface Cohort {
   readonly isFaulty: boolean;
   readonly count: number;
-  /** Where its first member stands in the state; the others follow. */
+  /** The index of its first member in the state. The other members follow. */
   readonly position: number;
   readonly outbox: Outbox;
 }

@@ -9,7 +9,7 @@ import { observeRounds } from '../simulator/invariant.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { exhausting } from './exhaust.js';
 
-/** The most states, or executions if they cannot be merged. */
+/** Maximum number of states, or of executions if they cannot be merged. */
 export const MOST_AFTER = 500_000;
 
 /**

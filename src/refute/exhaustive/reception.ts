@@ -13,7 +13,7 @@ export interface NextStandings {
 
 /**
  * Members of one cohort that take their step in a round, and are alike correct or faulty. Each of
- * them stands in any of its ways afterwards, whatever the others do, unless all together lose
+ * them can end up in any of its outcomes, whatever the others do, unless all together lose
  * more messages than a round may.
  */
 export interface Receivers extends NextStandings {

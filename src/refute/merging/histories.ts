@@ -25,7 +25,7 @@ const FEWEST_PARTS_PER_OBJECT = 4;
 const MOST_ENTRIES = 1 << 12;
 
 /**
- * Tables for an algorithm that keeps all that it hears. Its states are large and seldom equal, so
+ * Tables for an algorithm that keeps everything it hears. Its states are large and seldom equal, so
  * they are not compared. A standing is a process's history: its input, and its inbox in each round.
  * So nothing is merged but equal views. Where the state is needed, the process is run again with
  * all calls of a real run: from `init`, or from a copy of a state that is needed often. @lemma L1

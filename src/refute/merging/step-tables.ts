@@ -7,7 +7,7 @@ import type { Recorder } from '../algorithm/recorder.js';
 import { type PackedDecision, packDecision } from './tally.js';
 import type { Values } from './values.js';
 
-/** The number of all that a process sends in a round. */
+/** Identifies the set of messages that a process sends in a round. */
 export type Outbox = number;
 
 /**
@@ -27,7 +27,7 @@ export abstract class StepTables {
     readonly values: Values,
   ) {}
 
-  /** How a process stands before the first round. */
+  /** The status of a process before the first round. */
   abstract begin(process: number, input: Value): number;
 
   abstract send(standing: number, sender: number, round: number): Outbox;

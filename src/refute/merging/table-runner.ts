@@ -15,7 +15,7 @@ export const FEWEST_PROCESSES = 16;
 /** A state or message with more parts takes longer to compare than to compute. */
 const MOST_PARTS = 256;
 
-/** Tables with more cells are begun anew. */
+/** Tables with more cells are discarded and rebuilt. */
 const MOST_CELLS = 1 << 23;
 
 /** Filling in an answer costs about as much as this many calls of the algorithm. */

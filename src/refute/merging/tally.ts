@@ -5,7 +5,7 @@ import type { RoundSnapshot, Summary } from '../algorithm/algorithm.js';
 import { type Decision, isValue } from '../algorithm/outcome.js';
 import { type Problem, violationIn } from '../algorithm/property.js';
 
-/** All that counts of an execution when it is judged, as one number. */
+/** The facts about an execution that the properties depend on, encoded as one number. */
 export type Tally = number;
 
 /** Judges executions of which nothing is kept but a tally. */
@@ -35,7 +35,7 @@ export function judgeOf(problem: Problem): Judge {
   return hasCustomProperty(problem) ? byProcesses(problem) : byValues(problem);
 }
 
-/** Is there a property of one's own? Such a one may tell processes apart. */
+/** Whether there is a custom property, which may distinguish processes. */
 export function hasCustomProperty({ within, properties }: Problem): boolean {
   return within !== undefined || properties.some((it) => typeof it !== 'string');
 }
@@ -89,7 +89,7 @@ interface Past extends Omit<Summary, 'isMessageLost'> {
 }
 
 /**
- * A property of one's own may ask for anything, so everything is kept. The tally is part of a
+ * A custom property may depend on anything, so everything is kept. The tally is part of a
  * state, so executions merge only if no property or check can tell them apart.
  */
 function byProcesses(problem: Problem): Judge {

@@ -38,7 +38,7 @@ export class Values {
   objectsRead = 0;
   partsRead = 0;
 
-  /** @param mostParts a value with more parts and characters is refused */
+  /** @param mostParts a value with more parts and characters is rejected */
   constructor(readonly mostParts = Number.POSITIVE_INFINITY) {
     this.numberOf(undefined);
   }

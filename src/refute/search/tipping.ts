@@ -14,7 +14,7 @@ import type { Simulator } from '../simulator/simulator.js';
 
 /**
  * The link at which the decision tips: execution number `index` − 1 of a chain of `links` links is
- * `before`, number `index` is `after`, and the `witness` sees the same in both. `name` is what the
+ * `before`, number `index` is `after`, and the `witness` has the same view. `name` is what the
  * chain calls `after`.
  */
 export interface Tipping {

@@ -14,7 +14,7 @@ import type { Simulator } from './simulator.js';
 
 /** What the caller demands of an algorithm. What is left out is as in consensus. */
 export interface Demands {
-  /** Demands, and names of properties that the algorithm brings along. */
+  /** Names of standard properties, or of the algorithm's custom properties. */
   readonly properties?: readonly (Demand | (string & {}))[] | undefined;
   /** This many different values may be decided. */
   readonly agreement?: number | undefined;
@@ -33,7 +33,7 @@ export function named({ properties, agreement, validity }: Problem): NamedProble
 }
 
 /**
- * What is demanded, and the invariants of the simulator's algorithm.
+ * The requested properties, and the invariants of the simulator's algorithm.
  * @throws NoAnswer where the algorithm has no property of such a name
  */
 export function problemFor(

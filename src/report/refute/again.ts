@@ -1,10 +1,11 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
 import type { Refuted } from '../../refute/refutation.js';
 import type { Demands } from '../../refute/simulator/problem.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
+import { renameProcesses } from '../pictures/naming.js';
 
 /** Everything needed to reproduce an execution of an algorithm. */
 export interface Repetition extends Demands {
@@ -40,7 +41,7 @@ export function runCommand(
   const { values = 2 } = model;
   // A path that starts with a hyphen would be parsed as an option.
   const algorithm = reference.replace(/^-/, './-');
-  const notation = formatNumbered(execution, undefined, first);
+  const notation = renameProcesses(formatExecution(execution), { first });
   return [
     `sameview run ${shellWord(algorithm, shell)} ${shellWord(notation, shell)}`,
     `-f ${model.f} -r ${model.rounds}`,

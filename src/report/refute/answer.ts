@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import type { Counterexample } from '../../refute/algorithm/property.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import { unreached } from '../../refute/reach.js';
@@ -99,10 +100,11 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
 export function replayAnswer(replayed: Replayed, source: string, first = 0): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
   const notes = uncountedNote(replayed);
-  const where = `in execution ${formatNumbered(outcome.execution, undefined, first)}${coinWords(replayed)}`;
+  const notation = renameProcesses(formatExecution(outcome.execution), { first });
+  const where = `in execution ${notation}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
   const broken = violations.map((violation) => {
-    const how = explainViolation({ ...outcome, violation }, first);
+    const how = violationWords({ ...outcome, violation }, first);
     const message = `${algorithm} violates ${brokenProperty(violation)} ${where}: ${how}`;
     return failure(source, 'algorithm.refuted', message);
   });
@@ -114,6 +116,12 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
+}
+
+/** A custom property's reason is the user's own text, so it is never renumbered. */
+function violationWords(counterexample: Counterexample, first: number): string {
+  const words = explainViolation(counterexample);
+  return counterexample.violation.property === 'own' ? words : renameProcesses(words, { first });
 }
 
 function failure(source: string, code: Diagnostic['code'], message: string): Finding {
@@ -140,7 +148,7 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
     ...violations.map(
       (violation) =>
         `${style.bad(brokenProperty(violation))}: ` +
-        `${explainViolation({ ...outcome, violation }, first)}.`,
+        `${violationWords({ ...outcome, violation }, first)}.`,
     ),
     ...causes.map((it) => renameProcesses(it, { first })),
   ];

@@ -31,7 +31,8 @@ export function renderOverview(
   style: Style,
 ): string {
   const run = renderDecisions(example, { model, sent }, undefined, style);
-  return `${decisionRounds ? renderRounds(decisionRounds) : ''}\nA failure-free execution:\n\n${run}`;
+  const rounds = decisionRounds ? renderRounds(decisionRounds) : '';
+  return `${rounds}\nA failure-free execution:\n\n${run}`;
 }
 
 function renderRounds({ isSample, executions, byRound }: DecisionRounds): string {

@@ -6,7 +6,7 @@ import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { type Counterexample, correct } from '../../refute/algorithm/property.js';
-import { diagnoseNumbered } from '../../refute/diagnose.js';
+import { diagnoseRenamed } from '../../refute/diagnose.js';
 import {
   brokenProperty,
   explainRefutation,
@@ -18,6 +18,7 @@ import type { Judgement, NotFound, Proven, Refuted } from '../../refute/refutati
 import type { Tipping } from '../../refute/search/tipping.js';
 import { abbreviated, count, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { renameProcesses } from '../pictures/naming.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import type { Repetition } from './again.js';
@@ -137,7 +138,7 @@ function renderNotFound(notFound: NotFound, style: Style, { waiver }: Extras): s
         never.map(({ name }) => propertyName(name)),
         'or',
       )}`
-    : `${algorithm} passed all tests`;
+    : `no counterexample found for ${algorithm}`;
   return (
     `${verdict}: ${finding} ${setting(model)}\n` +
     `It satisfies ${propertyNames(problem)} ${lookedWords(notFound)}. ` +
@@ -269,7 +270,7 @@ export function faultDiagnostic(
   again: (repetition: Repetition) => string,
   first = 0,
 ): Diagnostic {
-  const diagnostic = diagnoseNumbered(fault, first);
+  const diagnostic = diagnoseRenamed(fault, (text) => renameProcesses(text, { first }));
   if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnostic;
   const { execution, model, coin, stack = [] } = fault;
   // On Windows, a frame has backslashes or slashes, depending on how its module was loaded.
