@@ -17,5 +17,5 @@ test('LastVoting is safe over lossy links, and its second phase can decide', asy
 
 test('taking the oldest vote survives a crash, but not lossy links', async ({ signal }) => {
   await expectCorrect(oldest, { n: 3, f: 1, signal });
-  await expect(expectCorrect(oldest, { ...LOSSY, signal })).rejects.toThrow('breaks agreement');
+  await expect(expectCorrect(oldest, { ...LOSSY, signal })).rejects.toThrow('violates agreement');
 });

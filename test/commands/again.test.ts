@@ -24,11 +24,11 @@ test.each([
   ['floodset', '-n 3 -f 1 --validity commit --exhaustive'],
   ['own.mjs', '-n 3 -f 1'],
   ['own.mjs', '-n 3 -f 1 --exhaustive --property "p0 decides\n0"'],
-])('what refute %s %s says to run again breaks the same property', async (name, options) => {
+])('the Reproduce line of refute %s %s violates the same property', async (name, options) => {
   const algorithm = name.endsWith('.mjs') ? join(folder, name) : name;
   const refuted = await sameview(['refute', algorithm, ...wordsOf(options)]);
   expect(refuted.exit).toBe(1);
-  const [, line = ''] = /^Again: sameview (.*)$/m.exec(refuted.stdout) ?? [];
+  const [, line = ''] = /^Reproduce: sameview (.*)$/m.exec(refuted.stdout) ?? [];
   const again = await sameview(wordsOf(line));
   expect(again.exit).toBe(1);
   expect(brokenIn(again.stdout)).toEqual(brokenIn(refuted.stdout));
@@ -42,10 +42,10 @@ function brokenIn(text: string): string | undefined {
     ?.trim();
 }
 
-test('a command that is too long for a line stands in the JSON document', async () => {
+test('a command that is too long for a line is in the JSON document', async () => {
   const line = 'refute floodset -n 21 -f 19 -r 19 --shrink 0';
   expect((await sameview(line)).stdout).toMatch(
-    /^Again: .*with --json it is the field "again"\.$/m,
+    /^Reproduce: .*use --json and read the "again" field$/m,
   );
   const { again } = JSON.parse((await sameview(`${line} --json`)).stdout);
   expect((await sameview(wordsOf(again.replace(/^sameview /, '')))).exit).toBe(1);

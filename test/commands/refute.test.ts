@@ -11,15 +11,15 @@ import { algorithmFile } from './algorithm-files.js';
 const folder = sharedFolder();
 const algorithm = (name: string, change: string) => algorithmFile(folder, name, change);
 
-test('--why tells the proof, and shows both sides of the link', async () => {
+test('--why explains the proof, and shows both sides of the link', async () => {
   const { stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --why');
-  expect(stdout).toContain('There p2 sees the same in both executions');
-  expect(stdout).toMatch(/^ {2}before {2}1110 p0@2:p1 p3@1:p0 {2}p1:0 p2:1 {2}← wrong$/m);
+  expect(stdout).toContain('p2 has the same view in both executions');
+  expect(stdout).toMatch(/^ {2}before {2}1110 p0@2:p1 p3@1:p0 {2}p1:0 p2:1 {2}← violation$/m);
   expect(stdout).toMatch(/^ {2}after {3}1110 p0@2 p3@1:p0 {5}p1:1 p2:1$/m);
-  expect(stdout).toMatch(/no crash and no lost message can be left out/);
+  expect(stdout).toMatch(/no crash or lost message can be removed/);
 });
 
-test('all of it is data, too', async () => {
+test('--json reports the same refutation as data', async () => {
   const { exit, stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --json');
   expect(exit).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({
@@ -39,8 +39,11 @@ test('all of it is data, too', async () => {
 });
 
 test.each([
-  ['floodset', /^The algorithm answers before its last round: p0 would decide \d after round 0/m],
-  ['changes', /^The algorithm changes its answer: p0 decides 0 after .*The first answer counts/m],
+  ['floodset', /^The algorithm decides before its last round: p0 would decide \d after round 0/m],
+  [
+    'changes',
+    /^The algorithm changes its decision: p0 decides 0 after .*Only the first decision counts/m,
+  ],
 ])('it says which answers of %s do not count', async (name, said) => {
   const changing =
     'early: true, rounds: () => 2, init: () => 0, receive: (own) => own + 1, ' +
@@ -55,7 +58,7 @@ test.each([
 test('a mistyped property gets a suggestion', async () => {
   const { exit, stderr } = await sameview('refute floodset -n 3 -f 1 --property agrement');
   expect(exit).toBe(2);
-  expect(stderr).toMatch(/no property "agrement"\n.*did you mean "agreement"\?/);
+  expect(stderr).toMatch(/unknown property "agrement"\n.*did you mean "agreement"\?/);
 });
 
 test('an exhaustive search of a model too large to count is incomplete, too', async () => {
@@ -63,16 +66,16 @@ test('an exhaustive search of a model too large to count is incomplete, too', as
     'refute floodset -n 31 -f 1 -r 1 --property validity --exhaustive --limit 5',
   );
   expect(exit).toBe(3);
-  expect(stdout).toMatch(/up to the limit of 5 states\.\nNothing is proven/);
+  expect(stdout).toMatch(/up to the limit of 5 states\. This is not a proof/);
 });
 
-test('uniform agreement is looked at where it is asked for', async () => {
+test('uniform agreement is checked only on request', async () => {
   const line = 'refute early-floodset -n 3 -f 2 --exhaustive --property';
   expect((await sameview(`${line} agreement`)).exit).toBe(0);
   const { exit, stdout } = await sameview(`${line} all --why`);
   expect(exit).toBe(1);
   expect(stdout).toMatch(
-    /breaks uniform agreement\.\n[\s\S]*\nIt was found after [\d,]+ states of all executions\./,
+    /violates uniform agreement in [\s\S]*\nAn exhaustive search found it after [\d,]+ states\./,
   );
   expect(stdout).toMatch(
     /uniform agreement: p1 decides 0 \(and crashes in round 2\) and p2 decides 1/,
@@ -81,8 +84,8 @@ test('uniform agreement is looked at where it is asked for', async () => {
 
 test('the answer ends with its command; --why claims nothing of rounds', async () => {
   const line = 'refute own-value -n 3 -f 1 -r 1';
-  expect((await sameview(line)).stdout).toMatch(/\nAgain: .*\n$/);
-  expect((await sameview(`${line} --why`)).stdout).toMatch(/needs no failure\.\n$/);
+  expect((await sameview(line)).stdout).toMatch(/\nReproduce: .*\n$/);
+  expect((await sameview(`${line} --why`)).stdout).toMatch(/has no failures\.\n$/);
 });
 
 test('a picture has only the messages that were sent, also when it wraps', async () => {
@@ -105,34 +108,35 @@ test('what is never reached fails, also with --accept-unproven', async () => {
 
 test('with many processes only those that break the property are shown', async () => {
   const { stdout } = await sameview('refute floodset -n 21 -f 19 -r 19 --shrink 0');
-  expect(stdout).toMatch(/p19 +proposes 1 +decides 1 after round 19\n {2}and 19 more processes/);
+  expect(stdout).toMatch(/p19 +input 1 +decides 1 after round 19\n {2}and 19 more processes/);
   expect(Math.max(...stdout.split('\n').map((it) => it.length))).toBeLessThan(420);
 });
 
 test('the fewest processes are found on request, and it says if there are no fewer', async () => {
   const file = algorithm('votes', "rounds: (n, f) => f, name: 'votes'");
   expect((await sameview(['refute', file, '-n', '5', '-f', '3', '--smallest'])).stdout).toMatch(
-    /is n=2, f=1\.\n\n.*n=2 processes/,
+    /has n=2, f=1\.\n\n.*n=2 processes/,
   );
   expect((await sameview('refute floodset -n 3 -f 1 -r 1 --smallest')).stdout).toMatch(
-    /It was refuted for no smaller n or f\.\n/,
+    /No counterexample was found for a smaller n or f\.\n/,
   );
 });
 
 test.each([
   ['-n 3 -f 1 --coin 0.9', 2, 'usesCoin: true'],
+  ['-n 5 -f 2 -r 1 --agreement 2', 1, 'violates 2-set agreement'],
   ['-n 4 -f 2 -r 2 --agreement 2', 0, 'satisfies 2-set agreement'],
-])('with %s, no more is called proven than is', async (options, code, words) => {
+])('with %s, the verdict claims no more than was checked', async (options, code, words) => {
   const { exit, stdout, stderr } = await sameview(`refute floodset ${options}`);
   expect([exit, stdout + stderr]).toEqual([code, expect.stringContaining(words)]);
 });
 
-test('an algorithm that does not come to an end is given up after --timeout', async () => {
+test('an algorithm that never returns is stopped after --timeout', async () => {
   const file = algorithm('loops', 'send: () => { for (;;); }');
   const { exit, stdout, stderr } = await sameview(`refute ${file} -n 3 -f 1 --timeout 1`);
   expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
   expect(stderr).toContain(
-    'algorithm.time: send for p0 in round 1, in the execution 000, does not come to an end',
+    'algorithm.time: send for p0 in round 1 in execution 000 exceeded the time limit',
   );
 });
 
@@ -179,7 +183,7 @@ test('a terminal sees progress, and at Ctrl-C how far the search came', async ()
   abort.abort(new Interrupted());
   expect(await refuted).toBe(130);
   expect(io.written.stderr).toMatch(
-    /interrupted: [\d,]+ executions tried, nothing found so far\.$/m,
+    /interrupted: no counterexample found after [\d,]+ executions$/m,
   );
 });
 

@@ -179,11 +179,11 @@ function wordsOf(answer: Refutation): string {
 }
 
 test.each([
-  ['everyIsTrue', /^algorithm.built-in-changed: the module changes Array\.prototype\.every, /],
-  ['noMap', /^algorithm.built-in-changed: the module changes Map, /],
-  ['mapForgets', /^algorithm.built-in-changed: the module changes Map\.prototype\.get, /],
-  ['toJson', /^algorithm.built-in-changed: the module changes Object\.prototype, /],
-  ['exits', /^algorithm.exited: init for p0, in the execution 000, ends the process/],
+  ['everyIsTrue', /^algorithm.built-in-changed: the module modifies Array\.prototype\.every, /],
+  ['noMap', /^algorithm.built-in-changed: the module modifies Map, /],
+  ['mapForgets', /^algorithm.built-in-changed: the module modifies Map\.prototype\.get, /],
+  ['toJson', /^algorithm.built-in-changed: the module modifies Object\.prototype, /],
+  ['exits', /^algorithm.exited: init for p0 in execution 000 terminated its host process/],
 ])('an algorithm that damages its thread gets its true answer: %s', async (name, answer) => {
   expect(await answerTo(`./hostile.mjs#${name}`)).toMatch(answer);
 });
@@ -191,14 +191,14 @@ test.each([
 test.each([
   [
     'throwsGetters',
-    /^algorithm.threw: init for p0 throws (Error: do not look|something .* shown), /,
+    /^algorithm.threw: init for p0 threw (Error: do not look|an unprintable value) in /,
   ],
-  ['throwsProxy', /^algorithm.threw: init for p0 throws something that cannot be shown, in /],
-  ['throwsMuch', /^algorithm.threw: init for p0 throws Error: (much ){98}muc…, in /],
-  ['throwsLines', /^algorithm.threw: init for p0 throws Error: one ␛\[2Jrefuted: two, in /],
-  ['throwsText', /^algorithm.threw: init for p0 throws \{ toString: \[Function: fail\], /],
-  ['decidesProxy', /^algorithm.decision: .* gives something that cannot be shown, in /],
-  ['sendsProxy', /^algorithm.threw: send for p0 in round 1 throws Error: do not look, /],
+  ['throwsProxy', /^algorithm.threw: init for p0 threw an unprintable value in /],
+  ['throwsMuch', /^algorithm.threw: init for p0 threw Error: (much ){98}muc… in /],
+  ['throwsLines', /^algorithm.threw: init for p0 threw Error: one ␛\[2Jrefuted: two in /],
+  ['throwsText', /^algorithm.threw: init for p0 threw \{ toString: \[Function: fail\], /],
+  ['decidesProxy', /^algorithm.decision: .* returned an unprintable value in /],
+  ['sendsProxy', /^algorithm.threw: send for p0 in round 1 threw Error: do not look in /],
   ['forgesLine', /^refuted: mine proven: ␛\[32mall$/],
   ['changesItself', /^refuted: hostile$/],
 ])('so does one that gives hostile values: %s', async (name, answer) => {

@@ -32,16 +32,16 @@ test.each([
 
 test.each([
   ['./nowhere.ts', 'algorithm.unloadable', /^Cannot find module .*nowhere\.ts'$/],
-  ['no-such-package', 'algorithm.unloadable', /^there is no algorithm and no package called "no-s/],
+  ['no-such-package', 'algorithm.unloadable', /^cannot find an algorithm or package named "no-s/],
   ['./broken.ts', 'algorithm.unloadable', /^this module does not load$/],
   ['./typed.ts#none', 'algorithm.shape', /^"none" is not an algorithm: it is a number, not an/],
-  ['./typed.ts#nothing', 'algorithm.shape', /^the module exports no "nothing"$/],
+  ['./typed.ts#nothing', 'algorithm.shape', /^the module has no export named "nothing"$/],
   ['file:///%', 'algorithm.unloadable', /./],
   ['unknown://folder/consensus.ts', 'algorithm.unloadable', /./],
   [
     'fast-check',
     'algorithm.shape',
-    /^the module exports no algorithm: it has no function "rounds"$/,
+    /^the module does not export an algorithm: it has no function "rounds"$/,
   ],
 ])('%s is refused: %s', async (reference, code, reason) => {
   const loaded = await loadAlgorithm(reference, MODULES);
@@ -53,8 +53,8 @@ test.each([
 test('a mistyped name gets a suggestion, and the list', async () => {
   expect(await loadAlgorithm('floodet', MODULES)).toMatchObject({
     fault: {
-      reason: 'there is no algorithm and no package called "floodet"',
-      hint: expect.stringMatching(/^did you mean floodset\? .*: floodset, floodmin, eig, /),
+      reason: 'cannot find an algorithm or package named "floodet"',
+      hint: expect.stringMatching(/^did you mean floodset\? .* are floodset, floodmin, eig, /),
     },
   });
 });
@@ -90,11 +90,21 @@ test.each([
 const both = { one: floodset, two: floodset };
 
 test.each([
-  [both, undefined, 'exports several algorithms: one and two', 'choose one, as in ./mine.ts#one'],
-  [both, 'three', 'the module exports no "three"', 'it exports one and two'],
-  [{ ...both, two: 7 }, 'two', '"two" is not an algorithm: it is a number, not', 'it exports one'],
-  [four, undefined, 'exports no algorithm: it has no function "send"', 'export default {'],
-  [{}, undefined, 'the module exports no algorithm: it has no function "rounds"', 'one by one'],
+  [
+    both,
+    undefined,
+    'exports several algorithms: one and two',
+    'choose one, for example ./mine.ts#one',
+  ],
+  [both, 'three', 'the module has no export named "three"', 'it exports one and two'],
+  [{ ...both, two: 7 }, 'two', '"two" is not an algorithm: it is a number, not', 'use one'],
+  [four, undefined, 'does not export an algorithm: it has no function "send"', 'export default {'],
+  [
+    {},
+    undefined,
+    'the module does not export an algorithm: it has no function "rounds"',
+    'one by one',
+  ],
 ])('where it is not clear, it says what to write: %#', (module, name, reason, hint) => {
   const choice = chooseAlgorithm(module, name, './mine.ts');
   expect('reason' in choice && choice.reason).toContain(reason);

@@ -107,10 +107,10 @@ test('one coin is enough to reach something, and no coins show that it is never 
 });
 
 test.each<[string, unknown]>([
-  ['gives undefined', always((() => undefined) as never)],
-  ['throws TypeError', always<Set<number>>(({ states }) => states[0]!.size > 0)],
+  ['returned undefined', always((() => undefined) as never)],
+  ['threw TypeError', always<Set<number>>(({ states }) => states[0]!.size > 0)],
   [
-    'changes the states',
+    'modifies the states',
     always<Set<number>>(({ states: [own] }) => !own?.has(7) && own?.add(7) !== null),
   ],
   ['is not a check', () => true],

@@ -14,31 +14,30 @@ function refuted(name: string, request: Request) {
   return refutation;
 }
 
-test('a refutation along the chain is told as the proof', () => {
+test('a refutation along the chain is explained like the proof', () => {
   expect(explainRefutation(refuted('floodset', byProof(4, 2, 2)))).toEqual([
-    'In α^0 all propose 0 and it decides 0; in α^4 all propose 1 and it decides 1, as ' +
-      'validity demands.',
-    'A chain of 148 links leads from the one to the other, each witnessed by a process ' +
-      'that cannot tell its two executions apart.',
-    'So the decision tips somewhere; 9 executions find a place: link 126, to α^3 · ' +
-      'silence p3 from round 1 · lose p3→p0 in round 1 · ' +
-      'silence p0 from round 2 · lose p0→p1 in round 2.',
-    'There p2 sees the same in both executions, and it decides 1 in both.',
-    'But in one of the two a process decides otherwise: it is the first that is wrong.',
+    'By validity, the algorithm decides 0 in α^0 (all inputs are 0) and 1 in α^4 (all are 1).',
+    'A chain of 148 links connects them, and each link has a witness that cannot distinguish its ' +
+      'two executions.',
+    'So the decision must change at some link. Running 9 executions located it at link 126, ' +
+      'which leads to α^3 · silence p3 from round 1 · lose p3→p0 in round 1 · silence p0 from ' +
+      'round 2 · lose p0→p1 in round 2.',
+    'p2 has the same view in both executions of that link, so it decides 1 in both.',
+    'But the decision changes across the link, so the first execution is a counterexample.',
   ]);
 });
 
-test('an algorithm that is wrong at an end has no place where it tips', () => {
+test('an algorithm that fails at an end of the chain has no tipping link', () => {
   const { algorithm, counterexample, ...rest } = refuted('absent-is-zero', byProof(4, 2, 0));
   expect(explainRefutation({ algorithm, counterexample, ...rest })).toEqual([
-    'In α^4 no process crashes and all propose 1, so validity demands 1.',
+    'In α^4, nothing fails and all inputs are 1, so validity requires deciding 1.',
   ]);
-  expect(explainViolation(counterexample)).toBe('p0 decides 0, which no process proposes');
+  expect(explainViolation(counterexample)).toBe("p0 decides 0, which is not any process's input");
 });
 
 test('a process that does not decide is named', () => {
   expect(explainViolation(refuted('waits-for-all', exhaustive(3, 1)).shrunk.counterexample)).toBe(
-    'p1 is correct and has decided nothing when the last round is over',
+    'p1 is correct but has not decided by the end of the last round',
   );
 });
 
@@ -47,9 +46,14 @@ const UNHEARD = "p2 decides 1 because p1's 0 never reached it:";
 test.each<[string, string, Failures, string]>([
   ['floodset', '101 p1@1-p2', 'crash', `${UNHEARD} p1 crashed in round 1 before sending to p2.`],
   ['floodset', '101 p1!1-p2', 'send-omission', `${UNHEARD} p1 omitted to send to p2 in round 1.`],
-  ['floodset', '101 p1/1-p2', 'message-loss', `${UNHEARD} p1's message to p2 was lost in round 1.`],
+  ['floodset', '101 p1/1-p2', 'message-loss', `${UNHEARD} p1's round-1 message to p2 was lost.`],
   // p2 has heard of a 1, only not often enough.
-  ['majority', '110 p1@1-p2', 'crash', 'before sending to p2; with that message it decides 1.'],
+  [
+    'majority',
+    '110 p1@1-p2',
+    'crash',
+    'before sending to p2. With that message it would decide 1.',
+  ],
   ['two-phase-commit', '111 p0@1', 'crash', 'p1 decides nothing because p0 crashed in round 1 and'],
   ['own-value', '100', 'crash', 'No process fails'],
 ])('%s in %s has its cause', (name, text, failures, words) => {

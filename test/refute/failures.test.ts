@@ -101,9 +101,7 @@ test('it is remembered in which execution an algorithm hangs, whatever fails in 
 
 test('what does not fit is not remembered wrongly', () => {
   const recorder = Recorder.sized({ n: 2, f: 1, rounds: 1 });
-  expect(() => recorder.begin(x('00 p0!1 p1!1 p0?1 p1?1'))).toThrow(
-    'more omissions than there is room for',
-  );
+  expect(() => recorder.begin(x('00 p0!1 p1!1 p0?1 p1?1'))).toThrow('too many omissions to record');
 });
 
 test('only uniform agreement counts the decision of an omitting process', () => {

@@ -42,7 +42,7 @@ test('an algorithm that the proof is not about is searched in all executions', (
   expect(refute(floodset, { n: 4, f: 2 })).toMatchObject({
     kind: 'proven',
     notByProof:
-      'FloodSet takes 3 rounds for n=4, f=2; the theorem is about at most min(f, n−2) = 2',
+      'FloodSet takes 3 rounds for n=4, f=2 and the theorem covers at most min(f, n−2) = 2',
   });
   const stubborn = { ...floodset, decide: () => undefined };
   expect(refute(stubborn, { n: 4, f: 2 })).toMatchObject({
@@ -102,7 +102,7 @@ test.each(['init', 'send', 'receive', 'decide'] as const)(
 test('so are async rounds', () => {
   const algorithm = { ...floodset, rounds: async () => 2 } as unknown as Algorithm;
   expect(refute(algorithm, { n: 4, f: 2 })).toMatchObject({
-    fault: { code: 'algorithm.rounds', found: 'a promise instead of an answer' },
+    fault: { code: 'algorithm.rounds', found: 'a promise instead of a value' },
   });
 });
 

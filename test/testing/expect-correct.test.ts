@@ -25,7 +25,7 @@ test('one that is not fails with a drawing of the execution in which it shows', 
 test('one that cannot be judged fails with the reason', async () => {
   const broken = { ...floodset, rounds: () => -1 };
   await expect(expectCorrect(broken, { n: 4, f: 2 })).rejects.toThrow(
-    'algorithm.rounds: rounds(n, f) gives -1',
+    'algorithm.rounds: rounds(n, f) returned -1',
   );
 });
 
@@ -33,7 +33,7 @@ test('the export that a URL names is judged, and no other one', async () => {
   const url = new URL('../isolation/modules/number%231.mjs', import.meta.url);
   const size = { n: 2, f: 1 };
   await expect(expectCorrect(new URL('#two', url), size)).rejects.toThrow('refuted: number two');
-  await expect(expectCorrect(`${url}#none`, size)).rejects.toThrow('exports no "none"');
+  await expect(expectCorrect(`${url}#none`, size)).rejects.toThrow('has no export named "none"');
 });
 
 test('the error has the execution, and that alone fails in the same way', async () => {

@@ -1,12 +1,11 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import type { Counterexample } from '../../refute/algorithm/property.js';
+import { type Counterexample, nameOfProperty } from '../../refute/algorithm/property.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import { unreached } from '../../refute/reach.js';
 import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
-import { list } from '../../text/list.js';
 import type { Answer, Finding } from '../answer.js';
 import { renameProcesses } from '../pictures/naming.js';
 import type { Style } from '../style.js';
@@ -142,8 +141,8 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
   const verdict =
     violations.length === 0
       ? `${style.good('holds')}: ${algorithm} satisfies ${propertyNames(problem)}`
-      : `${style.bad('violated')}: ${algorithm} does not satisfy ` +
-        list(violations.map(brokenProperty), 'or');
+      : `${style.bad('violated')}: ${algorithm} fails to satisfy ` +
+        propertyNames({ ...problem, properties: violations.map(nameOfProperty) });
   const reasons = [
     ...violations.map(
       (violation) =>

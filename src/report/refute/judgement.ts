@@ -5,7 +5,7 @@ import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
-import { type Counterexample, correct } from '../../refute/algorithm/property.js';
+import { type Counterexample, correct, nameOfProperty } from '../../refute/algorithm/property.js';
 import { diagnoseRenamed } from '../../refute/diagnose.js';
 import {
   brokenProperty,
@@ -68,8 +68,9 @@ function renderRefuted(refuted: Refuted, style: Style, extras: Extras): string {
 
 /** The verdict on a refuted algorithm, without its first word. */
 export function refutedWords(refuted: Refuted): string {
-  const { algorithm, model, shrunk } = refuted;
-  const property = brokenProperty(shrunk.counterexample.violation);
+  const { algorithm, model, problem, shrunk } = refuted;
+  const properties = [nameOfProperty(shrunk.counterexample.violation)];
+  const property = propertyNames({ ...problem, properties });
   return `${algorithm} violates ${property} ${setting(model)}${coinNote(refuted)}`;
 }
 

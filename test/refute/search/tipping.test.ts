@@ -90,7 +90,7 @@ test('the theorem says nothing about an algorithm that takes more rounds', () =>
     algorithm: 'FloodSet',
     model: { n: 4, f: 2, rounds: 3 },
     problem: CONSENSUS,
-    because: 'FloodSet takes 3 rounds for n=4, f=2; the theorem is about at most min(f, n−2) = 2',
+    because: 'FloodSet takes 3 rounds for n=4, f=2 and the theorem covers at most min(f, n−2) = 2',
   });
   expect(refute(floodset, byProof(3, 2, 2)).kind).toBe('too-slow');
 });

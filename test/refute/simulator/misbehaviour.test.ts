@@ -128,11 +128,7 @@ describe('only plain data can be sent', () => {
     ['a set', new Set([1]), 'a Set'],
     ['a map deep within', { a: [new Map()] }, 'a Map'],
     ['an object with a prototype', Object.create({ a: 1 }), 'an object with a prototype'],
-    [
-      'what contains itself',
-      cycle,
-      'data that contains itself, or is nested deeper than 1000 levels',
-    ],
+    ['what contains itself', cycle, 'data that is circular or nested more than 1000 levels deep'],
   ])('not %s', (_, message, reason) => {
     const execution = x('000');
     expect(faultIn(execution, { send: () => message })).toEqual({
@@ -233,7 +229,7 @@ describe('an algorithm that is not deterministic is caught', () => {
       return;
     expect(refutation.fault.execution).not.toEqual(refutation.fault.other);
     expect(diagnose(refutation.fault).message).toMatch(
-      /^p\d sees the same in two executions and decides 0 after round 1, in .*, but 1 after/,
+      /^p\d decided .* in execution .* but .*, although it has the same view in both$/,
     );
   });
 });
