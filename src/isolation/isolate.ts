@@ -15,8 +15,8 @@ import { performing } from './job/judge.js';
 import { largestModel, type Task, type TaskResult } from './job/task.js';
 
 /**
- * `refute` for the algorithm that `reference` names, in a process of its own. A counterexample is
- * confirmed before it is answered.
+ * Runs `refute` on the algorithm that `reference` names, in a separate process. Any counterexample
+ * is confirmed before it is returned.
  */
 export async function refuteIsolated(
   reference: string,
@@ -28,7 +28,7 @@ export async function refuteIsolated(
   return (await performIsolatedTask({ reference, directory, job }, limits)) as Refutation;
 }
 
-/** `replay` for the algorithm that `reference` names, in a process of its own. */
+/** Runs `replay` on the algorithm that `reference` names, in a separate process. */
 export async function replayIsolated(
   reference: string,
   directory: string,
@@ -40,7 +40,7 @@ export async function replayIsolated(
   return (await performIsolatedTask({ reference, directory, job }, limits)) as Replay;
 }
 
-/** Either of the two. */
+/** Runs a refute or replay task in isolation. */
 export async function performIsolatedTask(
   task: Task,
   limits: Limits,
@@ -59,8 +59,8 @@ export async function performIsolatedTask(
 }
 
 /**
- * True if the job of a bundled algorithm is a few small executions: these take about as long as
- * starting a process, and stay far below the limits.
+ * True if the job runs a bundled algorithm in a few small executions. That takes about as long as
+ * starting a process, and stays far below the limits.
  */
 function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Limits): boolean {
   const model = modelOf(algorithm, job.setting);
@@ -72,7 +72,7 @@ function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Li
   return !method && !properties && !smallest && agreement === 1 && !beyondProof('', model, 1);
 }
 
-/** True if the model has at most a thousand executions that differ. */
+/** True if the model has at most a thousand distinct executions. */
 function isTiny(model: Model): boolean {
   return hasCanonical(model) && model.n <= 3 && countCanonical(model) <= 1000;
 }

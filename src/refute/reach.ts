@@ -10,7 +10,7 @@ import { searching } from './search/search.js';
 import { checksOf, propertyOfCheck } from './simulator/invariant.js';
 import type { Simulator } from './simulator/simulator.js';
 
-/** Where to look: in this many random executions, and then in all, up to this many states. */
+/** Search limits: first this many random executions, then up to this many merged states. */
 interface Effort {
   readonly random: number;
   readonly seed: number;
@@ -41,7 +41,7 @@ export function* reachAll(
   return all;
 }
 
-/** Adds what one more coin reaches. No number of coins shows that something never happens. */
+/** Adds the results for one more coin. A finite set of coins never shows unreachability. */
 export function withCoinReached(
   before: readonly Reachability[] | undefined,
   now: readonly Reachability[],
@@ -53,7 +53,7 @@ export function withCoinReached(
   });
 }
 
-/** Those that no execution is known to reach. */
+/** The `sometimes` checks that no known execution reaches. */
 export function unreached({ sometimes = [] }: Judgement): readonly Reachability[] {
   return sometimes.filter(({ status }) => status !== 'reached');
 }

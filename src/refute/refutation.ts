@@ -17,7 +17,7 @@ import type { Sample, Tipping } from './search/tipping.js';
 import type { ChainTrials } from './search/trials.js';
 import type { NamedProblem } from './simulator/problem.js';
 
-/** Where the counterexample was met. */
+/** How the counterexample was found. */
 export type WhereFound =
   | {
       readonly method: 'proof';
@@ -27,7 +27,7 @@ export type WhereFound =
   | {
       readonly method: 'exhaustive';
       readonly coverage: SearchExtent;
-      /** How many there are; undefined if they were not counted. */
+      /** The total number of executions, or undefined if they were not counted. */
       readonly executions: bigint | undefined;
     }
   | { readonly method: 'random'; readonly tried: number; readonly seed: number };
@@ -38,24 +38,24 @@ interface Judged {
   readonly model: Model;
   readonly problem: NamedProblem;
   /**
-   * `decide` also answers where that does not count. Looked for where the algorithm is `early`, and
-   * where uniform agreement is asked for.
+   * A result of `decide` that was ignored. Only searched for if the algorithm is `early` or uniform
+   * agreement is checked.
    */
   readonly uncounted: UncountedAnswer | undefined;
   /**
-   * Where the request named no method, and all executions were searched: why the proof does not say
-   * where the algorithm fails.
+   * Why the lower bound's proof could not be used. Set if the request named no method and all
+   * executions were searched instead.
    */
   readonly notByProof?: string | undefined;
   /** Missing if the algorithm was found to depend on nothing but its arguments. */
   readonly sideEffects?: SideEffects;
-  /** What came of each `sometimes`, unless the algorithm is refuted. */
+  /** The result of each `sometimes` check, unless the algorithm is refuted. */
   readonly sometimes?: readonly Reachability[];
 }
 
 /**
- * An execution in which the algorithm breaks a property: as it was found, and made smaller. `runs`
- * counts the executions that were run up to finding it.
+ * An execution in which the algorithm violates a property, both as found and after shrinking.
+ * `runs` is the number of executions that it took to find it.
  */
 export interface Refuted extends Judged {
   readonly kind: 'refuted';
@@ -63,7 +63,7 @@ export interface Refuted extends Judged {
   readonly runs: number;
   readonly counterexample: Counterexample;
   readonly shrunk: Shrunk;
-  /** `none`: the method refutes it for no smaller n or f. */
+  /** `none` means that the method found no counterexample for a smaller n or f. */
   readonly smallest: Refuted | 'none' | 'not-asked';
   /** Sizes below the smallest that were neither refuted nor proven. */
   readonly unsettled?: readonly { readonly n: number; readonly f: number }[];
@@ -76,31 +76,30 @@ export interface Refuted extends Judged {
 }
 
 /**
- * No execution of the model breaks a property: for these n and f this is a proof. `executions` is
- * how many there are, without those that look to every process like others; undefined if they were
- * not counted.
+ * No execution of the model violates a property, which is a proof for this n and f. `executions`
+ * counts them up to indistinguishability, or is undefined if they were not counted.
  */
 export interface Proven extends Judged {
   readonly kind: 'proven';
   readonly coverage: SearchExtent;
   readonly executions: bigint | undefined;
   /**
-   * Of an algorithm that may decide early: for each number of faulty processes, from 0, after which
-   * round the last correct process has decided at the latest.
+   * For an early-deciding algorithm, the latest round in which a correct process decides, indexed
+   * by the number of faulty processes.
    */
   readonly lastDecisions: readonly number[] | undefined;
-  /** If the request asks for it. */
+  /** Present if the request set `overview`. */
   readonly overview?: ProvenOverview;
 }
 
-/** Nothing broke a property, but the search ended at its limit, or a `sometimes` is not reached. */
+/** No violation was found, but the search hit its limit or a `sometimes` was not reached. */
 export interface NotFound extends Judged {
   readonly kind: 'not-found';
-  /** If it uses the common coin: those that were tried. `looked` is about one of them. */
+  /** The coins that were tried, if the algorithm uses one. `looked` describes a single coin. */
   readonly coins?: readonly number[];
-  /** With each of these coins, all executions were searched. */
+  /** Whether all executions were searched for each of these coins. */
   readonly isCompleteForCoins?: boolean;
-  /** The properties hold in all executions; only a `sometimes` is missing. */
+  /** Whether the properties hold in all executions, so that only a `sometimes` is unreached. */
   readonly isComplete?: boolean;
   readonly looked:
     | SearchExtent
@@ -109,8 +108,8 @@ export interface NotFound extends Judged {
 }
 
 /**
- * The theorem says nothing about it, and `because` says why: it takes more rounds, say, or solves
- * another problem. Only a request for the method `proof` is answered so.
+ * The lower bound does not apply, for example because the algorithm takes more rounds or solves a
+ * different problem. `because` gives the reason. Only the method `proof` returns this.
  */
 export interface TooSlow extends Omit<Judged, 'uncounted' | 'notByProof'>, NotByProof {}
 

@@ -36,14 +36,14 @@ import { isNoted, runNotingSent } from './simulator/watched.js';
 import { smallestSize } from './smallest.js';
 
 /**
- * How to look for a counterexample. `proof`: where the proof of the lower bound finds one, which
- * needs rounds ≤ min(f, n−2), and for k-set agreement ⌊min(f, n−k−1)/k⌋. `exhaustive`: everywhere.
- * `random`: in executions drawn at random.
+ * How to search for a counterexample. `proof` follows the lower bound's proof, which requires
+ * rounds ≤ min(f, n−2), or ⌊min(f, n−k−1)/k⌋ for k-set agreement. `exhaustive` searches all
+ * executions, and `random` samples them.
  */
 export type Method =
   /**
-   * With `samples`, it also says what is decided in this many executions along the chain. With
-   * `trials`, how often each execution of the chain fails with this many coins from `seed`.
+   * `samples` also reports the decisions in that many executions along the chain. `trials` counts
+   * the failures in each execution of the chain over that many coins, drawn from `seed`.
    */
   | {
       readonly kind: 'proof';
@@ -53,44 +53,46 @@ export type Method =
     }
   /** `limit`: maximum number of states (or executions, if they cannot be merged). */
   | { readonly kind: 'exhaustive'; readonly limit?: number | undefined }
-  /** `limit`: how many executions, default 10,000. The same seed draws the same ones; default 1. */
+  /**
+   * `limit` is the number of executions (default: 10,000), and `seed` selects them (default: 1).
+   */
   | {
       readonly kind: 'random';
       readonly limit?: number | undefined;
       readonly seed?: number | undefined;
     };
 
-/** What to refute an algorithm for. Only `n` and `f` must be given. */
+/** The options of `refute`. Only `n` and `f` are required. */
 export interface Request extends Setting, Demands {
   /**
-   * Default: where the proof finds a counterexample. Where the proof does not apply, or where
-   * `properties` are given, in all executions, up to 100,000 states.
+   * Default: follow the proof. If it does not apply, or if `properties` are given, search all
+   * executions, up to 100,000 states.
    */
   readonly method?: Method;
-  /** How many executions may be run to make the counterexample smaller; default 1000. */
+  /** Maximum number of executions for shrinking the counterexample. Default: 1000. */
   readonly shrinkLimit?: number;
-  /** Whether to look for the smallest n and f for which the method refutes it, too; default no. */
+  /** Whether to also find the smallest n and f with a counterexample. Default: false. */
   readonly smallest?: boolean;
-  /** Whether to add the causes of a counterexample; default no. */
+  /** Whether to add the causes of a counterexample. Default: false. */
   readonly explain?: boolean;
-  /** Whether to add an ordinary run and counts of early decisions to a proof; default no. */
+  /** Whether to add an example execution and decision statistics to a proof. Default: false. */
   readonly overview?: boolean;
   /**
-   * Whether to assume that state outside the processes' states, such as a cache, never affects what
-   * the algorithm does. That skips the check for it, and the verdict says so; default no.
+   * Whether to assume that data outside the processes' states, such as a cache, never affects the
+   * algorithm. This skips the check for such data, and the verdict says so. Default: false.
    */
   readonly assumeStateless?: boolean | undefined;
 }
 
 /**
- * Looks for an execution in which `algorithm` breaks consensus, or whatever else is asked of it,
- * among `n` processes of which at most `f` fail.
+ * Searches for an execution with `n` processes and up to `f` failures in which `algorithm` violates
+ * consensus, or the properties in the request.
  */
 export function refute(algorithm: Algorithm, request: Request, recorder?: Recorder): Refutation {
   return runToEnd(refuting(algorithm, request, recorder));
 }
 
-/** The same in steps. */
+/** Like `refute`, but runs in interruptible steps. */
 export function* refuting(
   algorithm: Algorithm,
   request: Request,
@@ -131,7 +133,7 @@ function trialsFor({ simulator, problem, request: { method } }: Inquiry) {
   return trialsAlongChain(simulator, consensus, { count: method.trials, seed: method.seed ?? 1 });
 }
 
-/** Searches with one coin after the other. What holds for these coins is not proven. */
+/** Searches with each coin in turn. Passing with these coins is not a proof. */
 function* refuteWithCoins(inquiry: Inquiry): Work<Refutation> {
   const coins = inquiry.request.coin === undefined ? COINS : [checkedCoin(inquiry.request.coin)];
   const all: NotFound[] = [];
@@ -180,7 +182,7 @@ function* refuteIn(simulator: Simulator, request: Request): Work<Searched> {
   return isShown ? { ...judged, overview: yield* overviewOf(simulator) } : judged;
 }
 
-/** A `sometimes` is looked for as far as a counterexample is. */
+/** A `sometimes` is searched for with the same limits as a counterexample. */
 function effortOf(method: Method | undefined) {
   if (method?.kind === 'random') return { random: method.limit ?? DRAWN, seed: method.seed ?? 1 };
   const states = method?.kind === 'exhaustive' ? method.limit : MOST_STATES;
@@ -214,7 +216,7 @@ const MOST_STATES = 100_000;
 /** How many random executions are tried by default. */
 const DRAWN = 10_000;
 
-/** By the proof, or where that does not help, in all executions. */
+/** Follows the proof, and falls back to searching all executions. */
 function* refuteWithBestMethod(inquiry: Inquiry): Work<Searched> {
   const byProof =
     inquiry.request.properties === undefined ? refuteByProof(inquiry) : OTHER_PROPERTIES;
@@ -227,7 +229,7 @@ const OTHER_PROPERTIES: NotByProof = {
   because: 'the proof does not determine which property is violated',
 };
 
-/** The proof is about agreement, validity and termination, whatever else is asked. */
+/** The proof only covers agreement, validity and termination. */
 function refuteByProof(asked: Inquiry, samples?: number): Refuted | TooSlow {
   const { model } = asked.simulator;
   const problem = { ...asked.problem, properties: CONSENSUS.properties };
@@ -254,7 +256,7 @@ function* refuteExhaustively(inquiry: Inquiry, limit: number): Work<Judgement> {
     : { kind: 'proven', ...judged, coverage, lastDecisions: all.lastDecisions };
 }
 
-/** Where not all executions can be searched, an exception or a counterexample still says more. */
+/** If an exhaustive search is impossible, an exception or a counterexample is still useful. */
 function* refuteUnmerged(inquiry: Inquiry, limit: number, { fault }: Unjudged): Work<Judgement> {
   const throwing = yield* throwingExecution(inquiry.simulator, limit);
   if (throwing) outcomeOf(inquiry.simulator.observe(throwing));

@@ -20,7 +20,7 @@ import { Simulator } from './simulator/simulator.js';
 import { type TracedRound, trace } from './simulator/trace.js';
 import { runNotingSent } from './simulator/watched.js';
 
-/** What an algorithm does in one execution, and each property of the problem that this breaks. */
+/** The outcome of one execution, and every property that it violates. */
 export interface Replayed {
   readonly kind: 'replayed';
   readonly algorithm: string;
@@ -28,23 +28,23 @@ export interface Replayed {
   readonly problem: NamedProblem;
   readonly outcome: Outcome;
   readonly violations: readonly Violation[];
-  /** `decide` also answers where that does not count. */
+  /** A result of `decide` that was ignored. */
   readonly uncounted: UncountedAnswer | undefined;
-  /** What happened, round by round; undefined if the caller did not ask for it. */
+  /** The round-by-round trace, if `isTraced` was set. */
   readonly trace: readonly TracedRound[] | undefined;
   /** The common coin of this outcome, if the algorithm uses one. */
   readonly coin?: number;
-  /** With trials, the outcome is that of the first one that fails, or else of the last one. */
+  /** With trials, the outcome is that of the first failing trial, or of the last if none fails. */
   readonly trials?: Trials;
-  /** The messages that were sent, also lost ones; left out in very large executions. */
+  /** The messages that were sent, including lost ones. Omitted for very large executions. */
   readonly sent?: readonly MessageSlot[];
   /** With `explain`: why the first violation happens, in sentences. */
   readonly causes?: readonly string[];
 }
 
-/** What to run an algorithm in, and whether to note every step. */
+/** The options of `replay`. */
 export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
-  /** Whether to find the causes of a violation. That runs similar executions, too. */
+  /** Whether to find the causes of a violation, which runs additional executions. */
   readonly explain?: boolean | undefined;
   readonly isTraced?: boolean | undefined;
   /** Counts the failures with this many coins, drawn from `seed` (default 1). */
@@ -52,14 +52,14 @@ export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
   readonly seed?: number | undefined;
 }
 
-/** `no-execution`: it is not an execution of the model. */
+/** `no-execution` means that the execution is not valid in the model. */
 export type Replay =
   | Replayed
   | { readonly kind: 'no-execution'; readonly model: Model; readonly fault: ExecutionFault }
   | NoModel
   | Unjudged;
 
-/** Runs an algorithm in one execution; how many processes there are is read off its inputs. */
+/** Runs an algorithm in one execution. The number of processes is the number of inputs. */
 export function replay(
   algorithm: Algorithm,
   execution: Execution,
@@ -69,7 +69,7 @@ export function replay(
   return runToEnd(replaying(algorithm, execution, setting, recorder));
 }
 
-/** The same in steps. */
+/** Like `replay`, but runs in interruptible steps. */
 export function* replaying(
   algorithm: Algorithm,
   execution: Execution,

@@ -3,8 +3,8 @@ import type { Work } from '../work.js';
 import type { Refutation, Refuted } from './refutation.js';
 
 /**
- * The fewest processes from 2 on, and then the least f from 1 on, for which `judge` refutes an
- * algorithm that it has refuted in `model`.
+ * Finds the smallest n ≥ 2, and then the smallest f ≥ 1, for which `judge` refutes an algorithm
+ * that is already refuted in `model`.
  */
 export function* smallestSize(
   model: Model,

@@ -7,13 +7,16 @@ import { largestModel, type Task, type TaskResult } from '../job/task.js';
 import { loadAlgorithm } from '../load/load.js';
 import { place } from './place.js';
 
-/** What the worker of an algorithm is told, with all files that the module may import. */
+/** The worker's input, including every file that the module may import. */
 export interface AlgorithmInput {
   readonly task: Task;
   readonly files: Map<string, Uint8Array>;
 }
 
-/** What it says. `started`: our own code is there; `begun`: it does something new. */
+/**
+ * A message from the worker. `started` means that sameview has loaded, and `begun` reports
+ * progress.
+ */
 export type AlgorithmMessage =
   | { readonly kind: 'started' }
   | {
@@ -24,7 +27,7 @@ export type AlgorithmMessage =
   | { readonly kind: 'printed'; readonly text: string }
   | { readonly kind: 'answer'; readonly answer: TaskResult };
 
-/** Judges one algorithm in this worker, and says what came of it. */
+/** Checks one algorithm in this worker and reports the result. */
 export async function serveAlgorithm({ task, files }: AlgorithmInput): Promise<void> {
   const say: (message: AlgorithmMessage) => void = self.postMessage.bind(self);
   say({ kind: 'started' });
@@ -41,17 +44,17 @@ export async function serveAlgorithm({ task, files }: AlgorithmInput): Promise<v
   say({ kind: 'answer', answer: judge(loaded, task.job, recorder, changedBuiltIn) });
 }
 
-/** So many of the first calls are told one by one: most loops are in one of them. */
+/** This many initial calls are reported individually, since most infinite loops occur in them. */
 const FIRST = 2000;
 
-/** Milliseconds between two words about what comes later. */
+/** Milliseconds between later progress reports. */
 const INTERVAL = 50;
 
 type Tell = (begun: SearchProgress, current: CurrentCall | undefined) => void;
 
 /**
- * Tells another thread what the simulator does. A page has no memory that both could read, and a
- * message costs as much as many calls, so that later ones are not told one by one.
+ * Reports the simulator's progress to another thread. A page has no shared memory and messages are
+ * expensive, so later calls are not reported individually.
  */
 class TellingRecorder extends Recorder {
   #told = 0;

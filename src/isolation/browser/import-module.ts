@@ -42,7 +42,7 @@ export function moduleReader(): ModuleReader {
   return { find, toCommonJs: translated };
 }
 
-/** Without its types, and as a function that an older module system would call. */
+/** Strips the types and wraps the code as a CommonJS function. */
 function translated(file: string): string {
   const { code } = transform(readableText(place.files.get(file)!), {
     transforms: ['typescript', 'imports'],

@@ -5,7 +5,7 @@ import { stopped, type Task, type TaskResult } from '../job/task.js';
 import type { AlgorithmInput, AlgorithmMessage } from './algorithm-worker.js';
 import { place } from './place.js';
 
-/** A page has no processes: a worker does the task, and others confirm what it found. */
+/** A page has no processes, so one worker runs the task and others confirm its result. */
 export async function performInWorker(task: Task, limits: Limits): Promise<TaskResult> {
   return performConfirmed(task, limits, performInThread);
 }
@@ -25,7 +25,7 @@ async function performInThread(task: Task, limits: Limits): Promise<TaskResult> 
   }
 }
 
-/** The first answer counts. Without one, the algorithm has as much time as its limits say. */
+/** The first result wins. Until then, the algorithm's time limit applies. */
 function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResult> {
   const { timeout, log, progress, signal } = limits;
   let last: CurrentCall | undefined;

@@ -6,8 +6,8 @@ import type { Refuted } from '../../refute/refutation.js';
 import type { Task, TaskResult } from './task.js';
 
 /**
- * Does a task, and runs each counterexample that it finds again. If a process then decides
- * otherwise, its decisions do not depend on its view alone: the algorithm is faulty, not refuted.
+ * Runs a task, then reruns each counterexample that it finds. If a process decides differently, the
+ * algorithm depends on more than its view, which is a fault rather than a refutation.
  * @param perform runs a task in a new thread, which reloads the module
  */
 export async function performConfirmed(
@@ -32,7 +32,7 @@ export async function performConfirmed(
   return answer;
 }
 
-/** As found, and made smaller where that is another one. */
+/** The original counterexample, and the shrunk one if it differs. */
 function counterexamplesOf({ counterexample, shrunk }: Refuted): readonly Outcome[] {
   const isSame = isDeepStrictEqual(counterexample.execution, shrunk.counterexample.execution);
   return isSame ? [counterexample] : [counterexample, shrunk.counterexample];

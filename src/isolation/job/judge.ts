@@ -10,8 +10,8 @@ import type { Loaded } from '../load/load.js';
 import { stopped, type Task, type TaskResult } from './task.js';
 
 /**
- * Judges a loaded algorithm in the thread in which its module ran. A judge whose own tools were
- * changed cannot be believed; `changedBuiltIn` names such a tool.
+ * Checks a loaded algorithm in the thread in which its module ran. The result cannot be trusted if
+ * the module modified a built-in, which `changedBuiltIn` detects.
  */
 export function judge(
   it: Loaded,
@@ -23,7 +23,7 @@ export function judge(
   return changedFault(changedBuiltIn()) ?? verdict;
 }
 
-/** Does a job in this thread, in steps. */
+/** Runs a job in this thread, in steps. */
 export function performing(
   algorithm: Algorithm,
   job: Task['job'],
@@ -82,7 +82,7 @@ const NAMES = [
   'Atomics',
 ] as const;
 
-/** What stood in one field of an object: a function, or how the field is read. */
+/** The original content of a property: a function or a getter. */
 interface Field {
   readonly owner: object;
   readonly key: PropertyKey;

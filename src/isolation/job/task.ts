@@ -9,7 +9,7 @@ import type { Request } from '../../refute/refute.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';
 import type { Translations } from '../load/modules.js';
 
-/** What to do with the algorithm that `reference` names, as seen from `directory`. */
+/** A job for the algorithm that `reference` names, resolved from `directory`. */
 export interface Task {
   readonly reference: string;
   readonly directory: string;
@@ -24,12 +24,12 @@ export interface Task {
       };
 }
 
-/** `bug`: an exception that is ours, not the algorithm's. */
+/** `bug` is an exception in sameview rather than in the algorithm. */
 export type TaskResult = Refutation | Replay | { readonly kind: 'bug'; readonly error: string };
 
 /**
- * What the thread is started with. `cells` are those of its recorder, shared. Its messages go
- * through `port`, which the thread takes away before it loads the module.
+ * The thread's start-up data. `cells` is the recorder's shared memory. The thread reports through
+ * `port`, which it hides before loading the module.
  */
 export interface WorkerInput {
   readonly task: Task;
@@ -38,7 +38,7 @@ export interface WorkerInput {
   readonly translations: Translations;
 }
 
-/** What the thread says. `written`: what the module printed has been handed over. */
+/** A message from the thread. `written` means that the module's output has been flushed. */
 export type ThreadMessage =
   | { readonly kind: 'translated'; readonly translations: Translations }
   | { readonly kind: 'answer'; readonly answer: TaskResult }
@@ -56,7 +56,7 @@ export function stopped(
   };
 }
 
-/** The model with as many rounds as the algorithm may say that it takes. */
+/** The model with the largest number of rounds that an algorithm may declare. */
 export function largestModel({ setting }: Task['job']): Model {
   return modelWith(setting, setting.rounds ?? MAX_ROUNDS);
 }

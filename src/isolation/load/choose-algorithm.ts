@@ -5,7 +5,7 @@ import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import type { Exports } from './modules.js';
 
-/** An algorithm that a module exports, or why it is not clear which, and what to write. */
+/** The algorithm that a module exports, or the reason why none can be chosen, with a hint. */
 export type Choice =
   | { readonly algorithm: Algorithm }
   | { readonly reason: string; readonly hint: string };
@@ -20,9 +20,9 @@ const CHECKS_BESIDE: Choice = {
 };
 
 /**
- * The export called `name`. Without a name: the default export, the export `algorithm`, the five
- * functions exported one by one, or the only export that is an algorithm.
- * @param path what the module is called; an algorithm without a name is called after it
+ * Returns the export called `name`. Without a name, it tries the default export, the export
+ * `algorithm`, the five functions as individual exports, and the only export that is an algorithm.
+ * @param path the module's path, which also names an unnamed algorithm
  */
 export function chooseAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
   const choice = findAlgorithm(module, name, path);

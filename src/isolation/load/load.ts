@@ -16,12 +16,12 @@ import { readReference, sourceOf } from './reference.js';
 export type Loaded = { readonly kind: 'loaded'; readonly algorithm: Algorithm } | Unjudged;
 
 /**
- * Loads what `reference` names: a bundled algorithm (`floodset`), a JavaScript or TypeScript file
- * (`./mine.ts`, or its URL), or what an installed package exports (`their-package/consensus`), with
- * `#name` for one of several exports. Without it: the default export, the export `algorithm`, the
- * only export that is an algorithm, or the module itself. Loading runs the module's code.
- * @param directory from which files and packages are looked up
- * @param translations of its sources, as far as they are known; the others are added
+ * Loads a bundled algorithm (`floodset`), a JavaScript or TypeScript file (`./mine.ts` or its URL),
+ * or an installed package (`their-package/consensus`). `#name` selects an export. Without it, the
+ * candidates are the default export, the export `algorithm`, the only export that is an algorithm,
+ * and the module itself. Loading runs the module's code.
+ * @param directory the base for resolving files and packages
+ * @param translations a cache of transpiled sources, which this call extends
  */
 export async function loadAlgorithm(
   reference: string,
@@ -31,7 +31,7 @@ export async function loadAlgorithm(
   return load(reference, directory, translations, guarded);
 }
 
-/** The same for a debugger, which needs the module's own functions. */
+/** Loads an algorithm for a debugger, which needs the module's unwrapped functions. */
 export function loadForDebugger(reference: string, directory: string): Promise<Loaded> {
   return load(reference, directory, new Map(), (it) => it);
 }
@@ -59,7 +59,7 @@ async function load(
   }
 }
 
-/** Translating the module takes long, so that waits until the first instance is needed. */
+/** Transpiling is slow, so it is deferred until the first instance is needed. */
 function instancesOf(
   path: string,
   name: string | undefined,
@@ -75,7 +75,7 @@ function instancesOf(
   };
 }
 
-/** A name that is not a file's can be mistyped; then the names that there are help most. */
+/** A bare name may be a typo, so the hint lists the bundled algorithms. */
 function unloadable(error: unknown, path: string): AlgorithmFault {
   const code = 'algorithm.unloadable';
   const reason = reasonOf(error);
@@ -98,7 +98,7 @@ const MISSING_IMPORT =
   'install the package, or add the alias to "paths" in the nearest tsconfig.json ' +
   '(bundler and test runner aliases are not supported)';
 
-/** Without where it was required from, which is us. */
+/** Strips the require stack, which only points at sameview. */
 function reasonOf(error: unknown): string {
   if (!types.isNativeError(error)) return describe(error);
   return safeSnippet(() =>

@@ -12,7 +12,7 @@ export interface TranslatedModule {
 /** A module followed by all its static imports, except sameview itself. */
 export interface ModuleGraph {
   readonly modules: readonly TranslatedModule[];
-  /** Imports that are no file: those of Node, or mistakes. */
+  /** Imports that do not resolve to a file: Node built-ins, or mistakes. */
   readonly missing: readonly { readonly name: string; readonly from: string }[];
 }
 

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isFile } from './modules.js';
 
-/** A module, and which of its exports is meant; undefined where none is named. */
+/** A module and the selected export, which is undefined if none is named. */
 export interface Reference {
   /** A file, as it was written, or a package. */
   readonly path: string;
@@ -11,10 +11,10 @@ export interface Reference {
 }
 
 /**
- * Takes apart what names an algorithm: `./mine.ts`, `their-package`, or the URL of a file, each
- * with or without `#export`. Where there is a file `./a#1.ts`, its `#` belongs to its name; in a
- * URL such a `#` is written %23.
- * @throws where the URL of a file names no file
+ * Parses an algorithm reference: `./mine.ts`, `their-package` or a file URL, each with an optional
+ * `#export`. If a file such as `./a#1.ts` exists, the `#` is part of its name. In a URL, write that
+ * `#` as %23.
+ * @throws if a file URL is not a valid path
  */
 export function readReference(reference: string, directory: string): Reference {
   if (/^file:/i.test(reference)) {
@@ -28,7 +28,7 @@ export function readReference(reference: string, directory: string): Reference {
   return { path, name };
 }
 
-/** The file or package alone, for a person or a report; what cannot be read is left as it is. */
+/** The file or package part of a reference, for display. An invalid reference is returned as is. */
 export function sourceOf(reference: string, directory: string): string {
   try {
     return readReference(reference, directory).path;

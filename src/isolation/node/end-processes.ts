@@ -1,9 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** The variable by which all processes that an algorithm starts are known. Each run has a value. */
+/**
+ * The environment variable that marks an algorithm's child processes. Its value is unique per run.
+ */
 export const MARK = 'SAMEVIEW_RUN';
 
-/** Ended processes need a moment to go, and some never do. */
+/** Killed processes take a moment to exit, and some never do. */
 const MOST_ATTEMPTS = 20;
 
 /** Ends a process and its group. */

@@ -25,19 +25,19 @@ const WORKER = createRequire(import.meta.url).resolve('#refute-worker');
 
 const LOOK_EVERY_MS = 20;
 
-/** A report holds a whole execution, so not every look is reported. */
+/** A report holds a whole execution, so reports are throttled. */
 const LOOKS_PER_REPORT = 3;
 
 /**
- * Mebibytes for young objects, which are mostly messages. With room for a whole execution they are
- * seldom collected, which saves a fifth of the time.
+ * Size of the young generation in MiB. Young objects are mostly messages, and leaving room for a
+ * whole execution avoids most collections.
  */
 const YOUNG = 192;
 
-/** Mebibytes for the thread itself. */
+/** Memory for the thread itself, in MiB. */
 const THREAD = 64;
 
-/** Translated sources, for the next thread: translating takes longer than all the rest. */
+/** Transpiled sources, cached for the next thread because transpiling dominates start-up. */
 const translations: Translations = new Map();
 
 /** The last call of the algorithm that the watchdog has seen. */
@@ -82,7 +82,7 @@ async function serve({ task, timeout, memory }: HostInput): Promise<void> {
   tell({ kind: 'answer', answer });
 }
 
-/** Does a task in a new thread. A thread that exceeds a limit ends with this process. */
+/** Runs a task in a new thread. If the thread exceeds a limit, it ends with this process. */
 function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
   const recorder = Recorder.sized(largestModel(task.job));
   const { port1, port2: port } = new MessageChannel();
@@ -99,7 +99,7 @@ function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
   return Promise.race([answerOf(worker, port1, recorder), watch(worker, recorder, limits)]);
 }
 
-/** The first answer counts. What the module posts itself goes to another port, and is ignored. */
+/** The first result wins. Messages that the module posts go to another port and are ignored. */
 function answerOf(worker: Worker, port: MessagePort, recorder: Recorder): Promise<TaskResult> {
   let answer: TaskResult | undefined;
   let failure: TaskResult | undefined;
@@ -127,7 +127,7 @@ function answerOf(worker: Worker, port: MessagePort, recorder: Recorder): Promis
   );
 }
 
-/** Resolves if one execution takes too long, or the process too much memory, buffers included. */
+/** Resolves when an execution exceeds the time limit or the process exceeds the memory limit. */
 function watch(worker: Worker, recorder: Recorder, limits: Limits): Promise<TaskResult> {
   const mostBytes = process.memoryUsage.rss() + (limits.memory + YOUNG + THREAD) * 2 ** 20;
   let [looks, activity, since] = [0, 0, performance.now()];

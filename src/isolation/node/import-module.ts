@@ -23,7 +23,7 @@ export async function importModule(
   );
 }
 
-/** Node itself is faster; files that it cannot read, or their imports, are for jiti. */
+/** Tries Node's faster native loader first, and falls back to jiti. */
 async function importNatively(file: string | undefined): Promise<Exports | undefined> {
   if (file === undefined || !/\.[cm]?js$/.test(file)) return undefined;
   try {
@@ -34,7 +34,7 @@ async function importNatively(file: string | undefined): Promise<Exports | undef
   }
 }
 
-/** Did Node itself refuse the module, before it ran? */
+/** Whether Node rejected the module before running it. */
 function isAboutFormat(error: unknown): boolean {
   // With loader hooks, errors are rebuilt from another thread's and are not native.
   if (!(types.isNativeError(error) || error instanceof Error)) return false;
@@ -61,7 +61,7 @@ async function importByJiti(
   return jiti.import(id);
 }
 
-/** Translation moves imports to the top, and with them the lines below. */
+/** Transpiling hoists imports, which shifts the lines below them. */
 function sourceLine(code: string, line: number, column: number): number {
   const [, map] = SOURCE_MAP.exec(code) ?? [];
   if (map === undefined) return line;
@@ -125,10 +125,9 @@ interface Compiler {
 }
 
 /**
- * While `load` runs, CommonJS is compiled in strict mode, as ES modules are. In sloppy mode a write
- * to a frozen message is lost without a word, and an algorithm that changes what it received would
- * be judged as if it did not. Packages other than that of `file` stay as they are, since some need
- * sloppy mode.
+ * Compiles CommonJS in strict mode while `load` runs, like ES modules. In sloppy mode a write to a
+ * frozen message fails silently, so an algorithm that modifies its inbox would go undetected. Other
+ * packages are left alone, since some need sloppy mode.
  */
 export async function inStrictMode<T>(file: string, load: () => Promise<T>): Promise<T> {
   const compiler = Module.prototype as unknown as Compiler;

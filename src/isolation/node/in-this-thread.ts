@@ -17,8 +17,8 @@ const SLICE = 20;
 const now = () => process.uptime() * 1000;
 
 /**
- * Does a job in slices, so that the test runner's timers and the signal are heard. V8 ends a slice
- * that takes longer than the time limit, also in a loop that never ends.
+ * Runs a job in slices, so that the test runner's timers and the signal can fire. V8 interrupts a
+ * slice that exceeds the time limit, even in an infinite loop.
  */
 export async function performInThisThread(
   algorithm: Algorithm,

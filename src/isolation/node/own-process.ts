@@ -11,19 +11,19 @@ import { stopped, type Task, type TaskResult } from '../job/task.js';
 import { endGroup, endMarked, MARK } from './end-processes.js';
 import { type HostReport, hostLine, REPORTS, readHostLine } from './host-report.js';
 
-/** The built process, also where this file runs from its source. */
+/** The built host script, which is used even when this file runs from source. */
 const HOST = createRequire(import.meta.url).resolve('#refute-host');
 
-/** Milliseconds beyond the time limit after which a process that says nothing is ended. */
+/** Grace period in milliseconds after the time limit, before a silent process is killed. */
 const SILENCE = 10_000;
 
 /** Node fires a longer timer at once. */
 const LONGEST_TIMER = 2 ** 31 - 1;
 
-/** How a process ends for which there is no more memory: by the system, or by V8. */
+/** How a process exits when it runs out of memory, whether the system or V8 kills it. */
 const OUT_OF_MEMORY: readonly unknown[] = ['SIGKILL', 'SIGABRT', 'SIGTRAP', 'SIGILL'];
 
-/** How V8 begins what it prints when it gives up. */
+/** The start of V8's fatal error output. */
 const LAST_WORDS = /\s*(<--- Last few GCs|#\s+# Fatal|FATAL ERROR:)/;
 
 /** Runs a task in a new process, then ends it and any processes that the algorithm started. */
@@ -47,7 +47,7 @@ export async function performInProcess(task: Task, limits: Limits): Promise<Task
   }
 }
 
-/** The first answer counts. */
+/** The first result wins. */
 function answerOf(child: ChildProcess, task: Task, limits: Limits): Promise<TaskResult> {
   const { timeout, memory, log, progress, signal } = limits;
   let last: CurrentCall | undefined;
@@ -74,7 +74,7 @@ function reportsOf(child: ChildProcess): Readable {
   return (child.stdio[REPORTS] as Readable).setEncoding('latin1');
 }
 
-/** What did not come through a thread: from processes that the algorithm started, for example. */
+/** Output that bypassed the thread, for example from the algorithm's child processes. */
 function logRest({ stdout, stderr }: ChildProcess, log: Limits['log']): void {
   for (const output of [stdout, stderr]) {
     let isDying = false;
@@ -86,7 +86,7 @@ function logRest({ stdout, stderr }: ChildProcess, log: Limits['log']): void {
   }
 }
 
-/** Why there will be no answer: the process ended, or says nothing any more. */
+/** Why no result will arrive: the process exited or stopped responding. */
 async function endOf(child: ChildProcess, timeout: number): Promise<StoppedFault['code']> {
   const reports = reportsOf(child);
   const silent = new Promise<'algorithm.time'>((resolve) => {

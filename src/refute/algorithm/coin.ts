@@ -8,7 +8,7 @@ import type { Algorithm } from './algorithm.js';
 /** The coins that a search tries unless it is given one. A single run takes the first. */
 export const COINS = [0.5, 0, 0.999999, 0.25, 0.75, 0.1, 0.4, 0.9] as const;
 
-/** The algorithm whose processes get the coin that `coin` returns, if they use one. */
+/** Wraps an algorithm so that `init` receives the result of `coin`, if it uses a coin. */
 export function withCoin(algorithm: Algorithm, coin: () => number | undefined): Algorithm {
   if (!algorithm.usesCoin) return algorithm;
   return { ...algorithm, init: (p, n, f, input) => algorithm.init(p, n, f, input, coin()) };
@@ -21,8 +21,8 @@ export function checkedCoin(coin: number): number {
 }
 
 /**
- * Whether `init` takes the coin; undefined if it takes any number of arguments. A fifth parameter
- * with a default value and another name keeps that value, as it did before there was a coin.
+ * Whether `init` takes the coin, or undefined if it is variadic. For compatibility, a fifth
+ * parameter with a default value and a different name keeps its default.
  */
 export function takesCoin({ usesCoin, init }: Algorithm): boolean | undefined {
   if (usesCoin !== undefined) return usesCoin;
@@ -33,8 +33,8 @@ export function takesCoin({ usesCoin, init }: Algorithm): boolean | undefined {
 }
 
 /**
- * What such an `init` gets instead of a coin. A calculation with undefined would go unnoticed, and
- * the verdict would be about another algorithm. A function cannot be sent in a message, either.
+ * The placeholder that a variadic `init` receives instead of a coin. Arithmetic on undefined would
+ * go unnoticed and change the algorithm. A function also cannot be sent in a message.
  */
 export const NO_COIN = Object.assign(() => undefined, {
   [Symbol.toPrimitive]() {

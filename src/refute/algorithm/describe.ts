@@ -14,7 +14,7 @@ export class ThrownByAlgorithm extends Error {
 /** A function of the algorithm is asynchronous. */
 export class GivesPromise extends ThrownByAlgorithm {}
 
-/** How much is shown of a value with many parts: levels, and elements of a list. */
+/** Maximum depth and array length to show for a large value. */
 const [BRIEF, FULL] = [
   { depth: 1, maxArrayLength: 5 },
   { depth: 8, maxArrayLength: 200, maxStringLength: 1000 },
@@ -28,12 +28,12 @@ export function describe(value: unknown): string {
   });
 }
 
-/** The same for data that is to be looked at, such as a state. */
+/** Describes data that the user wants to inspect, such as a state. */
 export function describeFully(value: unknown): string {
   return safeSnippet(() => inspected(value, FULL), 4000);
 }
 
-/** The same on several lines, for a page on which it can be opened. */
+/** Describes data on several lines, for a page that can expand it. */
 export function describeAtLength(value: unknown): string {
   const detail = { depth: 20, maxArrayLength: 2000, maxStringLength: 10_000 };
   try {
@@ -56,7 +56,7 @@ function inspected(value: unknown, detail: InspectOptions): string {
 
 const MOST_FRAMES = 10;
 
-/** For each file that was translated: the line of its source for a place in what runs. */
+/** For each transpiled file, maps a position in the generated code to its source line. */
 export const sourceLines = new Map<string, (line: number, column: number) => number>();
 
 /** The calls of an error's stack above the first one in the file where `here` was made. */
@@ -88,10 +88,10 @@ function plain(frame: string): string {
     .replace(/file:\/\/(?:\/(?=[A-Z]:))?(\S+)/i, (_, path: string) => decodeURIComponent(path));
 }
 
-/** The most characters of a user's text that are shown. */
+/** Maximum number of characters of user text to show. */
 const LONGEST = 500;
 
-/** A user's text in one short line; making it may run the user's code, and fail. */
+/** Shortens user text to one line. Producing the text may run user code, which may throw. */
 export function safeSnippet(text: () => string, longest = LONGEST): string {
   try {
     const whole = text();

@@ -18,8 +18,8 @@ export function originOf(algorithm: Algorithm): AlgorithmOrigin {
 }
 
 /**
- * A user's algorithm as its judge uses it. Its fields stay as they are now, its functions keep
- * their `this`, what they throw is harmless to look at, and none of them gives a promise.
+ * Wraps a user's algorithm for checking. Its fields are captured now, its functions keep their
+ * `this`, its exceptions are safe to inspect, and returning a promise is an error.
  */
 export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Algorithm {
   if (origins.has(algorithm)) return algorithm;
@@ -51,8 +51,8 @@ export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck
 }
 
 /**
- * A round does not wait for promises. A promise would pass for a state, and an algorithm that may
- * be right for one that never decides.
+ * Rejects promises. A promise would be mistaken for a state, so a correct algorithm would appear
+ * never to decide.
  */
 function guard<Arguments extends unknown[], Result>(
   algorithm: Algorithm,

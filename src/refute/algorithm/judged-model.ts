@@ -11,7 +11,7 @@ import type { Algorithm } from './algorithm.js';
 import { describe, GivesPromise, safeSnippet } from './describe.js';
 import type { AlgorithmFault, Unjudged } from './fault.js';
 
-/** n, f or the rounds are out of range. */
+/** n, f or the number of rounds is out of range. */
 export interface NoModel {
   readonly kind: 'no-model';
   readonly fault: ModelFault;
@@ -21,20 +21,19 @@ export interface NoModel {
 export interface Setting {
   readonly n: number;
   readonly f: number;
-  /** Runs the algorithm for this many rounds; undefined: as many as it says itself. */
+  /** The number of rounds to run. Default: the algorithm's own. */
   readonly rounds?: number | undefined;
-  /** Left out: crashes. */
+  /** Default: crashes. */
   readonly failures?: Failures | undefined;
-  /** How many values can be proposed; left out: one more than may be decided, so 0 and 1. */
+  /** The number of possible input values. Default: `agreement` + 1, so 0 and 1 for consensus. */
   readonly values?: number | undefined;
   readonly agreement?: number | undefined;
-  /** For an algorithm that uses the common coin: from 0 to below 1. Left out: some fixed ones. */
+  /** The common coin in [0, 1), for a randomised algorithm. Default: a fixed set of coins. */
   readonly coin?: number | undefined;
 }
 
 /**
- * The model in which an algorithm is checked: with its own number of rounds, unless `rounds` cuts
- * it.
+ * The model in which an algorithm is checked. `rounds` overrides the algorithm's own round count.
  */
 export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel | Unjudged {
   const model = normalizeModel(modelWith(setting, setting.rounds ?? 0));
@@ -46,7 +45,7 @@ export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel
   return typeof own === 'number' ? { ...model, rounds: own } : { kind: 'faulty', fault: own };
 }
 
-/** The model of the setting with this many rounds, whatever the setting says. */
+/** The setting's model, with the given number of rounds instead of its own. */
 export function modelWith(setting: Setting, rounds: number): Model {
   const { n, f, failures = 'crash', agreement = 1, values = agreement + 1 } = setting;
   return { n, f, rounds, failures, values };

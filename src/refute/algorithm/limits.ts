@@ -1,28 +1,28 @@
 /**
- * How much a search has begun. It runs executions one by one, or all of them at once, state by
- * state; `unit` is what it does now.
+ * The progress of a search. It either runs executions one by one or explores merged states, and
+ * `unit` says which it is doing now.
  */
 export interface SearchProgress {
   readonly executions: number;
   readonly states: number;
   readonly unit: 'executions' | 'states';
-  /** One of them breaks a property; what remains is to make it simpler, and to run it again. */
+  /** Whether a violation was found, so that only shrinking and confirmation remain. */
   readonly isFound: boolean;
 }
 
 /**
- * What a user's code may use, and callbacks for what it does. It runs in a process of its own: it
- * can be stopped, but it is not sandboxed.
+ * Resource limits and callbacks for user code. The code runs in a separate process so that it can
+ * be stopped, but it is not sandboxed.
  */
 export interface Limits {
-  /** Milliseconds for one execution, and for loading. */
+  /** Time limit in milliseconds for each execution, and for loading. */
   readonly timeout: number;
-  /** Mebibytes for everything that the code keeps, also outside the heap. */
+  /** Memory limit in MiB, including memory outside the heap. */
   readonly memory: number;
-  /** Gets what the code prints. */
+  /** Receives whatever the code prints. */
   readonly log?: (text: string) => void;
-  /** Is told now and then how much was begun. */
+  /** Called periodically with the progress so far. */
   readonly progress?: (begun: SearchProgress) => void;
-  /** Stops everything; the promise is then rejected with its reason. */
+  /** Aborts the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }

@@ -52,14 +52,14 @@ function nameOf(message: object): string {
     : 'an object with a prototype';
 }
 
-/** A copy that may be changed. */
+/** A mutable copy. */
 export function mutableCopy(message: unknown): unknown {
   if (typeof message !== 'object' || message === null) return message;
   if (Array.isArray(message)) return message.map(mutableCopy);
   return Object.fromEntries(Object.entries(message).map(([key, part]) => [key, mutableCopy(part)]));
 }
 
-/** Do the two hold the same data? */
+/** Whether the two values hold the same data. */
 export function sameData(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || a === null || typeof b !== 'object' || b === null) return false;
@@ -82,7 +82,7 @@ function sameFields(a: Fields, b: Fields): boolean {
   return true;
 }
 
-/** Do the two lists hold the very same elements? */
+/** Whether the two lists hold identical elements. */
 export function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
   if (a === b) return true;
   if (a.length !== b.length) return false;

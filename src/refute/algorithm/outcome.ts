@@ -1,22 +1,22 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
 
-/** What a process decided, and after which round (0: before any). */
+/** The value that a process decided, and after which round (0 means before the first). */
 export interface Decision {
   readonly value: Value;
   readonly round: number;
 }
 
 /**
- * What an algorithm did in one execution: per process (p0 first) its decision, undefined where it
- * made none. A process that crashes later may have decided before.
+ * The decisions in one execution, indexed by process, with undefined for no decision. A process may
+ * decide and crash later.
  */
 export interface Outcome {
   readonly execution: Execution;
   readonly decisions: readonly (Decision | undefined)[];
 }
 
-/** Is it one of the values that can be proposed, and decided? */
+/** Whether this is a valid input or decision value. */
 export function isValue(value: unknown, { values = 2 }: Model): value is Value {
   return typeof value === 'number' && isWithin(value, 0, values - 1);
 }

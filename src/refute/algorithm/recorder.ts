@@ -6,21 +6,21 @@ import type { Call } from './fault.js';
 import type { SearchProgress } from './limits.js';
 
 const FUNCTIONS = ['init', 'send', 'receive', 'decide'] as const;
-/** Cells for omissions, at most: 64 MiB. */
+/** Maximum number of cells for omissions (64 MiB). */
 const MOST_OF_OMISSIONS = 1 << 24;
 const [RUNS, STATES, STEPS, FOUND, VERSION, FUNCTION, PROCESS, ROUND, EXECUTION] = [
   0, 1, 2, 3, 4, 5, 6, 7, 8,
 ];
 
-/** Which call of which execution; undefined where many executions are run at once. */
+/** The current call and execution. The execution is undefined in a merged search. */
 export interface CurrentCall {
   readonly execution: Execution | undefined;
   readonly call: Call;
 }
 
 /**
- * What the simulator is doing right now, in memory that another thread can read: when an algorithm
- * loops for ever, nothing else shows in which execution and in which call.
+ * Records the simulator's current step in shared memory. If an algorithm loops forever, this is the
+ * only way for another thread to learn which execution and call it is stuck in.
  */
 export class Recorder {
   constructor(readonly cells: Int32Array) {}
@@ -36,17 +36,17 @@ export class Recorder {
     return new Recorder(new Int32Array(new Memory(4 * cells)));
   }
 
-  /** How many executions and states were begun. */
+  /** The number of executions and states started. */
   get runs(): number {
     return this.cells[RUNS]! + this.cells[STATES]!;
   }
 
-  /** Changes as long as there is something new: an execution, a state, or a way to a state. */
+  /** Changes with every new execution, state or transition. */
   get activity(): number {
     return this.runs + this.cells[STEPS]!;
   }
 
-  /** What the search has begun. */
+  /** The progress of the search. */
   get begun(): SearchProgress {
     const { cells } = this;
     const isState = cells[EXECUTION] === 0 && cells[STATES]! > 0;
@@ -84,7 +84,7 @@ export class Recorder {
     Atomics.add(cells, VERSION, 1);
   }
 
-  /** Begins another state, to which many executions come. */
+  /** Starts a new merged state. */
   beginState(): void {
     Atomics.add(this.cells, VERSION, 1);
     this.cells[EXECUTION] = 0;
@@ -92,12 +92,12 @@ export class Recorder {
     Atomics.add(this.cells, VERSION, 1);
   }
 
-  /** Notes a way from one state to another: from one alone there can be millions. */
+  /** Records a transition. A single state can have millions. */
   noteStep(): void {
     this.cells[STEPS] = (this.cells[STEPS]! + 1) | 0;
   }
 
-  /** Notes that an execution breaks a property. */
+  /** Records that an execution violates a property. */
   noteFound(): void {
     this.cells[FOUND] = 1;
   }
@@ -126,8 +126,8 @@ export class Recorder {
   }
 
   /**
-   * What the other thread is doing, read while it goes on; undefined before the first execution,
-   * and while a new one is being written down: then `VERSION` is odd, or changes.
+   * Reads the current step while the other thread keeps running. Returns undefined before the first
+   * execution, and while a new one is being written (`VERSION` is then odd, or changes).
    */
   get current(): CurrentCall | undefined {
     const version = Atomics.load(this.cells, VERSION);
@@ -137,7 +137,7 @@ export class Recorder {
     return isWhole && call ? { execution, call } : undefined;
   }
 
-  /** The execution that was begun last; undefined before the first, and for a state. */
+  /** The most recently started execution. Undefined before the first, and in a merged search. */
   get execution(): Execution | undefined {
     if (this.cells[EXECUTION] === 0) return undefined;
     let i = EXECUTION;

@@ -5,15 +5,15 @@ export interface SideEffects {
   /** True if all processes had to share that variable. Then nothing can be proven. */
   readonly isShared?: boolean;
   /**
-   * Why such changes were not looked for: the caller waived the check, the host cannot do it, or
-   * the module is too large or has parts that cannot be read.
+   * Why the check was skipped: the caller waived it, the host does not support it, or the module is
+   * too large or partly unreadable.
    */
   readonly unchecked?: 'waived' | 'host' | 'module';
   /** A source of randomness, time or I/O that the code can reach, as in `Math.random`. */
   readonly unrepeatable?: string;
 }
 
-/** The field `sideEffects` of a result, which is left out if there is nothing to report. */
+/** The `sideEffects` field of a result, omitted if there is nothing to report. */
 export function reportedEffects(effects: SideEffects): { readonly sideEffects?: SideEffects } {
   return Object.keys(effects).length === 0 ? {} : { sideEffects: effects };
 }

@@ -1,12 +1,10 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/** Per process what it proposes. */
+/** The input of each process. */
 type Votes = readonly Value[];
 
-/**
- * Wrong: a table of votes that begins with zeros, so that a vote which never came counts as a 0.
- */
+/** Buggy: the vote table is initialised with zeros, so a missing vote counts as 0. */
 export const absentIsZero: Algorithm<Votes, Votes> = {
   name: 'absent is zero',
   rounds: (_n, f) => f + 1,

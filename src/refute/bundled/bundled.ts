@@ -18,7 +18,7 @@ import { threePhaseCommit } from './three-phase-commit.js';
 import { twoPhaseCommit } from './two-phase-commit.js';
 import { waitsForAll } from './waits-for-all.js';
 
-/** The algorithms that come with the tool, by the names under which they are called. */
+/** The bundled algorithms, keyed by their command-line names. */
 export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm>([
   ['floodset', floodset],
   ['floodmin', floodmin],

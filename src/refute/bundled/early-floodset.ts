@@ -1,8 +1,8 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 
 /**
- * `seen`: bit v for value v. `heard` and `before`: the senders heard in this round and the one
- * before, undefined before there was one.
+ * `seen` has bit v set for value v. `heard` and `before` are the senders heard in this round and
+ * the previous one, or undefined if there was no such round.
  */
 interface State {
   readonly last: number;
@@ -13,9 +13,9 @@ interface State {
 }
 
 /**
- * FloodSet that may decide early: a process that hears from the same processes in two rounds in a
- * row knows all that any process alive knew in between. It agrees, but not uniformly: a process may
- * decide on what only it has heard, and crash.
+ * Early-deciding FloodSet. A process that hears from the same processes in two consecutive rounds
+ * knows everything that any live process knew in between. Agreement is not uniform, because a
+ * process may decide a value that only it has heard of and then crash.
  */
 export const earlyFloodset: Algorithm<State, number> = {
   name: 'early-deciding FloodSet',

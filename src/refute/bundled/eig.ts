@@ -1,12 +1,12 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 
 /**
- * What a process was told by another, which was told by another …: `/2/0=1` means "p2 told me that
- * p0 proposes 1". The path never names a process twice. A text is copied and compared quickly.
+ * A relayed value with its path: `/2/0=1` means "p2 told me that p0 has input 1". A path never
+ * repeats a process. Strings are cheap to copy and compare.
  */
 type Heard = string;
 
-/** All it knows, and what was new in the last round. */
+/** Everything the process knows, and what was new in the last round. */
 interface State {
   readonly process: number;
   readonly all: readonly Heard[];

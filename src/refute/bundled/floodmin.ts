@@ -2,9 +2,9 @@ import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 
 /**
- * Every process sends the smallest value it has heard of, and decides it. After ⌊f/k⌋ + 1 rounds at
- * most k different ones are left: in one of the rounds fewer than k processes crash (Chaudhuri,
- * Herlihy, Lynch and Tuttle 2000). For consensus that is FloodSet, in f + 1 rounds.
+ * Every process sends the smallest value it has seen, and finally decides it. After ⌊f/k⌋ + 1
+ * rounds at most k values remain, because fewer than k processes crash in some round (Chaudhuri,
+ * Herlihy, Lynch and Tuttle 2000). For k = 1 this is FloodSet with f + 1 rounds.
  */
 export const floodmin: Algorithm<Value, Value> = {
   name: 'FloodMin',

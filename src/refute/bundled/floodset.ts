@@ -1,11 +1,11 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/** The set of the values heard of: bit v for value v. */
+/** The set of values seen so far, with bit v set for value v. */
 type Seen = number;
 
 /**
- * Every process sends all values it has heard of, and decides the smallest after f + 1 rounds: in
- * one of them no process crashes.
+ * Every process sends all values it has seen, and decides the smallest after f + 1 rounds. This
+ * works because at least one of those rounds has no crash.
  */
 export const floodset: Algorithm<Seen, Seen> = {
   name: 'FloodSet',

@@ -1,9 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/**
- * Wrong: FloodSet that keeps only what the others said in the last round, and forgets its own
- * value.
- */
+/** Buggy: keeps only the values received in the last round, and forgets its own. */
 export const forgetfulFloodset: Algorithm<number, number> = {
   name: 'forgetful FloodSet',
   rounds: (_n, f) => f + 1,

@@ -7,9 +7,9 @@ interface State {
 }
 
 /**
- * The generals' handshake: 1 is to attack. In round 1 each general says that it is ready, and in
- * each later round it confirms the messages of the round before. It attacks if none was missing.
- * However many rounds there are, the last message is not confirmed.
+ * The two generals' handshake, where 1 means attack. In round 1 each general announces that it is
+ * ready, and in each later round it acknowledges the previous round. It attacks if no message was
+ * missing. However many rounds there are, the last message is never acknowledged.
  */
 export const handshake: Algorithm<State, string> = {
   name: 'handshake',

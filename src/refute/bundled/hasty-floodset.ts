@@ -1,6 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/** `seen`: bit v for value v; `isNews`: the last round brought a value that it had not heard of. */
+/** `seen` has bit v set for value v. `isNews` is true if the last round brought a new value. */
 interface State {
   readonly last: number;
   readonly round: number;
@@ -9,8 +9,8 @@ interface State {
 }
 
 /**
- * Wrong: FloodSet that takes a round without a new value for a sign that none can come. It should
- * be the set of senders that does not change.
+ * Buggy: decides as soon as a round brings no new value. It should wait until the set of senders
+ * stops changing.
  */
 export const hastyFloodset: Algorithm<State, number> = {
   name: 'hasty FloodSet',

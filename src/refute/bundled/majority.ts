@@ -1,7 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/** The proposals heard of. */
+/** The inputs received so far. */
 type Votes = readonly Value[];
 
 /** Every process votes in one round; the majority of the votes received decides, 0 on a tie. */

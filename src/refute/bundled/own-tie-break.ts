@@ -1,7 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/** Per process what it proposes, null where that is not known yet. */
+/** The input of each process, or null if it is not known yet. */
 type Votes = readonly (Value | null)[];
 
 interface State {
@@ -9,7 +9,7 @@ interface State {
   readonly votes: Votes;
 }
 
-/** Wrong: all learn the same votes and take the majority, but on a tie their own value. */
+/** Buggy: every process learns the same votes, but breaks a tie with its own input. */
 export const ownTieBreak: Algorithm<State, Votes> = {
   name: 'majority, own value on a tie',
   rounds: (_n, f) => f + 1,

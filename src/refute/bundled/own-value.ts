@@ -1,7 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/** Every process decides what it proposes, at once: validity without agreement. */
+/** Every process immediately decides its own input, which satisfies validity but not agreement. */
 export const ownValue: Algorithm<Value, never> = {
   name: 'own value',
   rounds: () => 0,

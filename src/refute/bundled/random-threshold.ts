@@ -31,7 +31,9 @@ export const randomThreshold: Algorithm<State, bigint> = {
     distance * BigInt(PRECISION) > BigInt(Math.floor(coin * PRECISION)) * (links + 1n) ? 1 : 0,
 };
 
-/** A round cuts each execution in three. A message moves a view two links towards its sender. */
+/**
+ * Each round splits an execution into three. A message moves a view two links towards its sender.
+ */
 function nextDistance(own: bigint, heard: bigint | undefined): bigint {
   if (heard === own) return own === 1n ? 1n : 3n * own;
   if (heard === undefined) return 3n * own - 1n;

@@ -2,8 +2,8 @@ import type { Algorithm } from '../algorithm/algorithm.js';
 import { earlyFloodset } from './early-floodset.js';
 
 /**
- * Wrong: early-deciding FloodSet that stops as soon as it has decided. To the others it has
- * crashed, with all that only it knew.
+ * Buggy: early-deciding FloodSet that stops sending once it has decided. To the others it appears
+ * to have crashed, and any value that only it knew is lost.
  */
 export const silentDecider: Algorithm<ReturnType<typeof earlyFloodset.init>, number> = {
   ...earlyFloodset,

@@ -1,15 +1,12 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/** Bit v for value v: what it had heard of before this round, and what it has heard of now. */
+/** The values seen before this round and after it, with bit v set for value v. */
 interface State {
   readonly before: number;
   readonly seen: number;
 }
 
-/**
- * Wrong: FloodSet that decides on a copy made before the last round's messages came in, so its last
- * round is lost.
- */
+/** Buggy: decides from a copy made before the last round's messages arrived, wasting that round. */
 export const staleFloodset: Algorithm<State, number> = {
   name: 'stale FloodSet',
   rounds: (_n, f) => f + 1,

@@ -16,9 +16,9 @@ interface State {
 const [COLLECT, PREPARE] = [0, 1];
 
 /**
- * Atomic commit that does not block: before p0 commits, every process alive knows that it may. If
- * p0 crashes, p1 asks the others what they know and finishes its work, then p2, and so on: of f + 1
- * coordinators one is correct (Lynch, Distributed Algorithms, 7.3.3).
+ * Non-blocking atomic commit. Before p0 commits, every live process knows that it may do so. If p0
+ * crashes, p1 collects the others' states and finishes the protocol, then p2, and so on. One of f +
+ * 1 coordinators is correct (Lynch, Distributed Algorithms, 7.3.3).
  */
 export const threePhaseCommit: Algorithm<State, Status> = {
   name: 'three-phase commit',
@@ -46,17 +46,17 @@ export const threePhaseCommit: Algorithm<State, Status> = {
   decide: ({ status }) => (typeof status === 'number' ? status : undefined),
 };
 
-/** Which coordinator is at work in a round, and at which of its three steps. */
+/** The coordinator of a round, and which of its three steps it is in. */
 function placeOf(round: number): { readonly coordinator: number; readonly step: number } {
   return { coordinator: Math.floor((round - 1) / 3), step: (round - 1) % 3 };
 }
 
-/** What the votes come to. */
+/** The outcome of the vote. */
 function outcome({ n, vote }: State, heard: readonly Status[]): Status {
   return vote === 0 || heard.length < n - 1 || heard.includes(0) ? 0 : 'ready';
 }
 
-/** How a later coordinator goes on, by what those alive know. */
+/** How a later coordinator proceeds, given the states of the live processes. */
 function resumed({ status }: State, heard: readonly Status[]): Status {
   const known = [status, ...heard];
   const decision = known.find((it) => typeof it === 'number');

@@ -1,13 +1,10 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/** Per process what it proposes, null where that is not known yet. */
+/** The input of each process, or null if it is not known yet. */
 type Votes = readonly (Value | null)[];
 
-/**
- * Wrong: a process decides only once it knows all proposals, and waits in vain for one that crashes
- * at once.
- */
+/** Buggy: waits for every input, so it never decides if a process crashes before sending. */
 export const waitsForAll: Algorithm<Votes, Votes> = {
   name: 'waits for all',
   rounds: (_n, f) => f + 1,

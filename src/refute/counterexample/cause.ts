@@ -73,7 +73,7 @@ export function causesOf(
   ];
 }
 
-/** A crash also matters by what the process would have sent in later rounds. */
+/** A crash can also matter because of the messages that it suppresses in later rounds. */
 function causesByCrash(
   simulator: Simulator,
   broken: Problem,
@@ -134,7 +134,7 @@ function causeFor(
   return `${head} p${origin.process}'s ${instead} never reached it: ${losses}.`;
 }
 
-/** The values that others decide, and that no messages could have brought to `p`. */
+/** Names the values that others decide but that no message path could have brought to `p`. */
 function unheardBy(
   p: number,
   found: Counterexample,
@@ -147,7 +147,10 @@ function unheardBy(
   });
 }
 
-/** `heard`: for each process, after which round messages from the proposer have led to it. */
+/**
+ * `heard` gives, for each process, the first round by which a message path from `process` reaches
+ * it.
+ */
 interface Proposer {
   readonly process: number;
   readonly heard: readonly number[];

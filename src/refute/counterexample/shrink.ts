@@ -10,8 +10,8 @@ import { audience } from '../executions/canonical.js';
 import type { Simulator } from '../simulator/simulator.js';
 
 /**
- * `minimal`: no single failure, round or lost message less still breaks the property; false where
- * `limit` runs were not enough to know.
+ * `minimal` is true if removing any single failure, round or lost message removes the violation. It
+ * is false if `limit` was reached first.
  */
 export interface Shrunk {
   readonly counterexample: Counterexample;
@@ -20,11 +20,11 @@ export interface Shrunk {
 }
 
 /**
- * A simpler execution that breaks the same property: fewest crashes and omissions; then the
- * earliest rounds; then the fewest lost messages; then the fewest processes that propose otherwise
- * than the rest. Each step is greedy, large pieces first, so the end is a local minimum.
- * Each attempt is run once, so the caller must repeat the result.
- * @param limit at most this many executions are run
+ * Finds a simpler execution that violates the same property. In order of priority, it minimises the
+ * crashes and omissions, their rounds, the lost messages, and the inputs that differ from the rest.
+ * Each step is greedy, so the result is a local minimum. Each candidate is run only once, so the
+ * caller must confirm the result.
+ * @param limit maximum number of executions to run
  */
 export function shrink(
   simulator: Simulator,
@@ -46,7 +46,7 @@ export function shrink(
   return { counterexample: again ?? smallest, runs: shrinker.runs, minimal };
 }
 
-/** The same for any other way to fail, such as an exception. */
+/** Shrinks any other kind of failure, such as an exception. */
 export function shrinkExecution(
   simulator: Simulator,
   execution: Execution,
@@ -69,7 +69,7 @@ class Shrinker {
     readonly stillFails: (execution: Execution) => boolean,
   ) {}
 
-  /** False where the limit was reached before. */
+  /** False if the limit was reached first. */
   toTheEnd(): boolean {
     for (let before: Execution | undefined; before !== this.current && this.runs < this.limit; ) {
       before = this.current;
@@ -92,9 +92,7 @@ class Shrinker {
     }));
   }
 
-  /**
-   * What a process omits to send in the round in which it crashes may as well be lost by its crash.
-   */
+  /** A send omission in the round of a crash can be folded into the crash. */
   #mergeIntoCrashes(): void {
     for (const crash of this.current.crashes) {
       const own = this.#omissions.find(
@@ -160,8 +158,8 @@ class Shrinker {
   }
 
   /**
-   * Tries to do without pieces of a list, first halves, in the end one by one. The list is read
-   * again after every success.
+   * Tries removing chunks of a list, from halves down to single elements. The list is reread after
+   * every success.
    */
   #inPieces<T>(list: () => readonly T[], without: (piece: readonly T[]) => Execution): void {
     let items = list();
@@ -196,7 +194,7 @@ function lostTo(execution: Execution, crash: Crash): readonly number[] {
   return audience(execution, crash).filter((q) => !crash.reaches.includes(q));
 }
 
-/** The same execution to every process, with the crashes written in the shorter way. */
+/** An indistinguishable execution whose crashes have a shorter notation. */
 function tidy(execution: Execution): Execution {
   return { ...execution, crashes: execution.crashes.map((crash) => tidyCrash(execution, crash)) };
 }

@@ -5,8 +5,8 @@ import type { Simulator } from '../simulator/simulator.js';
 import { runWatched } from '../simulator/watched.js';
 
 /**
- * An answer of `decide` that does not count. `counts` is the decision that was made before;
- * undefined where only the answer after the last round is one.
+ * A result of `decide` that is ignored. `counts` is the earlier decision that stands, or undefined
+ * if only the result after the last round counts.
  */
 export interface UncountedAnswer {
   readonly execution: Execution;
@@ -19,10 +19,10 @@ export interface UncountedAnswer {
 const MOST = 50;
 
 /**
- * Looks for an answer that does not count: of an algorithm that is `early`, another one than its
- * first; of every other one, an answer before the last round, which matters for uniform agreement
- * alone. These executions are run for this alone: `decide` is asked after every round, and may
- * change the state.
+ * Searches for a result of `decide` that is ignored. For an `early` algorithm, that is a change of
+ * decision. Otherwise it is a decision before the last round, which only matters for uniform
+ * agreement. This needs separate runs, because calling `decide` after every round may change the
+ * state.
  */
 export function uncountedAnswer(
   simulator: Simulator,

@@ -12,7 +12,7 @@ import type { Model } from '../../kernel/model/model.js';
  * step in its round, and no others.
  */
 
-/** Only where processes crash, any number in a round, are these executions all that matters. */
+/** Canonical executions suffice only for crash failures with no limit per round. */
 export function hasCanonical({ failures = 'crash' }: Model): boolean {
   return failures === 'crash';
 }
@@ -28,7 +28,7 @@ export function* canonicalExecutions(model: Model): Generator<Execution> {
   }
 }
 
-/** How many they are. */
+/** The number of canonical executions. */
 export function countCanonical({ n, f, rounds, values = 2 }: Model): bigint {
   let count = 0n;
   for (let crashes = 0; crashes <= f; crashes++)
@@ -37,8 +37,8 @@ export function countCanonical({ n, f, rounds, values = 2 }: Model): bigint {
 }
 
 /**
- * The processes that compute in the round of `crash`, without the crashing one: those to which its
- * last messages matter.
+ * The other processes that take a step in the round of `crash`, so its last messages matter to
+ * them.
  */
 export function audience({ inputs, crashes }: Execution, crash: Crash): readonly number[] {
   const gone = new Set(
@@ -63,7 +63,7 @@ function* patterns(
   }
 }
 
-/** Those in which exactly the processes `crashing` do so in `round`. */
+/** The failure patterns in which exactly the processes in `crashing` crash in `round`. */
 function* patternsWith(
   crashing: readonly number[],
   alive: readonly number[],
@@ -129,8 +129,8 @@ function* subsetsOfSize(set: readonly number[], size: number): Generator<readonl
 }
 
 /**
- * All that `n` processes can propose. The first process's value changes first, and high values come
- * first: then a counterexample looks like those of the proof, in which p0 knows of a 0 and fails.
+ * All input vectors for `n` processes. The first input varies fastest and high values come first,
+ * so that counterexamples resemble those of the proof, in which p0 has input 0 and fails.
  */
 export function* allInputs(n: number, values: number): Generator<readonly Value[]> {
   if (n === 0) yield [];
@@ -139,7 +139,7 @@ export function* allInputs(n: number, values: number): Generator<readonly Value[
       for (let value = values - 1; value >= 0; value--) yield [value, ...others];
 }
 
-/** The same if only the count of each value matters: in increasing order. */
+/** The sorted input vectors, for when only the count of each value matters. */
 export function* inputsInOrder(n: number, values: number, least = 0): Generator<readonly Value[]> {
   if (n === 0) yield [];
   else

@@ -16,7 +16,7 @@ export function* everyExecution(model: Model): Generator<Execution> {
     yield* continuations(model, { inputs, crashes: [] }, 0);
 }
 
-/** All ways to go on after `done` rounds; `past` has no later failures. */
+/** All continuations after `done` rounds. `past` has no later failures. */
 export function* continuations(model: Model, past: Execution, done: number): Generator<Execution> {
   if (done === model.rounds) return yield past;
   const { mostAtOnce, mostFailing, omits } = failuresOf(model);

@@ -5,10 +5,9 @@ import { withFailures } from '../../lower-bound/failures/omissions.js';
 import { Random } from '../../random.js';
 
 /**
- * Executions drawn at random without end; the same seed draws the same ones. Every other one is
- * shaped like those of the proof. Of the rest the number of the faulty is uniform, not the
- * execution: most executions have many crashes with half of the messages lost, and little that is
- * worth seeing happens in those.
+ * An endless, seeded stream of random executions. Every second one is shaped like those of the
+ * proof. For the rest, the number of faulty processes is uniform. Sampling executions uniformly
+ * would mostly give many crashes with half of the messages lost, which rarely exposes a bug.
  */
 export function* randomExecutions(model: Model, seed: number): Generator<Execution, never> {
   const random = new Random(seed);
@@ -21,9 +20,9 @@ export function* randomExecutions(model: Model, seed: number): Generator<Executi
 }
 
 /**
- * A value that one process proposes is passed on secretly: it crashes and reaches only the next,
- * which crashes a round later and reaches only the next, and so on. With more than two values
- * several can be passed on at the same time, as in the proof for k-set agreement.
+ * Hides one input: its holder crashes and reaches only the next process, which crashes a round
+ * later and reaches only the next, and so on. With more than two values, several can be hidden at
+ * once, as in the proof for k-set agreement.
  */
 function likeInTheProof(model: Model, random: Random): Execution {
   const { n, f, rounds, values = 2 } = model;
@@ -111,8 +110,8 @@ function anyInputs({ n, values = 2 }: Model, random: Random): readonly number[] 
 const MOST_LOST = 1 << 22;
 
 /**
- * Independent losses seldom hide anything for long. So the network keeps one trouble for some
- * rounds, and then has another one.
+ * Independent losses rarely hide anything for long, so each kind of network fault lasts for several
+ * rounds.
  */
 function losingMessages(model: Model, kind: OmissionKind, random: Random): Execution {
   const inputs = anyInputs(model, random);
@@ -139,7 +138,9 @@ function losingMessages(model: Model, kind: OmissionKind, random: Random): Execu
 
 type Trouble = (from: number, to: number) => boolean;
 
-/** None; a process is not heard, or hears nothing; a value is not heard; a partition; noise. */
+/**
+ * The kinds of network fault: none, a mute or deaf process, a hidden value, a partition, or noise.
+ */
 function trouble(inputs: readonly number[], random: Random): Trouble {
   const victim = random.below(inputs.length);
   const sides = inputs.map(() => random.below(2));

@@ -34,7 +34,7 @@ interface LocalHistory {
   readonly inboxes: readonly (readonly Received<unknown>[])[];
 }
 
-/** How a process looks from outside after a history. */
+/** The observable behaviour of a process after a history. */
 interface Appearance {
   readonly history: LocalHistory;
   readonly decision: Value | undefined;

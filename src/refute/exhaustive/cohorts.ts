@@ -4,8 +4,8 @@ import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { Outbox, StepTables } from '../merging/step-tables.js';
 
 /**
- * Processes that are alike before a round: they stand alike, and are correct so far or all faulty.
- * Only in an anonymous algorithm can a cohort have more than one member.
+ * Processes that are interchangeable before a round: they have the same standing, and are either
+ * all correct or all faulty. Only an anonymous algorithm has cohorts of more than one.
  */
 export interface Cohort {
   readonly isFaulty: boolean;

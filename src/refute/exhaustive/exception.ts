@@ -8,7 +8,7 @@ import { propertyOfCheck } from '../simulator/invariant.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { exhausting } from './exhaust.js';
 
-/** The same exception in the simplest execution; any other fault as it is. */
+/** Shrinks the execution in which an exception occurs. Other faults are returned unchanged. */
 export function simplestFault(
   simulator: Simulator,
   fault: AlgorithmFault,
@@ -29,8 +29,8 @@ function placeOf({ call, stack, error }: AlgorithmFault & { code: 'algorithm.thr
 }
 
 /**
- * An execution in which the algorithm throws. A merged search ends at an exception and does not
- * know the way to it, so here the exception becomes a state.
+ * Finds an execution in which the algorithm throws. A merged search stops at an exception without
+ * knowing the path to it, so this search treats the exception as a state.
  */
 export function* throwingExecution(
   simulator: Simulator,

@@ -7,7 +7,7 @@ import type { Tally } from '../merging/tally.js';
 import { type Failing, memberOf } from './cohorts.js';
 import type { Receivers, Reception } from './reception.js';
 
-/** One way for processes to fail in a round, and what it leaves open. */
+/** One choice of failures in a round, and the choices that remain for the receivers. */
 export interface RoundBranch {
   readonly reception: Reception;
   readonly failing: Failing;
@@ -15,7 +15,7 @@ export interface RoundBranch {
   readonly tally: Tally;
 }
 
-/** The same with the way that each receiver takes. */
+/** A branch together with each receiver's choice. */
 export interface TakenBranch extends RoundBranch {
   readonly picks: readonly number[];
 }
@@ -27,22 +27,24 @@ interface Sender {
   readonly isFaulty: boolean;
 }
 
-/** One that takes its step, how it stands then, and how many messages of each cohort it hears. */
+/**
+ * A process that takes its step, its new standing, and how many messages it gets from each cohort.
+ */
 interface Hearer extends Sender {
   readonly member: number;
   readonly heard: readonly number[];
 }
 
 /**
- * Turns the steps of a merged search into one execution. In an anonymous algorithm a state tells
- * only how many processes stand how; here they get their numbers.
+ * Turns the steps of a merged search into one execution. For an anonymous algorithm, a state only
+ * counts the processes in each standing, so this assigns their numbers.
  */
 export class ExecutionBuilder {
-  /** The process in each place of the state. */
+  /** The process at each position of the state. */
   #places: readonly number[];
   readonly #crashes: Crash[] = [];
   readonly #omissions: Omission[] = [];
-  /** In which round each faulty process has become so. */
+  /** The round in which each faulty process became faulty. */
   readonly #faultyFrom = new Map<number, number>();
   readonly #failures: FailureKind;
 
@@ -51,7 +53,7 @@ export class ExecutionBuilder {
     model: Model,
     readonly inputs: readonly Value[],
     places: readonly number[],
-    /** It matters in which round a process becomes faulty. */
+    /** Whether the round in which a process becomes faulty matters. */
     readonly isTimed = false,
   ) {
     this.#places = places;
@@ -99,7 +101,7 @@ export class ExecutionBuilder {
     if (step.reception.tables.isAnonymous) this.#places = reordered(this.#places, hearers);
   }
 
-  /** The members of each cohort; those that fail are the first. */
+  /** The members of each cohort, with the failing ones first. */
   #sendersOf({ reception, failing }: TakenBranch): readonly (readonly Sender[])[] {
     return reception.cohorts.map(({ position, count, isFaulty }, g) =>
       this.#places.slice(position, position + count).map((process, i) => ({
@@ -145,7 +147,7 @@ function hearersOf(
   );
 }
 
-/** The crashed first, as in a sorted state. */
+/** Crashed processes come first, as in a sorted state. */
 function reordered(places: readonly number[], hearers: readonly Hearer[]): readonly number[] {
   const alive = [...hearers].sort((a, b) => a.member - b.member).map(({ process }) => process);
   return [...places.filter((process) => !alive.includes(process)), ...alive];

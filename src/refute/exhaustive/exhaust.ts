@@ -11,17 +11,17 @@ import { hasCustomProperty, judgeOf } from '../merging/tally.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { MergedSearch } from './merged-search.js';
 
-/** How much a merged search has looked at. */
+/** How much a merged search has covered. */
 export interface MergedExtent {
   readonly states: number;
   readonly transitions: number;
-  /** The algorithm makes no use of the numbers of processes, so these were not told apart. */
+  /** Whether the algorithm ignores process numbers, so that processes were treated as symmetric. */
   readonly isAnonymous: boolean;
 }
 
 /**
- * The end of a merged search. `unfit`: executions of this algorithm cannot be merged, for `reason`;
- * so nothing is known.
+ * The result of a merged search. `unfit` means that the executions cannot be merged, for `reason`,
+ * so there is no verdict.
  */
 export type Exhausted =
   | { readonly kind: 'broken'; readonly execution: Execution; readonly extent: MergedExtent }
@@ -34,14 +34,16 @@ export type Exhausted =
   | { readonly kind: 'limit'; readonly extent: MergedExtent }
   | { readonly kind: 'unfit'; readonly reason: string };
 
-/** Comparing states is in vain if this many parts were read, and nearly all states were new. */
+/**
+ * Comparing states is pointless once this many parts have been read and nearly all states are new.
+ */
 const IN_VAIN = { parts: 50_000, shareOfNew: 0.9 };
 
-/** Histories are given up if many lead to one state, or if combining them takes longest. */
+/** Histories are abandoned if many lead to one state, or if combining them dominates the time. */
 const MOST_REPEATS = 8;
 const MOST_STATES_PER_HISTORY = 100;
 
-/** Looks at all executions of a model, merged; at most at `limit` states. */
+/** Searches all executions of a model by merging them, up to `limit` states. */
 export function* exhausting(
   { algorithm, model, recorder, effects }: Simulator,
   problem: Problem,
@@ -87,7 +89,7 @@ function isInVain({ values, shareOfNew }: Behaviour): boolean {
   return values.partsRead > IN_VAIN.parts && shareOfNew > IN_VAIN.shareOfNew;
 }
 
-/** Undefined if a search that compares states may do better, or must say what is wrong. */
+/** Returns undefined if a search that compares states may do better, or must diagnose a fault. */
 function* searchHistories(
   histories: Histories,
   problem: Problem,
@@ -120,7 +122,7 @@ export function* conclusionOf(search: MergedSearch): Work<Exhausted> {
   return { kind: 'through', extent: extent(), lastDecisions: search.lastDecisions };
 }
 
-/** Undefined if the work was paused. It can be taken up again. */
+/** Returns undefined if the work was paused. It can be resumed. */
 function* until<T>(work: Work<T>, isToPause: () => boolean): Work<T | undefined> {
   while (!isToPause()) {
     const step = work.next();

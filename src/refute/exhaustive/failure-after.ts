@@ -13,8 +13,8 @@ import { exhausting } from './exhaust.js';
 export const MOST_AFTER = 500_000;
 
 /**
- * An execution that breaks a property or in which the algorithm misbehaves, and that has the inputs
- * and the first `round` rounds of the given one.
+ * Finds a violation or fault in an execution that shares its inputs and first `round` rounds with
+ * the given one.
  * @throws NoAnswer
  */
 export function* failureAfter(
@@ -51,7 +51,10 @@ export function* failureAfter(
   return 'none';
 }
 
-/** Searches the executions whose first rounds look like the past: these include its own future. */
+/**
+ * Searches the executions whose first rounds look like the given prefix, including its
+ * continuations.
+ */
 function* searchMerged(simulator: Simulator, problem: Problem, past: Execution, last: number) {
   const looks: string[] = [];
   observeRounds(simulator, past, (_, snapshot) => looks.push(describeAtLength(snapshot())));

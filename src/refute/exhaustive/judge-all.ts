@@ -21,15 +21,12 @@ import type { Simulator } from '../simulator/simulator.js';
 import { suggestCounterexample } from './approximate.js';
 import { exhausting, type MergedExtent } from './exhaust.js';
 
-/**
- * How far all executions were looked at: merged where they come to the same state, or each for
- * itself, because they cannot be merged.
- */
+/** How the executions were covered: merged by state, or one by one if they cannot be merged. */
 export type SearchExtent =
   | ({ readonly kind: 'merged' } & MergedExtent)
   | { readonly kind: 'each'; readonly executions: number; readonly because: string };
 
-/** What is true of all executions of a model, as far as they were looked at. */
+/** The result of checking all executions of a model, as far as the search got. */
 export type JudgedAll =
   | {
       readonly kind: 'found';
@@ -42,7 +39,7 @@ export type JudgedAll =
       readonly lastDecisions: readonly number[] | undefined;
     }
   | { readonly kind: 'limit'; readonly coverage: SearchExtent }
-  /** They can be neither merged nor run one by one. */
+  /** The executions can be neither merged nor run one by one. */
   | Unjudged;
 
 /** Random executions that are run first. A fault in one of them comes with its execution. */
@@ -145,7 +142,7 @@ function tryEach(
   return searching(simulator, executions, problem, limit, ledger);
 }
 
-/** Is it what the theorem is about? Uniform agreement is more than agreement. */
+/** Whether the theorem covers this problem. Uniform agreement implies agreement. */
 function isConsensus({ properties }: Problem): boolean {
   return CONSENSUS.properties.every(
     (it) => properties.includes(it) || (it === 'agreement' && properties.includes('uniform')),

@@ -10,37 +10,39 @@ import { cohortsOf, FailureChoices, isFaulty, memberOf, standingOf } from './coh
 import { ExecutionBuilder, type RoundBranch, type TakenBranch } from './execution-builder.js';
 import { nextStateCounts, picksLosing, Reception } from './reception.js';
 
-/** What a state holds: how many rounds are over, the tally, and each process. */
+/** A state consists of the number of completed rounds, the tally, and each process. */
 const [ROUND, TALLY, MEMBERS] = [0, 1, 2];
 
 /** States and transitions between two yields. */
 const STEPS_PER_YIELD = 64;
 
 /**
- * Goes through all executions at once, round by round. Executions in which every process stands
- * alike, and in which what was decided before counts alike, come to the same state and go on as
- * one. States with few faulty processes come first, so that a counterexample has as few as
- * possible.
+ * Explores all executions at once, round by round. Executions merge when every process has the same
+ * standing and their tallies are equal. States with few faulty processes come first, so that a
+ * counterexample has as few as possible.
  */
 export class MergedSearch {
   readonly #states: Rows;
   readonly #parents = new IntList();
-  /** The states by how many processes are faulty, and by round. */
+  /** The states, grouped by number of faulty processes and by round. */
   readonly #layers: readonly (readonly IntList[])[];
   readonly #choices: FailureChoices;
-  /** For each number of faulty processes, after which round the last correct process decides. */
+  /** The latest decision round of a correct process, for each number of faulty processes. */
   readonly lastDecisions: number[];
-  /** Of each state before the first round: what is proposed, and the process in each place. */
+  /** For each initial state, the inputs and the process at each position. */
   readonly #starts: { readonly inputs: readonly Value[]; readonly places: readonly number[] }[] =
     [];
-  /** Room for one state, for its members, and for one inbox: new typed arrays are slow. */
+  /**
+   * Reusable buffers for one state, its members and one inbox, since allocating typed arrays is
+   * slow.
+   */
   readonly #row: Int32Array;
   readonly #members: Int32Array;
   readonly #inbox: Int32Array;
   readonly #mostFaulty: number;
   /** How many messages the network may lose in a round. */
   readonly #mostLost: number;
-  /** Steps from a state to a state; several may lead to the same one. */
+  /** The number of transitions. Several may lead to the same state. */
   transitions = 0;
 
   constructor(
@@ -68,9 +70,9 @@ export class MergedSearch {
   }
 
   /**
-   * An execution that breaks a property; undefined if there is none. It yields how many states are
-   * done.
-   * @throws LimitReached where there are more states than allowed
+   * Returns an execution that violates a property, or undefined if there is none. Yields the number
+   * of completed states.
+   * @throws LimitReached if the state limit is exceeded
    */
   *run(): Work<Execution | undefined> {
     const { rounds } = this.tables.model;
@@ -175,7 +177,7 @@ export class MergedSearch {
     return this.#mostLost > 0 ? picksLosing(receivers, this.#mostLost) : nextStateCounts(receivers);
   }
 
-  /** The state to which a branch leads where its receivers pick these ways; not a copy. */
+  /** The state that a branch leads to for these receiver choices. The buffer is reused. */
   #next({ reception, receivers, tally }: RoundBranch, picks: readonly number[]): Int32Array {
     const { isAnonymous } = this.tables;
     const row = this.#row;

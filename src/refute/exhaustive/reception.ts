@@ -2,7 +2,7 @@ import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { StepTables } from '../merging/step-tables.js';
 import type { Cohort, Failing } from './cohorts.js';
 
-/** How a process can stand after a round, depending on what it hears in it. */
+/** The possible standings of a process after a round, depending on which messages it receives. */
 export interface NextStandings {
   readonly standings: readonly number[];
   /** For each standing, what leads there: see `Reception`. */
@@ -12,9 +12,9 @@ export interface NextStandings {
 }
 
 /**
- * Members of one cohort that take their step in a round, and are alike correct or faulty. Each of
- * them can end up in any of its outcomes, whatever the others do, unless all together lose
- * more messages than a round may.
+ * Members of one cohort that take their step in a round and are all correct or all faulty. Each can
+ * end up in any of its standings independently of the others, unless together they exceed the
+ * round's limit on lost messages.
  */
 export interface Receivers extends NextStandings {
   readonly cohort: number;
@@ -23,17 +23,17 @@ export interface Receivers extends NextStandings {
 }
 
 /**
- * One round from one state. Once it is settled which processes fail, what a process hears does not
- * depend on what the others hear, so the ways of each cohort are found for themselves.
+ * One round from one state. Once the failing processes are fixed, each process receives
+ * independently of the others, so the possibilities are computed per cohort.
  *
- * How many messages a process hears from each cohort is written as one number, with a digit for
- * each cohort that goes up to its count.
+ * The numbers of messages received from each cohort are encoded as one mixed-radix number, with one
+ * digit per cohort.
  */
 export class Reception {
   readonly #omitsSends: boolean;
   readonly #omitsReceipts: boolean;
   readonly #weights: readonly number[];
-  /** For each cohort, by the least that it hears. */
+  /** A cache for each cohort, keyed by the minimum that it receives. */
   readonly #ways: readonly NextStandings[][];
 
   /** @param inbox room for a number for each process */
@@ -55,7 +55,7 @@ export class Reception {
     this.#ways = cohorts.map(() => []);
   }
 
-  /** The processes that take a step although these fail, and how they can stand after it. */
+  /** The processes that take a step despite these failures, and their possible standings. */
   receivers({ crashing, omitting }: Failing): readonly Receivers[] {
     const { cohorts } = this;
     const certain = cohorts.map(({ isFaulty, count }, g) => {
@@ -82,7 +82,7 @@ export class Reception {
     return all;
   }
 
-  /** The same where no process fails, but the round loses up to `most` messages. */
+  /** The receivers when no process fails but the round loses up to `most` messages. */
   receiversLosing(most: number): readonly Receivers[] {
     return this.cohorts.map(({ count }, cohort) => ({
       cohort,
@@ -114,7 +114,7 @@ export class Reception {
     return ways;
   }
 
-  /** How many messages of each cohort the number stands for. */
+  /** Decodes a number into the message count for each cohort. */
   digitsOf(heard: number): readonly number[] {
     return this.cohorts.map(({ count }, g) => Math.floor(heard / this.#weights[g]!) % (count + 1));
   }
@@ -156,7 +156,7 @@ export class Reception {
   }
 }
 
-/** One of the two where that has all the standings of the other. */
+/** Whichever of the two includes all the standings of the other, if either does. */
 function union(a: NextStandings, b: NextStandings): NextStandings {
   let both: { standings: number[]; heard: number[] } | undefined;
   for (let i = 0; i < b.standings.length; i++) {
@@ -169,9 +169,8 @@ function union(a: NextStandings, b: NextStandings): NextStandings {
 }
 
 /**
- * All ways for the receivers to stand after a round: for each process in turn, which of its ways it
- * takes. Those of one cohort are alike, so among them only the numbers count. The list is the same
- * each time, changed.
+ * Every combination of receiver choices for a round. Members of a cohort are interchangeable, so
+ * only their counts matter. The yielded list is reused.
  */
 export function* nextStateCounts(receivers: readonly Receivers[]): Generator<readonly number[]> {
   const picks: number[] = [];
@@ -194,7 +193,7 @@ export function* nextStateCounts(receivers: readonly Receivers[]): Generator<rea
   }
 }
 
-/** The same for ways that lose messages, at most `most` together. */
+/** The combinations of lossy choices that lose at most `most` messages in total. */
 export function picksLosing(
   receivers: readonly Receivers[],
   most: number,

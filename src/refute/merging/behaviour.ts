@@ -14,20 +14,19 @@ import { isObject, Values } from './values.js';
 interface Sent {
   /** The number of the message to each process, 0 where there is none. */
   readonly messages: Int32Array;
-  /** How it stands afterwards: `send` may change the state. */
+  /** The sender's standing afterwards, since `send` may change the state. */
   readonly standing: number;
 }
 
 /**
- * It tells processes apart, or the order in which their messages arrive, or finding that out would
- * take too long.
+ * The algorithm depends on process numbers or message order, or checking this would take too long.
  */
 export class NotAnonymous extends Error {}
 
 interface TableOptions {
   /** Inboxes come in the order of a real run, so an anonymous algorithm may depend on it. */
   readonly keepsOrder?: boolean;
-  /** Only receipts are anonymous: each process begins and sends for itself. See `Lockstep`. */
+  /** Only `receive` is anonymous, while `init` and `send` run per process. See `Lockstep`. */
   readonly keepsNumbers?: boolean;
   /** States are kept after the last round, too. */
   readonly keepsLast?: boolean;
@@ -35,16 +34,16 @@ interface TableOptions {
   readonly mostParts?: number;
 }
 
-/** Whether the algorithm is asked for the first or the second time. */
+/** Whether this is the first or the second call with these arguments. */
 type Time = 0 | 1;
 
 /**
- * Tables in which equal states are one. Each function of the algorithm is asked for each different
- * argument, and gets a copy of its own; where it answers with a state that is an object it is asked
- * twice, as `Values` wants it.
+ * Step tables that identify equal states. Each function of the algorithm is called once per
+ * distinct argument, with a fresh copy. If it returns an object state, it is called twice, as
+ * `Values` requires.
  *
- * In an anonymous algorithm no process makes use of its own number or of those of others, nor of
- * the order of its messages. All of that is checked in every call.
+ * An anonymous algorithm depends neither on process numbers nor on message order. Every call checks
+ * this.
  */
 export class Behaviour extends StepTables {
   readonly #standings = new Rows(2);
@@ -54,7 +53,7 @@ export class Behaviour extends StepTables {
   readonly #sent = new IntList();
   readonly #receipts: Rows;
   readonly #received = new IntList();
-  /** The messages as they arrive, for each of the two times that a receipt is asked. */
+  /** The delivered messages, for each of the two calls to `receive`. */
   readonly #entries = [new Map<number, Received<unknown>[]>(), new Map()] as const;
   readonly #key: Int32Array;
   readonly #kept = { all: 0, new: 0 };
@@ -77,7 +76,7 @@ export class Behaviour extends StepTables {
     return this.#received.size + this.#sent.size * this.model.n;
   }
 
-  /** Of the receipts whose states are kept, the share that gave a new standing. */
+  /** The fraction of `receive` calls with retained states that gave a new standing. */
   get shareOfNew(): number {
     return this.#kept.new / this.#kept.all;
   }
@@ -86,7 +85,7 @@ export class Behaviour extends StepTables {
     return this.#standings.cell(standing, 1);
   }
 
-  /** The standing of a process that comes to `state` in `round`, and has decided that before. */
+  /** The standing of a process that reaches `state` in `round`, given its earlier decision. */
   #standingOf(state: unknown, round: number, decided: PackedDecision): number {
     const decision = this.decide(state, round, decided);
     return this.#intern(this.#isOver(round) ? 0 : this.values.numberOf(state), decision);
@@ -96,7 +95,7 @@ export class Behaviour extends StepTables {
     return this.#standings.intern(Int32Array.of(state, decision));
   }
 
-  /** The same for a state that no call has made before: `make` gives another one at each call. */
+  /** The standing for a newly created state. `make` returns a fresh one on each call. */
   #newStanding(make: (time: Time) => unknown, round: number, decided: PackedDecision): number {
     const state = make(0);
     if (!isObject(state) || this.#isOver(round)) return this.#standingOf(state, round, decided);
@@ -194,7 +193,9 @@ export class Behaviour extends StepTables {
     return { messages, standing: this.#intern(number, this.decisionOf(standing)) };
   }
 
-  /** Asks for the message to every other process in turn, as in a run; gives the state back. */
+  /**
+   * Calls `send` for every other process in turn, as a real execution does, and returns the state.
+   */
   #sendFrom(state: unknown, process: number, round: number, messages: Int32Array): unknown {
     const { algorithm, model } = this;
     let [last, copy, number]: [unknown, unknown, number] = [undefined, undefined, 0];
@@ -263,10 +264,10 @@ export class Behaviour extends StepTables {
   }
 }
 
-/** Longer lists of orders are not written out. */
+/** Maximum number of permutations to list. */
 const MOST_ORDERS = 2000;
 
-/** All different orders of a list of numbers; none where they are more than 2000. */
+/** All distinct permutations of a list of numbers, or none if there are more than 2000. */
 export function ordersOf(list: Int32Array): readonly Int32Array[] {
   const orders: Int32Array[] = [];
   for (let next: Int32Array | undefined = list.toSorted(); next; next = nextOrder(next)) {
@@ -276,7 +277,7 @@ export function ordersOf(list: Int32Array): readonly Int32Array[] {
   return orders;
 }
 
-/** The next order in the lexicographic sense (Knuth 7.2.1.2, algorithm L). */
+/** The next permutation in lexicographic order (Knuth 7.2.1.2, algorithm L). */
 function nextOrder(order: Int32Array): Int32Array | undefined {
   let low = order.length - 2;
   while (low >= 0 && order[low]! >= order[low + 1]!) low--;

@@ -9,8 +9,8 @@ import { type Outbox, StepTables } from './step-tables.js';
 import type { PackedDecision } from './tally.js';
 
 /**
- * A history is the history before, and the inbox. Before round 1 it is `START`, the process and its
- * input. A decision after the last round is kept in the same table, behind `END`.
+ * A history is the previous history plus an inbox. The initial history is `START`, the process and
+ * its input. Final decisions are stored in the same table, after `END`.
  */
 const [START, END] = [-1, -2];
 const UNSENT = -1;
@@ -25,13 +25,14 @@ const FEWEST_PARTS_PER_OBJECT = 4;
 const MOST_ENTRIES = 1 << 12;
 
 /**
- * Tables for an algorithm that keeps everything it hears. Its states are large and seldom equal, so
- * they are not compared. A standing is a process's history: its input, and its inbox in each round.
- * So nothing is merged but equal views. Where the state is needed, the process is run again with
- * all calls of a real run: from `init`, or from a copy of a state that is needed often. @lemma L1
+ * Step tables for a full-information algorithm, whose states are too large and too rarely equal to
+ * be worth comparing. A standing is a process's history (its input and every inbox), so only equal
+ * views are merged. When a state is needed, the process is replayed with all the calls of a real
+ * execution, from `init` or from a copy of a frequently used state.
+ * @lemma L1
  */
 export class Histories extends StepTables {
-  /** Tells whether comparing states would pay after all. */
+  /** Estimates whether comparing states would be faster after all. */
   readonly sample = new RepeatSample();
   readonly #messages = new MessageNumbers();
   readonly #key = new Int32Array(Math.max(this.model.n, 2) + 1);
@@ -44,7 +45,7 @@ export class Histories extends StepTables {
   readonly #ends: number[] = [];
   readonly #sent = new Int32Array(this.model.n);
   readonly #entries = new Map<number, Received<unknown>>();
-  /** For each process the state that has sent last. The first receipt after that takes it. */
+  /** For each process, the state that sent most recently. The next `receive` reuses it. */
   readonly #spare: ({ readonly history: number; readonly state: unknown } | undefined)[] = [];
 
   constructor({ algorithm, model, recorder, values }: StepTables) {
@@ -134,7 +135,7 @@ export class Histories extends StepTables {
     return before === START ? 0 : this.decisionOf(before);
   }
 
-  /** The state at the end of the round. `isApart`: it shares no message with another state. */
+  /** The state at the end of the round. With `isApart`, it shares no message with another state. */
   #replay(history: number, process: number, round: number, isApart = false): unknown {
     const state = this.#arrive(history, process, round, isApart);
     if (this.decide(state, round, this.#decidedBefore(history)) !== this.decisionOf(history))
@@ -142,7 +143,7 @@ export class Histories extends StepTables {
     return state;
   }
 
-  /** The same before it is asked for its decision, which may change it. */
+  /** The state before `decide` is called, which may change it. */
   #arrive(history: number, process: number, round: number, isApart: boolean): unknown {
     if (round === 0) return this.#init(process, this.#histories.cell(history, 2));
     const state = this.#afterSending(this.#histories.cell(history, 0), process, round, isApart);

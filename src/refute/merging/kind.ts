@@ -1,30 +1,27 @@
 import { types } from 'node:util';
 
-/** An object of which no copy can be made, or that cannot be compared by what it holds. */
+/** Thrown for an object that cannot be copied or compared by content. */
 export class Opaque extends Error {}
 
-/** How the objects of one prototype are read and made. */
+/** How to read and create objects with a given prototype. */
 export interface Kind {
-  /** Tells it from all others. */
+  /** A unique identifier for this kind. */
   readonly number: number;
   /** Everything that the object holds, in order. */
   readonly read: (object: object, lock: Lock) => readonly unknown[];
-  /** A new object of the same class, made from copies of what it cannot be without. */
+  /** Creates an object of the same class from copies of the parts that its constructor needs. */
   readonly make: (content: Content) => object;
-  /** Puts copies of all the rest into it: these may refer to the object itself. */
+  /** Fills in copies of the remaining parts, which may refer to the object itself. */
   readonly fill?: (object: object, content: Content) => void;
 }
 
-/** What `read` has given, a copy of each part. */
+/** Copies of the parts that `read` returned. */
 interface Content {
   readonly length: number;
   readonly copy: (i: number) => unknown;
 }
 
-/**
- * What can no longer be done with an object: nothing (0), add fields (1), remove them, too (2), nor
- * change them (3).
- */
+/** An object's integrity level: extensible (0), non-extensible (1), sealed (2) or frozen (3). */
 export type Lock = 0 | 1 | 2 | 3;
 
 export function lockOf(object: object): Lock {
@@ -46,7 +43,7 @@ export function locked(object: object, lock: Lock): object {
 
 const kinds = new Map<object | null, Kind>();
 
-/** @throws Opaque where objects like this one may hide what they hold */
+/** @throws Opaque if such objects may have hidden content */
 export function kindOf(object: object): Kind {
   // What a proxy does when it is asked cannot be read from it.
   if (types.isProxy(object)) throw new Opaque('a proxy');
@@ -60,7 +57,7 @@ export function kindOf(object: object): Kind {
 
 type Access = Omit<Kind, 'number'>;
 
-/** The kind of a built-in class, or of a class that is made from it. */
+/** The kind of a built-in class or its subclass. */
 function kindWith(prototype: object | null): Access {
   for (let base = prototype; base !== null; base = Object.getPrototypeOf(base)) {
     if (base === Object.prototype) break;
@@ -73,7 +70,7 @@ function kindWith(prototype: object | null): Access {
   return { read: fields, make: () => Object.create(prototype), fill: fillFields };
 }
 
-/** Private fields cannot be read from outside; where the source of a class has any, it says so. */
+/** Private fields cannot be read from outside, so they are detected in the class's source. */
 function refuseHiding(prototype: object): void {
   const made: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
   if (typeof made !== 'function') {
@@ -88,7 +85,7 @@ function refuseHiding(prototype: object): void {
     throw new Opaque(`a ${made.name} with private fields`);
 }
 
-/** Objects that look at the bytes of a buffer, which several may share. */
+/** Views on a buffer, which several of them may share. */
 const VIEWS = [
   Int8Array,
   Uint8Array,
@@ -104,8 +101,8 @@ const VIEWS = [
 ];
 
 /**
- * How objects of built-in classes are read and made. A class that is made from one may have methods
- * of its own that answer something else, so none of its methods is called.
+ * How to read and create instances of built-in classes. A subclass may override methods, so the
+ * instance's own methods are never called.
  */
 const BUILT_IN = new Map<object, Access>(VIEWS.map((View) => [View.prototype, viewAccess(View)]))
   .set(Array.prototype, {
@@ -155,7 +152,7 @@ function withoutFields(object: object, content: readonly unknown[]): readonly un
   return content;
 }
 
-/** Stands for an element that an array does not have. */
+/** Marks a hole in a sparse array. */
 const HOLE = Symbol('an element that is not there');
 
 function elements(array: readonly unknown[], lock: Lock): readonly unknown[] {
@@ -208,7 +205,7 @@ function placeOf(view: Uint8Array): readonly unknown[] {
   return [buffer, start, length];
 }
 
-/** Objects that hold nothing but fields: their names and values in turn. */
+/** Objects that only have properties, read as alternating names and values. */
 function fields(object: object, lock: Lock): readonly unknown[] {
   const content: unknown[] = [];
   for (const key of Reflect.ownKeys(object)) {
@@ -218,7 +215,7 @@ function fields(object: object, lock: Lock): readonly unknown[] {
   return content;
 }
 
-/** The value of a field that is like all others of an object with this lock. */
+/** The value of a property that has the usual attributes for this integrity level. */
 function ordinaryValue(field: PropertyDescriptor, lock: Lock): unknown {
   if (!field.enumerable || field.get || field.set)
     throw new Opaque('an object with a hidden field');

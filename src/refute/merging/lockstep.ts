@@ -5,10 +5,10 @@ import { type Outbox, StepTables } from './step-tables.js';
 import type { PackedDecision } from './tally.js';
 
 /**
- * Anonymous tables for an algorithm whose processes behave alike, even if they keep their numbers.
- * A standing here is a list: how p0, p1 … would each stand after the same input and messages. Every
- * step is taken by all of them, and all must send and decide the same. So it does not matter which
- * one takes the step in an execution.
+ * Anonymous tables for an algorithm whose processes store their numbers but behave identically. A
+ * standing here lists the standings that p0, p1, … would have after the same input and messages.
+ * All of them take every step and must send and decide the same, so it does not matter which one
+ * takes the step in an execution.
  */
 export class Lockstep extends StepTables {
   readonly #standings = new Rows(this.model.n);

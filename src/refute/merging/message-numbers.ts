@@ -1,13 +1,13 @@
 import { doubled, Sequences } from '../../collections/rows.js';
 import { isPlainObject, MAX_DEPTH, NotData } from '../algorithm/message.js';
 
-/** What a number stands for is in its two lowest bits. */
+/** The two lowest bits of a number give its type. */
 const [PRIMITIVE, INTEGER, LIST, RECORD] = [0, 1, 2, 3];
 
 /**
- * Numbers messages by what arrives of them, which is what `copyMessage` reads. Unlike a state, a
- * message has no identity, lock or hidden field, so this takes a fraction of the time of `Values`.
- * Undefined is number 0.
+ * Numbers messages by the content that `copyMessage` delivers. Unlike a state, a message has no
+ * identity, integrity level or hidden field, so this is much faster than `Values`. Undefined is
+ * number 0.
  */
 export class MessageNumbers {
   readonly #primitives = new Map<unknown, number>([[undefined, 0]]);
@@ -21,7 +21,7 @@ export class MessageNumbers {
     return this.#numberOf(message, 0, 0);
   }
 
-  /** A frozen copy in objects of its own. */
+  /** A frozen deep copy. */
   copyOf(number: number): unknown {
     const kind = number & 3;
     if (kind === INTEGER) return number >> 2;
@@ -50,7 +50,7 @@ export class MessageNumbers {
     return (this.#lists.intern(this.#parts, start, end) << 2) | (list === data ? LIST : RECORD);
   }
 
-  /** A map takes −0 for 0, but 0 does not come here. */
+  /** A Map treats −0 as 0, but 0 never gets here. */
   #numberOfPrimitive(data: unknown): number {
     const known = this.#primitives.get(data);
     if (known !== undefined) return known;

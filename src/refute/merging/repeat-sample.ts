@@ -4,13 +4,13 @@ import { Rows } from '../../collections/rows.js';
 const FIRST = 16;
 
 /**
- * Estimates how many histories lead to the same state. Of N histories of a round it takes about
- * 2√N. If k of them lead to each state, about 2(k−1) of these repeat one before, whatever N is.
+ * Estimates how many histories lead to the same state, by sampling about 2√N of a round's N
+ * histories. If k histories lead to each state, about 2(k−1) samples are repeats, regardless of N.
  */
 export class RepeatSample {
   readonly #rounds: { seen: number; next: number; repeats: number }[] = [];
   readonly #states = new Rows(3);
-  /** The most repeats in one round. */
+  /** The largest number of repeats in any round. */
   repeats = 0;
 
   /** Counts a new history, and says whether its state is to be added. */

@@ -11,12 +11,12 @@ import type { Values } from './values.js';
 export type Outbox = number;
 
 /**
- * An algorithm as tables of its steps, which are filled when they are asked. A process's standing
- * is a number for its state and what it has decided; after the last round it is the decision alone.
- * Messages are numbers, too; 0 is no message.
+ * An algorithm as lazily filled tables of its steps. A process's standing is a number that
+ * identifies its state and decision, or only its decision after the last round. Messages are also
+ * numbers, and 0 means no message.
  */
 export abstract class StepTables {
-  /** Of each outbox the standing after it, and the message to each process. */
+  /** For each outbox, the sender's next standing and the message to each process. */
   readonly #outboxes = new IntList();
 
   constructor(
@@ -27,7 +27,7 @@ export abstract class StepTables {
     readonly values: Values,
   ) {}
 
-  /** The status of a process before the first round. */
+  /** The initial standing of a process. */
   abstract begin(process: number, input: Value): number;
 
   abstract send(standing: number, sender: number, round: number): Outbox;
@@ -43,10 +43,10 @@ export abstract class StepTables {
   /** What a process in this standing has decided, 0 where it has not. */
   abstract decisionOf(standing: number): PackedDecision;
 
-  /** A state of this standing that belongs to the caller. */
+  /** A state with this standing, which the caller may modify. */
   abstract stateOf(standing: number, process: number): unknown;
 
-  /** How the sender stands afterwards: `send` may change the state. */
+  /** The sender's standing afterwards, since `send` may change the state. */
   standingAfter(outbox: Outbox): number {
     return this.#outboxes.at(outbox);
   }
@@ -62,7 +62,7 @@ export abstract class StepTables {
     return outbox;
   }
 
-  /** Whether a run asks a process for its decision after this round. */
+  /** Whether `decide` is called after this round. */
   protected isAsked(round: number, decided: PackedDecision): boolean {
     return decided === 0 && (round === this.model.rounds || this.algorithm.early === true);
   }
@@ -73,7 +73,7 @@ export abstract class StepTables {
       : decided;
   }
 
-  /** The algorithm gets a list of its own, which is looked at afterwards. */
+  /** Passes the algorithm its own list, and checks the list afterwards. */
   protected deliver(state: unknown, round: number, inbox: readonly Received<unknown>[]): unknown {
     const own = inbox.slice();
     const after = this.algorithm.receive(state, round, own);

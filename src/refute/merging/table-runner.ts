@@ -9,7 +9,7 @@ import { Behaviour } from './behaviour.js';
 import type { Outbox } from './step-tables.js';
 import { unpackDecision } from './tally.js';
 
-/** Among fewer processes the algorithm answers about as fast as its tables. */
+/** With fewer processes, calling the algorithm is about as fast as using tables. */
 export const FEWEST_PROCESSES = 16;
 
 /** A state or message with more parts takes longer to compare than to compute. */
@@ -21,13 +21,13 @@ const MOST_CELLS = 1 << 23;
 /** Filling in an answer costs about as much as this many calls of the algorithm. */
 const COST_OF_ANSWER = 32;
 
-/** Tables begin empty: they may fill in the steps of this many executions before they must pay. */
+/** Tables start empty, so they get this many executions to warm up before they must save time. */
 const FREE_EXECUTIONS = 8;
 
 /** The standing of a process that takes no more steps. */
 const STOPPED = -1;
 
-/** A round of the execution before. Bisecting and shrinking change few rounds at a time. */
+/** A round of the previous execution. Bisecting and shrinking change few rounds at a time. */
 interface KnownRound {
   readonly before: readonly number[];
   /** See `lossesIn`. */
@@ -174,7 +174,7 @@ function losesMessages(pattern: PackedExecution, sender: number, round: number):
   return pattern.everybody.some((all, w) => pattern.sent(sender, round, w) !== all);
 }
 
-/** All that fails in a round: each lossy sender, whether it crashes, and its receivers. */
+/** The failures of a round: each lossy sender, whether it crashes, and its receivers. */
 function lossesIn(pattern: PackedExecution, round: number, lossy: readonly number[]): number[] {
   const losses: number[] = [];
   for (const p of lossy) {

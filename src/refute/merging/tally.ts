@@ -8,15 +8,15 @@ import { type Problem, violationIn } from '../algorithm/property.js';
 /** The facts about an execution that the properties depend on, encoded as one number. */
 export type Tally = number;
 
-/** Judges executions of which nothing is kept but a tally. */
+/** Checks executions using only their tallies. */
 export interface Judge {
   readonly begin: (inputs: readonly number[]) => Tally;
-  /** Adds what a process has decided when it crashes, or in the end. */
+  /** Adds a process's decision when it crashes or the execution ends. */
   readonly add: (tally: Tally, p: number, decision: PackedDecision, isCorrect: boolean) => Tally;
   /** Adds that the network has lost a message. */
   readonly lose: (tally: Tally) => Tally;
   readonly isBroken: (tally: Tally, failures: number) => boolean;
-  /** Sees each state of every round, with the processes in their places; undefined if crashed. */
+  /** Observes every state of every round. Crashed processes are undefined. */
   readonly visit?: (
     tally: Tally,
     round: number,
@@ -70,7 +70,7 @@ function byValues({ properties, agreement, validity }: Problem): Judge {
     },
   };
 
-  /** The values that may be decided where `proposed` are. */
+  /** The values that may be decided, given the inputs in `proposed`. */
   function allowed(proposed: number, hasFailure: boolean): number {
     if (validity === 'proposed') return proposed;
     if (validity === 'weak' && hasFailure) return VALUES;
@@ -81,7 +81,7 @@ function byValues({ properties, agreement, validity }: Problem): Judge {
   }
 }
 
-/** All that a snapshot says beyond the running processes. */
+/** The parts of a snapshot other than the running processes. */
 interface Past extends Omit<Summary, 'isMessageLost'> {
   readonly isMessageLost?: boolean | undefined;
   /** Only checks can see this. */

@@ -2,20 +2,19 @@ import { doubled, Sequences } from '../../collections/rows.js';
 import { type Kind, kindOf, type Lock, locked, lockOf, Opaque } from './kind.js';
 
 /**
- * Numbers the states and messages of an algorithm, so that two have the same number only if no
- * function of its module can tell them apart. This is what allows to merge executions.
+ * Numbers an algorithm's states and messages so that two get the same number only if no function in
+ * its module can distinguish them. This is what makes merging executions sound.
  *
- * What can a function learn of an object? What it holds, in which order, which parts are one and
- * the same object, whether parts share memory, its class, and whether it is locked: all of that
- * makes the number. And whether it is one that the module itself keeps, such as `const ALONE = {}`.
- * An object that a call has made is not one of these: no other code has it. So the module is asked
- * twice, with copies that have no object in common. What is in both answers was not made for either
- * of them: it belongs to the module, is numbered by its identity, and is never copied.
+ * The number reflects everything that code can observe: an object's content and its order,
+ * aliasing, shared memory, its class and its integrity level. Code can also recognise an object
+ * that the module keeps, such as `const ALONE = {}`, but not one that a call has just created. To
+ * tell these apart, the module is called twice with disjoint copies. An object that appears in both
+ * results belongs to the module, so it is numbered by identity and never copied.
  *
- * What cannot be read (a private field, a proxy) is rejected. That the module's own objects never
- * change is checked in `module-state`.
+ * Unreadable values (private fields, proxies) are rejected. `module-state` checks that the module's
+ * own objects never change.
  *
- * A value that is kept as it is has an even number, an object that is kept by its parts an odd one.
+ * Values stored as they are get even numbers, and objects stored by their parts get odd numbers.
  * Undefined is number 0.
  */
 export class Values {
@@ -53,9 +52,8 @@ export class Values {
   }
 
   /**
-   * The number of an answer of the module; `again` is what it answered to the same question, asked
-   * with copies.
-   * @throws Opaque where the answers differ, or cannot be numbered
+   * Numbers a result of the module. `again` is the result of the same call on copied arguments.
+   * @throws Opaque if the results differ or cannot be numbered
    */
   numberOfAnswer(answer: unknown, again: unknown): number {
     const number = this.numberOf(answer);
@@ -118,7 +116,7 @@ export class Values {
     return 2 * this.#objects.intern(this.#parts, start, end) + 1;
   }
 
-  /** The value itself, or a copy of its own where it is an object that a call has made. */
+  /** The value itself, or a fresh copy if it is an object that a call created. */
   copyOf(number: number): unknown {
     return number % 2 === 0 ? this.#items[number / 2] : this.#copy(number, []);
   }

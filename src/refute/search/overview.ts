@@ -11,18 +11,18 @@ import { randomExecutions } from '../executions/random.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { runNotingSent } from '../simulator/watched.js';
 
-/** What a proven algorithm does, so that a reader sees that the proof is not empty. */
+/** An overview of a proven algorithm's behaviour, which shows that the proof is not vacuous. */
 export interface ProvenOverview {
-  /** A run without failures, and the messages that are sent in it. */
+  /** A failure-free execution, and the messages sent in it. */
   readonly example: Outcome;
   readonly sent?: readonly MessageSlot[] | undefined;
-  /** Of an algorithm that may decide early. */
+  /** Only for an early-deciding algorithm. */
   readonly decisionRounds?: DecisionRounds;
 }
 
-/** In how many executions the last correct process decides after each round. */
+/** The distribution of the round in which the last correct process decides. */
 export interface DecisionRounds {
-  /** The executions were too many, so random ones were counted. */
+  /** True if there were too many executions, so a random sample was counted. */
   readonly isSample: boolean;
   readonly executions: number;
   /** By round, from 0. In the remaining executions some correct process does not decide. */
@@ -41,7 +41,7 @@ export function* overviewOf(simulator: Simulator): Work<ProvenOverview> {
     : shown;
 }
 
-/** Nothing fails; p0 proposes 0, and the others 1. */
+/** The failure-free execution in which p0 has input 0 and all others have input 1. */
 export function ordinaryExecution({ n }: Model): Execution {
   return { inputs: Array.from({ length: n }, (_, p) => Math.min(p, 1)), crashes: [] };
 }

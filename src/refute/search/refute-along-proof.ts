@@ -21,8 +21,8 @@ export interface NotByProof {
 }
 
 /**
- * Runs an algorithm where the proof of the lower bound says that it fails: along the chain, or for
- * k-set agreement in the simplices.
+ * Runs an algorithm in the executions where the lower bound's proof says that it must fail: along
+ * the chain, or in the simplices for k-set agreement.
  * @throws NoAnswer
  */
 export function refuteAlongProof(
@@ -38,10 +38,7 @@ export function refuteAlongProof(
     : tippingPoint(simulator, textbook(model), consensus);
 }
 
-/**
- * Why the proof is not about an algorithm that takes the rounds of this model; undefined where it
- * is.
- */
+/** Why the proof does not apply to this model, or undefined if it does. */
 export function beyondProof(
   algorithm: string,
   model: Model,
@@ -79,7 +76,7 @@ function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint 
   throw new Error('no simplex has a process for each of k + 1 decisions');
 }
 
-/** Making them can take longer than an execution may, so the recorder hears of each step. */
+/** Building the simplices can exceed the time limit, so each step is reported to the recorder. */
 function simplicesFor(
   { model, recorder }: Simulator,
   { agreement }: Problem,
@@ -97,8 +94,8 @@ function simplicesFor(
 }
 
 /**
- * The execution in which all processes of which `process` hears nothing propose the same as it
- * does. It sees no difference, so there it must decide a value that it has heard of.
+ * The execution in which every process that `process` never hears of has the same input as
+ * `process`. Its view is unchanged, so it must decide a value that it has heard of.
  */
 function withoutUnheard(execution: Execution, process: number, model: Model): Execution {
   const pattern = new PackedExecution(model);

@@ -15,8 +15,8 @@ import { type Counterexample, counterexample, type Problem } from '../algorithm/
 import type { Simulator } from '../simulator/simulator.js';
 
 /**
- * `through`: every execution was tried and none breaks a property. `limit`: that many were tried,
- * and there are more.
+ * `through` means that every execution was tried without a violation. `limit` means that the search
+ * stopped early.
  */
 export type Found =
   | { readonly kind: 'found'; readonly counterexample: Counterexample; readonly tried: number }
@@ -24,9 +24,9 @@ export type Found =
   | { readonly kind: 'limit'; readonly tried: number };
 
 /**
- * Runs the algorithm in one execution after the other, at most `limit` of them, until one breaks a
- * property. With a ledger it also notices where an algorithm knows what no message told it.
- * It yields how many executions were tried.
+ * Runs up to `limit` executions in turn, until one violates a property. With a ledger, it also
+ * detects an algorithm that uses information from outside its view. Yields the number of executions
+ * tried.
  * @throws NoAnswer
  */
 export function* searching(
@@ -50,13 +50,13 @@ export function* searching(
 }
 
 /**
- * What each process decides, by what it has seen. Processes with the same view must decide the same
- * (L1): otherwise the algorithm knows something that no message told it.
+ * Maps each view to its decision. Equal views must lead to equal decisions (L1), or else the
+ * algorithm uses information that no message carried.
  */
 export class DecisionsByView {
-  /** A view: whose it is, and the views that it heard of in its last round, its own among them. */
+  /** A view consists of its owner and the views received in the last round, including its own. */
   readonly #views: Rows;
-  /** For each view, the outcome in which it was met first; −1 where no execution ended in it. */
+  /** For each view, the first outcome that contained it, or −1 if no execution ended in it. */
   readonly #first = new IntList();
   readonly #outcomes: Outcome[] = [];
   readonly #pattern: PackedExecution;
@@ -66,7 +66,7 @@ export class DecisionsByView {
     this.#pattern = new PackedExecution(model);
   }
 
-  /** Enters an outcome; returns a fault if another decision was made on the same view. */
+  /** Records an outcome. Returns a fault if the same view led to a different decision before. */
   enter(outcome: Outcome): NotDeterministicFault | undefined {
     let number = -1;
     for (const [process, view] of this.#viewsIn(outcome).entries()) {

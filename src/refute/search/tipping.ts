@@ -13,9 +13,9 @@ import {
 import type { Simulator } from '../simulator/simulator.js';
 
 /**
- * The link at which the decision tips: execution number `index` − 1 of a chain of `links` links is
- * `before`, number `index` is `after`, and the `witness` has the same view. `name` is what the
- * chain calls `after`.
+ * The link at which the decision changes. In a chain of `links` links, `before` is execution
+ * `index` − 1 and `after` is execution `index`. The `witness` has the same view in both. `name` is
+ * the chain's name for `after`.
  */
 export interface Tipping {
   readonly links: bigint;
@@ -27,8 +27,7 @@ export interface Tipping {
 }
 
 /**
- * Where the proof catches the algorithm: at one end of the chain already, or at the link at which
- * the decision tips.
+ * Where the algorithm fails: at one end of the chain, or at the link where the decision changes.
  */
 export interface FailurePoint {
   readonly counterexample: Counterexample;
@@ -36,9 +35,9 @@ export interface FailurePoint {
 }
 
 /**
- * Runs the algorithm along a chain from α^0 to α^n: it decides 0 at the start and 1 at the end or
- * breaks validity, so somewhere in between the decision changes, and one of the two executions
- * there breaks a property. Value search: at most ⌈log2 L⌉ + 2 executions of a chain of L links.
+ * Runs the algorithm along a chain from α^0 to α^n. By validity it decides 0 at the start and 1 at
+ * the end, so the decision changes at some link, and one of that link's executions violates a
+ * property. Bisection needs at most ⌈log2 L⌉ + 2 executions for L links.
  * @throws NoAnswer
  * @lemma tipping point
  */
@@ -66,8 +65,8 @@ interface Place {
 }
 
 /**
- * Keeps `low` deciding 0 and `high` deciding otherwise, until they are neighbours. Only what these
- * two decide must be the same again.
+ * Bisects until `low`, which decides 0, is adjacent to `high`, which does not. Only these two
+ * executions need to be repeated.
  */
 function bisect(simulator: Simulator, chain: Chain, low: Place, high: Place): [Place, Place] {
   let [below, above] = [low, high];
@@ -90,8 +89,9 @@ function decision(outcome: Outcome): Value | undefined {
 }
 
 /**
- * One of the two executions of the link is wrong, unless the witness answered differently to the
- * same view. @lemma L2
+ * One of the link's two executions is a counterexample, unless the witness decided differently on
+ * the same view.
+ * @lemma L2
  */
 function conclude(
   chain: Chain,
@@ -111,19 +111,13 @@ function conclude(
   return { tipping, counterexample: found };
 }
 
-/**
- * What the correct processes decide in execution number `index` of a chain: all of them `decides`,
- * or `broken`.
- */
+/** The common decision of the correct processes in execution `index` of a chain, or `broken`. */
 export interface Sample {
   readonly index: bigint;
   readonly decides: Value | 'broken';
 }
 
-/**
- * Runs the algorithm in `count` executions spread evenly over a chain, its ends among them, or in
- * all where they are fewer.
- */
+/** Runs the algorithm in up to `count` evenly spaced executions of a chain, including both ends. */
 export function samplesAlong(simulator: Simulator, chain: Chain, count: number): readonly Sample[] {
   const last = length(chain.derivation);
   const steps = last < BigInt(count) ? last : BigInt(count - 1);

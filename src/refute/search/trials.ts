@@ -10,14 +10,14 @@ import { counterexample, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../simulator/simulator.js';
 import type { NotByProof } from './refute-along-proof.js';
 
-/** How often an algorithm broke a property in one execution, with `count` coins from `seed`. */
+/** How often an algorithm violated a property in one execution, over `count` coins from `seed`. */
 export interface Trials {
   readonly count: number;
   readonly seed: number;
   readonly failures: number;
 }
 
-/** The same in every execution of the textbook chain; `failures` are those of the worst one. */
+/** Trials in every execution of the textbook chain. `failures` refers to the worst execution. */
 export interface ChainTrials extends Trials {
   /** The failures of each execution, α^0 first. A chain of L links has L+1 executions. */
   readonly along: readonly number[];
@@ -62,8 +62,8 @@ export function runTrials(
 }
 
 /**
- * Runs all executions of the chain with the same coins. Each coin fails in one of them at least, so
- * the worst one has a share of at least 1/(L+1) in every sample, not only on average.
+ * Runs all executions of the chain with the same coins. Each coin fails in at least one of them, so
+ * the worst failure rate is at least 1/(L+1) in every sample, not just on average.
  */
 export function trialsAlongChain(
   simulator: Simulator,

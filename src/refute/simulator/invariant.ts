@@ -6,9 +6,9 @@ import { DEMANDS, type OwnProperty, summaryOf, type Violation } from '../algorit
 import type { RoundObserver, Simulator } from './simulator.js';
 
 /**
- * The checks of an algorithm; a name that is taken gets a number. A field `checks` that holds
- * nothing like a check is the algorithm's own business.
- * @throws NoAnswer if the list has something else, too
+ * The algorithm's checks, with duplicate names numbered. A `checks` field that contains nothing
+ * resembling a check is ignored.
+ * @throws NoAnswer if the list mixes checks with other values
  */
 export function checksOf({ checks, properties = {} }: Algorithm): readonly AlgorithmCheck[] {
   if (isHelper(checks) || !looksLikeChecks(checks)) return [];
@@ -32,7 +32,7 @@ function isHelper(it: unknown): boolean {
   return typeof it === 'function' && it.length > 0 && !/always|sometimes/.test(String(it));
 }
 
-/** True if it holds a function or something like a check, also in a list within a list. */
+/** Whether it contains a function or something resembling a check, even in a nested list. */
 function looksLikeChecks(it: unknown, depth = 2): boolean {
   if (typeof it === 'function' || 'holds' in Object(it)) return true;
   if (typeof it !== 'object' || it === null || depth === 0) return false;
@@ -50,8 +50,8 @@ export function isCheck(it: unknown): it is AlgorithmCheck {
 }
 
 /**
- * A check as a property for any search. That of `sometimes` is its opposite, "never at the end", so
- * that a counterexample is an execution that reaches it.
+ * Converts a check to a property. `sometimes` is negated to "never at the end", so that a
+ * counterexample is an execution that reaches it.
  */
 export function propertyOfCheck(
   { kind, name, holds }: AlgorithmCheck,

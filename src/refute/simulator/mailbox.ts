@@ -2,9 +2,8 @@ import type { Received } from '../algorithm/algorithm.js';
 import { copyMessage, isSameList, NotData, sameData } from '../algorithm/message.js';
 
 /**
- * The messages of one round. A message that is the same for all receivers is kept once, so that an
- * inbox is a copy of that list, except for its owner's own message and for what is sent to it
- * alone.
+ * The messages of one round. A broadcast is stored once, so an inbox is a copy of the broadcast
+ * list, minus the owner's own message and plus any messages addressed only to the owner.
  */
 export class Mailbox {
   readonly #toAll: Received<unknown>[] = [];
@@ -40,7 +39,7 @@ export class Mailbox {
     else if (sent !== undefined) this.#put(sent, reached);
   }
 
-  /** The rest of `send` if all before `to` are sent the same message, and `to` another one. */
+  /** Continues `send` when `to` is the first receiver to get a different message. */
   #sendApart(
     from: number,
     reached: readonly number[],
@@ -88,7 +87,7 @@ export class Mailbox {
     return inbox;
   }
 
-  /** Is `list` still what `to` received? */
+  /** Whether `list` still equals what `to` received. */
   isInbox(to: number, list: readonly Received<unknown>[]): boolean {
     return this.#toOne.has(to)
       ? isSameList(list, this.inbox(to))
@@ -97,8 +96,8 @@ export class Mailbox {
 }
 
 /**
- * Is `list` the list `all` without the message of `own`? Asked after every step of every process,
- * so without making that list.
+ * Whether `list` equals `all` without the message from `own`. This runs after every step of every
+ * process, so it does not allocate.
  */
 function isWithoutOwn(
   list: readonly unknown[],
@@ -117,13 +116,13 @@ function packed(from: number, message: unknown): Received<unknown> | undefined {
   return message === undefined ? undefined : Object.freeze({ from, message: copyMessage(message) });
 }
 
-/** An object that is sent, and then changed before it is sent again, was not one message. */
+/** Detects an object that was sent, modified and then sent again. */
 function checkUnchanged(sent: Received<unknown> | undefined, message: unknown): void {
   if (sent !== undefined && !sameData(sent.message, message))
     throw new NotData('an object that changes after it was sent');
 }
 
-/** Where the message of `from` is, or belongs, in a list in increasing order of the senders. */
+/** The index or insertion point of the message from `from` in a list sorted by sender. */
 function position(list: readonly Received<unknown>[], from: number): number {
   let [low, high] = [0, list.length];
   while (low < high) {

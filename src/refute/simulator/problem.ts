@@ -12,16 +12,16 @@ import {
 import { checksOf, propertyOfCheck } from './invariant.js';
 import type { Simulator } from './simulator.js';
 
-/** What the caller demands of an algorithm. What is left out is as in consensus. */
+/** The problem to check. Omitted fields default to consensus. */
 export interface Demands {
   /** Names of standard properties, or of the algorithm's custom properties. */
   readonly properties?: readonly (Demand | (string & {}))[] | undefined;
-  /** This many different values may be decided. */
+  /** Maximum number of distinct decided values. */
   readonly agreement?: number | undefined;
   readonly validity?: Validity | undefined;
 }
 
-/** A problem by the names of its properties: data that can be sent and written. */
+/** A serialisable problem, with its properties given by name. */
 export interface NamedProblem {
   readonly properties: readonly string[];
   readonly agreement: number;

@@ -12,18 +12,17 @@ import { isDeterministic, type SideEffects } from '../algorithm/side-effects.js'
 import { FEWEST_PROCESSES, TableRunner } from '../merging/table-runner.js';
 import { Mailbox } from './mailbox.js';
 
-/** An algorithm's run in one execution: what it decided, or how it broke the rules of the model. */
+/**
+ * The result of one execution: the decisions, or how the algorithm broke the rules of the model.
+ */
 export type Trial =
   | ({ readonly kind: 'ran' } & Outcome)
   | { readonly kind: 'faulty'; readonly fault: MisbehaviourFault };
 
-/**
- * What the algorithm is handed: frozen messages, or copies of its own that are looked at
- * afterwards.
- */
+/** How messages are passed: frozen, or as mutable copies that are checked afterwards. */
 type Inboxes = 'frozen' | 'compared';
 
-/** Gets the real states; undefined for a process that has crashed. */
+/** Receives the actual states, with undefined for a crashed process. */
 export type RoundObserver = (
   round: number,
   states: readonly unknown[],
@@ -41,7 +40,7 @@ export class Simulator {
   #runs = 0;
   #tables: TableRunner | undefined;
 
-  /** @throws where `model` is not a model: ask `modelFault` first */
+  /** @throws if `model` is invalid (check with `modelFault` first) */
   constructor(
     readonly algorithm: Algorithm,
     readonly model: Model,
@@ -67,7 +66,7 @@ export class Simulator {
     return simulator;
   }
 
-  /** How many executions were run; the repetition does not count. */
+  /** The number of executions run, not counting repetitions. */
   get runs(): number {
     return this.#runs;
   }
@@ -79,13 +78,13 @@ export class Simulator {
     return false;
   }
 
-  /** @throws RangeError if `execution` is not valid in the model: ask `allows` first */
+  /** @throws RangeError if `execution` is not valid in the model (check with `allows` first) */
   run(execution: Execution): Trial {
     const once = this.runOnce(execution);
     return once.kind === 'faulty' || isDeterministic(this.effects) ? once : this.repeat(once);
   }
 
-  /** The same without the repetition, for an outcome on which nothing rests but where to look. */
+  /** Like `run` without the repetition, for outcomes that only guide the search. */
   runOnce(execution: Execution): Trial {
     this.#begin(execution);
     if (++this.#runs === 1) return this.#try(execution, 'compared');
@@ -97,7 +96,7 @@ export class Simulator {
     return { kind: 'ran', execution, decisions };
   }
 
-  /** Runs an execution again; the fault where the outcome is another one now. */
+  /** Reruns an execution, and returns a fault if the outcome differs. */
   repeat(outcome: Outcome): Trial {
     this.#begin(outcome.execution);
     const again = this.#try(outcome.execution, 'frozen');
@@ -117,10 +116,7 @@ export class Simulator {
     this.recorder.begin(execution);
   }
 
-  /**
-   * A frozen inbox that the algorithm tries to change makes it throw: whether that was it shows
-   * with one that it can change.
-   */
+  /** Modifying a frozen inbox throws. A rerun with a mutable inbox shows if that was the cause. */
   #try(execution: Execution, inboxes: Inboxes): Trial {
     const trial = this.#attempt(execution, inboxes);
     if (trial.kind === 'ran') return trial;
@@ -210,7 +206,7 @@ export class Simulator {
     }
   }
 
-  /** The algorithm gets a list of its own, and the list is looked at afterwards. */
+  /** Passes the algorithm its own list, and checks the list afterwards. */
   #receiveOwn(p: number, round: number, mailbox: Mailbox, inboxes: Inboxes): unknown {
     const isFrozen = inboxes === 'frozen';
     const own = isFrozen

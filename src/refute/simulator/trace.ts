@@ -10,25 +10,25 @@ export interface TracedMessage {
 }
 
 /**
- * What one process does in one round, with everything as text. A process that crashes in the round
- * still sends, also messages that are lost, but it has no state afterwards.
+ * What one process does in one round, as text. A process that crashes in the round still sends,
+ * even if its messages are lost, but it has no state afterwards.
  */
 export interface TracedStep {
   readonly process: number;
   readonly sends: readonly TracedMessage[];
   readonly receives: readonly TracedMessage[];
   readonly state: string | undefined;
-  /** What `decide` answers; undefined where it is not asked. */
+  /** The result of `decide`, or undefined if it was not called. */
   readonly decides: string | undefined;
 }
 
-/** The steps of one round. Round 0 is the beginning, before any message. */
+/** The steps of one round. Round 0 holds the initial states. */
 export interface TracedRound {
   readonly round: number;
   readonly steps: readonly TracedStep[];
 }
 
-/** Notes all that an algorithm does in one execution. */
+/** Records everything that an algorithm does in one execution. */
 export function trace(
   simulator: Simulator,
   execution: Execution,
@@ -52,7 +52,7 @@ export function trace(
   return notes.map((its, round) => ({ round, steps: its.flatMap(stepOf) }));
 }
 
-/** Texts by the number of the other process. */
+/** Message texts, keyed by the other process. */
 type ByPeer = (string | undefined)[];
 
 interface Notes {
@@ -66,13 +66,13 @@ function emptyNotes(): Notes {
   return { sends: [], receives: [], state: undefined, decides: undefined };
 }
 
-/** Nothing where the process has crashed before. */
+/** Empty if the process crashed in an earlier round. */
 function stepOf({ sends, receives, state, decides }: Notes, process: number): TracedStep[] {
   const step = { process, sends: grouped(sends), receives: grouped(receives), state, decides };
   return state === undefined && step.sends.length === 0 ? [] : [step];
 }
 
-/** The same message once, with all peers. */
+/** Groups equal messages, and lists all their peers. */
 function grouped(messages: ByPeer): readonly TracedMessage[] {
   const peers = new Map<string, number[]>();
   for (const [peer, message] of messages.entries())

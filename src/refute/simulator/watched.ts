@@ -3,7 +3,7 @@ import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
 import type { Simulator, Trial } from './simulator.js';
 
-/** Is told what each function of an algorithm was given and what it gave. Round 0 is `init`. */
+/** Receives the arguments and result of each call to the algorithm. Round 0 is `init`. */
 export interface Watcher {
   readonly sent?: (process: number, round: number, to: number, message: unknown) => void;
   readonly stepped?: (
@@ -16,8 +16,8 @@ export interface Watcher {
 }
 
 /**
- * Runs an algorithm in one execution and tells `watcher` each step. If the execution is run
- * twice, the watcher is told everything twice, from `init` on.
+ * Runs one execution and reports each step to `watcher`. If the execution is run twice, every step
+ * is reported twice, starting from `init`.
  */
 export function runWatched(simulator: Simulator, execution: Execution, watcher: Watcher): Trial {
   const { algorithm, recorder } = simulator;
@@ -48,10 +48,10 @@ export function runWatched(simulator: Simulator, execution: Execution, watcher: 
   return simulator.of(watched).run(execution);
 }
 
-/** Among more processes, or with more messages, executions are neither drawn nor explained. */
+/** Executions with more processes or messages are neither drawn nor explained. */
 const MOST = { processes: 64, messages: 100_000 };
 
-/** Runs an execution, and lists the messages that were sent, also lost ones, round by round. */
+/** Runs an execution and lists the messages sent in each round, including lost ones. */
 export function runNotingSent(
   simulator: Simulator,
   execution: Execution,
