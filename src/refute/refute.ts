@@ -106,7 +106,7 @@ export function* refuting(
   );
   if (found.kind !== 'refuted' || !request.smallest) return found;
   const judgeSmaller = (n: number, f: number) => {
-    // What the proof finds in a moment must not wait for searches of hundreds of sizes.
+    // A quick result from the proof must not wait for searches of hundreds of sizes.
     const isByProof = found.found.method === 'proof' && (request.method !== undefined || n > 4);
     const method = isByProof && { method: { kind: 'proof' } as const };
     const smaller = { ...request, ...method, n, f, smallest: false, overview: false };

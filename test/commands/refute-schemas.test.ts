@@ -73,7 +73,7 @@ test.each(['github', 'junit', 'sarif'])('%s gets a report of every answer', asyn
   expect(await say('refute random-threshold -n 3 -f 1')).toContain('algorithm.size');
 });
 
-test('a text of a module never begins a line of its own', async () => {
+test('text from a module never starts a line', async () => {
   const { stdout } = await sameview(`refute ${folder}/own.mjs -n 3 -f 1 --property fair`);
   expect(stdout).toContain('"fair": it is not fair.');
   const { stderr } = await sameview(`refute ${folder}/throws.mjs -n 3 -f 1`);

@@ -82,13 +82,13 @@ test('uniform agreement is checked only on request', async () => {
   );
 });
 
-test('the answer ends with its command; --why claims nothing of rounds', async () => {
+test('the report ends with its command, and --why makes no claim about rounds', async () => {
   const line = 'refute own-value -n 3 -f 1 -r 1';
   expect((await sameview(line)).stdout).toMatch(/\nReproduce: .*\n$/);
   expect((await sameview(`${line} --why`)).stdout).toMatch(/has no failures\.\n$/);
 });
 
-test('a picture has only the messages that were sent, also when it wraps', async () => {
+test('a diagram shows only the messages that were sent, even when it wraps', async () => {
   const { stdout } = await sameview('run rotating-coordinator 01111 -f 4 -r 14');
   expect(stdout).toContain('round 14');
   const { trace } = JSON.parse(
@@ -97,7 +97,7 @@ test('a picture has only the messages that were sent, also when it wraps', async
   expect(stdout.match(/●/g)).toHaveLength(JSON.stringify(trace).match(/"sends":\[\{/g)!.length);
 });
 
-test('what is never reached fails, also with --accept-unproven', async () => {
+test('an unreachable check fails even with --accept-unproven', async () => {
   const file = algorithm('idle', "checks: [{ kind: 'sometimes', name: 'x', holds: () => false }]");
   const line = `refute ${file} -n 2 -f 1 --property validity --accept-unproven`;
   expect(await sameview(line)).toMatchObject({
@@ -112,7 +112,7 @@ test('with many processes only those that break the property are shown', async (
   expect(Math.max(...stdout.split('\n').map((it) => it.length))).toBeLessThan(420);
 });
 
-test('the fewest processes are found on request, and it says if there are no fewer', async () => {
+test('--smallest finds the smallest n, or says that there is no smaller one', async () => {
   const file = algorithm('votes', "rounds: (n, f) => f, name: 'votes'");
   expect((await sameview(['refute', file, '-n', '5', '-f', '3', '--smallest'])).stdout).toMatch(
     /has n=2, f=1\.\n\n.*n=2 processes/,

@@ -11,13 +11,13 @@ const folder = sharedFolder();
 
 const LINE = "run floodset '011 p0@1:p1' -f 1";
 
-test('a picture of a trace has the messages at their arrows, and the states below', async () => {
+test('a trace diagram labels the arrows with messages and lists the states', async () => {
   const { stdout } = await sameview(`${LINE} --trace --format text`);
   expect(stdout).toMatch(/│1 /);
   expect(stdout).toContain('after round 1: p1 3 · p2 2');
 });
 
-test('a report and a picture can be had at once, if the picture goes to a file', async () => {
+test('a report and a diagram can be combined if the diagram goes to a file', async () => {
   const file = join(folder, 'run.svg');
   const { stdout } = await sameview(`${LINE} --json -o ${file}`);
   expect(JSON.parse(stdout).verdict).toBe('holds');

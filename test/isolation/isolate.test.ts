@@ -36,7 +36,7 @@ test.each([20, ...largest(60)])('the chain for n=%i is bisected within 1 GiB', a
   expect(refutation.counterexample.violation.property).toBe('agreement');
 });
 
-test('one that loops for ever is stopped, and told with the call and the execution', async () => {
+test('an infinite loop is stopped and reported with its call and execution', async () => {
   let timeout = 150;
   // On a busy machine the time may be up before the module is loaded: then it gets more.
   const attempt = async () => {
@@ -110,11 +110,11 @@ test.each(['waits', 'detachesAndWaits'])(
   },
 );
 
-test('an algorithm cannot answer in the place of its judge', async () => {
+test('an algorithm cannot forge the verdict', async () => {
   expect(await answerTo('./forges.mjs')).toBe('refuted: forges');
 });
 
-test('a counterexample that goes otherwise in a new thread refutes nothing', async () => {
+test('a counterexample that does not reproduce in a new thread refutes nothing', async () => {
   const judged = refuteIsolated('./by-thread.mjs', MODULES, byProof(3, 1), LIMITS);
   expect(await judged).toMatchObject({
     kind: 'faulty',
@@ -122,7 +122,7 @@ test('a counterexample that goes otherwise in a new thread refutes nothing', asy
   });
 });
 
-test('a module that loads for ever has no execution to tell', async () => {
+test('a module that hangs while loading is reported without an execution', async () => {
   const fault = { code: 'algorithm.time', execution: undefined, call: undefined };
   expect(await judged('./stuck.mjs', { timeout: 300 })).toEqual({ kind: 'faulty', fault });
 });
@@ -131,7 +131,7 @@ test('a changed inbox is noticed even where writing to it does not throw', async
   expect(await answerTo('./required.cjs')).toMatch(/^algorithm.inbox-changed/);
 });
 
-test('what it prints goes where it is wanted', async () => {
+test('printed output goes to the log callback', async () => {
   let printed = '';
   await replayIsolated(
     './bad.mjs#talks',
@@ -147,7 +147,7 @@ test('it can be called off', async () => {
   await expect(judged('./stuck.mjs', { signal })).rejects.toMatchObject({ name: 'TimeoutError' });
 });
 
-test('a replay refuses an execution that the model does not allow', async () => {
+test('a replay rejects an execution that the model does not allow', async () => {
   const run = { execution: x('000 p0@4'), f: 1, rounds: undefined };
   expect(await replayIsolated('floodset', MODULES, run, LIMITS)).toMatchObject({
     kind: 'no-execution',
@@ -184,7 +184,7 @@ test.each([
   ['mapForgets', /^algorithm.built-in-changed: the module modifies Map\.prototype\.get, /],
   ['toJson', /^algorithm.built-in-changed: the module modifies Object\.prototype, /],
   ['exits', /^algorithm.exited: init for p0 in execution 000 terminated its host process/],
-])('an algorithm that damages its thread gets its true answer: %s', async (name, answer) => {
+])('an algorithm that damages its thread is diagnosed correctly: %s', async (name, answer) => {
   expect(await answerTo(`./hostile.mjs#${name}`)).toMatch(answer);
 });
 
@@ -201,7 +201,7 @@ test.each([
   ['sendsProxy', /^algorithm.threw: send for p0 in round 1 threw Error: do not look in /],
   ['forgesLine', /^refuted: mine proven: ␛\[32mall$/],
   ['changesItself', /^refuted: hostile$/],
-])('so does one that gives hostile values: %s', async (name, answer) => {
+])('an algorithm that returns hostile values is diagnosed correctly: %s', async (name, answer) => {
   const loaded = await loadAlgorithm(`./hostile.mjs#${name}`, MODULES);
   const result = loaded.kind === 'faulty' ? loaded : refute(loaded.algorithm, byProof(3, 1));
   // An answer must be able to leave its thread.

@@ -96,16 +96,16 @@ test.each([
     'exports several algorithms: one and two',
     'choose one, for example ./mine.ts#one',
   ],
-  [both, 'three', 'the module has no export named "three"', 'it exports one and two'],
+  [both, 'three', 'the module has no export named "three"', 'use one or two'],
   [{ ...both, two: 7 }, 'two', '"two" is not an algorithm: it is a number, not', 'use one'],
   [four, undefined, 'does not export an algorithm: it has no function "send"', 'export default {'],
   [
     {},
     undefined,
     'the module does not export an algorithm: it has no function "rounds"',
-    'one by one',
+    'individually',
   ],
-])('where it is not clear, it says what to write: %#', (module, name, reason, hint) => {
+])('a missing or ambiguous export gets a hint: %#', (module, name, reason, hint) => {
   const choice = chooseAlgorithm(module, name, './mine.ts');
   expect('reason' in choice && choice.reason).toContain(reason);
   expect('hint' in choice && choice.hint).toContain(hint);

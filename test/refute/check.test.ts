@@ -125,12 +125,12 @@ test.each<[string, unknown]>([
   ['a list in the list', [[never]]],
   ['a set', new Set([never])],
   ['a function', () => [never]],
-])('checks in %s are refused, not skipped', (_, checks) => {
+])('checks in %s are rejected, not skipped', (_, checks) => {
   const result = refute({ ...floodset, checks: checks as AlgorithmCheck[] }, SMALL);
   expect(result).toMatchObject({ fault: { code: 'algorithm.shape' } });
 });
 
-test('checks that are exported beside the algorithm are refused, not skipped', () => {
+test('checks exported next to the algorithm are rejected, not skipped', () => {
   const checks = [never];
   const choose = (module: Record<string, unknown>) => chooseAlgorithm(module, undefined, './a.ts');
   expect(choose({ default: floodset, checks })).toHaveProperty('reason');

@@ -32,7 +32,7 @@ const aRun = aVariant.chain((model) =>
 );
 
 law([fc.record({ draw: aDraw, run: aRun })], { numRuns: 300 })(
-  'every process that goes on decides what the naive simulator decides, whatever fails',
+  'decisions match the naive simulator in every failure model',
   ({ draw, run: { model, execution } }) => {
     const trial = new Simulator(asModule(drawn(draw), model.rounds), model).run(execution);
     if (trial.kind === 'faulty') throw new Error(JSON.stringify(trial.fault));
@@ -86,7 +86,7 @@ describe('executions drawn at random', () => {
   });
 });
 
-test('it is remembered in which execution an algorithm hangs, whatever fails in it', () => {
+test('the recorder keeps the execution in which an algorithm hangs', () => {
   const model = { n: 4, f: 4, rounds: 3, failures: 'general-omission' } as const;
   const recorder = Recorder.sized(model);
   for (const execution of [
@@ -99,7 +99,7 @@ test('it is remembered in which execution an algorithm hangs, whatever fails in 
   }
 });
 
-test('what does not fit is not remembered wrongly', () => {
+test('an execution that is too large to record is rejected', () => {
   const recorder = Recorder.sized({ n: 2, f: 1, rounds: 1 });
   expect(() => recorder.begin(x('00 p0!1 p1!1 p0?1 p1?1'))).toThrow('too many omissions to record');
 });
@@ -118,7 +118,7 @@ test('only uniform agreement counts the decision of an omitting process', () => 
   );
 });
 
-test('an input that is no value of the model is refused before the algorithm is run', () => {
+test('an input outside the model is rejected before the algorithm runs', () => {
   expect(replay(floodset, x('012'), { f: 1, rounds: 1 })).toMatchObject({
     kind: 'no-execution',
     fault: { code: 'execution.input-value' },
@@ -168,7 +168,7 @@ test.each(['send-omission', 'receive-omission', 'general-omission'] as const)(
   },
 );
 
-test('with at most one crash per round nothing is shrunk to two in one', () => {
+test('shrinking respects a limit of one crash per round', () => {
   const refutation = refute(floodset, { ...byProof(6, 4, 4), failures: 'one-per-round' });
   if (refutation.kind !== 'refuted') throw new Error(refutation.kind);
   const rounds = refutation.shrunk.counterexample.execution.crashes.map(({ round }) => round);

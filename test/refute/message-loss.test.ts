@@ -68,7 +68,7 @@ law([aDraw, aModel, aProblem], { numRuns: 300 })(
 );
 
 law([aDraw, aModel], { numRuns: 100 })(
-  'it comes to exactly the outcomes that there are',
+  'the search reaches exactly the possible outcomes',
   (draw, model) => {
     const algorithm = inStyle(draw, model.rounds);
     const noting = (seen: Set<string>): Problem => {

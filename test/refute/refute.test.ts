@@ -38,7 +38,7 @@ law([aRequest, aDraw], { numRuns: 60 })(
   },
 );
 
-test('an algorithm that the proof is not about is searched in all executions', () => {
+test('if the proof does not apply, all executions are searched', () => {
   expect(refute(floodset, { n: 4, f: 2 })).toMatchObject({
     kind: 'proven',
     notByProof:
@@ -70,7 +70,7 @@ test('two values are never three, so that any valid algorithm solves 2-set agree
   });
 });
 
-test('a proof that is too large to be made says so', () => {
+test('a proof that is too large to build is reported', () => {
   const request = { n: 32, f: 2, rounds: 1, agreement: 2, method: { kind: 'proof' } } as const;
   expect(refute(floodset, request)).toHaveProperty('because', expect.stringContaining('too large'));
 });

@@ -18,7 +18,7 @@ const aModel = fc.record({
 });
 
 law([aModel.chain((model) => fc.tuple(fc.constant(model), executions(model)))])(
-  'what is drawn is an execution of the model',
+  'every generated execution is valid in the model',
   ([model, execution]) => {
     expect(new PackedExecution(model).load(execution)).toBeUndefined();
   },

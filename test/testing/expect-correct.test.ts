@@ -10,7 +10,7 @@ test('an algorithm that is correct passes, also from its file', async () => {
   await expectCorrect(url, { n: 3, f: 0 });
 });
 
-test('one that is not fails with a drawing of the execution in which it shows', async () => {
+test('an incorrect algorithm fails with a diagram of the counterexample', async () => {
   const failure = await expectCorrect(floodset, { n: 4, f: 2, rounds: 2 }).catch((it) => it);
   expect(failure).toBeInstanceOf(NotCorrect);
   expect(failure.refutation.kind).toBe('refuted');
@@ -22,21 +22,21 @@ test('one that is not fails with a drawing of the execution in which it shows', 
   );
 });
 
-test('one that cannot be judged fails with the reason', async () => {
+test('an algorithm that cannot be checked fails with the reason', async () => {
   const broken = { ...floodset, rounds: () => -1 };
   await expect(expectCorrect(broken, { n: 4, f: 2 })).rejects.toThrow(
     'algorithm.rounds: rounds(n, f) returned -1',
   );
 });
 
-test('the export that a URL names is judged, and no other one', async () => {
+test('only the export that a URL names is checked', async () => {
   const url = new URL('../isolation/modules/number%231.mjs', import.meta.url);
   const size = { n: 2, f: 1 };
   await expect(expectCorrect(new URL('#two', url), size)).rejects.toThrow('refuted: number two');
   await expect(expectCorrect(`${url}#none`, size)).rejects.toThrow('has no export named "none"');
 });
 
-test('the error has the execution, and that alone fails in the same way', async () => {
+test('the error contains an execution that reproduces the failure', async () => {
   const asked = { n: 3, f: 1, rounds: 1 };
   const failure = await expectCorrect('floodset', asked).catch((it) => it);
   const { counterexample: execution, picture } = failure;

@@ -39,7 +39,7 @@ function judgeLoaded(it: Loaded, job: Task['job'], recorder: Recorder): TaskResu
   try {
     return runToEnd(performing(it.algorithm, job, recorder));
   } catch (error) {
-    // We throw errors only: whatever else comes here was thrown by a trap of the algorithm.
+    // sameview only throws Errors, so anything else came from a trap in the algorithm.
     if (types.isNativeError(error)) return { kind: 'bug', error: inspect(error) };
     return stopped('algorithm.exited', recorder, describe(error));
   }

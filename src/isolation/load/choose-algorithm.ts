@@ -38,7 +38,7 @@ function exportsChecks(module: Exports): boolean {
 }
 
 function findAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
-  // What a CommonJS module exports is all in its default export.
+  // A CommonJS module's exports are all in its default export.
   const all: Exports = { ...(Object(module['default']) as Exports), ...module };
   const algorithms = Object.keys(all).filter((it) => isAlgorithm(all[it]));
   if (name !== undefined) return exportCalled(name, all, algorithms);

@@ -118,10 +118,10 @@ function answerOf(worker: Worker, port: MessagePort, recorder: Recorder): Promis
   });
   return new Promise((resolve) =>
     worker.once('exit', () => {
-      // A thread can end before its last messages are heard.
+      // A thread can end before its last messages arrive.
       for (let rest = receiveMessageOnPort(port); rest; rest = receiveMessageOnPort(port))
         hear(rest.message);
-      // What it printed has arrived by now, and is handed on before the answer.
+      // Its output has arrived by now, and is forwarded before the result.
       setImmediate(resolve, answer ?? failure ?? stopped('algorithm.exited', recorder));
     }),
   );

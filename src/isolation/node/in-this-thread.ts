@@ -40,7 +40,7 @@ export async function performInThisThread(
   } catch (error) {
     if (Object(error).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     if (now() - recorder.lastActive >= limits.timeout) return stopped('algorithm.time', recorder);
-    // The slice was long because of many executions. What V8 has ended cannot be continued.
+    // The slice was long because of many executions. A slice that V8 stops cannot resume.
     return performInThisThread(algorithm, job, limits, 4 * timeout);
   }
 }

@@ -30,7 +30,7 @@ const LAST_WORDS = /\s*(<--- Last few GCs|#\s+# Fatal|FATAL ERROR:)/;
 export async function performInProcess(task: Task, limits: Limits): Promise<TaskResult> {
   limits.signal?.throwIfAborted();
   const mark = randomBytes(16).toString('hex');
-  // It leads a group of its own, so that the group can be ended.
+  // It leads its own process group, so that the whole group can be killed.
   const child = spawn(process.execPath, [HOST], {
     detached: true,
     env: { ...process.env, [MARK]: mark },

@@ -67,7 +67,7 @@ export function framesAbove(error: unknown, here: Error): readonly string[] {
     const end = frames.findIndex((it) => fileOf(it) === ours);
     return frames.slice(0, end < 0 ? undefined : end).map((it) => safeSnippet(() => plain(it)));
   } catch {
-    // Anything can be thrown, also null or an object whose getters throw.
+    // Anything can be thrown, including null or an object whose getters throw.
     return [];
   }
 }

@@ -26,7 +26,7 @@ export const eig: Algorithm<State, readonly Heard[]> = {
   },
   send: ({ fresh }) => fresh,
   receive({ process, all }, _round, inbox) {
-    // A number ends where the next one begins, or the value. No sender is on a path that it sends.
+    // A process number ends at the next number or the value. Senders are never on their paths.
     const [inner, last] = [`/${process}/`, `/${process}=`];
     const fresh: Heard[] = [];
     for (const { from, message } of inbox) {

@@ -55,7 +55,7 @@ export function* exhausting(
     try {
       return yield* searchAlike();
     } catch (error) {
-      // Whatever went wrong, it may be due to what an anonymous algorithm is not told.
+      // The failure may be caused by hiding process numbers from the algorithm.
       if (error instanceof NoAnswer) throw error;
       return yield* searchApart();
     }

@@ -73,7 +73,7 @@ export class Reception {
         all.push({ cohort, isFaulty: false, count: running - faulty, standings, heard });
       }
       if (faulty > 0) {
-        // If it does not omit receipts, it omits sends: then only correct senders are certain.
+        // Without receive omissions there are send omissions, so only correct senders are certain.
         const least = this.#omitsReceipts ? certain.map(() => 0) : certain;
         const { standings, heard } = this.#waysOf(cohort, least);
         all.push({ cohort, isFaulty: true, count: faulty, standings, heard });

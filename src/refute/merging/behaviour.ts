@@ -255,7 +255,7 @@ export class Behaviour extends StepTables {
         return noteReading();
       },
       message,
-      // A text of the entry has the sender in it, but is made without reading an accessor.
+      // Printing the entry reveals the sender without triggering an accessor.
       get [inspect.custom]() {
         noteReading();
         return undefined;

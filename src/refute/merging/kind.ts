@@ -45,7 +45,7 @@ const kinds = new Map<object | null, Kind>();
 
 /** @throws Opaque if such objects may have hidden content */
 export function kindOf(object: object): Kind {
-  // What a proxy does when it is asked cannot be read from it.
+  // A proxy's behaviour cannot be inspected.
   if (types.isProxy(object)) throw new Opaque('a proxy');
   const prototype: object | null = Object.getPrototypeOf(object);
   const known = kinds.get(prototype);
@@ -74,7 +74,7 @@ function kindWith(prototype: object | null): Access {
 function refuseHiding(prototype: object): void {
   const made: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
   if (typeof made !== 'function') {
-    // Generators and iterators have a place where they are, and no class.
+    // Generators and iterators have a hidden position and no class.
     const tag = Object.getOwnPropertyDescriptor(prototype, Symbol.toStringTag);
     if (tag) throw new Opaque(`a ${tag.value}`);
     return;
@@ -165,7 +165,7 @@ function elements(array: readonly unknown[], lock: Lock): readonly unknown[] {
     if (element) held++;
     content[i] = element ? ordinaryValue(element, lock) : HOLE;
   }
-  // Besides its elements it has its length.
+  // Its own keys are its elements and `length`.
   if (Reflect.ownKeys(array).length > held + 1) throw new Opaque('an array with extra properties');
   return content;
 }
@@ -228,7 +228,7 @@ function fillFields(object: object, { length, copy }: Content): void {
   const isPlain = Object.getPrototypeOf(object) === Object.prototype;
   for (let i = 0; i < length; i += 2) {
     const [key, value] = [copy(i) as string, copy(i + 1)];
-    // An assignment may meet a setter, but takes much less time.
+    // An assignment may trigger a setter, but is much faster.
     if (isPlain && key !== '__proto__') (object as Record<string, unknown>)[key] = value;
     else Object.defineProperty(object, key, { ...FIELD, value });
   }

@@ -30,7 +30,7 @@ export class MessageNumbers {
     const parts: unknown[] = [];
     for (let i = 0, length = lists.lengthOf(number >> 2); i < length; i++)
       parts.push(this.copyOf(lists.cell(number >> 2, i)));
-    // An array that has grown has room to spare.
+    // A grown array has spare capacity.
     return Object.freeze(kind === LIST ? parts.slice() : Object.fromEntries(parts as never));
   }
 

@@ -77,7 +77,7 @@ export class Values {
 
   #numberOfKept(value: unknown): number {
     if (typeof value === 'string') this.#count(value.length);
-    // A map takes −0 for 0, but an algorithm may not.
+    // A Map treats −0 as 0, but an algorithm can distinguish them.
     const key = Object.is(value, -0) ? MINUS_ZERO : value;
     return this.#kept.get(key) ?? this.#keep(value, key);
   }

@@ -53,7 +53,7 @@ export function tippingPoint(simulator: Simulator, chain: Chain, problem: Proble
     ends.push({ index, outcome });
   }
   const [below, above] = bisect(simulator, chain, ends[0]!, ends[1]!);
-  // Many algorithms give up their value after a lost message. The proof shows more than that.
+  // Many algorithms abandon their value after a lost message. The proof shows more than that.
   const { blamesProcesses } = failuresOf(simulator.model);
   const properties = problem.properties.filter((it) => blamesProcesses || it !== 'validity');
   return conclude(chain, { ...problem, properties }, below.outcome, above);

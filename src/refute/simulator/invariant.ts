@@ -71,7 +71,7 @@ export function propertyOfCheck(
   };
   const violationIn = (execution: Execution) => {
     const found = firstBreak(execution, 0);
-    // The check has seen the real states of earlier rounds, and might have spoiled them.
+    // The check has seen the real states of earlier rounds, and may have modified them.
     if (!found || firstBreak(execution, found.round)?.round === found.round) return found;
     const spoils = 'modifies the states or depends on earlier calls';
     throw new NoAnswer({ code: 'algorithm.property', name, found: spoils });

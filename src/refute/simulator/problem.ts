@@ -60,7 +60,7 @@ function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty 
   if (holds === undefined)
     throw new NoAnswer({ code: 'algorithm.property', name, known: Object.keys(properties) });
   const ask: Predicate = ({ inputs, decisions, isCorrect, ...rest }) => {
-    // It gets lists of its own: it may sort them, say.
+    // The property gets copies, because it may modify them (by sorting, for example).
     const lists = { inputs: [...inputs], decisions: [...decisions], isCorrect: [...isCorrect] };
     return answerOf(name, () => holds({ ...rest, ...lists }));
   };

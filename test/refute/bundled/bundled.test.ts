@@ -98,7 +98,7 @@ test.each([0, 1, 2, 3])(
   },
 );
 
-test('nothing is bundled that is not tried here', () => {
+test('every bundled algorithm is tested here', () => {
   expect([...bundled.keys()].sort()).toEqual(
     [...RIGHT, ...COMMIT, 'handshake', 'random-threshold', ...WRONG.map(([name]) => name)].sort(),
   );

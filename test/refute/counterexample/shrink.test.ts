@@ -63,7 +63,7 @@ test('a shrunk counterexample needs each of its crashes, rounds and lost message
 });
 
 law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 100 })(
-  'what is shrunk has no more crashes, and no later ones',
+  'shrinking never adds crashes or moves them later',
   ({ draw, model }) => {
     const refutation = refute(asModule(drawn(draw), model.rounds), byProof(model.n, model.f));
     if (refutation.kind !== 'refuted') throw new Error('not refuted');
@@ -96,7 +96,7 @@ test('shrinking stops at its limit, and says so', () => {
   expect(refutation).toMatchObject({ kind: 'refuted', shrunk: { runs: 3, minimal: false } });
 });
 
-test('an exception that random executions miss is found, and only what it needs is lost', () => {
+test('an exception that random executions miss is found and shrunk', () => {
   const heard = [0, 2, 1, 0, 2, 1, 2, 0, 1, 2, 0, 2];
   const lock: Algorithm<boolean, number> = {
     name: 'lock',

@@ -17,7 +17,7 @@ test.each([
   { n: 3, f: 3, rounds: 2 },
   { n: 4, f: 2, rounds: 1 },
   ...largest({ n: 4, f: 2, rounds: 3 }),
-])('they are counted as many as there are, each once, for %o', (model) => {
+])('the count is exact and there are no duplicates, for %o', (model) => {
   const all = [...canonicalExecutions(model)].map(formatExecution);
   expect(BigInt(all.length)).toBe(countCanonical(model));
   expect(new Set(all).size).toBe(all.length);

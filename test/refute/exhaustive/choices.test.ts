@@ -22,7 +22,7 @@ const texts = (lists: Iterable<ArrayLike<number>>) =>
   Array.from(lists, (it) => Array.from(it).join());
 
 law([fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 5 })])(
-  'all orders of a list are those ways to pick from it that use each element once',
+  'the permutations of a list use each element exactly once',
   (list) => {
     const places = product(list.map(() => [...list.keys()]));
     const orders = places.filter((it) => new Set(it).size === list.length);
@@ -31,7 +31,7 @@ law([fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 5 })])(
   },
 );
 
-test('more than 2000 orders are not written out', () => {
+test('more than 2000 permutations are not listed', () => {
   expect(ordersOf(Int32Array.of(1, 2, 3, 4, 5, 6, 7))).toEqual([]);
   expect(ordersOf(Int32Array.of(1, 1, 1, 2, 2, 2, 3, 3))).toHaveLength(560);
 });
@@ -43,7 +43,7 @@ law([
       maxLength: 3,
     },
   ),
-])('among alike processes only the number of those who go each way counts', (groups) => {
+])('for interchangeable processes, only the count of each choice matters', (groups) => {
   const receivers = groups.map(({ count, ways }, cohort) => ({
     cohort,
     count,

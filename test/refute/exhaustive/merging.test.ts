@@ -120,13 +120,13 @@ function expectSameVerdict(
 law([fc.record({ draw: aDraw, model: aModel, problem: aProblem })], {
   numRuns: IN_CI ? 1000 : 400,
 })(
-  'merged executions get the verdict that each of them gets for itself',
+  'merging gives the same verdict as running each execution',
   ({ draw, model, problem }) => expectSameVerdict(inStyle(draw, model.rounds), model, problem),
   300_000,
 );
 
 law([aDraw, aModel, aProblem], { numRuns: 300 })(
-  'so they do where only equal histories are merged',
+  'merging only equal histories gives the same verdict',
   (draw, model, problem) => {
     const algorithm = inStyle(draw, model.rounds);
     const merged = searchBy('histories', algorithm, model, problem);
@@ -151,7 +151,7 @@ law(
   ],
   { numRuns: 60 },
 )(
-  'among more processes, too, nothing is lost where they are not told apart',
+  'symmetry reduction loses nothing with more processes',
   (draw, size, problem) => {
     const model = size.failures.endsWith('omission') ? { ...size, n: 4, rounds: 1 } : size;
     const algorithm = inStyle(draw, model.rounds);
@@ -180,7 +180,7 @@ const PROBLEMS: readonly Problem[] = [
 const DETERMINISTIC = [...bundled].filter(([name]) => name !== 'random-threshold');
 
 test.each(tried(DETERMINISTIC))(
-  'so they do with %s, whatever fails and whatever is asked',
+  'merging gives the same verdict with %s, for any failures and properties',
   (_, it) => {
     const rounds = it.rounds(3, 1);
     // With omissions the number of executions doubles with each message.

@@ -342,7 +342,7 @@ test.each(Object.keys(MARKS))('a search by histories does not overlook %s', (nam
   }
 });
 
-test('a text of its inbox tells an algorithm the senders', () => {
+test('printing its inbox reveals the senders to an algorithm', () => {
   const reading: Algorithm<{ readonly least: number; readonly isRare: boolean }, number> = {
     name: 'reads a text of its inbox',
     rounds: (_n, f) => f + 1,

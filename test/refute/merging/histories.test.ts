@@ -22,14 +22,14 @@ function searched(algorithm: Algorithm, model = MODEL) {
   return { end, tables, isReplayed: isLast && tables instanceof Histories };
 }
 
-test('an algorithm that keeps all that it hears is searched by histories', () => {
+test('a full-information algorithm is searched by histories', () => {
   expect(searched(eig)).toMatchObject({
     end: { kind: 'through', extent: { states: 9291 } },
     isReplayed: true,
   });
 });
 
-test('a mistake in one view is found, although no inputs in order lead to it', () => {
+test('a bug in one view is found even if no sorted inputs lead to it', () => {
   const view = '=1,/0=0,/2=0,/0/2=0,/0/3=1';
   const slipping: typeof eig = {
     ...eig,
@@ -84,7 +84,7 @@ test('equal messages of different senders or rounds are different objects', () =
   expect(searchBy('histories', counting, SMALL, problem).kind).toBe('through');
 });
 
-test('a message that changes after it was sent is refused', () => {
+test('a message that changes after it was sent is rejected', () => {
   const changing: typeof eig = {
     ...eig,
     send: ({ fresh }, _, to) => Object.assign(fresh, [`${to}`]),

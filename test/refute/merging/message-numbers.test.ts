@@ -32,7 +32,7 @@ law([fc.array(data)], { numRuns: 200 })('a number stands for what a real run del
   }
 });
 
-test('what cannot be delivered exactly is refused', () => {
+test('a message that cannot be copied exactly is rejected', () => {
   const circle: unknown[] = [];
   circle.push(circle);
   for (const it of [new Array(1), new (class extends Array {})(), new Map(), () => 0, circle])

@@ -95,7 +95,7 @@ test.each([
   expect(shared.calls).toBeLessThan(share * apart.calls);
 });
 
-test('an algorithm whose states hide what they hold is judged without tables', () => {
+test('an algorithm with opaque states is checked without tables', () => {
   const hidden = new WeakMap<object, number>();
   const read = (state: object) => hidden.get(state) ?? 1;
   const hide = (seen: number) => {

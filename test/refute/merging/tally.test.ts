@@ -24,7 +24,7 @@ law(
     }),
   ],
   { numRuns: 3000 },
-)('a tally is judged as the whole outcome is', (processes, problem) => {
+)('a tally gets the same verdict as the full outcome', (processes, problem) => {
   const judge = judgeOf(problem);
   const summary = {
     inputs: processes.map(({ input }) => input),

@@ -114,7 +114,7 @@ law([aValue], { numRuns: 500 })('a copy is alike, and shares no object with othe
   expect(new Set(all.flatMap((it) => [...it])).size).toBe(3 * all[0]!.size);
 });
 
-test('what two answers have in common belongs to the module, and is not copied', () => {
+test('an object shared by two results belongs to the module and is not copied', () => {
   const values = new Values();
   const status = { name: 'alone' };
   const number = values.numberOfAnswer({ status }, { status });
@@ -128,7 +128,7 @@ test.each<[string, () => unknown]>([
   ['a function', () => () => 0],
   ['a symbol', () => Symbol('new')],
   ['something random', () => [Math.random()]],
-])('where two answers differ it says why: %s', (reason, answer) => {
+])('differing results are explained: %s', (reason, answer) => {
   expect(() => new Values().numberOfAnswer(answer(), answer())).toThrow(reason);
 });
 
@@ -163,6 +163,6 @@ test.each<[string, unknown]>([
   ['a named field of a list with a hole', Object.assign([], { 1: 0, a: 0 })],
   ['a named field of a map', Object.assign(new Map(), { a: 0 })],
   ['a named field of a typed array', Object.assign(new Uint8Array(1), { a: 0 })],
-])('what may hide something is refused: %s', (_, value) => {
+])('values with hidden content are rejected: %s', (_, value) => {
   expect(() => new Values().numberOf([value])).toThrow(Opaque);
 });

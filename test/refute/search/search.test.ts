@@ -24,12 +24,12 @@ function first(count: number, model: Model, seed: number): Execution[] {
 
 const MODEL = { n: 5, f: 3, rounds: 4 };
 
-test('the same seed draws the same executions, another one others', () => {
+test('the seed determines the random executions', () => {
   expect(first(20, MODEL, 7)).toEqual(first(20, MODEL, 7));
   expect(first(20, MODEL, 7)).not.toEqual(first(20, MODEL, 8));
 });
 
-test('a random search finds what is not rare, and says after how many executions', () => {
+test('a random search finds a common bug and reports how many executions it took', () => {
   const refutation = refute(hastyFloodset, random(5, 3, 42, 10_000));
   expect(refutation).toMatchObject({ kind: 'refuted', found: { method: 'random', seed: 42 } });
 });
@@ -69,7 +69,7 @@ const someExecutions = aProvableModel.chain((model) =>
 );
 
 law([someExecutions], { numRuns: 300 })(
-  'a ledger notices a process that decides otherwise on a view that it has met, and no other',
+  'a ledger flags exactly the processes that decide differently on a known view',
   ({ model, executions, odd }) => {
     const [ledger, names] = [new DecisionsByView(model), new Names()];
     const seen = new Map<number, number>();

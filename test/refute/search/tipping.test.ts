@@ -42,7 +42,7 @@ function naively(
 
 law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 300 })(
   'every deterministic algorithm that takes at most min(f, n−2) rounds is refuted, and ' +
-    'the counterexample is one under a simulator that shares no code',
+    'an independent simulator confirms the counterexample',
   ({ draw, model }) => {
     const algorithm = drawn(draw);
     const { counterexample, shrunk } = refuted(
@@ -95,7 +95,7 @@ test('the theorem says nothing about an algorithm that takes more rounds', () =>
   expect(refute(floodset, byProof(3, 2, 2)).kind).toBe('too-slow');
 });
 
-test('an algorithm that is not valid is caught at the end of the chain where it is not', () => {
+test('a validity violation is caught at the end of the chain where it occurs', () => {
   const zero = { ...floodset, rounds: () => 1, decide: () => 0 as const };
   const { found, runs, counterexample } = refuted(refute(zero, byProof(3, 1)));
   expect(found).toEqual({ method: 'proof', tipping: undefined });
@@ -109,7 +109,7 @@ test('an algorithm that is not valid is caught at the end of the chain where it 
   });
 });
 
-test('the fewest processes among which it fails are found on request', () => {
+test('the smallest failing n is found on request', () => {
   const { smallest } = refuted(
     refute({ ...floodset, rounds: (_n, f) => f }, { ...byProof(5, 3), smallest: true }),
   );
@@ -117,7 +117,7 @@ test('the fewest processes among which it fails are found on request', () => {
   expect(refuted(refute(floodset, { ...byProof(5, 3, 3), smallest: true })).smallest).toBe('none');
 });
 
-test('a model out of range is refused, and so are rounds that are not a whole number', () => {
+test('an out-of-range model and non-integer rounds are rejected', () => {
   expect(refute(floodset, byProof(0, 0))).toEqual({
     kind: 'no-model',
     fault: { code: 'model.processes', path: ['n'], found: 0 },

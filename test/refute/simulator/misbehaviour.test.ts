@@ -189,7 +189,7 @@ describe('a decision is 0 or 1', () => {
 });
 
 describe('an algorithm that is not deterministic is caught', () => {
-  test('when it decides otherwise in the same execution', () => {
+  test('when it decides differently in the same execution', () => {
     let runs = 0;
     const execution = x('000');
     const fault = faultIn(execution, {
@@ -206,7 +206,7 @@ describe('an algorithm that is not deterministic is caught', () => {
     });
   });
 
-  test('when a witness decides otherwise on the same view', () => {
+  test('when a witness decides differently on the same view', () => {
     let [inits, ones] = [0, 0];
     const peeks: Algorithm<number, number> = {
       name: 'peeks at the others through a variable',

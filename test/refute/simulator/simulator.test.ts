@@ -73,7 +73,7 @@ test('an early decision is final, and counts even if the process crashes later',
   ]);
 });
 
-test('an algorithm that does not decide early is asked after the last round alone', () => {
+test('without early, decide is called only after the last round', () => {
   const late = { ...recorder(0, []), early: false };
   expect(decisions(late, x('010 p0@2'), 1, 2)).toEqual([undefined, '1 after 2', '0 after 2']);
   expect(decisions(late, x('010'), 1, 0)).toEqual(['0 after 0', '1 after 0', '0 after 0']);
@@ -97,7 +97,7 @@ test('what was sent is what arrives, even if its sender goes on changing it', ()
   expect(sent.slice(0, 6)).toEqual([[1], [2], [0], [2], [0], [1]]);
 });
 
-test('an execution that the model does not allow is refused', () => {
+test('an execution that the model does not allow is rejected', () => {
   expect(() => decisions(recorder(0, []), x('00 p0@3'), 1, 2)).toThrow('execution.round-range');
 });
 
