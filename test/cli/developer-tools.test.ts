@@ -77,5 +77,5 @@ test('an exception has its lines, also behind an alias, and a command', async ()
   write('3');
   const { stderr } = await sameview(`refute ${folder}/mine.ts -n 4 -f 2 --random --seed 1`);
   expect(stderr).toMatch(/at pick \(.*pick.ts:3\)\n +at receive \(.*mine.ts:6\)/);
-  expect(stderr).toMatch(/\nAgain: sameview run \S+ '(0000|1111) p\d@1\S*' -f 2 -r 3\n$/);
+  expect(stderr).toMatch(/\nReproduce: sameview run \S+ '(0000|1111) p\d@1\S*' -f 2 -r 3\n$/);
 });
