@@ -107,10 +107,10 @@ test('one coin is enough to reach something, and no coins show that it is never 
 });
 
 test.each<[string, unknown]>([
-  ['gives undefined', always((() => undefined) as never)],
-  ['throws TypeError', always<Set<number>>(({ states }) => states[0]!.size > 0)],
+  ['returned undefined', always((() => undefined) as never)],
+  ['threw TypeError', always<Set<number>>(({ states }) => states[0]!.size > 0)],
   [
-    'changes the states',
+    'modifies the states',
     always<Set<number>>(({ states: [own] }) => !own?.has(7) && own?.add(7) !== null),
   ],
   ['is not a check', () => true],
@@ -125,12 +125,12 @@ test.each<[string, unknown]>([
   ['a list in the list', [[never]]],
   ['a set', new Set([never])],
   ['a function', () => [never]],
-])('checks in %s are refused, not skipped', (_, checks) => {
+])('checks in %s are rejected, not skipped', (_, checks) => {
   const result = refute({ ...floodset, checks: checks as AlgorithmCheck[] }, SMALL);
   expect(result).toMatchObject({ fault: { code: 'algorithm.shape' } });
 });
 
-test('checks that are exported beside the algorithm are refused, not skipped', () => {
+test('checks exported next to the algorithm are rejected, not skipped', () => {
   const checks = [never];
   const choose = (module: Record<string, unknown>) => chooseAlgorithm(module, undefined, './a.ts');
   expect(choose({ default: floodset, checks })).toHaveProperty('reason');

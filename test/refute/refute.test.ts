@@ -38,11 +38,11 @@ law([aRequest, aDraw], { numRuns: 60 })(
   },
 );
 
-test('an algorithm that the proof is not about is searched in all executions', () => {
+test('if the proof does not apply, all executions are searched', () => {
   expect(refute(floodset, { n: 4, f: 2 })).toMatchObject({
     kind: 'proven',
     notByProof:
-      'FloodSet takes 3 rounds for n=4, f=2; the theorem is about at most min(f, n−2) = 2',
+      'FloodSet takes 3 rounds for n=4, f=2 and the theorem covers at most min(f, n−2) = 2',
   });
   const stubborn = { ...floodset, decide: () => undefined };
   expect(refute(stubborn, { n: 4, f: 2 })).toMatchObject({
@@ -70,7 +70,7 @@ test('two values are never three, so that any valid algorithm solves 2-set agree
   });
 });
 
-test('a proof that is too large to be made says so', () => {
+test('a proof that is too large to build is reported', () => {
   const request = { n: 32, f: 2, rounds: 1, agreement: 2, method: { kind: 'proof' } } as const;
   expect(refute(floodset, request)).toHaveProperty('because', expect.stringContaining('too large'));
 });
@@ -102,7 +102,7 @@ test.each(['init', 'send', 'receive', 'decide'] as const)(
 test('so are async rounds', () => {
   const algorithm = { ...floodset, rounds: async () => 2 } as unknown as Algorithm;
   expect(refute(algorithm, { n: 4, f: 2 })).toMatchObject({
-    fault: { code: 'algorithm.rounds', found: 'a promise instead of an answer' },
+    fault: { code: 'algorithm.rounds', found: 'a promise instead of a value' },
   });
 });
 

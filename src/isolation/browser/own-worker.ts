@@ -5,16 +5,16 @@ import { stopped, type Task, type TaskResult } from '../job/task.js';
 import type { AlgorithmInput, AlgorithmMessage } from './algorithm-worker.js';
 import { place } from './place.js';
 
-/** A page has no processes: a worker does the task, and others confirm what it found. */
+/** A page has no processes, so one worker runs the task and others confirm its result. */
 export async function performInWorker(task: Task, limits: Limits): Promise<TaskResult> {
   return performConfirmed(task, limits, performInThread);
 }
 
 const LOOK_EVERY_MS = 50;
 
-/** Does a task in a new worker, which loads the module anew, and ends it. */
+/** Runs a task in a new worker, which reloads the module, and then terminates the worker. */
 async function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
-  // A page that is a file has no right to the address of its own script here.
+  // A page opened from a file may not load its own script URL here.
   const address = URL.createObjectURL(new Blob([place.script]));
   const worker = new Worker(address);
   try {
@@ -25,7 +25,7 @@ async function performInThread(task: Task, limits: Limits): Promise<TaskResult> 
   }
 }
 
-/** The first answer counts. Without one, the algorithm has as much time as its limits say. */
+/** The first result wins. Until then, the algorithm's time limit applies. */
 function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResult> {
   const { timeout, log, progress, signal } = limits;
   let last: CurrentCall | undefined;

@@ -10,8 +10,8 @@ import type { Loaded } from '../load/load.js';
 import { stopped, type Task, type TaskResult } from './task.js';
 
 /**
- * Judges a loaded algorithm in the thread in which its module ran. A judge whose own tools were
- * changed cannot be believed; `changedBuiltIn` names such a tool.
+ * Checks a loaded algorithm in the thread in which its module ran. The result cannot be trusted if
+ * the module modified a built-in, which `changedBuiltIn` detects.
  */
 export function judge(
   it: Loaded,
@@ -23,7 +23,7 @@ export function judge(
   return changedFault(changedBuiltIn()) ?? verdict;
 }
 
-/** Does a job in this thread, in steps. */
+/** Runs a job in this thread, in steps. */
 export function performing(
   algorithm: Algorithm,
   job: Task['job'],
@@ -39,7 +39,7 @@ function judgeLoaded(it: Loaded, job: Task['job'], recorder: Recorder): TaskResu
   try {
     return runToEnd(performing(it.algorithm, job, recorder));
   } catch (error) {
-    // We throw errors only: whatever else comes here was thrown by a trap of the algorithm.
+    // sameview only throws Errors, so anything else came from a trap in the algorithm.
     if (types.isNativeError(error)) return { kind: 'bug', error: inspect(error) };
     return stopped('algorithm.exited', recorder, describe(error));
   }
@@ -51,7 +51,7 @@ function changedFault(name: string | undefined): TaskResult | undefined {
     : { kind: 'faulty', fault: { code: 'algorithm.built-in-changed', name } };
 }
 
-/** The objects of the language that our own code uses while an algorithm is judged. */
+/** The built-ins that sameview relies on while it checks an algorithm. */
 const NAMES = [
   'Object',
   'Function',
@@ -82,7 +82,7 @@ const NAMES = [
   'Atomics',
 ] as const;
 
-/** What stood in one field of an object: a function, or how the field is read. */
+/** The original content of a property: a function or a getter. */
 interface Field {
   readonly owner: object;
   readonly key: PropertyKey;

@@ -5,24 +5,24 @@ import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import type { Exports } from './modules.js';
 
-/** An algorithm that a module exports, or why it is not clear which, and what to write. */
+/** The algorithm that a module exports, or the reason why none can be chosen, with a hint. */
 export type Choice =
   | { readonly algorithm: Algorithm }
   | { readonly reason: string; readonly hint: string };
 
 const WHAT_TO_WRITE =
   `write export default { name: 'mine', ${FUNCTIONS.join(', ')} }, ` +
-  'or export these functions one by one';
+  'or export these functions individually';
 
 const CHECKS_BESIDE: Choice = {
   reason: 'the module exports "checks", but its algorithm has none',
-  hint: 'put them into the algorithm, as in { …, checks }; with checks: [] it runs without them',
+  hint: 'add them to the algorithm with { …, checks }, or set checks: [] to ignore them',
 };
 
 /**
- * The export called `name`. Without a name: the default export, the export `algorithm`, the five
- * functions exported one by one, or the only export that is an algorithm.
- * @param path what the module is called; an algorithm without a name is called after it
+ * Returns the export called `name`. Without a name, it tries the default export, the export
+ * `algorithm`, the five functions as individual exports, and the only export that is an algorithm.
+ * @param path the module's path, which also names an unnamed algorithm
  */
 export function chooseAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
   const choice = findAlgorithm(module, name, path);
@@ -38,7 +38,7 @@ function exportsChecks(module: Exports): boolean {
 }
 
 function findAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
-  // What a CommonJS module exports is all in its default export.
+  // A CommonJS module's exports are all in its default export.
   const all: Exports = { ...(Object(module['default']) as Exports), ...module };
   const algorithms = Object.keys(all).filter((it) => isAlgorithm(all[it]));
   if (name !== undefined) return exportCalled(name, all, algorithms);
@@ -49,18 +49,18 @@ function findAlgorithm(module: Exports, name: string | undefined, path: string):
   if (found !== undefined) return { algorithm: found };
   const reason =
     algorithms.length === 0
-      ? `the module exports no algorithm: ${shapeFault(named)}`
+      ? `the module does not export an algorithm: ${shapeFault(named)}`
       : `the module exports several algorithms: ${list(algorithms)}`;
   const hint =
-    algorithms.length === 0 ? WHAT_TO_WRITE : `choose one, as in ${path}#${algorithms[0]}`;
+    algorithms.length === 0 ? WHAT_TO_WRITE : `choose one, for example ${path}#${algorithms[0]}`;
   return { reason, hint };
 }
 
 function exportCalled(name: string, all: Exports, algorithms: readonly string[]): Choice {
   const it = all[name];
   if (isAlgorithm(it)) return { algorithm: it };
-  const hint = algorithms.length === 0 ? WHAT_TO_WRITE : `it exports ${list(algorithms)}`;
-  if (it === undefined) return { reason: `the module exports no ${quote(name)}`, hint };
+  const hint = algorithms.length === 0 ? WHAT_TO_WRITE : `use ${list(algorithms, 'or')}`;
+  if (it === undefined) return { reason: `the module has no export named ${quote(name)}`, hint };
   return { reason: `${quote(name)} is not an algorithm: ${shapeFault(it)}`, hint };
 }
 

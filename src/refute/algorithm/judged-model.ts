@@ -11,30 +11,29 @@ import type { Algorithm } from './algorithm.js';
 import { describe, GivesPromise, safeSnippet } from './describe.js';
 import type { AlgorithmFault, Unjudged } from './fault.js';
 
-/** n, f or the rounds are out of range. */
+/** n, f or the number of rounds is out of range. */
 export interface NoModel {
   readonly kind: 'no-model';
   readonly fault: ModelFault;
 }
 
-/** What an algorithm is judged in; it is told `n` and `f` alone. */
+/** The setting in which an algorithm is checked. The algorithm only learns `n` and `f`. */
 export interface Setting {
   readonly n: number;
   readonly f: number;
-  /** Runs the algorithm for this many rounds; undefined: as many as it says itself. */
+  /** The number of rounds to run. Default: the algorithm's own. */
   readonly rounds?: number | undefined;
-  /** Left out: crashes. */
+  /** Default: crashes. */
   readonly failures?: Failures | undefined;
-  /** How many values can be proposed; left out: one more than may be decided, so 0 and 1. */
+  /** The number of possible input values. Default: `agreement` + 1, so 0 and 1 for consensus. */
   readonly values?: number | undefined;
   readonly agreement?: number | undefined;
-  /** For an algorithm that uses the common coin: from 0 to below 1. Left out: some fixed ones. */
+  /** The common coin in [0, 1), for a randomised algorithm. Default: a fixed set of coins. */
   readonly coin?: number | undefined;
 }
 
 /**
- * The model in which an algorithm is judged: with its own number of rounds, unless `rounds` cuts
- * it.
+ * The model in which an algorithm is checked. `rounds` overrides the algorithm's own round count.
  */
 export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel | Unjudged {
   const model = normalizeModel(modelWith(setting, setting.rounds ?? 0));
@@ -46,7 +45,7 @@ export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel
   return typeof own === 'number' ? { ...model, rounds: own } : { kind: 'faulty', fault: own };
 }
 
-/** The model of the setting with this many rounds, whatever the setting says. */
+/** The setting's model, with the given number of rounds instead of its own. */
 export function modelWith(setting: Setting, rounds: number): Model {
   const { n, f, failures = 'crash', agreement = 1, values = agreement + 1 } = setting;
   return { n, f, rounds, failures, values };
@@ -57,8 +56,9 @@ function sizeFault(algorithm: Algorithm, { n, f }: Model): AlgorithmFault | unde
   try {
     const answer = algorithm.supportsSize ? algorithm.supportsSize(n, f) : true;
     if (answer === true) return undefined;
-    const needs = typeof answer === 'string' ? `: it needs ${safeSnippet(() => answer)}` : '';
-    return { code, reason: `${algorithm.name} is not meant for n=${n}, f=${f}${needs}` };
+    const needs =
+      typeof answer === 'string' ? ` because it requires ${safeSnippet(() => answer)}` : '';
+    return { code, reason: `${algorithm.name} does not support n=${n}, f=${f}${needs}` };
   } catch (error) {
     return { code, reason: `supportsSize(${n}, ${f}) throws ${describe(error)}` };
   }

@@ -1,12 +1,12 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 
 /**
- * What a process was told by another, which was told by another …: `/2/0=1` means "p2 told me that
- * p0 proposes 1". The path never names a process twice. A text is copied and compared quickly.
+ * A relayed value with its path: `/2/0=1` means "p2 told me that p0 has input 1". A path never
+ * repeats a process. Strings are cheap to copy and compare.
  */
 type Heard = string;
 
-/** All it knows, and what was new in the last round. */
+/** Everything the process knows, and what was new in the last round. */
 interface State {
   readonly process: number;
   readonly all: readonly Heard[];
@@ -14,7 +14,7 @@ interface State {
 }
 
 /**
- * Exponential information gathering: in each round, every process relays all that it heard in the
+ * Exponential information gathering: in each round, every process relays everything it heard in the
  * round before, and from which process.
  */
 export const eig: Algorithm<State, readonly Heard[]> = {
@@ -26,7 +26,7 @@ export const eig: Algorithm<State, readonly Heard[]> = {
   },
   send: ({ fresh }) => fresh,
   receive({ process, all }, _round, inbox) {
-    // A number ends where the next one begins, or the value. No sender is on a path that it sends.
+    // A process number ends at the next number or the value. Senders are never on their paths.
     const [inner, last] = [`/${process}/`, `/${process}=`];
     const fresh: Heard[] = [];
     for (const { from, message } of inbox) {

@@ -10,13 +10,13 @@ import { allInputs } from './canonical.js';
  * process becomes faulty or crashes, or in a message to a process that takes its step.
  */
 
-/** All executions of a model, also those that only a property of one's own tells apart. */
+/** All executions of a model, including those that only a custom property distinguishes. */
 export function* everyExecution(model: Model): Generator<Execution> {
   for (const inputs of allInputs(model.n, model.values ?? 2))
     yield* continuations(model, { inputs, crashes: [] }, 0);
 }
 
-/** All ways to go on after `done` rounds; `past` has no later failures. */
+/** All continuations after `done` rounds. `past` has no later failures. */
 export function* continuations(model: Model, past: Execution, done: number): Generator<Execution> {
   if (done === model.rounds) return yield past;
   const { mostAtOnce, mostFailing, omits } = failuresOf(model);

@@ -4,13 +4,13 @@ import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { Outbox, StepTables } from '../merging/step-tables.js';
 
 /**
- * Processes that are alike before a round: they stand alike, and are correct so far or all faulty.
- * Only in an anonymous algorithm can a cohort have more than one member.
+ * Processes that are interchangeable before a round: they have the same standing, and are either
+ * all correct or all faulty. Only an anonymous algorithm has cohorts of more than one.
  */
 export interface Cohort {
   readonly isFaulty: boolean;
   readonly count: number;
-  /** Where its first member stands in the state; the others follow. */
+  /** The index of its first member in the state. The other members follow. */
   readonly position: number;
   readonly outbox: Outbox;
 }

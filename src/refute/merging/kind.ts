@@ -1,30 +1,27 @@
 import { types } from 'node:util';
 
-/** An object of which no copy can be made, or that cannot be compared by what it holds. */
+/** Thrown for an object that cannot be copied or compared by content. */
 export class Opaque extends Error {}
 
-/** How the objects of one prototype are read and made. */
+/** How to read and create objects with a given prototype. */
 export interface Kind {
-  /** Tells it from all others. */
+  /** A unique identifier for this kind. */
   readonly number: number;
   /** Everything that the object holds, in order. */
   readonly read: (object: object, lock: Lock) => readonly unknown[];
-  /** A new object of the same class, made from copies of what it cannot be without. */
+  /** Creates an object of the same class from copies of the parts that its constructor needs. */
   readonly make: (content: Content) => object;
-  /** Puts copies of all the rest into it: these may refer to the object itself. */
+  /** Fills in copies of the remaining parts, which may refer to the object itself. */
   readonly fill?: (object: object, content: Content) => void;
 }
 
-/** What `read` has given, a copy of each part. */
+/** Copies of the parts that `read` returned. */
 interface Content {
   readonly length: number;
   readonly copy: (i: number) => unknown;
 }
 
-/**
- * What can no longer be done with an object: nothing (0), add fields (1), remove them, too (2), nor
- * change them (3).
- */
+/** An object's integrity level: extensible (0), non-extensible (1), sealed (2) or frozen (3). */
 export type Lock = 0 | 1 | 2 | 3;
 
 export function lockOf(object: object): Lock {
@@ -46,9 +43,9 @@ export function locked(object: object, lock: Lock): object {
 
 const kinds = new Map<object | null, Kind>();
 
-/** @throws Opaque where objects like this one may hide what they hold */
+/** @throws Opaque if such objects may have hidden content */
 export function kindOf(object: object): Kind {
-  // What a proxy does when it is asked cannot be read from it.
+  // A proxy's behaviour cannot be inspected.
   if (types.isProxy(object)) throw new Opaque('a proxy');
   const prototype: object | null = Object.getPrototypeOf(object);
   const known = kinds.get(prototype);
@@ -60,7 +57,7 @@ export function kindOf(object: object): Kind {
 
 type Access = Omit<Kind, 'number'>;
 
-/** The kind of a built-in class, or of a class that is made from it. */
+/** The kind of a built-in class or its subclass. */
 function kindWith(prototype: object | null): Access {
   for (let base = prototype; base !== null; base = Object.getPrototypeOf(base)) {
     if (base === Object.prototype) break;
@@ -73,11 +70,11 @@ function kindWith(prototype: object | null): Access {
   return { read: fields, make: () => Object.create(prototype), fill: fillFields };
 }
 
-/** Private fields cannot be read from outside; where the source of a class has any, it says so. */
+/** Private fields cannot be read from outside, so they are detected in the class's source. */
 function refuseHiding(prototype: object): void {
   const made: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
   if (typeof made !== 'function') {
-    // Generators and iterators have a place where they are, and no class.
+    // Generators and iterators have a hidden position and no class.
     const tag = Object.getOwnPropertyDescriptor(prototype, Symbol.toStringTag);
     if (tag) throw new Opaque(`a ${tag.value}`);
     return;
@@ -88,7 +85,7 @@ function refuseHiding(prototype: object): void {
     throw new Opaque(`a ${made.name} with private fields`);
 }
 
-/** Objects that look at the bytes of a buffer, which several may share. */
+/** Views on a buffer, which several of them may share. */
 const VIEWS = [
   Int8Array,
   Uint8Array,
@@ -104,8 +101,8 @@ const VIEWS = [
 ];
 
 /**
- * How objects of built-in classes are read and made. A class that is made from one may have methods
- * of its own that answer something else, so none of its methods is called.
+ * How to read and create instances of built-in classes. A subclass may override methods, so the
+ * instance's own methods are never called.
  */
 const BUILT_IN = new Map<object, Access>(VIEWS.map((View) => [View.prototype, viewAccess(View)]))
   .set(Array.prototype, {
@@ -151,17 +148,16 @@ function keysAndValues(map: object): readonly unknown[] {
 
 function withoutFields(object: object, content: readonly unknown[]): readonly unknown[] {
   if (Reflect.ownKeys(object).length > 0)
-    throw new Opaque(`a ${object.constructor.name} with fields of its own`);
+    throw new Opaque(`a ${object.constructor.name} with extra properties`);
   return content;
 }
 
-/** Stands for an element that an array does not have. */
+/** Marks a hole in a sparse array. */
 const HOLE = Symbol('an element that is not there');
 
 function elements(array: readonly unknown[], lock: Lock): readonly unknown[] {
-  if (!Array.isArray(array)) throw new Opaque('an object that is only like an array');
-  if (isLengthWritable(array) !== lock < 3)
-    throw new Opaque('an array with a length that cannot be changed');
+  if (!Array.isArray(array)) throw new Opaque('an array-like object');
+  if (isLengthWritable(array) !== lock < 3) throw new Opaque('an array with a read-only length');
   const content: unknown[] = new Array(array.length);
   let held = 0;
   for (let i = 0; i < array.length; i++) {
@@ -169,8 +165,8 @@ function elements(array: readonly unknown[], lock: Lock): readonly unknown[] {
     if (element) held++;
     content[i] = element ? ordinaryValue(element, lock) : HOLE;
   }
-  // Besides its elements it has its length.
-  if (Reflect.ownKeys(array).length > held + 1) throw new Opaque('an array with fields of its own');
+  // Its own keys are its elements and `length`.
+  if (Reflect.ownKeys(array).length > held + 1) throw new Opaque('an array with extra properties');
   return content;
 }
 
@@ -186,7 +182,7 @@ function fillArray(array: unknown[], { length, copy }: Content): void {
 const CHUNK = 1 << 12;
 
 function textOf(buffer: ArrayBuffer & { readonly resizable?: boolean }): string {
-  if (buffer.resizable) throw new Opaque('a buffer that can grow');
+  if (buffer.resizable) throw new Opaque('a resizable buffer');
   const bytes = new Uint8Array(buffer);
   let text = '';
   for (let i = 0; i < bytes.length; i += CHUNK)
@@ -205,11 +201,11 @@ function placeOf(view: Uint8Array): readonly unknown[] {
   const [buffer, start, length] = ['buffer', 'byteOffset', 'length'].map((name) =>
     Reflect.get(VIEW, name, view),
   );
-  if (Reflect.ownKeys(view).length > length) throw new Opaque('an array with fields of its own');
+  if (Reflect.ownKeys(view).length > length) throw new Opaque('an array with extra properties');
   return [buffer, start, length];
 }
 
-/** Objects that hold nothing but fields: their names and values in turn. */
+/** Objects that only have properties, read as alternating names and values. */
 function fields(object: object, lock: Lock): readonly unknown[] {
   const content: unknown[] = [];
   for (const key of Reflect.ownKeys(object)) {
@@ -219,12 +215,12 @@ function fields(object: object, lock: Lock): readonly unknown[] {
   return content;
 }
 
-/** The value of a field that is like all others of an object with this lock. */
+/** The value of a property that has the usual attributes for this integrity level. */
 function ordinaryValue(field: PropertyDescriptor, lock: Lock): unknown {
   if (!field.enumerable || field.get || field.set)
     throw new Opaque('an object with a hidden field');
   if (field.writable !== lock < 3 || field.configurable !== lock < 2)
-    throw new Opaque('an object with a field that cannot be changed');
+    throw new Opaque('an object with a read-only field');
   return field.value;
 }
 
@@ -232,7 +228,7 @@ function fillFields(object: object, { length, copy }: Content): void {
   const isPlain = Object.getPrototypeOf(object) === Object.prototype;
   for (let i = 0; i < length; i += 2) {
     const [key, value] = [copy(i) as string, copy(i + 1)];
-    // An assignment may meet a setter, but takes much less time.
+    // An assignment may trigger a setter, but is much faster.
     if (isPlain && key !== '__proto__') (object as Record<string, unknown>)[key] = value;
     else Object.defineProperty(object, key, { ...FIELD, value });
   }

@@ -12,16 +12,16 @@ import {
 import { checksOf, propertyOfCheck } from './invariant.js';
 import type { Simulator } from './simulator.js';
 
-/** What the caller demands of an algorithm. What is left out is as in consensus. */
+/** The problem to check. Omitted fields default to consensus. */
 export interface Demands {
-  /** Demands, and names of properties that the algorithm brings along. */
+  /** Names of standard properties, or of the algorithm's custom properties. */
   readonly properties?: readonly (Demand | (string & {}))[] | undefined;
-  /** This many different values may be decided. */
+  /** Maximum number of distinct decided values. */
   readonly agreement?: number | undefined;
   readonly validity?: Validity | undefined;
 }
 
-/** A problem by the names of its properties: data that can be sent and written. */
+/** A serialisable problem, with its properties given by name. */
 export interface NamedProblem {
   readonly properties: readonly string[];
   readonly agreement: number;
@@ -33,7 +33,7 @@ export function named({ properties, agreement, validity }: Problem): NamedProble
 }
 
 /**
- * What is demanded, and the invariants of the simulator's algorithm.
+ * The requested properties, and the invariants of the simulator's algorithm.
  * @throws NoAnswer where the algorithm has no property of such a name
  */
 export function problemFor(
@@ -55,12 +55,12 @@ export function problemFor(
 
 function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty {
   if (typeof name !== 'string')
-    throw new TypeError('properties are names; always and sometimes belong in "checks"');
+    throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
   const holds = Object.hasOwn(properties, name) ? properties[name] : undefined;
   if (holds === undefined)
     throw new NoAnswer({ code: 'algorithm.property', name, known: Object.keys(properties) });
   const ask: Predicate = ({ inputs, decisions, isCorrect, ...rest }) => {
-    // It gets lists of its own: it may sort them, say.
+    // The property gets copies, because it may modify them (by sorting, for example).
     const lists = { inputs: [...inputs], decisions: [...decisions], isCorrect: [...isCorrect] };
     return answerOf(name, () => holds({ ...rest, ...lists }));
   };

@@ -128,11 +128,7 @@ describe('only plain data can be sent', () => {
     ['a set', new Set([1]), 'a Set'],
     ['a map deep within', { a: [new Map()] }, 'a Map'],
     ['an object with a prototype', Object.create({ a: 1 }), 'an object with a prototype'],
-    [
-      'what contains itself',
-      cycle,
-      'data that contains itself, or is nested deeper than 1000 levels',
-    ],
+    ['what contains itself', cycle, 'data that is circular or nested more than 1000 levels deep'],
   ])('not %s', (_, message, reason) => {
     const execution = x('000');
     expect(faultIn(execution, { send: () => message })).toEqual({
@@ -193,7 +189,7 @@ describe('a decision is 0 or 1', () => {
 });
 
 describe('an algorithm that is not deterministic is caught', () => {
-  test('when it decides otherwise in the same execution', () => {
+  test('when it decides differently in the same execution', () => {
     let runs = 0;
     const execution = x('000');
     const fault = faultIn(execution, {
@@ -210,7 +206,7 @@ describe('an algorithm that is not deterministic is caught', () => {
     });
   });
 
-  test('when a witness decides otherwise on the same view', () => {
+  test('when a witness decides differently on the same view', () => {
     let [inits, ones] = [0, 0];
     const peeks: Algorithm<number, number> = {
       name: 'peeks at the others through a variable',
@@ -233,7 +229,7 @@ describe('an algorithm that is not deterministic is caught', () => {
       return;
     expect(refutation.fault.execution).not.toEqual(refutation.fault.other);
     expect(diagnose(refutation.fault).message).toMatch(
-      /^p\d sees the same in two executions and decides 0 after round 1, in .*, but 1 after/,
+      /^p\d decided .* in execution .* but .*, although it has the same view in both$/,
     );
   });
 });
