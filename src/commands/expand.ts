@@ -5,6 +5,7 @@ import type { Answer } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { chainText } from './chain/chain-text.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { openFor } from './framework/input.js';
 import type { Declare } from './framework/question.js';
 import { Refusal } from './framework/refusal.js';
@@ -15,17 +16,23 @@ import { checkProof, type ProofModelOptions, proofModel } from './proof/check-pr
 
 const FORMATS = ['chain', 'json', 'ndjson'] as const;
 
-const HELP = `
-Without -n and -f, the chain is for the model that the proof names.
+const EXAMPLES: readonly HelpExample[] = [
+  ['Write the chain for the model declared in the proof', 'expand textbook.proof'],
+  ['Write the chain for another model', 'expand textbook.proof -n 4 -f 2 -o textbook.chain'],
+  [
+    'Write five executions from the middle of a huge chain',
+    'expand textbook.proof -n 20 -f 18 --from 1234567890 --count 5',
+  ],
+];
 
-Example:
-  sameview generate -n 20 -f 18 --format proof | sameview expand - --from 1234567890 --count 5
+const HELP = `
+To get a proof to try: sameview generate -n 3 -f 1 --format proof -o textbook.proof
 `;
 
 export const declare: Declare = (command, context, answering) => {
-  const ofProof = command
-    .description('Checks a proof, and writes the chain that it stands for, or a part of the chain.')
-    .argument('<file>', 'the proof; - is standard input')
+  const ofProof = withExamples(command, EXAMPLES)
+    .description('Checks a proof, then writes all or part of the chain that it describes.')
+    .argument('<file>', 'proof file, or - for standard input')
     .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption());
@@ -42,8 +49,8 @@ interface ExpandOptions extends ProofModelOptions, ExecutionOptions {
 }
 
 /**
- * In each round one lemma is open, with up to n steps, and each step may tell of n messages: this
- * many take 2 GB.
+ * Expansion keeps one lemma open per round, each with up to n steps of up to n messages. This many
+ * messages take 2 GB.
  */
 const MOST_MESSAGES = 200_000_000;
 
@@ -52,8 +59,8 @@ function assertExpandable({ n, f, rounds }: Model): void {
   throw new Refusal({
     code: 'proof.too-large',
     at: undefined,
-    message: `cannot write out the chain of a proof for n=${n}, f=${f} in ${rounds} rounds`,
-    hint: 'take fewer processes or rounds; "check" can do without the chain',
+    message: `the chain for n=${n}, f=${f}, rounds=${rounds} is too large to expand`,
+    hint: 'use fewer processes or rounds, or run "sameview check", which needs no expansion',
   });
 }
 

@@ -16,6 +16,7 @@ import type { Style } from '../report/style.js';
 import { grouped } from '../text/count.js';
 import { LimitReached } from '../work.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { performWithin } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
 import { usageError } from './framework/refusal.js';
@@ -23,65 +24,63 @@ import { type ModelOptions, modelArguments, modelOf, withModel } from './options
 import { wholeNumber } from './options/number.js';
 import { jsonOption, outputOption } from './options/output.js';
 
-/** What can be written instead of the figures. */
+/** The formats of `--export`. */
 const EXPORTS = ['dot', 'graphml', 'csv', 'dimacs', 'algorithm'] as const;
 
 interface GraphOptions extends ModelOptions {
   readonly symmetry?: boolean | undefined;
   readonly eccentricity?: true | undefined;
+  readonly why?: true | undefined;
   readonly limit?: number | undefined;
   readonly export?: (typeof EXPORTS)[number] | undefined;
   readonly json?: true | undefined;
   readonly output: string;
 }
 
-/** Default limits of states. The figures take some gigabytes there, and so does an export. */
+/** Default state limits. A search or an export of this size needs a few gigabytes. */
 const LIMITS = { figures: 40_000_000, export: 2_000_000 };
 
 function limitOf(options: GraphOptions): number {
   return options.limit ?? (options.export === undefined ? LIMITS.figures : LIMITS.export);
 }
 
-const EXAMPLES = `
-Examples:
-  sameview graph -n 4 -f 2
-  sameview graph -n 3 -f 2 --export algorithm
-  sameview graph -n 3 -f 1 --export dimacs
-  sameview graph -n 4 -f 2 --failures general-omission
-`;
+const EXAMPLES: readonly HelpExample[] = [
+  ['Count the graph and find the length of a shortest chain', 'graph -n 4 -f 2'],
+  ['Do the same for omission failures', 'graph -n 4 -f 2 --failures general-omission'],
+  ['Export an algorithm for a model that has no chain', 'graph -n 3 -f 2 --export algorithm'],
+  ['Export the problem for a SAT solver', 'graph -n 3 -f 1 --export dimacs'],
+];
 
 export const declare: Declare = (command, context, answering) => {
-  withModel(command)
+  withModel(withExamples(command, EXAMPLES))
     .description(
-      'Counts the whole similarity graph: executions, facets (what the correct processes see ' +
-        'of an execution) and components, and finds how short a chain from α^0 to α^n can be.',
+      'Counts the executions, facets and components of the similarity graph, and finds the ' +
+        'length of a shortest chain from α^0 to α^n. A facet groups the executions in which ' +
+        'the correct processes have the same views.',
     )
-    .option(
-      '--symmetry',
-      'search executions once that differ only in the names of processes (default if possible)',
-    )
+    .option('--symmetry', 'search executions up to process renaming (default where supported)')
     .option('--no-symmetry', 'search every execution')
     .option('--eccentricity', 'also find the distance from α^0 to the farthest execution')
+    .option('--why', 'also print the corollaries for randomised and approximate agreement')
     .option(
       '--limit <states>',
-      `give up beyond this many states in memory (default: ${LIMITS.figures}; with --export ` +
-        `${LIMITS.export})`,
+      `maximum number of states in memory (default: ${LIMITS.figures}, or ${LIMITS.export} ` +
+        'with --export)',
       wholeNumber,
     )
     .addOption(
       new Option(
         '--export <format>',
-        'write the graph, or what follows from it, instead of the figures',
+        'export the graph, a SAT problem or an algorithm instead of the statistics',
       ).choices(EXPORTS),
     )
     .addOption(jsonOption())
     .addOption(outputOption())
-    .addHelpText('after', EXAMPLES)
     .action(
       answering(async (options) => {
         const answer = await graph(context, options);
         const error = () =>
-          `incomplete: there are more than ${grouped(limitOf(options))} states (--limit).\n`;
+          `incomplete: the graph has more than ${grouped(limitOf(options))} states (--limit)\n`;
         return answer.outcome === 'incomplete' ? { ...answer, error } : answer;
       }),
     );
@@ -96,7 +95,7 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
   if (options.export === undefined) return figures(context, model, options);
   const option = options.json ? '--json' : options.eccentricity ? '--eccentricity' : undefined;
   if (option !== undefined)
-    throw usageError(`${option} is for the figures, and --export writes none`);
+    throw usageError(`${option} cannot be used with --export`);
   const { graphExport } = await import('./graph/graph-export.js');
   const search = graphExport(model, options.export, options.symmetry ?? true, limitOf(options));
   const pieces = await performWithin(context, { doing: 'searching' }, search);
@@ -104,7 +103,7 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
   return { outcome: 'holds', document: { task: { doing: 'written', unit: 'lines' }, pieces } };
 }
 
-/** The figures of a similarity graph; beyond the limit only those that need no search. */
+/** The statistics of a similarity graph. Past the limit, only those that need no search. */
 export async function figures(
   context: Context,
   model: Model,
@@ -119,7 +118,7 @@ export async function figures(
   if (!(found instanceof LimitReached))
     return {
       outcome: 'holds',
-      text: ({ style }) => textOf(found, style),
+      text: ({ style }) => textOf(found, style, options.why),
       documents: { json: () => graphJson(found) },
     };
   const sizes = sizesOf(model);
@@ -136,12 +135,12 @@ function isRenamedIn(model: Model, { symmetry }: GraphOptions): boolean {
   if (symmetry !== true || isPossible) return symmetry ?? isPossible;
   throw usageError(
     isBinaryCrashModel(model)
-      ? `--symmetry: more than ${MOST_RENAMED} processes have too many renamings`
-      : '--symmetry is for crashes and the inputs 0 and 1',
+      ? `--symmetry supports at most ${MOST_RENAMED} processes`
+      : '--symmetry requires crash failures and binary inputs',
   );
 }
 
-/** Says how much memory a long search takes. */
+/** Prints a memory estimate before a long search. */
 async function announceSize(context: Context, model: Model, isRenamed: boolean): Promise<void> {
   const { states, bytes } = estimate(model, isRenamed);
   if (states < 200_000 || !(states <= Number.MAX_SAFE_INTEGER)) return;
@@ -149,10 +148,10 @@ async function announceSize(context: Context, model: Model, isRenamed: boolean):
   await context.note(`about ${grouped(Math.ceil(states))} states, about ${size} of memory\n`);
 }
 
-/** The figures; where consensus can be solved, also how to get the algorithm. */
-function textOf(found: Survey, style: Style): string {
-  const text = graphText(found, style);
+/** The statistics and, if consensus is solvable, the command that exports an algorithm. */
+function textOf(found: Survey, style: Style, withCorollaries = false): string {
+  const text = graphText(found, style, withCorollaries);
   if (found.shortest !== undefined) return text;
   const command = `sameview graph ${modelArguments(found.model)} --export algorithm`;
-  return `${text}"${command}" writes that algorithm.\n`;
+  return `${text}Export an algorithm with: ${command}\n`;
 }

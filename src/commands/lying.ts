@@ -7,7 +7,7 @@ import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import type { WindowProof } from '../kernel/lying/checker.js';
 import type { Hints } from '../lower-bound/chain/explain-fault.js';
 import { lyingProof } from '../lower-bound/lying/construction.js';
-import { windowsConclusion } from '../lower-bound/lying/explain.js';
+import { byzantineModel, windowsConclusion } from '../lower-bound/lying/explain.js';
 import { type CheckedWindows, checkWindows, formatWindows } from '../lower-bound/lying/format.js';
 import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
@@ -19,8 +19,8 @@ import { modelOf } from './options/model.js';
 import { formatOf } from './options/output.js';
 
 /*
- * What generate, check, draw and explore do about processes that lie. Such a proof holds for all
- * rounds at once and has windows instead of a chain, so lying is not in the table of failures.
+ * Byzantine failures in generate, check, draw and explore. These proofs use windows instead of a
+ * chain and cover any number of rounds, so they are not in the table of failure kinds.
  */
 
 interface LyingOptions {
@@ -41,7 +41,7 @@ export async function windowsOf(options: LyingOptions, file?: InputFile): Promis
 
 export function windowsText(options: LyingOptions & { readonly output: string }): string {
   if (formatOf(FORMATS, { output: options.output }) !== FORMATS[0])
-    throw usageError('a proof about liars is written only as text', 'call the file NAME.windows');
+    throw usageError('Byzantine proofs support only the text format', 'name the file NAME.windows');
   refuseChainOptions(options, ['format', 'names', 'values']);
   return generated(options);
 }
@@ -65,18 +65,18 @@ export async function check(opened: InputFile | undefined, options: LyingOptions
     // A file that cannot be read does not stop the check of others.
     if (!(error instanceof Refusal) || error.source === undefined) throw error;
     const { diagnostic } = error;
-    return faultAnswer({ kind: 'invalid', file, expected: 'a proof in windows', diagnostic });
+    return faultAnswer({ kind: 'invalid', file, expected: 'a Byzantine proof', diagnostic });
   }
 }
 
-/** A wrong proof is drawn, too, unless it lacks what there is to draw. @throws Refusal */
+/** Lays out a proof, even an invalid one, if it has doubles and windows. @throws Refusal */
 export function ringOf({ proof, fault }: CheckedWindows, source?: string): Ring {
   const { doubles, names, windows } = proof;
   const isWhole = names.length === doubles.length && doubles.length > 0 && windows.length > 0;
   if (fault && (!isWhole || fault.code.startsWith('double.'))) throw new Refusal(fault, source);
   const ring = windowsPicture(proof, fault === undefined);
   if (ring) return ring;
-  const message = `cannot draw more than ${MOST_ON_RING} windows, or doubles that differ`;
+  const message = `cannot draw more than ${MOST_ON_RING} windows or distinct doubles`;
   throw new Refusal(diagnosticOf('picture.too-large', undefined, message), source);
 }
 
@@ -89,7 +89,7 @@ export async function windowsSubject(
   const ring = ringOf(checked, file?.name);
   const verdict = fault
     ? ({ tone: 'bad', words: `Rejected: ${fault.message}.` } as const)
-    : ({ tone: 'good', words: `Accepted: ${windowsConclusion(proof).at(-1)}` } as const);
+    : ({ tone: 'good', words: `Accepted. ${windowsConclusion(proof).at(-1)}` } as const);
   const titles = ['Run all doubles together', ...ring.windows.map((it) => it.title)];
   const steps = titles.map((words) => ({ words }));
   const name = file ? basename(file.name) : 'lying';
@@ -98,21 +98,22 @@ export async function windowsSubject(
 
 function generated({ processes, faulty, strategy = 'textbook' }: LyingOptions): string {
   if (processes === undefined || faulty === undefined)
-    throw usageError('--failures lying needs -n and -f, or a file with windows');
+    throw usageError('--failures byzantine requires -n and -f, or a .windows file');
   const { n, f } = modelOf({ processes, faulty, rounds: 0 });
   const proof = lyingProof({ n, f }, strategy === 'textbook' ? 'hexagon' : 'short');
   if (proof) return formatWindows(proof);
-  const message = `consensus can be solved with n=${n} if up to f=${f} may lie`;
-  const hint = 'there is a proof for 2 ≤ n ≤ 3f, as with -n 3 -f 1';
+  const message = `consensus is solvable with ${byzantineModel({ n, f })}`;
+  const hint = 'choose 2 ≤ n ≤ 3f, for example -n 3 -f 1';
   throw new Refusal(diagnosticOf('bound.not-provable', undefined, message, hint));
 }
 
 function otherModel({ n, f }: WindowProof, options: LyingOptions): Diagnostic | undefined {
   const { processes = n, faulty = f, failures = 'lying' } = options;
-  const found = `n=${n} f=${f} failures=lying`;
-  const demanded = `n=${processes} f=${faulty} failures=${failures}`;
-  if (found === demanded) return undefined;
-  return diagnosticOf('claim.model', undefined, `the proof is for ${found}, not for ${demanded}`);
+  const kind = failures === 'lying' ? 'byzantine' : failures;
+  const found = `n=${n} f=${f} failures=byzantine`;
+  const required = `n=${processes} f=${faulty} failures=${kind}`;
+  if (found === required) return undefined;
+  return diagnosticOf('claim.model', undefined, `the proof is for ${found}, not for ${required}`);
 }
 
 const CHAIN_OPTIONS = [
@@ -124,7 +125,7 @@ function refuseChainOptions(options: object, more: readonly string[]): void {
   const given = [...CHAIN_OPTIONS, ...more].find((it) => Reflect.get(options, it) !== undefined);
   if (given === undefined) return;
   throw usageError(
-    `--${given.replace(/[A-Z]/g, '-$&').toLowerCase()} does not apply to this proof about liars`,
-    'it is a text with windows instead of a chain, and holds for any number of rounds',
+    `--${given.replace(/[A-Z]/g, '-$&').toLowerCase()} does not apply to a Byzantine proof`,
+    'remove the option; the proof has no chain and covers any number of rounds',
   );
 }

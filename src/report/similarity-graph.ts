@@ -10,43 +10,43 @@ import { consensus, crashes, shortestData, shortestWords } from './chain/conclus
 import type { Style } from './style.js';
 import { columns } from './table.js';
 
-/** A figure with its name and its meaning. */
+/** A statistic with its name and meaning. */
 type Row = readonly [name: string, figure: string, meaning: string];
 
-/** The figures of a similarity graph, and what follows from them. */
-export function graphText(survey: Survey, style: Style): string {
+/** The statistics of a similarity graph, and its verdict. */
+export function graphText(survey: Survey, style: Style, withCorollaries = false): string {
   const rows = [...sizeRows(survey), ...distanceRows(survey)];
   const searched = survey.kept.states === 0 ? '' : `${searchWords(survey)}\n`;
   const { model, shortest } = survey;
-  const meaning = shortest === undefined ? [] : shortestWords(model, shortest);
+  const meaning = shortest === undefined || !withCorollaries ? [] : shortestWords(model, shortest);
   return `${figures(rows)}\n${searched}${[style.strong(verdict(survey)), ...meaning].join('\n')}\n`;
 }
 
-/** The figures that are known without a search, if there are any. */
+/** The statistics that are known without a search, if there are any. */
 export function sizesText(sizes: Sizes | undefined): string {
   return sizes === undefined ? '' : figures(sizeRows(sizes));
 }
 
 function sizeRows({ executions, facets, views }: Pick<Survey, keyof Sizes>): readonly Row[] {
   const rows: readonly Row[] = [
-    ['facets', grouped(facets), 'that differ in what the correct processes see'],
-    ['views', grouped(views), 'of a single process after the last round'],
+    ['facets', grouped(facets), 'distinguishable by the correct processes'],
+    ['views', grouped(views), 'single-process views after the last round'],
   ];
   return executions === undefined
     ? rows
-    : [['executions', grouped(executions), 'that differ in what some process sees'], ...rows];
+    : [['executions', grouped(executions), 'distinguishable by some process'], ...rows];
 }
 
 function distanceRows({ model, components, own, shortest, eccentricity }: Survey): readonly Row[] {
   const views = groupedCount(own.views, 'view');
   const rows: readonly Row[] = [
-    ['components', grouped(components), 'no chain leads from one to another'],
-    ['around α^0', grouped(own.facets), `facets are connected with α^0; they have ${views}`],
+    ['components', grouped(components), 'maximal sets of facets connected by chains'],
+    ['around α^0', grouped(own.facets), `facets connected to α^0, with ${views}`],
     shortest === undefined
       ? ['shortest', 'none', 'no chain leads from α^0 to α^n']
       : ['shortest', grouped(shortest), `links from α^0 to α^n${textbookWords(model)}`],
   ];
-  const meaning = 'links from α^0 to the farthest facet connected with it';
+  const meaning = 'links from α^0 to the farthest reachable facet';
   return eccentricity === undefined
     ? rows
     : [...rows, ['eccentricity', grouped(eccentricity), meaning]];
@@ -54,30 +54,28 @@ function distanceRows({ model, components, own, shortest, eccentricity }: Survey
 
 function textbookWords(model: Model): string {
   if (notBuilt('textbook', model)) return '';
-  return `; the textbook's chain has ${grouped(length(textbook(model).derivation))}`;
+  return ` (textbook chain: ${grouped(length(textbook(model).derivation))})`;
 }
 
-/** Figures are aligned at their last digit. */
+/** Right-aligns the numbers. */
 function figures(rows: readonly Row[]): string {
   const width = Math.max(...rows.map(([, figure]) => figure.length));
   return columns(rows.map(([name, figure, meaning]) => [name, figure.padStart(width), meaning]));
 }
 
-function searchWords({ model: { n }, isRenamed, kept }: Survey): string {
+function searchWords({ isRenamed, kept }: Survey): string {
   const states = `${groupedCount(kept.states, 'state')} before the last round`;
   return isRenamed
-    ? `Executions that differ only in the names of the ${n} processes were searched once: ` +
-        `${states}. The figures count them all.`
-    : `Every execution was searched: ${states}.`;
+    ? `Searched ${states}, up to renaming; the counts include all renamings.`
+    : `Searched ${states}.`;
 }
 
 function verdict({ model, shortest }: Survey): string {
   const { n, rounds } = model;
-  const where = `among n=${n} processes in ${count(rounds, 'round')} if ${crashes(model)}`;
+  const where = `in ${count(rounds, 'round')} with n=${n} processes if ${crashes(model)}`;
   return shortest === undefined
-    ? `disconnected: ${consensus(model)} can be solved ${where}: decide by the component of ` +
-        'what you see.'
-    : `connected: α^0 ≈ α^n, so no algorithm solves ${consensus(model)} ${where}.`;
+    ? `disconnected: ${consensus(model)} is solvable ${where}`
+    : `connected: α^0 ≈ α^n\nNo algorithm solves ${consensus(model)} ${where}.`;
 }
 
 export function graphJson(survey: Survey): string {
@@ -96,7 +94,7 @@ export function graphJson(survey: Survey): string {
   });
 }
 
-/** What is known without any work, if anything. */
+/** The JSON for an incomplete search: only the sizes that a formula gives. */
 export function sizesJson(model: Model, sizes: Sizes | undefined): string {
   return jsonDocument({ verdict: 'incomplete', model, ...(sizes && sizesData(sizes)) });
 }

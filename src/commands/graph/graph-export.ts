@@ -13,7 +13,7 @@ import type { Work } from '../../work.js';
 import { Refusal } from '../framework/refusal.js';
 import { modelArguments } from '../options/model.js';
 
-/** A similarity graph, or what follows from it. @throws Refusal if there is no algorithm */
+/** Exports a similarity graph in the given format. @throws Refusal if no algorithm exists */
 export function* graphExport(
   model: Model,
   format: 'dot' | 'graphml' | 'csv' | 'dimacs' | 'algorithm',
@@ -27,18 +27,18 @@ export function* graphExport(
   return format === 'dot' ? dot(drawn, model) : format === 'csv' ? csv(drawn) : graphml(drawn);
 }
 
-/** What to decide in each component. */
+/** The decision value of each component. */
 function decisionsOf(graph: SimilarityGraph): Uint8Array {
   const rule = ruleOf(graph);
   if (rule.kind === 'rule') return rule.decisions;
   const { model } = graph.tree;
   const [from, to] = rule.ends.map(
-    ({ facet, value }) => `${notationOf(graph, facet)}, where all may propose ${value}`,
+    ({ facet, value }) => `${notationOf(graph, facet)} (must decide ${value})`,
   );
   throw new Refusal({
     code: 'graph.connected',
     at: undefined,
-    message: `there is no algorithm for ${modelWords(model)}: a chain leads from ${from}, to ${to}`,
-    hint: `"sameview graph ${modelArguments(model)}" says more`,
+    message: `no algorithm exists for ${modelWords(model)}: a chain joins ${from} and ${to}`,
+    hint: `run "sameview graph ${modelArguments(model)}" for details`,
   });
 }

@@ -9,7 +9,7 @@ import { perform } from '../framework/perform.js';
 import { Refusal } from '../framework/refusal.js';
 import { modelOf } from '../options/model.js';
 
-/** Checks a proof in a model, one case after the other; `file` is where the proof stands. */
+/** Checks a proof in a model, one case at a time. `file` is its name in diagnostics. */
 export async function checkProof(
   context: Context,
   file: string,
@@ -41,11 +41,11 @@ export function proofModel(
 ): Model {
   const [n, f] = [processes ?? written?.n, faulty ?? written?.f];
   if (n === undefined || f === undefined) {
-    const message = 'the proof names no model: it holds for every n and f that its lemmas allow';
-    const hint = 'choose one, as in -n 7 -f 5';
+    const message = 'the proof does not declare a model';
+    const hint = 'pass -n and -f, for example -n 7 -f 5';
     throw new Refusal({ code: 'proof.no-model', at: undefined, message, hint }, source);
   }
-  // The rounds of the proof belong to its own n and f.
+  // The declared rounds apply only to the declared n and f.
   const isAsWritten = processes === undefined && faulty === undefined;
   const own = isAsWritten ? written?.rounds : undefined;
   return modelOf({ processes: n, faulty: f, rounds: rounds ?? own });

@@ -11,16 +11,16 @@ export function liarWords({ n, doubles }: WindowProof, members: readonly number[
   return `${processNames(liars)} ${plural(liars.length, 'lies', 'lie')}`;
 }
 
-/** What an accepted proof means. */
-export function windowsConclusion({ n, f, windows }: WindowProof): readonly string[] {
+/** As in "n=3 processes and up to 1 Byzantine failure". */
+export function byzantineModel({ n, f }: Pick<WindowProof, 'n' | 'f'>): string {
+  return `n=${count(n, 'process', 'processes')} and up to ${count(f, 'Byzantine failure')}`;
+}
+
+/** The two lines of the verdict on an accepted proof. */
+export function windowsConclusion(proof: WindowProof): readonly string[] {
   return [
-    `${count(windows.length, 'window')}, each an execution in which at most ` +
-      `${count(f, 'process lies', 'processes lie')}. Neighbours share a correct process that ` +
-      'sees the same in both.',
-    'So every algorithm decides alike in all of them. But validity demands 0 in the first, and 1 ' +
-      'in the last:',
-    `no algorithm without signatures solves consensus among n=${n} processes if up to f=${f} of ` +
-      'them may lie, however many rounds it takes.',
+    `a valid proof with ${count(proof.windows.length, 'window')}, for any number of rounds`,
+    `No algorithm without signatures solves consensus with ${byzantineModel(proof)}.`,
   ];
 }
 
@@ -39,46 +39,47 @@ export function explainWindowFault(
   switch (fault.code) {
     case 'double.range':
       return [
-        `the model has no double ${subject}`,
+        `double ${subject} is out of range for this model`,
         `${range('process', 0, n - 1)}; inputs are 0 and 1`,
       ];
     case 'double.unknown':
     case 'window.unknown':
-      return [`there is no double ${names[item]}`, `declare it in a line "${names[item]} hears …"`];
+      return [`unknown double ${names[item]}`, `declare it with a line "${names[item]} hears …"`];
     case 'double.hears-twice':
       return process === doubles[index]!.process
         ? [`${subject} hears a double of its own process`, ONE_OF_EACH]
         : [`${subject} hears p${process} twice`, ONE_OF_EACH];
     case 'double.hears-none':
-      return [`${subject} hears no double of p${fault.process}`, ONE_OF_EACH];
+      return [`${subject} does not hear any double of p${fault.process}`, ONE_OF_EACH];
     case 'window.process-twice':
-      return [`${subject} has p${process} twice`, 'an execution has each process once'];
+      return [`${subject} contains p${process} twice`, 'list at most one double of each process'];
     case 'window.too-small':
       return [
-        `in ${subject} ${liarWords(proof, listed)}, but f=${f}`,
-        `a window needs at least ${count(Math.max(1, n - f), 'double')}`,
+        `${subject} leaves ${count(n - listed.length, 'process', 'processes')} Byzantine, ` +
+          (listed.length === 0 ? 'and none correct' : `but f=${f}`),
+        `list at least ${count(Math.max(1, n - f), 'double')}`,
       ];
     case 'window.hears-outside': {
       const sender = doubles[fault.heard]!.process;
       const inside = listed.find((it) => doubles[it]!.process === sender)!;
       return [
-        `${names[item]} hears ${names[fault.heard]}, but ${subject} has ${names[inside]}`,
+        `${names[item]} hears ${names[fault.heard]}, but ${subject} contains ${names[inside]}`,
         `p${sender} is correct in this window, so it cannot act as another double`,
       ];
     }
     case 'window.not-shared':
       return [
         `${subject} shares no double with window ${index}`,
-        'only a double that is in both carries the decision from one to the other',
+        'give consecutive windows a common double, which acts as their witness',
       ];
     case 'window.end':
       return [
-        `the ${fault.value === 0 ? 'first' : 'last'} window has ${names[item]}`,
-        `validity demands ${fault.value} only if all its doubles propose ${fault.value}`,
+        `the ${fault.value === 0 ? 'first' : 'last'} window contains ${names[item]}`,
+        `use only doubles with input ${fault.value} in this window, so that validity applies`,
       ];
     case 'window.missing':
-      return ['there is no window', 'a window is a line of doubles, as in "p1=0 p2=0"'];
+      return ['the proof has no windows', 'add a line of doubles, such as "p1=0 p2=0"'];
   }
 }
 
-const ONE_OF_EACH = 'a double hears exactly one double of each other process';
+const ONE_OF_EACH = 'list exactly one double of each other process';

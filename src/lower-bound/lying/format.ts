@@ -50,7 +50,7 @@ export function formatWindows(proof: NamedWindows): string {
 const NAME = /^p(0|[1-9]\d{0,8})=(\d)[a-z]?$/;
 const WORDS = /[^ \t,]+/g;
 
-const HINT = 'a double is written as in "p1=0 hears p0=1 p2=0", a window as in "p1=0 p2=0"';
+const HINT = 'write a double as "p1=0 hears p0=1 p2=0" and a window as "p1=0 p2=0"';
 
 /** Doubles and windows may stand in any order, so names are looked up at the end. */
 class WindowsGrammar implements TextGrammar<CheckedWindows> {
@@ -81,7 +81,7 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
     }
     if (verb === 'hears') return this.#declare(name, line);
     if (this.#windows.push(line) <= MOST_WINDOWS) return undefined;
-    return invalid('format.too-long', placeOf(line), `a proof has at most ${MOST_WINDOWS} windows`);
+    return invalid('format.too-long', placeOf(line), `a proof can have at most ${MOST_WINDOWS} windows`);
   }
 
   end(end: Position): CheckedWindows {
@@ -101,7 +101,7 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
 
   #declare(name: string, line: TextLine): Invalid | undefined {
     if (this.#indexes.has(name)) {
-      const hint = 'a letter tells apart doubles with the same input, as in p1=0 and p1=0b';
+      const hint = 'add a letter to distinguish doubles with the same input: p1=0 and p1=0b';
       return invalid('format.duplicate-key', placeOf(line), `${name} is declared twice`, hint);
     }
     this.#indexes.set(name, this.#doubles.push(line) - 1);

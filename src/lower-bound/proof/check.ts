@@ -11,7 +11,7 @@ import type { Explanation } from '../chain/explain-execution.js';
 import type { ReadProof } from './format/result.js';
 import { failures } from './format/write.js';
 
-/** Lets the kernel check a proof, one case after the other; tells how many steps are done. */
+/** Runs the kernel on a proof, one case at a time, and yields the number of steps so far. */
 export function checkingProof(
   proof: Proof<number>,
   model: Model,
@@ -24,15 +24,15 @@ export function checkingProof(
   );
 }
 
-/** Why a proof was not accepted in a model, at the place in its file. */
+/** The diagnostic for a proof that was not accepted, located in its source file. */
 export function explainVerdict(
   { written, proof, at }: ReadProof,
   model: Model,
   verdict: Exclude<ProofVerdict, { readonly kind: 'accepted' }>,
 ): Diagnostic {
   if (verdict.kind === 'too-long') {
-    const message = `${nameOf(verdict.case)}: here the check had taken too many steps`;
-    return { code: 'proof.too-large', at: undefined, message, hint: 'take a smaller n or f' };
+    const message = `${nameOf(verdict.case)}: the check exceeded its step limit`;
+    return { code: 'proof.too-large', at: undefined, message, hint: 'use a smaller n or f' };
   }
   const { fault } = verdict;
   const path = pathTo(proof, fault.part);
@@ -100,9 +100,9 @@ function explain(
     case 'proof.end':
       return {
         message:
-          'at the end of the lemma this should hold: ' +
-          `${failures(lemmaOf(fault, proof)?.to ?? [])}; but ${failingWords(names)}`,
-        hint: 'undo every other failure of the body, and make all failures that "to" names',
+          `the lemma must end with "${failures(lemmaOf(fault, proof)?.to ?? [])}", ` +
+          `but ${failingWords(names)}`,
+        hint: 'make the body produce exactly the failures listed in "to", and undo all others',
       };
     case 'proof.circular':
       return {
@@ -110,11 +110,11 @@ function explain(
         hint: 'use a lemma only from a later round, or with fewer processes alive',
       };
     case 'proof.crashed':
-      return { message: `${first} has crashed before round ${round}` };
+      return { message: `${first} crashed before round ${round}` };
     case 'proof.still-speaks':
       return {
         message: `${first} still sends in round ${(round ?? 0) + 1} or later`,
-        hint: `first silence ${first} from the next round on`,
+        hint: `silence ${first} from the next round first`,
       };
     case 'proof.not-sent':
       return {
@@ -125,17 +125,17 @@ function explain(
     case 'proof.not-missing':
       return {
         message:
-          `the message ${first}→${second} of round ${round} is not missing, so it cannot ` +
+          `the round-${round} message ${first}→${second} is not missing, so it cannot ` +
           'be restored',
       };
     case 'proof.no-change':
-      return { message: 'there is no receiver, so the link changes nothing' };
+      return { message: 'the link has no receivers, so it changes nothing' };
     case 'proof.same-input':
-      return { message: `${first} proposes this value already` };
+      return { message: `${first} already has this input` };
     case 'proof.too-few':
-      return { message: 'there are fewer other processes than that' };
+      return { message: 'there are not enough other processes' };
     case 'proof.number':
-      return { message: `the number is ${round}, but it must be 0 to 1000` };
+      return { message: `a numeric argument must be between 0 and 1000, found ${round}` };
     case 'proof.round':
       return { message: badRound(fault, model) };
     case 'execution.too-many-crashes':
@@ -149,17 +149,17 @@ function explain(
     case 'link.view-differs':
       return {
         message:
-          `the witness ${first} sees a difference: it hears about the change, directly or ` +
-          'through others',
+          `the witness ${first} can distinguish the two executions because it learns of ` +
+          'the change',
       };
     case 'link.no-witness':
       return {
-        message: 'this link has no witness: every process is faulty or sees a difference',
-        hint: 'the receiver of a changed message must be silent in later rounds',
+        message: 'no correct process has the same view before and after this link',
+        hint: 'silence the receiver of the changed message in all later rounds',
       };
     case 'claim.end':
       return {
-        message: `the theorem does not end at α^${model.n}: no process fails, and all propose 1`,
+        message: `the theorem does not end at α^${model.n} (all inputs 1, no failures)`,
       };
   }
 }
@@ -175,27 +175,27 @@ function wrongStart(
       ? proof.lemmas[part.lemma]
       : undefined;
   const end = used && failures(isUndone ? used.to : used.from);
-  const lemma = isUndone ? `to undo ${used?.name}` : `to use ${used?.name}`;
+  const lemma = isUndone ? `undoing ${used?.name}` : `using ${used?.name}`;
   return {
     message:
-      `${lemma} here, this should hold: ${end}; but in round ${found} or later ` +
+      `${lemma} requires "${end}", but from round ${found} on, ` +
       failingWords(names),
   };
 }
 
-/** A process may be the right one and fail in a wrong way. */
+/** The expected process may be the one that fails, but in the wrong way. */
 function failingWords(names: readonly string[]): string {
   return names.length === 0
     ? 'nobody fails'
-    : `${list(names)} ${plural(names.length, 'fails', 'fail')}, perhaps in another way`;
+    : `${list(names)} ${plural(names.length, 'fails', 'fail')} (possibly in a different way)`;
 }
 
 function badRound({ part, case: { round }, found }: ProofFault, { rounds }: Model): string {
   if (part !== undefined && !('kind' in part))
-    return `${part.name} names a failure before its own round, or after the last one`;
+    return `${part.name} declares a failure before its own round or after the last round`;
   const isUse = part?.kind === 'use';
   return (
-    `round ${found}: here ${range('round', round, rounds)}` +
+    `round ${found} is out of range: ${range('round', round, rounds)}` +
     `${isUse ? `, and a lemma may also start in round ${rounds + 1}` : ''}`
   );
 }

@@ -53,7 +53,7 @@ function resolveLemma(
 ): ProofLemma<number> {
   const first = lemmas.findIndex((it) => it.name === lemma.name);
   if (first < Number(path[1]))
-    throw new Misfit('proof.name-twice', [...path, 'name'], `there are two lemmas ${lemma.name}`);
+    throw new Misfit('proof.name-twice', [...path, 'name'], `lemma ${lemma.name} is defined twice`);
   const scope = new Scope(lemmas, true);
   lemma.processes.forEach((name, i) => void scope.nameProcess(name, [...path, 'processes', i]));
   scope.nameNumber(lemma.round, [...path, 'round']);
@@ -88,10 +88,10 @@ class Scope {
       throw new Misfit(
         'proof.name-twice',
         path,
-        `${name} means something already: it is a number of every proof`,
+        `${name} is a built-in number and cannot be redefined`,
       );
     if (this.#processes.includes(name) || this.#numbers.includes(name))
-      throw new Misfit('proof.name-twice', path, `${name} means something already here`);
+      throw new Misfit('proof.name-twice', path, `${name} is already defined`);
   }
 
   clauses(clauses: readonly Clause<string>[], path: Path): Clause<number>[] {
@@ -101,13 +101,13 @@ class Scope {
         throw new Misfit(
           'proof.failure',
           [...here, 'process'],
-          `it is said twice how ${clause.process} fails`,
+          `the failure of ${clause.process} is described twice`,
         );
       if (clause.but && clause.reaches.length === 0)
         throw new Misfit(
           'proof.failure',
           here,
-          'a process that reaches all others is silent from the next round',
+          'write a process that reaches all others as silent from the next round',
         );
       const process = this.#process(clause.process, [...here, 'process']);
       const reaches = this.#processList(clause.reaches, [...here, 'reaches']);
@@ -122,7 +122,7 @@ class Scope {
       throw new Misfit(
         'proof.after-let',
         [...path, after],
-        '"let" names a process for the rest of its block: what follows it belongs into its body',
+        'statements that follow "let" must be inside its body',
       );
     return statements.map((statement, i) => this.#statement(statement, [...path, i]));
   }
@@ -146,7 +146,7 @@ class Scope {
           throw new Misfit(
             'proof.input-in-lemma',
             path,
-            'inputs are flipped in the theorem only: a lemma speaks of its round and later ones',
+            'only the theorem can change an input',
           );
         const process = this.#process(statement.process, [...path, 'process']);
         return { ...statement, process, witness: this.#witness(statement.witness, path) };
@@ -157,7 +157,7 @@ class Scope {
           throw new Misfit(
             'proof.name-twice',
             [...path, 'of'],
-            'these have names already: "for" goes through others',
+            '"for" cannot iterate over processes that already have names',
           );
         return { ...statement, of, body: this.#naming(statement, path) };
       }
@@ -190,7 +190,7 @@ class Scope {
     const index = this.lemmas.findIndex((it) => it.name === use.lemma);
     const lemma = this.lemmas[index];
     if (lemma === undefined)
-      throw new Misfit('proof.unknown-name', [...path, 'lemma'], `there is no lemma ${use.lemma}`);
+      throw new Misfit('proof.unknown-name', [...path, 'lemma'], `unknown lemma ${use.lemma}`);
     if (
       lemma.processes.length !== use.processes.length ||
       lemma.numbers.length !== use.numbers.length
@@ -198,7 +198,7 @@ class Scope {
       throw new Misfit(
         'proof.arguments',
         [...path, 'lemma'],
-        `${lemma.name} is about ${parameters(lemma)}, and here it is given ${counts(use)}`,
+        `${lemma.name} takes ${parameters(lemma)}, but was given ${counts(use)}`,
       );
     const processes = this.#processList(use.processes, [...path, 'processes']);
     const numbers = use.numbers.map((it, i) => this.#sum(it, [...path, 'numbers', i]));
@@ -226,7 +226,7 @@ class Scope {
         throw new Misfit(
           'proof.same-process',
           [...path, i],
-          `${name} is named twice: these are different processes`,
+          `${name} is listed twice, but the processes must be distinct`,
         );
       return this.#process(name, [...path, i]);
     });
@@ -239,9 +239,9 @@ class Scope {
       throw new Misfit(
         'proof.unknown-name',
         path,
-        `${name} is a number, and here stands a process`,
+        `expected a process, but ${name} is a number`,
       );
-    throw new Misfit('proof.unknown-name', path, `no process is called ${name} here`);
+    throw new Misfit('proof.unknown-name', path, `unknown process ${name}`);
   }
 
   #sum({ constant, plus, minus }: Sum<string>, path: Path): Sum<number> {
@@ -256,16 +256,16 @@ class Scope {
       throw new Misfit(
         'proof.unknown-name',
         path,
-        `${name} is a process, and here stands a number`,
+        `expected a number, but ${name} is a process`,
       );
-    throw new Misfit('proof.unknown-name', path, `no number is called ${name} here`);
+    throw new Misfit('proof.unknown-name', path, `unknown number ${name}`);
   }
 }
 
 function mustBeOthers(receivers: readonly string[], sender: string, path: Path): void {
   const itself = receivers.indexOf(sender);
   if (itself >= 0)
-    throw new Misfit('proof.to-itself', [...path, itself], `${sender} sends no message to itself`);
+    throw new Misfit('proof.to-itself', [...path, itself], `${sender} cannot send a message to itself`);
 }
 
 function parameters({ processes, numbers }: ProofLemma<string>): string {

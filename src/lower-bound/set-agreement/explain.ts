@@ -21,18 +21,17 @@ export function explainSetAgreementModelFault(
   if (fault.code === 'simplices.agreement')
     return {
       message:
-        `agreement=${fault.found}: the most different values that may be decided are ` +
-        `1 to ${MAX_AGREEMENT}`,
+`agreement must be between 1 and ${MAX_AGREEMENT}, found ${fault.found}`,
     };
   if (fault.code !== 'simplices.model-size') return explainModelFault(fault, executionModel(model));
   return {
     message:
-      `an execution of this model has ${grouped(fault.found)} messages, but the checker takes ` +
-      `at most ${grouped(MAX_MESSAGES)}`,
+      `an execution of this model has ${grouped(fault.found)} messages, but the limit is ` +
+      `${grouped(MAX_MESSAGES)}`,
   };
 }
 
-/** Why simplices prove nothing. The fault is in simplex number `index`, from 0. */
+/** Explains why simplices were rejected. `index` is the faulty simplex, counted from 0. */
 export function explainSimplicesFault(
   fault: SimplexFault | SimplicesFault,
   index: number,
@@ -44,38 +43,37 @@ export function explainSimplicesFault(
     case 'simplices.process-count':
       return {
         message:
-          `${simplex} has ${count(fault.found, 'process', 'processes')}, but with ` +
-          `agreement=${agreement} it needs ${agreement + 1}`,
+          `${simplex} has ${count(fault.found, 'process', 'processes')}, but ` +
+          `agreement=${agreement} requires ${agreement + 1}`,
       };
     case 'simplices.process-range':
       return {
-        message: `${simplex}: there is no p${fault.found}: ${range('process', 0, model.n - 1)}`,
+        message: `${simplex}: p${fault.found} does not exist (${range('process', 0, model.n - 1)})`,
       };
     case 'simplices.process-twice':
-      return { message: `${simplex} names p${fault.process} twice` };
+      return { message: `${simplex} lists p${fault.process} twice` };
     case 'simplices.process-faulty':
       return {
         message: `${simplex}: p${fault.process} is faulty in its execution`,
-        hint: 'all processes of a simplex are correct in its execution',
+        hint: 'list only processes that are correct in the execution',
       };
     case 'simplices.empty':
       return {
-        message: 'there is no simplex, so nothing is proven',
-        hint: 'write at least one simplex after the model',
+        message: 'the proof has no simplices',
+        hint: 'add at least one simplex after the model line',
       };
     case 'simplices.open-face':
       return openFace(fault.vertices, fault.level, simplex);
     case 'simplices.even':
       return {
         message:
-          `in the end ${fault.found} views are left that know only 0; to prove anything, this ` +
-          'number must be odd',
-        hint: 'the simplices must lead from where all propose 0 to where none does',
+`the number of remaining views that know only 0 must be odd, found ${fault.found}`,
+        hint: 'the simplices must connect an execution with all inputs 0 to one with no input 0',
       };
     default: {
       const { message, ...rest } = explainExecutionFault(fault, executionModel(model));
       return {
-        message: `the execution of ${simplex} is not an execution of this model: ${message}`,
+        message: `${simplex} has an invalid execution: ${message}`,
         ...rest,
       };
     }
@@ -88,11 +86,10 @@ function openFace(vertices: readonly Vertex[], level: number, simplex: string): 
   const isOne = vertices.length === 1;
   return {
     message:
-      `in ${simplex} the ${plural(vertices.length, 'view')} of ${list(views)} ` +
+      `in ${simplex}, the ${plural(vertices.length, 'view')} of ${list(views)} ` +
       `${isOne ? 'knows' : 'together know'} the values ${values}, ` +
-      `but ${isOne ? 'it is' : 'they are'} in an odd number of simplices`,
+      `but ${isOne ? 'occurs' : 'occur'} in an odd number of simplices`,
     hint:
-      'another simplex must have the same views, or one of these values must be unknown ' +
-      'to them',
+'add a simplex that shares these views, or hide one of the values from them',
   };
 }

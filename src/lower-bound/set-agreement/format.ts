@@ -95,7 +95,7 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
       return invalid(
         'format.syntax',
         at,
-        'expected the processes of a simplex, as in "p0,p1,p2", and its execution',
+        'expected a process list such as "p0,p1,p2", followed by an execution',
         HINT,
       );
     const start = indent + head.length;
@@ -129,8 +129,8 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
 }
 
 const HINT =
-  'a line is written as in "p0,p1,p2 00012 p3@1-p0": the processes, the inputs, and which ' +
-  'process crashes in which round, without reaching which others';
+  'write a simplex as "p0,p1,p2 00012 p3@1-p0": its processes, then the inputs and ' +
+  'crashes of its execution';
 
 /** The offset of a process in the list of names; without an index, that of the list. */
 function offsetOf(names: string, index: string | number | undefined): number {

@@ -37,7 +37,7 @@ export function* subdivision(model: SetAgreementModel): Work<readonly Simplex[]>
       const seen = views.of(pattern, execution.inputs);
       for (const set of sets) toggle(kept, views, seen, { execution, processes: membersOf(set) });
       if (kept.size > LIMITS.simplices)
-        throw new LimitReached(`it takes more than ${grouped(LIMITS.simplices)} simplices`);
+        throw new LimitReached(`the proof needs more than ${grouped(LIMITS.simplices)} simplices`);
     }
     if (share !== undefined) yield share;
   }
@@ -58,16 +58,16 @@ function unheard({ n, agreement }: SetAgreementModel): Simplex {
  */
 function* stairsOf({ n, rounds, agreement }: SetAgreementModel): Work<Staircase> {
   if (n > LIMITS.processes)
-    throw new LimitReached(`n=${n}: it is done for at most ${LIMITS.processes} processes`);
+    throw new LimitReached(`n=${n} exceeds the limit of ${LIMITS.processes} processes`);
   const chain = textbook({ n, f: rounds, rounds });
   const links = length(chain.derivation);
   if (links > LIMITS.links)
-    throw new LimitReached(`the chain for consensus that it is made of has ${links} links`);
+    throw new LimitReached(`the underlying consensus chain is too long (${links} links)`);
   const stairs = yield* coarsenChain(chain, Math.floor((n - 1) / agreement));
   const orders = stepsIn(stairs.steps.length - 1, agreement);
   if (orders > LIMITS.orders)
     throw new LimitReached(
-      `about ${orders.toExponential(0)} simplices would have to be gone through`,
+      `the construction would have to visit about ${orders.toExponential(0)} simplices`,
     );
   return stairs;
 }

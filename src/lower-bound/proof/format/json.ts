@@ -77,6 +77,6 @@ function sumOf(text: string, json: Located, path: Path): Sum<string> {
 /** A name, or one of the words that the schema lists. */
 function wordOf(text: string, json: Located, path: Path): string {
   if (!WORDS.has(text) || FIXED.includes(String(path.at(-1)))) return text;
-  const message = `${quote(text)} is a word of the language: choose another name`;
+  const message = `${quote(text)} is a keyword and cannot be used as a name`;
   throw new Unexpected({ code: 'format.schema', at: json.at(path), message });
 }

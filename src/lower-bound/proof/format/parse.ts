@@ -67,7 +67,7 @@ class Parser {
     const cursor = this.#begin(0, '"lemma" or "theorem:"');
     cursor.word('theorem', '"lemma" or "theorem:"');
     const theorem = this.places.mark(this.#block(cursor, 0), cursor.start);
-    if (this.#line) throw new Cursor(this.#line).unexpected('the end: the theorem comes last');
+    if (this.#line) throw new Cursor(this.#line).unexpected('the end of the file after the theorem');
     return this.places.mark({ lemmas, theorem }, START);
   }
 
@@ -79,7 +79,7 @@ class Parser {
   #lemma(): ProofLemma<string> {
     const cursor = new Cursor(this.#line!);
     cursor.word('lemma');
-    const [nameAt, name] = [cursor.here, cursor.name('the name of the lemma')];
+    const [nameAt, name] = [cursor.here, cursor.name('a lemma name')];
     cursor.word('(');
     const processes = cursor.is(')') || cursor.is(';') ? [] : this.#names(cursor);
     const numbers = cursor.skip(';') ? this.#names(cursor) : [];
@@ -98,7 +98,7 @@ class Parser {
 
   /** Parses `from:` or `to:`, and the failures behind it. */
   #failures(word: 'from' | 'to', indent: number): readonly Clause<string>[] {
-    const expected = `"${word}:" and who fails there`;
+    const expected = `"${word}:" and a list of failures`;
     const cursor = this.#begin(indent, expected);
     cursor.word(word, expected);
     cursor.word(':');
@@ -144,14 +144,14 @@ class Parser {
     if (line && line.indent > above) return line.indent;
     throw this.#unexpected(
       'a block',
-      'what belongs to the line above stands below it, indented by two blanks',
+      'indent the body by two spaces',
     );
   }
 
   /** Checks that the line behind a block is indented like a line above it. */
   #close(above: number): void {
     if (this.#line && this.#line.indent > above)
-      throw this.#unexpected('a line that is indented like one above it');
+      throw this.#unexpected('indentation that matches an enclosing block');
   }
 
   #block(cursor: Cursor, above: number): readonly Statement<string>[] {
@@ -163,7 +163,7 @@ class Parser {
   /** Parses the statements that belong to the one above them: a block, or what follows `let`. */
   #nested(indent: number): readonly Statement<string>[] {
     if (++this.#depth > MAX_NESTING) {
-      const message = `more than ${MAX_NESTING} blocks inside each other`;
+      const message = `blocks are nested more than ${MAX_NESTING} deep`;
       const at = this.#line ? new Cursor(this.#line).here : this.end;
       throw new Unexpected({ code: 'format.too-deep', at, message });
     }
@@ -225,7 +225,7 @@ class Parser {
   }
 
   #messages(kind: 'remove' | 'restore', cursor: Cursor): Messages<string> {
-    const [at, sender] = [cursor.here, cursor.name('the process that sends')];
+    const [at, sender] = [cursor.here, cursor.name('the sender')];
     cursor.word('→');
     const receivers = this.#selection(cursor, 'the receivers');
     cursor.words('in round');
@@ -268,10 +268,10 @@ class Parser {
     cursor.word('each');
     const isAll = cursor.skip('other');
     const [at, name] = [cursor.here, cursor.name('a name for the process')];
-    if (!isAll) cursor.word('of', '"of" and which others');
+    if (!isAll) cursor.word('of', '"of" and a set of processes');
     const of: ProcessSelection<string> = isAll
       ? { kind: 'others' }
-      : this.#selection(cursor, 'which others');
+      : this.#selection(cursor, 'a set of processes');
     cursor.word(',', '", lowest first" or ", highest first"');
     const first = this.#end(cursor);
     cursor.word('first');
@@ -350,7 +350,7 @@ class Parser {
     let isMinus = cursor.skip('-');
     for (;;) {
       const digits = cursor.digits();
-      if (digits === undefined) (isMinus ? minus : plus).push(cursor.name('a number, as in "k+1"'));
+      if (digits === undefined) (isMinus ? minus : plus).push(cursor.name('a number such as "k+1"'));
       else constant += isMinus ? -digits : digits;
       if (cursor.skip('+')) isMinus = false;
       else if (cursor.skip('-')) isMinus = true;
@@ -381,7 +381,7 @@ class Parser {
   #unexpected(expected: string, hint?: string): Unexpected {
     if (this.#line) return new Cursor(this.#line).unexpected(expected, hint);
     return new Unexpected(
-      diagnosticOf('format.syntax', this.end, `the proof ends, but ${expected} is missing`, hint),
+      diagnosticOf('format.syntax', this.end, `expected ${expected}, found the end of the file`, hint),
     );
   }
 }

@@ -107,8 +107,8 @@ export const proofSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'sameview/proof 1',
   description:
-    'A proof of the lower bound in lemmas, which stands for a chain of executions. The ' +
-    'model may be left out.',
+    'A lower-bound proof made of lemmas, which describes a chain of executions. The ' +
+    'model is optional.',
   ...record(
     {
       format: { const: 'sameview/proof' },

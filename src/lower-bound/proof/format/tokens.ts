@@ -45,8 +45,8 @@ export function tokenize({ text, indent, number }: TextLine): Line | Invalid {
     return invalid(
       'format.syntax',
       { line: number, column: tab + 1 },
-      'lines are indented with blanks, not with tabs',
-      'a tab is not equally wide everywhere, so it does not show which lines belong together',
+      'tabs are not allowed in indentation',
+      'indent with spaces',
     );
   const tokens: Token[] = [];
   TOKEN.lastIndex = 0;
@@ -72,7 +72,7 @@ function strange(text: string, from: number, line: number): Invalid {
   return invalid(
     'format.syntax',
     { line, column: start + 1 },
-    `${quote(character)} has no meaning in a proof`,
+    `unexpected character ${quote(character)}`,
   );
 }
 
@@ -159,7 +159,7 @@ export class Cursor {
     if (WORDS.has(token.text))
       throw this.unexpected(
         expected,
-        `"${token.text}" is a word of the language: choose another name`,
+        `"${token.text}" is a keyword and cannot be used as a name`,
       );
     this.#next++;
     return token.text;

@@ -17,7 +17,7 @@ export function* dimacs(graph: SimilarityGraph): Generator<string> {
   yield `c sameview: is there an algorithm for consensus, ${modelText(graph.tree.model)}?\n`;
   yield 'c ' +
     `Variable: does a process with this view decide ${values === 2 ? '1' : 'this value'}? ` +
-    'Here is whose view it is, in one of the executions that have it.\n';
+    'Each view is given by its process and an example execution.\n';
   yield* variables(graph);
   yield `p cnf ${values === 2 ? graph.viewCount : graph.viewCount * values} ` +
     `${clauses.filter((it) => typeof it !== 'string').length}\n`;
@@ -52,7 +52,7 @@ function decides({ tree }: SimilarityGraph, view: number, value: Value): number 
 function* decisive(graph: SimilarityGraph): Generator<Clause> {
   const { values = 2 } = graph.tree.model;
   if (values === 2) return;
-  yield 'Termination: every view decides one value, and not two.';
+  yield 'Termination: every view decides exactly one value.';
   for (let v = 0; v < graph.viewCount; v++) {
     const each = Array.from({ length: values }, (_, value) => decides(graph, v, value));
     yield each;
@@ -64,8 +64,8 @@ function* decisive(graph: SimilarityGraph): Generator<Clause> {
 function* valid(graph: SimilarityGraph): Generator<Clause> {
   const { values = 2 } = graph.tree.model;
   yield 'Validity: ' +
-    `${values === 2 ? '0 where all propose 0, 1 where all propose 1' : 'v where all propose v'}, ` +
-    'if no process fails.';
+    `${values === 2 ? 'decide 0 if all inputs are 0, and 1 if all are 1' : 'decide v if all inputs are v'}, ` +
+    'in failure-free executions.';
   for (let value = 0; value < values; value++) {
     for (const view of seenIn(graph, unanimous(graph.tree, value)))
       yield [decides(graph, view, value)];
@@ -76,7 +76,7 @@ function* agreeing(graph: SimilarityGraph): Generator<Clause> {
   const { values = 2 } = graph.tree.model;
   const pairs = neighbours(graph);
   yield 'Agreement: in each execution, if one of the correct processes decides ' +
-    `${values === 2 ? '1' : 'v > 0'} then so does the next, around in a circle.`;
+    `${values === 2 ? '1' : 'v > 0'} then so does the next, cyclically.`;
   // A process that decides none of these decides 0.
   for (let value = 1; value < values; value++) {
     for (const [one, next] of pairs)

@@ -112,7 +112,7 @@ export class PseudosphereSearch {
       });
       if (nearer !== undefined) return { view: nearer, sphere };
     }
-    throw new Error('a view has a distance, but none beside it is nearer');
+    throw new Error('a view has a distance, but no neighbour that is nearer');
   }
 
   /**

@@ -79,7 +79,7 @@ export class QuotientSearch {
 
   #expand(state: number, position: number): void {
     const next = this.distance(state, position) + 1;
-    if (next === UNREACHED) throw new Error('a distance is larger than was thought of');
+    if (next === UNREACHED) throw new Error('a distance exceeds the supported maximum');
     this.visitUses(state, position, ({ user, way, position: from }) => {
       for (const turn of this.links.turns(this.states.last.sizes[user]!, way, from)) {
         this.#reach(

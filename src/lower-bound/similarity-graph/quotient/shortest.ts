@@ -94,7 +94,7 @@ function nearer(search: QuotientSearch, { state, position }: NamedView): Nearer 
     );
     if (turn !== undefined) found ??= { use, ...turn };
   });
-  if (found === undefined) throw new Error('a view has a distance, but none beside it is nearer');
+  if (found === undefined) throw new Error('a view has a distance, but no neighbour that is nearer');
   return found;
 }
 
