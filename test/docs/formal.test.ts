@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
-const PAGE = fileURLToPath(new URL('../../docs/explanation/formal.md', import.meta.url));
+const PAGE = fileURLToPath(new URL('../../docs/explanation/trust.md', import.meta.url));
 const LINK = /\[([\w']+)\]\((\.\.\/[^)#]+)#L\d+\)/g;
 const DEFINES =
   '^ *(?:Theorem|Definition|Fixpoint|Record|export (?:class|interface|function|const))';
@@ -15,7 +15,7 @@ function linkTo(name: string, file: string): string {
   return `[${name}](${file}#L${line + 1})`;
 }
 
-test('each statement stands beside its proof and its code (UPDATE_DOCS=1 mends the lines)', () => {
+test('each statement links to its proof and its code (UPDATE_DOCS=1 fixes the line numbers)', () => {
   const text = readFileSync(PAGE, 'utf8');
   const fresh = text.replace(LINK, (_, name: string, file: string) => linkTo(name, file));
   expect(text.match(LINK)?.length).toBeGreaterThan(20);

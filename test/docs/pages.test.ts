@@ -78,7 +78,7 @@ test(
           }),
         ),
       );
-    const rows = textOf('docs/explanation/soundness.md')
+    const rows = textOf('docs/explanation/trust.md')
       .split('\n')
       .filter((line) => /^\| L\d /.test(line));
     const missing = tagged.filter(

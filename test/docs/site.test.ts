@@ -87,7 +87,7 @@ test('indices and exponents are set as such, and names with an underscore stay',
   const page = (name: string) => readFileSync(`${DIST}docs/explanation/${name}.html`, 'utf8');
   expect(page('one-idea')).toContain('n(2n−1)<sup>r</sup>');
   expect(page('short')).toContain('T<sub>k+1</sub>');
-  expect(page('formal')).toContain('>n_minus_one<');
+  expect(page('trust')).toContain('>n_minus_one<');
 });
 
 test('the first page shows the lesson, and leads into it', async (context) => {

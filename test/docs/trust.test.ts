@@ -5,7 +5,7 @@ import { importsOf, sources } from '../layers.js';
 
 const PAGE = new URL('../../docs/explanation/trust.md', import.meta.url);
 
-/** The modules that come to each verdict, in the order of the table. */
+/** The modules that produce each verdict, in table order. */
 const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`Checker` in a program': ['kernel/chain/checker.ts'],
   '`check` of a chain': [
@@ -26,18 +26,20 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`refute`, `run`': ['isolation/job/judge.ts', 'isolation/isolate.ts'],
 };
 
+const [TABLE] = /^\| Verdict .*?\n\n/ms.exec(readFileSync(PAGE, 'utf8'))!;
+
 const ROWS = new Map(
-  Array.from(readFileSync(PAGE, 'utf8').matchAll(/^\| ([^|]*?) +\| ([^|]*?) +\|/gm))
+  Array.from(TABLE.matchAll(/^\| ([^|]*?) +\| ([^|]*?) +\|/gm))
     .slice(2)
     .map(([, verdict, code]) => [verdict!, pathsIn(code!)]),
 );
 
-/** The files and folders that a cell names, from `src` on. */
+/** The files and folders that a cell links to, relative to `src`. */
 function pathsIn(cell: string): readonly string[] {
   return Array.from(cell.matchAll(/\]\(\.\.\/\.\.\/src\/([^)]*)\)/g), ([, path]) => path!);
 }
 
-/** All source files that run when these do; types do not run. */
+/** The source files that these files import, transitively, ignoring type imports. */
 function reachedFrom(files: readonly string[]): readonly string[] {
   const reached = new Set(files);
   for (const file of reached) {
@@ -55,7 +57,7 @@ test('the page has a row for each verdict', () => {
   expect([...ROWS.keys()]).toEqual(Object.keys(JUDGES));
 });
 
-test.each(Object.entries(JUDGES))('%s rests on the code that its row names', (verdict, judges) => {
+test.each(Object.entries(JUDGES))('%s depends on exactly the code listed in its row', (verdict, judges) => {
   const paths = ROWS.get(verdict)!;
   const reached = reachedFrom(judges);
   const isIn = (file: string, path: string) => file === path || file.startsWith(join(path, '/'));

@@ -132,10 +132,13 @@ test('the table in the docs has the lengths of both chains, none shorter than th
   const told = (links: bigint) =>
     links < 10n ** 15n ? links.toLocaleString('en') : `${String(links).length} digits`;
   expect(rows.length).toBeGreaterThan(20);
+  const data = readFileSync(new URL('../../../tools/data/shortest.csv', import.meta.url), 'utf8');
   for (const [, n, f, rounds, one, other, exact] of rows) {
     const model = { n: Number(n), f: Number(f), rounds: Number(rounds) };
     const lengths = [textbook(model), short(model)].map(({ derivation }) => length(derivation));
     expect([n, f, rounds, ...lengths.map(told)]).toEqual([n, f, rounds, one, other]);
+    const [, searched = ''] = new RegExp(`^${n},${f},${rounds},(\\d+),`, 'm').exec(data) ?? [];
+    expect(exact?.replace(',', '')).toBe(searched);
     if (exact) expect(Number(exact.replace(',', ''))).toBeLessThanOrEqual(Number(lengths[1]));
   }
 });

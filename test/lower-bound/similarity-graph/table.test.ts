@@ -50,12 +50,12 @@ test('the page shows the table of the data', () => {
   const grouped = (number: string | undefined): string => BigInt(number ?? '').toLocaleString('en');
   const expected = rows
     .filter(([, , rounds]) => Number(rounds) > 1)
-    .map(([n, f, rounds, shortest, facets, views, components, , seconds, mebibytes]) => {
+    .map(([n, f, rounds, shortest, facets, views, components]) => {
       const figures = [shortest, facets, views, components].map(grouped);
-      return `| ${[n, f, rounds, ...figures].join(' | ')} | ${seconds} s | ${mebibytes} MiB |`;
+      return `| ${[n, f, rounds, ...figures].join(' | ')} |`;
     });
   expect(
-    lines('docs/explanation/graph.md').filter((line) => /^\| \d+ .* MiB \|$/.test(line)),
+    lines('docs/explanation/graph.md').filter((line) => /^(\| [\d,]+ ){6}\| [\d,]{3,} \|$/.test(line)),
   ).toEqual(expected);
 });
 
