@@ -1,7 +1,10 @@
 /**
- * The checkers that the words "accepted" and "proven" rest on, for chains, for proofs
- * in lemmas, for the simplices of k-set agreement and for windows of lying processes. They import
- * nothing and trust nothing that is said about views. Processes count from 0, rounds from 1.
+ * The trusted checkers behind the verdicts "accepted" and "proven": for chains, proofs with lemmas,
+ * k-set agreement and Byzantine failures. They import nothing outside the kernel, and work out for
+ * themselves whose views differ. Processes are numbered from 0 and rounds from 1.
+ *
+ * Start reading at model/execution.ts, then chain/difference.ts and chain/checker.ts.
+ * docs/explanation/trust.md explains why they are sound, and lists the lemmas L1 to L4.
  *
  * @module sameview/kernel
  */
@@ -12,7 +15,7 @@ export type {
   Cause,
   FirstDifference,
   ProcessComparison,
-  /** @deprecated Now called ProcessComparison. */ ProcessComparison as Standing,
+  /** @deprecated Use ProcessComparison. */ ProcessComparison as Standing,
   Side,
 } from './chain/standing.js';
 export * from './chain/verdict.js';

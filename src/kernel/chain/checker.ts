@@ -13,10 +13,10 @@ import {
 } from './verdict.js';
 
 /**
- * Checks a chain one execution at a time, in memory that does not grow with the chain. Call `push`
- * for each execution, then ask for the `verdict`. The checker believes nothing that is said about
- * views: it compares the two executions of each link, and a named witness must hold. Without a
- * claim, a chain from α^0 to α^n claims the bound, and any other chain that its ends are similar.
+ * Checks a chain one execution at a time, in constant memory. Call `push` for each execution, then
+ * call `verdict`. The checker compares the two executions of each link itself, and verifies any
+ * witness that is named. If no claim is given, it is `bound` for a chain from α^0 to α^n, and
+ * `similar` otherwise.
  * @lemma L3
  */
 export class Checker {
@@ -28,7 +28,7 @@ export class Checker {
   #count = 0;
   #rejected: Rejected | undefined;
 
-  /** @throws RangeError if `model` or `claim` is not valid: ask `modelFault` first */
+  /** @throws RangeError if `model` or `claim` is invalid; call `modelFault` first */
   constructor(
     model: Model,
     readonly claim?: Claim,
@@ -40,16 +40,17 @@ export class Checker {
     this.#difference = new Difference(this.model);
   }
 
-  /** The number of executions that were accepted so far. */
+  /** The number of executions accepted so far. */
   get count(): number {
     return this.#count;
   }
 
   /**
-   * Checks the next execution and its link from the one before. `witness` is the process named for
-   * that link; if it is left out, any process may be the witness. After a rejection every answer is
-   * that rejection. Do not change an execution after pushing it: the checker does not read a part
-   * again that is the same object as before. The verdict tells the ends as they were read.
+   * Checks the next execution and its link from the previous one. If `witness` is omitted, any
+   * process may be the witness. Once the chain is rejected, every call returns that rejection.
+   *
+   * Do not mutate an execution after pushing it, because the checker skips any part that is the
+   * same object as last time. The verdict reports the ends as they were when they were read.
    */
   push(execution: Execution, witness?: number): Rejected | undefined {
     if (this.#rejected) return this.#rejected;
@@ -65,7 +66,10 @@ export class Checker {
     return undefined;
   }
 
-  /** What the executions pushed so far prove. More may be pushed afterwards. @lemma L4 */
+  /**
+   * Returns what the executions pushed so far prove. You can push more afterwards.
+   * @lemma L4
+   */
   verdict(): Verdict {
     if (this.#rejected) return this.#rejected;
     const { claim, model } = this;

@@ -3,20 +3,21 @@ import { NEVER, type PackedExecution } from '../model/packed-execution.js';
 import { emptySet, has, lowest, type ProcessSet } from '../model/process-set.js';
 
 /**
- * D_k, the set of processes whose views of two executions differ at the end of round k. It is
- * computed without building any view (theory: similarity of two executions needs no table of
- * views). D_0 are the processes with different inputs. A process joins D in round k if it hears a
- * process in only one of the two executions, or hears a process in D_(k−1).
+ * Computes D_k, the set of processes whose views differ between two executions at the end of round
+ * k, without building any view (see docs/explanation/trust.md). D_0 holds the processes whose
+ * inputs differ. A process joins D in round k if it hears from some process in only one of the
+ * executions, or hears from a member of D_(k−1).
  *
- * D says nothing about a process after its crash in either execution. This does no harm: there the
- * process sends nothing, so any that still hears it in the other execution joins for that reason.
+ * Membership in D is meaningless for a process that has crashed in either execution. This is
+ * harmless: it sends nothing there, so anyone who hears from it in the other execution joins D
+ * anyway.
  * @lemma L1
  */
 export class Difference {
-  /** D after the last round that was computed. */
+  /** D after the most recently computed round. */
   readonly #differ: ProcessSet;
   readonly #next: ProcessSet;
-  /** The first `#changes` of these send to different processes in the two executions. */
+  /** The first `#changes` entries are the senders whose receivers differ between the executions. */
   readonly #changed: Int32Array;
   #changes = 0;
 
@@ -27,8 +28,8 @@ export class Difference {
   }
 
   /**
-   * Computes D after the last round. It stops early once the answer is known, since D only grows:
-   * when `named` is in D or, if no process is named, when none can be a witness any more.
+   * Computes D after the last round. D only grows, so this stops as soon as `named` is in D or, if
+   * no process is named, as soon as no witness is left.
    */
   propagate(a: PackedExecution, b: PackedExecution, named?: number): void {
     for (
@@ -61,7 +62,7 @@ export class Difference {
     return first;
   }
 
-  /** Turns D_(round−1) into D_round. */
+  /** Advances from D_(round−1) to D_round. */
   step(a: PackedExecution, b: PackedExecution, round: number): void {
     for (let w = 0; w < this.#next.length; w++)
       this.#next[w] = this.#differ[w]! | this.#joining(a, b, round, w);
@@ -69,9 +70,9 @@ export class Difference {
   }
 
   /**
-   * Word `w` of the processes that receive a message of the round in only one of the executions, or
-   * a message from a process in D. For the latter it is enough to look at `a`: a process that
-   * receives such a message only in `b` is among the former.
+   * Word `w` of the set of processes that, in this round, receive a message in only one execution
+   * or receive a message from a member of D. The second test only needs `a`, because a process that
+   * receives such a message only in `b` already passes the first.
    */
   #joining(a: PackedExecution, b: PackedExecution, round: number, w: number): number {
     let set = 0;
@@ -88,7 +89,7 @@ export class Difference {
     return named === undefined ? this.witness(a, b) !== undefined : !this.has(named);
   }
 
-  /** The process with the lowest number that is correct in both executions and not in D. */
+  /** The lowest-numbered process that is correct in both executions and not in D. */
   witness(a: PackedExecution, b: PackedExecution): number | undefined {
     for (let w = 0; w < this.#differ.length; w++) {
       const set = a.everybody[w]! & ~(a.faulty[w]! | b.faulty[w]! | this.#differ[w]!);

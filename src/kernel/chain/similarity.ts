@@ -12,10 +12,10 @@ export type Similarity =
   | { readonly kind: 'invalid'; readonly side: Side; readonly fault: ExecutionFault };
 
 /**
- * Says for every process p whether α ~p β: the slides' definition of similarity. It compares which
- * processes hear which, round by round, and never builds a view.
+ * Determines for every process p whether α ~p β, as defined in the slides. It compares who hears
+ * from whom, round by round, and never builds a view.
  * @lemma L2
- * @throws RangeError if `model` is not a model: ask `modelFault` first
+ * @throws RangeError if `model` is invalid; call `modelFault` first
  */
 export function similarity(model: Model, first: Execution, second: Execution): Similarity {
   const [a, b] = [new PackedExecution(model), new PackedExecution(model)];

@@ -1,27 +1,29 @@
 import type { PackedExecution } from '../model/packed-execution.js';
 import { Difference } from './difference.js';
 
-/** Which of two executions, in the order given. */
+/** One of two executions, in argument order. */
 export type Side = 'first' | 'second';
 
 /**
- * Why the views of a process differ. `input`: it proposes different values. `only`: it hears
- * `sender` in one of the executions only. `told`: it hears `sender`, whose view differs already.
+ * Why a process's views differ.
+ * - `input`: its inputs differ.
+ * - `only`: it hears from `sender` in only one execution.
+ * - `told`: it hears from `sender`, whose views already differ.
  */
 export type Cause =
   | { readonly kind: 'input' }
   | { readonly kind: 'only'; readonly sender: number; readonly side: Side }
   | { readonly kind: 'told'; readonly sender: number };
 
-/** The first round after which the views of a process differ (0: from the start), and why. */
+/** The first round after which a process's views differ (0 if its inputs do), and why. */
 export interface FirstDifference {
   readonly round: number;
   readonly cause: Cause;
 }
 
 /**
- * One process in two executions: where it is faulty, and where its views first differ. A witness is
- * correct in both, and its views do not differ.
+ * Compares one process across two executions: where it is faulty, and where its views first differ.
+ * A witness is correct in both executions and has the same view in both.
  */
 export interface ProcessComparison {
   readonly process: number;
@@ -30,7 +32,7 @@ export interface ProcessComparison {
   readonly witness: boolean;
 }
 
-/** The standing of every process in two executions of one model, p0 first. */
+/** Compares every process across two executions of the same model, starting with p0. */
 export function standingsOf(a: PackedExecution, b: PackedExecution): readonly ProcessComparison[] {
   return firstDifferences(a, b).map((difference, process) => {
     const [first, second] = [a.isFaulty(process), b.isFaulty(process)];
@@ -44,7 +46,7 @@ export function standingsOf(a: PackedExecution, b: PackedExecution): readonly Pr
   });
 }
 
-/** A process that has crashed in either execution has no view there, and so no new difference. */
+/** A process that has crashed in either execution has no view there, so it gains no difference. */
 function firstDifferences(
   a: PackedExecution,
   b: PackedExecution,
@@ -66,7 +68,7 @@ function firstDifferences(
   return found;
 }
 
-/** A message that is missing in one execution explains more than a message that differs. */
+/** Prefers a missing message to a changed one, because it is the more direct explanation. */
 function causeOf(
   a: PackedExecution,
   b: PackedExecution,

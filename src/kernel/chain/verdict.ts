@@ -3,21 +3,25 @@ import type { Model, Path } from '../model/model.js';
 import type { ProcessComparison } from './standing.js';
 
 /**
- * What a chain may claim. `bound`: it leads from α^0 to α^n, so no algorithm solves consensus in
- * the model's rounds despite f crashes. `similar`: its ends are ≈, so every algorithm that solves
- * consensus decides the same in both.
+ * What a chain claims.
+ * - `bound`: it leads from α^0 to α^n, so no algorithm solves consensus in the model.
+ * - `similar`: its ends are related by ≈, so every consensus algorithm decides the same value in
+ * both.
  */
 export type Claim = 'bound' | 'similar';
 
-/** A misspelled claim must not count as no claim. @throws RangeError */
+/**
+ * Keeps a misspelled claim from being treated as no claim.
+ * @throws RangeError if `claim` is unknown
+ */
 export function assertClaim(claim: Claim | undefined): void {
   if (claim !== undefined && claim !== 'bound' && claim !== 'similar')
     throw new RangeError(`not a claim: ${claim}`);
 }
 
 /**
- * Why there is no link between two executions. `witness` is the process that was named. The
- * standings of all processes are the reason: which are faulty, and whose views differ.
+ * Why a link is invalid. `witness` is the process that was named. The fault includes a comparison
+ * for every process, which shows who is faulty and whose views differ.
  */
 export type LinkFault =
   | {
@@ -37,7 +41,7 @@ export type LinkFault =
       readonly standings: readonly ProcessComparison[];
     };
 
-/** Why a chain whose links all hold does not prove its claim. */
+/** Why a chain of valid links does not prove its claim. */
 export interface ClaimFault {
   readonly code: 'claim.start' | 'claim.end' | 'chain.empty';
   readonly path: Path;
@@ -45,7 +49,7 @@ export interface ClaimFault {
 
 export type Fault = ExecutionFault | LinkFault | ClaimFault;
 
-/** Execution number `index` (from 0) is wrong, or its link from the execution `before`. */
+/** The execution at `index` (from 0) is invalid, or so is its link from the execution `before`. */
 export interface Rejected {
   readonly kind: 'rejected';
   readonly fault: Fault;
@@ -54,7 +58,7 @@ export interface Rejected {
   readonly execution: Execution | undefined;
 }
 
-/** Every link holds, so `start` ≈ `end`. With claim `bound` they are α^0 and α^n. */
+/** Every link is valid, so `start` ≈ `end`. If the claim is `bound`, they are α^0 and α^n. */
 export interface Accepted {
   readonly kind: 'accepted';
   readonly claim: Claim;

@@ -1,19 +1,20 @@
 /*
- * Proofs that no algorithm solves consensus among n processes of which f may lie (Fischer, Lynch
- * and Merritt, 1986). Run all doubles together, for any number of rounds. Each window then is a
- * real execution: its doubles are the correct processes, and every other process sends each of them
- * what the double that it hears would send. So the doubles of a window decide alike, a shared
- * double carries the decision to the next window, and validity demands 0 first and 1 last.
+ * Checks proofs that no algorithm solves consensus with n processes and up to f Byzantine failures
+ * (Fischer, Lynch and Merritt, 1986). Run all doubles together for any number of rounds. Each
+ * window is then a real execution: its doubles are the correct processes, and each Byzantine
+ * process simulates the doubles that they hear from. So the doubles in a window decide the same
+ * value, and a shared double carries that value to the next window. But validity requires 0 in the
+ * first window and 1 in the last.
  */
 
-/** A copy of a process with an input. `hears` has one double of each other process, by index. */
+/** A copy of a process, with an input. `hears` indexes one double of each other process. */
 export interface Double {
   readonly process: number;
   readonly input: number;
   readonly hears: readonly number[];
 }
 
-/** A window lists, by index, doubles that could be the correct processes of one execution. */
+/** Each window lists the indices of doubles that could be one execution's correct processes. */
 export interface WindowProof {
   readonly n: number;
   readonly f: number;
@@ -21,7 +22,7 @@ export interface WindowProof {
   readonly windows: readonly (readonly number[])[];
 }
 
-/** `index` is that of the double or window, as the code begins; `item` is a place in its list. */
+/** `index` identifies the double or window, as `code` indicates; `item` indexes its list. */
 export type WindowFault = { readonly index: number } & (
   | { readonly code: 'double.range' | 'window.too-small' | 'window.not-shared' | 'window.missing' }
   | { readonly code: 'double.hears-none'; readonly process: number }
@@ -37,7 +38,7 @@ export type WindowFault = { readonly index: number } & (
   | { readonly code: 'window.end'; readonly item: number; readonly value: number }
 );
 
-/** The first reason why this is not a proof; undefined if it is one. */
+/** Returns the first fault in the proof, or undefined if the proof is valid. */
 export function windowProofFault(proof: WindowProof): WindowFault | undefined {
   const { doubles, windows } = proof;
   const last = windows.length - 1;

@@ -1,12 +1,12 @@
 import type { OmissionKind, Path } from './model.js';
 
-/** A value that a process proposes: 0 … `values` − 1. */
+/** An input value: 0 … `values` − 1. */
 export type Value = number;
 
 /**
- * One crash. Before `round` the process sends to all others, in `round` only to those in `reaches`,
- * and afterwards to none. From `round` on it takes no computation step. `reaches` is a set: its
- * order does not matter.
+ * A crash. The process sends to everyone before `round`, only to `reaches` in `round`, and to
+ * nobody afterwards. It takes no computation step from `round` on. The order of `reaches` does not
+ * matter.
  */
 export interface Crash {
   readonly process: number;
@@ -15,9 +15,9 @@ export interface Crash {
 }
 
 /**
- * In `round` the faulty `process` does not send to `peers`, or does not receive from them, and then
- * goes on. With no peers nothing is lost, but the process is faulty all the same. The kind
- * `network` makes no process faulty: the messages of `process` to `peers` are lost on the way.
+ * In `round`, `process` fails to send to `peers`, or to receive from them, and keeps running. It is
+ * faulty even if `peers` is empty. With the kind `network`, no process is faulty: the network loses
+ * the messages from `process` to `peers`.
  */
 export interface Omission {
   readonly process: number;
@@ -27,20 +27,20 @@ export interface Omission {
 }
 
 /**
- * An execution of the full-information protocol: the inputs, p0 first, and the crashes and
- * omissions, both in any order. A process that neither crashes nor omits is correct. An execution
- * never changes, so two of them may share parts.
+ * An execution of the full-information protocol: the inputs, starting with p0's, and the crashes
+ * and omissions in any order. A process is correct if it neither crashes nor omits. Executions are
+ * immutable, so they may share parts.
  */
 export interface Execution {
   readonly inputs: readonly Value[];
   readonly crashes: readonly Crash[];
-  /** Left out if there are none. */
+  /** Absent if there are none. */
   readonly omissions?: readonly Omission[];
 }
 
 /**
- * Why some data is not an execution of the model. `path` leads from the execution to the fault, and
- * `found` is what stands there.
+ * Why an execution is invalid in a model. `path` locates the fault within the execution, and
+ * `found` is the offending value.
  */
 export type ExecutionFault = { readonly path: Path } & (
   | {
@@ -81,7 +81,7 @@ export type ExecutionFault = { readonly path: Path } & (
   | { readonly code: 'execution.too-many-lost'; readonly round: number; readonly found: number }
 );
 
-/** True if all propose `value` and nothing fails: α^0 for value 0, and α^n for value 1. */
+/** Whether all inputs are `value` and nothing fails. This is α^0 for 0, and α^n for 1. */
 export function isUnanimous({ inputs, crashes, omissions }: Execution, value: Value): boolean {
   return (
     crashes.length === 0 &&

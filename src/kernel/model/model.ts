@@ -1,8 +1,10 @@
 /**
- * What a faulty process may do (Hadzilacos and Toueg 1994). `crash`: it stops. `one-per-round`: it
- * stops, and no two processes crash in the same round. Omissions: it may crash, and before that it
- * may lose some of the messages that it sends, or that are sent to it, or both. With `message-loss`
- * no process is faulty, but each round may lose up to f messages (Santoro and Widmayer 1989).
+ * The failure model (Hadzilacos and Toueg 1994).
+ * - `crash`: a faulty process stops.
+ * - `one-per-round`: the same, with at most one crash per round.
+ * - Omissions: a faulty process may crash, and may also fail to send or receive messages.
+ * - `message-loss`: no process is faulty, but up to f messages are lost in each round (Santoro and
+ * Widmayer 1989).
  */
 export type Failures =
   | 'crash'
@@ -12,10 +14,10 @@ export type Failures =
   | 'general-omission'
   | 'message-loss';
 
-/** What loses a message: its sender, its receiver, or the network between them. */
+/** Who drops a message: its sender, its receiver or the network. */
 export type OmissionKind = 'send' | 'receive' | 'network';
 
-/** The omissions that an execution may have. */
+/** The kinds of omission that each failure model allows. */
 export const OMISSIONS: Readonly<Record<Failures, readonly OmissionKind[]>> = {
   crash: [],
   'one-per-round': [],
@@ -25,14 +27,14 @@ export const OMISSIONS: Readonly<Record<Failures, readonly OmissionKind[]>> = {
   'message-loss': ['network'],
 };
 
-/** The most crashes in one round, for the kinds that limit them. */
+/** The maximum number of crashes per round, for the failure models that limit it. */
 export const CRASHES_AT_ONCE: Readonly<Partial<Record<Failures, number>>> = { 'one-per-round': 1 };
 
 /**
- * The synchronous model: `n` processes p0 … p(n−1), of which at most `f` are faulty, and `rounds`
- * rounds, counted from 1. The defaults are those of the slides: faulty processes crash, and there
- * are two values. Values are the numbers 0 … `values` − 1. With `message-loss`, `f` counts the lost
- * messages of a round instead.
+ * The synchronous model: `n` processes p0 … p(n−1), up to `f` of which are faulty, and `rounds`
+ * rounds, numbered from 1. Inputs are 0 … `values` − 1. The defaults follow the slides: crash
+ * failures and two values. With `message-loss`, `f` is the maximum number of lost messages per
+ * round.
  */
 export interface Model {
   readonly n: number;
@@ -42,15 +44,15 @@ export interface Model {
   readonly values?: number;
 }
 
-/** The largest model that is judged. */
+/** Limits on the size of a model. */
 export const MAX_PROCESSES = 1000;
 export const MAX_ROUNDS = 1000;
 export const MAX_VALUES = 10;
 
-/** The keys that lead to a part of some data: `["crashes", 0, "round"]`. */
+/** The path to a nested value, such as `["crashes", 0, "round"]`. */
 export type Path = readonly (string | number)[];
 
-/** Why some data is not a model: `found` is out of range, or not a known kind of failures. */
+/** Why a model is invalid: `found` is out of range, or is an unknown failure model. */
 export interface ModelFault {
   readonly code:
     | 'model.processes'
@@ -63,8 +65,9 @@ export interface ModelFault {
 }
 
 /**
- * Why `model` is not a model; undefined if it is one: 1 ≤ n ≤ 1000, 0 ≤ f ≤ n, 0 ≤ rounds ≤ 1000
- * and 2 ≤ values ≤ 10, all of them whole numbers. Where f counts messages, f ≤ n(n−1).
+ * Returns why `model` is invalid, or undefined if it is valid. A valid model has integers with 1 ≤
+ * n ≤ 1000, 0 ≤ f ≤ n, 0 ≤ rounds ≤ 1000 and 2 ≤ values ≤ 10. With `message-loss`, f may be up to
+ * n(n−1).
  */
 export function modelFault(model: Model): ModelFault | undefined {
   const { n, f, rounds, failures = 'crash', values = 2 } = model;
@@ -80,7 +83,7 @@ export function modelFault(model: Model): ModelFault | undefined {
   return undefined;
 }
 
-/** Whether `value` is a whole number from `low` to `high`. */
+/** Whether `value` is an integer between `low` and `high`, inclusive. */
 export function isWithin(value: number, low: number, high: number): boolean {
   return Number.isInteger(value) && value >= low && value <= high;
 }

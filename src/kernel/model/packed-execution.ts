@@ -2,16 +2,17 @@ import type { Crash, Execution, ExecutionFault, Omission, Value } from './execut
 import { CRASHES_AT_ONCE, isWithin, type Model, modelFault, OMISSIONS } from './model.js';
 import { emptySet, has, insert, lowest, type ProcessSet, remove } from './process-set.js';
 
-/** The round of a crash, or of a lost message, that does not happen. */
+/** The round number of a crash or message loss that never happens. */
 export const NEVER = 0x7fffffff;
 
 const NONE: readonly Omission[] = [];
 
 /**
- * One execution of a model, checked, and packed into sets of processes: those that propose each
- * value, the faulty ones, and those that each process reaches in each round. `load` replaces the
- * execution. A part that is the same object as before is not checked and packed again, even if the
- * caller has changed it. So only `copy` says what was packed.
+ * A validated execution, packed into bit sets: the inputs, the faulty processes, and the processes
+ * that each process reaches in each round.
+ *
+ * `load` replaces the execution. It skips any part that is the same object as last time, even if
+ * the caller has mutated it, so only `copy` reliably tells what was packed.
  */
 export class PackedExecution {
   readonly model: Model;
@@ -19,28 +20,28 @@ export class PackedExecution {
   readonly inputs: Value[] = [];
   /** The processes that crash or omit. */
   readonly faulty: ProcessSet;
-  /** The processes whose messages an omission of any kind loses. */
+  /** The senders that lose a message to an omission of any kind. */
   readonly omitted: ProcessSet;
-  /** The words of one set. The sets of a table stand in one array, which is quicker to read. */
+  /** The number of words per set. A table keeps all its sets in one array, for speed. */
   readonly #words: number;
-  /** For each binary digit of the inputs, the set of the processes whose input has it. */
+  /** For each bit of an input value, the set of processes whose input has that bit set. */
   readonly #digits: Int32Array;
   #loadedInputs: readonly number[] = [];
   readonly #crash: (Crash | undefined)[];
   readonly #crashRound: Int32Array;
-  /** For each process, the set of those that it reaches in the round of its crash. */
+  /** For each process, the set of processes that it reaches in the round of its crash. */
   readonly #reached: Int32Array;
-  /** The receivers that omissions take from a sender in a round, by `#messagesOf`. */
+  /** The receivers that miss a sender's message in a round, keyed by `#messagesOf`. */
   readonly #lost = new Map<number, ProcessSet>();
   #copiedOmissions: readonly Omission[] = NONE;
-  /** For each sender the first round in which an omission loses one of its messages. */
+  /** For each sender, the first round in which an omission drops one of its messages. */
   readonly #firstLoss: Int32Array;
-  /** The omissions seen so far: their sender and round, and whether they are send omissions. */
+  /** The omissions seen so far, keyed by process, round and whether they are send omissions. */
   readonly #omissions = new Set<number>();
-  /** Finds what is named twice. */
+  /** Scratch set for detecting duplicates. */
   readonly #seen: ProcessSet;
 
-  /** @throws RangeError if `model` is not a model: ask `modelFault` first */
+  /** @throws RangeError if `model` is invalid; call `modelFault` first */
   constructor(model: Model) {
     const { n, values = 2 } = model;
     this.model = { ...model };
@@ -60,8 +61,8 @@ export class PackedExecution {
   }
 
   /**
-   * Replaces the execution, or says why the new one is not an execution of the model. After a fault
-   * this object is of no use any more.
+   * Replaces the execution, or returns why the new one is invalid in this model. After a fault,
+   * this object must not be used again.
    */
   load({ inputs, crashes, omissions }: Execution): ExecutionFault | undefined {
     return (
@@ -71,7 +72,7 @@ export class PackedExecution {
     );
   }
 
-  /** The execution that was packed, in objects of its own. */
+  /** A deep copy of the execution that was packed. */
   copy(): Execution {
     const all = this.inputs.map((_, p) => p);
     const crashes = all.flatMap((process) => {
@@ -94,8 +95,8 @@ export class PackedExecution {
   }
 
   /**
-   * Word `w` of the processes that `p` reaches in `round`. Before its crash `p` counts as one of
-   * them.
+   * Word `w` of the set of processes that `p` reaches in `round`. Until `p` crashes, the set
+   * includes `p` itself.
    */
   sent(p: number, round: number, w: number): number {
     const crash = this.#crashRound[p]!;
@@ -120,7 +121,7 @@ export class PackedExecution {
     return p !== q && this.computes(p, round) && this.reaches(q, p, round);
   }
 
-  /** Word `w` of the processes that propose different values in the two executions. */
+  /** Word `w` of the set of processes whose inputs differ between the two executions. */
   differingInputs(other: PackedExecution, w: number): number {
     let set = 0;
     for (let i = w; i < this.#digits.length; i += this.#words)
@@ -129,8 +130,8 @@ export class PackedExecution {
   }
 
   /**
-   * A round before which `p` reaches the same processes in both executions; NEVER if it always
-   * does.
+   * A round before which `p` reaches the same processes in both executions, or NEVER if it does so
+   * in every round.
    */
   firstChange(other: PackedExecution, p: number): number {
     const loss = Math.min(this.#firstLoss[p]!, other.#firstLoss[p]!);
@@ -220,7 +221,7 @@ export class PackedExecution {
     return undefined;
   }
 
-  /** Adds the peers of `process` to `set`. Each may be named once, and `process` itself may not. */
+  /** Adds the peers of `process` to `set`, rejecting duplicates and `process` itself. */
   #loadPeers(
     peers: readonly number[],
     process: number,
@@ -295,13 +296,13 @@ export class PackedExecution {
     this.#firstLoss[sender] = Math.min(this.#firstLoss[sender]!, round);
   }
 
-  /** A number for the messages of one sender in one round. */
+  /** A unique key for one sender's messages in one round. */
   #messagesOf(sender: number, round: number): number {
     return this.model.n * round + sender;
   }
 }
 
-/** A fault of element `index` of a list, with the path from the execution. */
+/** Prefixes a fault's path with the list and index where it occurred. */
 function within(list: string, index: number, fault: ExecutionFault): ExecutionFault {
   return { ...fault, path: [list, index, ...fault.path] };
 }

@@ -3,12 +3,11 @@ import { isWithin, type Model } from './model.js';
 import { PackedExecution } from './packed-execution.js';
 
 /**
- * For each round, round 1 first, the processes from which `process` receives a message, in
- * increasing order; undefined from the round of its crash on. Together with the inputs this is the
- * full-information view: view(p,k) is view(p,k−1) with the views (q,k−1) of all q that p hears in
- * round k (theory: the synchronous crash model).
- * @throws RangeError if `model` is not a model, `execution` not one of its executions, or `process`
- * not one of its processes
+ * The processes that `process` hears from in each round, starting with round 1, in increasing
+ * order. An entry is undefined from the round of its crash on. Together with the inputs, this
+ * determines the full-information view: view(p,k) consists of view(p,k−1) and view(q,k−1) for every
+ * q that p hears from in round k (see docs/explanation/trust.md).
+ * @throws RangeError if `model`, `execution` or `process` is invalid
  */
 export function heard(
   model: Model,

@@ -2,9 +2,9 @@ import type { ProcessSelection, Proof, ProofLemma, Statement, Sum } from './proo
 import { evaluate, holds, ROUND, ROUNDS } from './proof.js';
 
 /**
- * The same text for cases of a lemma that differ only by when they happen (docs/how-to/proofs.md
- * says why). Undefined if the round matters: if the case speaks of a round that does not move along
- * with its own, or of the last one, after which no message is received.
+ * Returns a key shared by all cases of a lemma that differ only in their round (see
+ * docs/how-to/proofs.md). Returns undefined if the round matters, which it does if the case
+ * mentions the last round or a round that is not a fixed offset from its own.
  * @param numbers the values of all numbers in this case
  */
 export function keyInAnyRound(

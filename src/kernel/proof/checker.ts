@@ -22,20 +22,20 @@ import {
 } from './proof.js';
 import type { Case, ProofFault, ProofVerdict } from './verdict.js';
 
-/** The numbers that a lemma is used with are 0 to this one. */
+/** The maximum value of a lemma's numeric argument. The minimum is 0. */
 const MAX_NUMBER = 1000;
 
 /**
- * The checker gives up after this many steps in all, and in one case. A step is a statement. One
- * that takes more work than most counts as one more for each `WORK_PER_STEP`, and a new case, which
- * takes memory, as `STEPS_PER_CASE`.
+ * The step limits, in total and per case. Each statement is one step, and an expensive one costs an
+ * extra step per `WORK_PER_STEP` units of work. A new case uses memory, so it costs
+ * `STEPS_PER_CASE`.
  */
 const [MOST_STEPS, MOST_STEPS_IN_CASE] = [40_000_000, 4_000_000];
 const [WORK_PER_STEP, STEPS_PER_CASE] = [64, 20];
 
 const ONE = { constant: 1, plus: [], minus: [] } as const;
 
-/** How often a case uses another one, and where first. */
+/** How often a case uses another case, and where it first does so. */
 interface Use {
   readonly used: CheckedCase;
   readonly part: LemmaUse<number>;
@@ -43,8 +43,8 @@ interface Use {
 }
 
 /**
- * A case and the links of its chain, as far as they were counted. `uses` are the cases whose links
- * are still to be added; undefined before the case was checked.
+ * A case and the number of links counted for it so far. `uses` holds the cases whose links have yet
+ * to be added, and is undefined until the case has been checked.
  */
 interface CheckedCase extends Case {
   links: bigint;
@@ -54,20 +54,20 @@ interface CheckedCase extends Case {
 type Verdict = ProofVerdict | undefined;
 
 /**
- * Checks a proof for one model, without walking the chain that it stands for. It checks every lemma
- * once for each round, number of processes alive, and numbers that it is used with. Neither what
- * happened before that round nor the names of the processes can matter, and mostly not the round
- * itself (docs/how-to/proofs.md says why). Call `advance` until it answers.
+ * Checks a proof in one model without walking its chain. Each lemma is checked once per combination
+ * of round, number of live processes and numeric arguments. Earlier rounds and process names cannot
+ * affect the result, and usually the round cannot either (see docs/how-to/proofs.md). Call
+ * `advance` until it returns a verdict.
  * @lemma L3
  */
 export class ProofChecker {
   readonly model: Model;
   readonly #cases = new Map<number | string, CheckedCase>();
-  /** Cases as they were checked, each for all that are the same in other rounds. */
+  /** Checked cases, each representing all cases that differ from it only in their round. */
   readonly #examples = new Map<string, CheckedCase>();
-  /** Each case uses the next one. The last one is at work. */
+  /** The stack of open cases. Each one uses the next, and the last is the current case. */
   readonly #path: CheckedCase[] = [];
-  /** What the case at work was seen to use. */
+  /** The cases that the current case has used so far. */
   readonly #uses = new Map<CheckedCase, Use>();
   readonly #failures: FailurePattern;
   readonly #theorem: CheckedCase;
@@ -84,10 +84,10 @@ export class ProofChecker {
   #answer: Verdict;
 
   /**
-   * The checker freezes the proof, since it reads every part many times. It gives up when it would
-   * check more than `most`.
-   * @throws RangeError if `model` or `claim` is not valid (ask `modelFault` first), or if the ends
-   * of a lemma name a process that is not a parameter, or the failure of one process twice
+   * Freezes the proof, because the checker reads each part many times. The checker gives up rather
+   * than exceed the limit `most`.
+   * @throws RangeError if `model` or `claim` is invalid (call `modelFault` first), or if a lemma's
+   * `from` or `to` names a process twice or names one that is not a parameter
    */
   constructor(
     readonly proof: Proof<number>,
@@ -110,15 +110,15 @@ export class ProofChecker {
     this.#path.push(this.#theorem);
   }
 
-  /** The number of statements that were checked so far. */
+  /** The number of statements checked so far. */
   get steps(): number {
     return this.#steps;
   }
 
   /**
-   * Checks one more case, or gives the verdict. The first verdict is final.
-   * @throws RangeError if the proof cannot have come from the reader. Every later call throws too,
-   * since one case was not checked to its end.
+   * Checks one more case, or returns the verdict. The first verdict is final.
+   * @throws RangeError if the proof is malformed in a way that the parser rules out. Every later
+   * call throws too, because a case was left unfinished.
    */
   advance(): Verdict {
     if (this.#isInside) throw new RangeError('a case was not checked to its end');
@@ -129,8 +129,8 @@ export class ProofChecker {
   }
 
   /**
-   * Every case holds if the cases that it uses hold. So all of them hold, unless one uses itself
-   * through others.
+   * A case is valid if the cases that it uses are valid. So all cases are valid unless there is a
+   * cycle.
    */
   #next(): Verdict {
     const top = this.#path.at(-1);
@@ -148,7 +148,7 @@ export class ProofChecker {
     return undefined;
   }
 
-  /** Checks a case, unless it is the same as one that was checked in another round. */
+  /** Checks a case, unless an equivalent case was already checked for another round. */
   #examine(checked: CheckedCase): Verdict {
     const { lemma, alive, round, numbers } = checked;
     const { n, f, rounds } = this.model;
@@ -164,7 +164,7 @@ export class ProofChecker {
     return verdict;
   }
 
-  /** What was found out about a case holds for the same one in another round. */
+  /** Reuses the result of an equivalent case from another round. */
   #repeat(checked: CheckedCase, { round, links, uses }: CheckedCase): Verdict {
     checked.links = links;
     const later = checked.round - round;
@@ -176,13 +176,13 @@ export class ProofChecker {
     return this.#limit();
   }
 
-  /** Checks the body once. The parameters are the first processes, and the others follow. */
+  /** Checks the body once, numbering the parameters first and the other processes after them. */
   #check({ lemma, alive }: CheckedCase): Verdict {
     this.#failures.reset(alive);
     this.#isNamed.fill(false);
     this.#named.length = 0;
     for (let p = 0; p < (lemma?.processes.length ?? 0); p++) this.#name(p);
-    // Their rounds are in range: `#use` has checked them before it added this case.
+    // The rounds are in range, because `#use` checked them before adding this case.
     const from = this.#ends(lemma?.from ?? [], this.#named, this.#numbers, [])!;
     const to = this.#ends(lemma?.to ?? [], this.#named, this.#numbers, [])!;
     for (const failure of from) this.#failures.set(failure);
@@ -203,12 +203,12 @@ export class ProofChecker {
     return isOver ? { kind: 'too-long', case: this.#case } : undefined;
   }
 
-  /** Counts the work of a statement that takes more than most. */
+  /** Charges extra steps for an expensive statement. */
   #spend(work: number): void {
     this.#steps += Math.floor(work / WORK_PER_STEP);
   }
 
-  /** Checks statements in a row; to undo them, from the last to the first. */
+  /** Checks a sequence of statements, in reverse order when undoing them. */
   #run(statements: readonly Statement<number>[], undo: boolean): Verdict {
     for (let i = 0; i < statements.length; i++) {
       const statement = statements[undo ? statements.length - 1 - i : i]!;
@@ -249,7 +249,7 @@ export class ProofChecker {
       : otherwise;
   }
 
-  /** Checks the body for each of the `others`, which has the new name meanwhile. */
+  /** Checks the body once for each of `others`, with the new name bound to that process. */
   #naming(
     statement: Loop<number> | Let<number>,
     others: number[] | undefined,
@@ -267,9 +267,9 @@ export class ProofChecker {
   }
 
   /**
-   * Processes that send nothing from the lemma's round on are dead to the lemma, whatever they did
-   * before. All others must fail as the lemma says for its start, and then fail as it says for its
-   * end. To undo a lemma, start and end change places.
+   * Applies a lemma. Processes that send nothing from the lemma's round on count as dead, whatever
+   * they did earlier. The failures of the rest must match the lemma's `from`, and are replaced by
+   * its `to`. Undoing a lemma swaps `from` and `to`.
    */
   #use(use: LemmaUse<number>, undo: boolean): Verdict {
     const { n, f, rounds } = this.model;
@@ -302,7 +302,7 @@ export class ProofChecker {
     return undefined;
   }
 
-  /** The lemma, and the processes that stand for its parameters. They are all different. */
+  /** The lemma and its process arguments, which must be distinct. */
   #instance(use: LemmaUse<number>): readonly [ProofLemma<number>, readonly number[]] {
     const lemma = this.proof.lemmas[use.lemma];
     if (
@@ -361,8 +361,9 @@ export class ProofChecker {
   }
 
   /**
-   * Checks that a process is correct before and after the change of `changed`, and sees the same:
-   * the witness, or any process if none is named. After `round` only `differing` see a difference.
+   * Checks that the witness (or some process, if none is named) is correct and has the same view
+   * before and after `changed` changes. At the end of `round`, only the views of `differing`
+   * differ.
    */
   #link(
     link: Messages<number> | Proposal<number>,
@@ -386,7 +387,7 @@ export class ProofChecker {
     return has(differ, witness) ? this.#fault('link.view-differs', link, [witness]) : undefined;
   }
 
-  /** At most f processes fail: those that are not alive any more, and those that fail now. */
+  /** Checks that at most f processes are faulty, counting both dead and failing ones. */
   #budget(part: Statement<number> | ProofLemma<number> | undefined): Verdict {
     const crashes = this.model.n - this.#case.alive + this.#failures.faulty.length;
     return crashes > this.model.f
@@ -395,8 +396,8 @@ export class ProofChecker {
   }
 
   /**
-   * The failures at one end of a lemma; undefined if one is before the lemma's round or after the
-   * last one. No message is sent to the `dead`.
+   * The failures at one end of a lemma, or undefined if any is before the lemma's round or after
+   * the last round. Messages to `dead` processes are left out.
    */
   #ends(
     clauses: readonly Clause<number>[],
@@ -431,7 +432,7 @@ export class ProofChecker {
     }
   }
 
-  /** Whether the processes in `faulty` fail like this, and no others do. */
+  /** Whether exactly the processes in `faulty` fail, and exactly as `failures` says. */
   #areAll(faulty: readonly number[], failures: readonly Failure[]): boolean {
     let count = 0;
     for (const failure of failures) {
@@ -461,7 +462,7 @@ export class ProofChecker {
     this.#isNamed[p] = true;
   }
 
-  /** The selected processes in increasing order; undefined if there are too few. */
+  /** The selected processes in increasing order, or undefined if there are too few. */
   #selection(selection: ProcessSelection<number>): number[] | undefined {
     if (selection.kind === 'named') return selection.processes.map((it) => this.#process(it));
     const others: number[] = [];
@@ -517,8 +518,8 @@ export class ProofChecker {
 }
 
 /**
- * The ends of a lemma may name only its parameters: then they mean the same for every choice of
- * them. They may say only once how a process fails: otherwise the count in `#areAll` is wrong.
+ * A lemma's `from` and `to` may name only its parameters, so that they mean the same for all
+ * arguments. Each may name a process only once, or the count in `#areAll` would be wrong.
  */
 function assertOwn({ processes, from, to }: ProofLemma<number>): void {
   for (const clauses of [from, to]) {

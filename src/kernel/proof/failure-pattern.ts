@@ -1,14 +1,14 @@
 import { emptySet, has, insert, lowest, type ProcessSet, remove } from '../model/process-set.js';
 
-/** Why messages cannot be removed or restored, and the processes that show it. */
+/** Why messages cannot be removed or restored, and the processes involved. */
 export interface Obstacle {
   readonly code: 'proof.still-speaks' | 'proof.not-sent' | 'proof.not-missing' | 'proof.crashed';
   readonly processes: readonly number[];
 }
 
 /**
- * How one process fails. Before round `until` it reaches all others, in that round only those in
- * `reached` (undefined: none), and later none.
+ * How one process fails. It reaches everyone before round `until`, only `reached` in that round
+ * (nobody if undefined), and nobody afterwards.
  */
 export interface Failure {
   readonly process: number;
@@ -17,11 +17,11 @@ export interface Failure {
 }
 
 /**
- * How the processes that are alive at the start of a lemma's round fail, in that round or later.
- * They are numbered from 0. For a correct process `until` is the round after the last one.
+ * The failures, from a lemma's round on, of the processes that are alive at the start of that
+ * round. These processes are numbered from 0. For a correct process, `until` is rounds+1.
  */
 export class FailurePattern {
-  /** The processes that fail, in any order. */
+  /** The faulty processes, in any order. */
   readonly faulty: number[] = [];
   readonly everybody: ProcessSet;
   readonly #until: Int32Array;
@@ -36,7 +36,7 @@ export class FailurePattern {
     this.#reached = Array.from({ length: n }, () => emptySet(n));
   }
 
-  /** Starts again with this many processes alive, of which none fails. */
+  /** Resets the pattern to `alive` processes with no failures. */
   reset(alive: number): void {
     while (this.faulty.length > 0)
       this.set({ process: this.faulty[0]!, until: this.rounds + 1, reached: undefined });
@@ -52,7 +52,7 @@ export class FailurePattern {
     return this.#until[p]! <= this.rounds;
   }
 
-  /** Whether `p` sends nothing in `round` and later. */
+  /** Whether `p` sends nothing from `round` on. */
   isSilentFrom(p: number, round: number): boolean {
     return this.#until[p]! < round || (this.#until[p] === round && this.#reaches(p, undefined));
   }
@@ -70,7 +70,7 @@ export class FailurePattern {
     else this.#reached[process]!.set(reached);
   }
 
-  /** The processes that are alive at the start of `round`, without `p`. */
+  /** The processes other than `p` that are alive at the start of `round`. */
   othersIn(round: number, p: number): ProcessSet {
     const set = this.everybody.slice();
     for (const q of this.faulty) if (this.#until[q]! < round) remove(set, q);
@@ -82,7 +82,7 @@ export class FailurePattern {
     return this.#reached[p]!.slice();
   }
 
-  /** Removes messages of `round` from `p`, which must send nothing in later rounds. */
+  /** Removes messages that `p` sends in `round`. `p` must be silent in all later rounds. */
   remove(p: number, receivers: readonly number[], round: number): Obstacle | undefined {
     const until = this.#until[p]!;
     if (!this.isSilentFrom(p, round + 1)) return { code: 'proof.still-speaks', processes: [p] };
@@ -96,7 +96,7 @@ export class FailurePattern {
     return undefined;
   }
 
-  /** The reverse of `remove`. A process that reaches all others again fails one round later. */
+  /** The reverse of `remove`. Once `p` reaches everyone again, its failure moves a round later. */
   restore(p: number, receivers: readonly number[], round: number): Obstacle | undefined {
     const reached = this.reachedBy(p);
     for (const q of receivers) {
@@ -115,9 +115,9 @@ export class FailurePattern {
   }
 
   /**
-   * Adds to `differ` the processes that see a difference after the last round, if only its
-   * `members` do after `round`: a process sees one if it hears a process that has seen one before.
-   * Returns how many processes it looked at.
+   * Adds to `differ` every process whose views differ after the last round, given that only those
+   * of `members` differ after `round`. A difference spreads to everyone who hears from a process
+   * that has it. Returns the number of processes visited.
    * @lemma L1
    */
   spread(differ: ProcessSet, members: number[], round: number): number {

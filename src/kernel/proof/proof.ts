@@ -1,9 +1,9 @@
 /**
- * A proof as a person writes it on a page: lemmas with parameters and a theorem, for all n and f at
- * once. `Ref` is how one part refers to another: `string` is the name as written, `number` the
- * index once names are resolved. A lemma has its index in the list. A process has the number of
- * processes named before it. Numbers are n, f, rounds, alive, the lemma's round, and then the
- * lemma's own.
+ * A proof for all n and f: parameterised lemmas and a theorem. `Ref` is the type of a reference,
+ * either `string` for a name as written or `number` for a resolved index. Lemmas are indexed by
+ * their position in the list, and processes by the order in which they are named. Numbers are
+ * indexed in the order n, f, rounds, alive, the lemma's round, and then the lemma's numeric
+ * parameters.
  */
 export interface Proof<Ref> {
   readonly lemmas: readonly ProofLemma<Ref>[];
@@ -11,9 +11,9 @@ export interface Proof<Ref> {
 }
 
 /**
- * If the failures of an execution in round `round` and later are exactly those in `from`, a chain
- * leads to the same execution with the failures in `to`. The parameters `processes` stand for
- * different processes that are alive at the start of the round, and `numbers` for whole numbers.
+ * States that if an execution's failures from `round` on are exactly `from`, a chain leads to the
+ * same execution with the failures `to`. The parameters in `processes` are distinct processes that
+ * are alive at the start of that round, and those in `numbers` are integers.
  */
 export interface ProofLemma<Ref> {
   readonly name: string;
@@ -26,8 +26,8 @@ export interface ProofLemma<Ref> {
 }
 
 /**
- * `process` fails in `round`: in that round it reaches only the processes in `reaches` (with `but`:
- * all except these), and later none. A process that fails in round rounds+1 does not fail.
+ * `process` fails in `round`. In that round it reaches only `reaches` (or, with `but`, everyone
+ * else), and afterwards nobody. Failing in round rounds+1 means not failing at all.
  */
 export interface Clause<Ref> {
   readonly process: Ref;
@@ -36,7 +36,7 @@ export interface Clause<Ref> {
   readonly reaches: readonly Ref[];
 }
 
-/** A sum such as k+1: a constant, and numbers to add and to subtract. */
+/** A sum such as k+1: a constant, plus and minus some named numbers. */
 export interface Sum<Ref> {
   readonly constant: number;
   readonly plus: readonly Ref[];
@@ -46,16 +46,15 @@ export interface Sum<Ref> {
 export type End = 'lowest' | 'highest';
 
 /**
- * A choice of processes. `others` are all processes that are alive at the start of the lemma's
- * round and have no name here. `end` are the lowest or highest `count` of them, and `but` are all
- * of them except these.
+ * A set of processes. `others` selects the unnamed processes that are alive at the start of the
+ * lemma's round. `end` selects the lowest or highest `count` of those, and `but` selects the rest.
  */
 export type ProcessSelection<Ref> =
   | { readonly kind: 'named'; readonly processes: readonly Ref[] }
   | { readonly kind: 'others' }
   | { readonly kind: 'end' | 'but'; readonly end: End; readonly count: Sum<Ref> };
 
-/** Uses a lemma on these processes, from this round on. */
+/** Applies a lemma to the given processes, starting in the given round. */
 export interface LemmaUse<Ref> {
   readonly kind: 'use';
   readonly lemma: Ref;
@@ -65,7 +64,7 @@ export interface LemmaUse<Ref> {
 }
 
 /**
- * One link: removes or restores messages of one sender in one round. If no witness is named, any
+ * A link that removes or restores one sender's messages in one round. If no witness is named, any
  * process may be the witness.
  */
 export interface Messages<Ref> {
@@ -76,7 +75,7 @@ export interface Messages<Ref> {
   readonly witness: Ref | undefined;
 }
 
-/** One link: changes an input to `value`. Only the theorem may do this. */
+/** A link that changes an input to `value`. It is allowed only in the theorem. */
 export interface Proposal<Ref> {
   readonly kind: 'propose';
   readonly process: Ref;
@@ -84,7 +83,7 @@ export interface Proposal<Ref> {
   readonly witness: Ref | undefined;
 }
 
-/** Repeats `body` for each selected process, which has the name `name` there. */
+/** Repeats `body` with `name` bound to each selected process in turn. */
 export interface Loop<Ref> {
   readonly kind: 'for';
   readonly name: string;
@@ -93,7 +92,7 @@ export interface Loop<Ref> {
   readonly body: readonly Statement<Ref>[];
 }
 
-/** Names the lowest or highest of the others in `body`, which is the rest of the block. */
+/** Binds a name to the lowest or highest other process in `body`, the rest of the block. */
 export interface Let<Ref> {
   readonly kind: 'let';
   readonly name: string;
@@ -112,7 +111,7 @@ export interface Condition<Ref> {
   readonly otherwise: readonly Statement<Ref>[];
 }
 
-/** The links of `body` backwards, from its end to its start. */
+/** The links of `body` in reverse order. */
 interface Undo<Ref> {
   readonly kind: 'undo';
   readonly body: readonly Statement<Ref>[];
@@ -127,7 +126,7 @@ export type Statement<Ref> =
   | Condition<Ref>
   | Undo<Ref>;
 
-/** The indices of the last round and of the lemma's round among the numbers. */
+/** The indices of `rounds` and of the lemma's round in the list of numbers. */
 export const [ROUNDS, ROUND] = [2, 4] as const;
 
 /** The value of a sum. */

@@ -5,8 +5,8 @@ import type { Obstacle } from './failure-pattern.js';
 import type { ProofLemma, Statement } from './proof.js';
 
 /**
- * A lemma from one round on, with one number of processes alive at its start, and with one choice
- * of its numbers. The theorem is a case without a lemma, from round 1.
+ * An instance of a lemma: its starting round, the number of processes alive at that point, and its
+ * numeric arguments. The theorem is the case with no lemma, starting in round 1.
  */
 export interface Case {
   readonly lemma: ProofLemma<number> | undefined;
@@ -16,9 +16,9 @@ export interface Case {
 }
 
 /**
- * Why a case does not hold. `part` is the statement at fault, or the lemma as a whole. `processes`
- * and `found` are the processes and the number that are wrong. `named` are all processes that have
- * a name there, in the order in which they got it.
+ * Why a case is invalid. `part` is the offending statement, or the whole lemma. `processes` and
+ * `found` are the offending processes and number. `named` lists the processes that have a name at
+ * that point, in the order in which they were named.
  */
 export interface ProofFault {
   readonly code:
@@ -43,12 +43,12 @@ export interface ProofFault {
   readonly found: number | undefined;
 }
 
-/** A case that holds, and how many links the chain has that it stands for. */
+/** A valid case, with the number of links in its chain. */
 export interface ProvenCase extends Case {
   readonly links: bigint;
 }
 
-/** Every case that the theorem uses holds, so a chain of `links` links joins `start` and `end`. */
+/** Every case that the theorem uses is valid, so a chain of `links` links joins the two ends. */
 export interface ProofAccepted {
   readonly kind: 'accepted';
   readonly claim: Claim;
@@ -65,7 +65,7 @@ export interface ProofRejected {
   readonly fault: ProofFault;
 }
 
-/** The checker gave up: the proof takes more work than any sensible one. Nothing is known. */
+/** The checker reached its step limit. The proof is neither accepted nor rejected. */
 export interface ProofTooLong {
   readonly kind: 'too-long';
   readonly case: Case;

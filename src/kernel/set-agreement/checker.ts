@@ -10,22 +10,22 @@ import type {
 } from './verdict.js';
 import { Views } from './views.js';
 
-/** Some views of one execution, in increasing order, and the number of their simplex. */
+/** Some views from one execution, in increasing order, and the index of their simplex. */
 interface Face {
   readonly views: readonly number[];
   readonly index: number;
 }
 
-/** Faces by their views. Only faces that occur an odd number of times are in it. */
+/** The faces that occur an odd number of times, keyed by their views. */
 type Faces = Map<string, Face>;
 
 /**
- * Checks that simplices prove that no algorithm solves k-set agreement. The proof is in
- * docs/explanation/k-set.md. Call `push` for each simplex, then ask for the `verdict`.
+ * Checks that a set of simplices proves that no algorithm solves k-set agreement (see
+ * docs/explanation/k-set.md). Call `push` for each simplex, then call `verdict`.
  *
- * The verdict goes down through j = k, k−1, …, 1. c_k are all simplices. No face in the boundary
- * ∂c_j may know all values 0 … j. c_(j−1) are the faces in ∂c_j that know no value above j−1. In
- * the end the size of c_0 must be odd.
+ * Let c_k be the set of all simplices. For j = k, k−1, …, 1, no face in the boundary ∂c_j may know
+ * all values 0 … j, and c_(j−1) consists of the faces in ∂c_j that know no value above j−1.
+ * Finally, the size of c_0 must be odd.
  */
 export class SimplicesChecker {
   readonly model: SetAgreementModel;
@@ -36,7 +36,7 @@ export class SimplicesChecker {
   #count = 0;
   #rejected: SimplicesRejected | undefined;
 
-  /** @throws RangeError if `model` is not a model: ask `setAgreementModelFault` first */
+  /** @throws RangeError if `model` is invalid; call `setAgreementModelFault` first */
   constructor(model: SetAgreementModel) {
     this.model = { ...model };
     const fault = setAgreementModelFault(this.model);
@@ -44,14 +44,14 @@ export class SimplicesChecker {
     this.#execution = new PackedExecution(executionModel(this.model));
   }
 
-  /** The number of views and faces that are kept in memory. */
+  /** The number of views and faces held in memory. */
   get size(): number {
     return this.#views.count + this.#boundary.size;
   }
 
   /**
-   * Checks the next simplex. After a rejection every answer is that rejection. Do not change a
-   * simplex after pushing it.
+   * Checks the next simplex. Once the proof is rejected, every call returns that rejection. Do not
+   * mutate a simplex after pushing it.
    */
   push({ execution, processes }: Simplex): SimplicesRejected | undefined {
     if (this.#rejected) return this.#rejected;
@@ -67,7 +67,7 @@ export class SimplicesChecker {
     return undefined;
   }
 
-  /** What the simplices pushed so far prove. More may be pushed afterwards. */
+  /** Returns what the simplices pushed so far prove. You can push more afterwards. */
   verdict(): SimplicesVerdict {
     if (this.#rejected) return this.#rejected;
     if (this.#count === 0) return rejected({ code: 'simplices.empty' }, 0);
@@ -89,7 +89,7 @@ export class SimplicesChecker {
     return { kind: 'accepted', claim: 'set-agreement', model, simplices, views };
   }
 
-  /** The processes must be k + 1 different ones, each correct in the loaded execution. */
+  /** Checks that there are k + 1 distinct processes, all correct in the loaded execution. */
   #faultOf(processes: readonly number[]): SimplexFault | undefined {
     const { n, agreement } = this.model;
     if (processes.length !== agreement + 1)
@@ -105,7 +105,7 @@ export class SimplicesChecker {
     return undefined;
   }
 
-  /** The values that the views of a face know together, as a set of bits. */
+  /** The values known to any view of a face, as a bit set. */
   #knows({ views }: Face): number {
     return views.reduce((set, view) => set | this.#views.knows[view]!, 0);
   }
@@ -123,7 +123,7 @@ function rejected(fault: SimplicesFault, index: number): SimplicesRejected {
   return { kind: 'rejected', fault, index };
 }
 
-/** The set of the values 0 … `value`, as bits. */
+/** The values 0 … `value`, as a bit set. */
 function upTo(value: number): number {
   return (1 << (value + 1)) - 1;
 }
@@ -139,8 +139,8 @@ function boundaryOf(simplices: readonly Face[]): Faces {
 }
 
 /**
- * Adds each face of a simplex that is not in the boundary, and removes each face that is. A face is
- * the simplex without one of its views.
+ * Toggles each face of a simplex in the boundary, which adds it mod 2. A face is the simplex with
+ * one view removed.
  */
 function toggleFaces(boundary: Faces, { views, index }: Face): void {
   for (const left of views) {

@@ -8,32 +8,32 @@ import {
 } from '../model/model.js';
 
 /**
- * The synchronous model with the task of k-set agreement, where k is `agreement`. Every process
- * proposes one of the values 0 … k. The correct processes decide at most k different values, and
- * each of these was proposed. For k = 1 the task is consensus.
+ * The synchronous model for k-set agreement, where k is `agreement`. Inputs are 0 … k. The correct
+ * processes must decide at most k distinct values, each of which is some process's input. For k = 1
+ * this is consensus.
  */
 export interface SetAgreementModel extends Omit<Model, 'values'> {
   readonly agreement: number;
 }
 
-/** The processes propose k + 1 values, and a model has at most `MAX_VALUES`. */
+/** There are k + 1 input values, and a model allows at most `MAX_VALUES`. */
 export const MAX_AGREEMENT = MAX_VALUES - 1;
 
-/** The checker builds every view, so it judges only executions of at most this many messages. */
+/** Maximum number of messages per execution, since this checker builds every view. */
 export const MAX_MESSAGES = 1_000_000;
 
-/** Why some data is not a model of k-set agreement. */
+/** Why a k-set agreement model is invalid. */
 export type SetAgreementModelFault =
   | ModelFault
   | { readonly code: 'simplices.agreement'; readonly path: Path; readonly found: number }
   | { readonly code: 'simplices.model-size'; readonly path: Path; readonly found: number };
 
-/** The model of the executions: they have one value more than may be decided. */
+/** The model of the underlying executions, which have k + 1 input values. */
 export function executionModel({ n, f, rounds, failures, agreement }: SetAgreementModel): Model {
   return { n, f, rounds, ...(failures === undefined ? {} : { failures }), values: agreement + 1 };
 }
 
-/** Why `model` is not such a model; undefined if it is one. */
+/** Returns why `model` is invalid, or undefined if it is valid. */
 export function setAgreementModelFault(
   model: SetAgreementModel,
 ): SetAgreementModelFault | undefined {

@@ -3,23 +3,23 @@ import type { Path } from '../model/model.js';
 import type { SetAgreementModel } from './model.js';
 
 /**
- * An execution, and k + 1 different processes that are correct in it. The vertices of the simplex
- * are the views of these processes.
+ * An execution and k + 1 distinct processes that are correct in it. Their views are the vertices of
+ * the simplex.
  */
 export interface Simplex {
   readonly execution: Execution;
   readonly processes: readonly number[];
 }
 
-/** One vertex of a face: a process, and the values that its view knows. */
+/** A vertex of a face: a process and the values that it knows. */
 export interface Vertex {
   readonly process: number;
   readonly knows: readonly Value[];
 }
 
 /**
- * Why some data is not a simplex. `path` leads to the fault: from the simplex to its `processes`,
- * and from the execution to everything else.
+ * Why a simplex is invalid. `path` locates the fault. It is relative to the simplex for a fault in
+ * `processes`, and relative to the execution otherwise.
  */
 export type SimplexFault =
   | ExecutionFault
@@ -35,9 +35,10 @@ export type SimplexFault =
     };
 
 /**
- * Why correct simplices prove nothing together. `open-face`: the vertices of a face together know
- * all values 0 … `level`, and the face belongs to an odd number of simplices of that dimension.
- * `even`: in the end `found` views are left that know only 0, and this number is even.
+ * Why a set of valid simplices is not a proof.
+ * - `open-face`: a face knows all values 0 … `level`, but belongs to an odd number of simplices of
+ * that dimension.
+ * - `even`: the number of remaining views that know only 0, `found`, is even.
  */
 export type SimplicesFault =
   | { readonly code: 'simplices.empty' }
@@ -49,8 +50,8 @@ export type SimplicesFault =
   | { readonly code: 'simplices.even'; readonly found: number };
 
 /**
- * `index` (from 0) is the number of the simplex that is wrong or has the open face. For a fault of
- * all simplices together it is the last one.
+ * `index` (from 0) identifies the simplex that is invalid or has the open face. For a fault of the
+ * whole set, it is the last simplex.
  */
 export interface SimplicesRejected {
   readonly kind: 'rejected';

@@ -1,22 +1,22 @@
 import type { PackedExecution } from '../model/packed-execution.js';
 
 /**
- * Numbers full-information views: two views have the same number if and only if they are equal.
- * view(p,0) is p with its input, and view(p,k) is view(p,k−1) with the views (q,k−1) of all q that
- * p hears in round k (theory: the synchronous crash model).
+ * Interns full-information views, so that two views get the same number if and only if they are
+ * equal. view(p,0) is p and its input. view(p,k) consists of view(p,k−1) and view(q,k−1) for every
+ * q that p hears from in round k (see docs/explanation/trust.md).
  */
 export class Views {
   readonly #numbers = new Map<string, number>();
   /** The process of each view. */
   readonly process: number[] = [];
-  /** The values that each view knows, as a set of bits. */
+  /** The values that each view knows, as a bit set. */
   readonly knows: number[] = [];
 
   get count(): number {
     return this.process.length;
   }
 
-  /** The view of each process after the last round; undefined if the process has crashed. */
+  /** Each process's view after the last round, or undefined if the process has crashed. */
   of(pattern: PackedExecution, inputs: readonly number[]): readonly (number | undefined)[] {
     let views: readonly (number | undefined)[] = inputs.map((input, p) =>
       this.#number(`${p}=${input}`, p, 1 << input),
