@@ -1,13 +1,13 @@
 import type { WindowProof } from '../../kernel/lying/checker.js';
 
-/** A proof with the names that its doubles have in a file, as in `p1=0`. */
+/** A proof together with its doubles' names, such as `p1=0`. */
 export interface NamedWindows extends WindowProof {
   readonly names: readonly string[];
 }
 
 /**
- * For the groups a, b and c with an input, the groups that they hear. The short form does without
- * the two corners of the hexagon that are in no window.
+ * The groups that each copy of the groups a, b and c hears from. The short form omits the two
+ * corners of the hexagon that are in no window.
  */
 const SHAPES = {
   hexagon: { a0: 'b0 c1', b0: 'a0 c0', c0: 'a1 b0', a1: 'b1 c0', b1: 'a1 c1', c1: 'a0 b1' },
@@ -17,8 +17,9 @@ const SHAPES = {
 const WINDOWS = ['b0 c0', 'c0 a1', 'a1 b1'];
 
 /**
- * The proof that n processes cannot solve consensus if f may lie: three groups of at most f
- * processes lie in turn. Undefined unless 2 ≤ n ≤ 3f, since otherwise there is an algorithm.
+ * Builds the proof that consensus is impossible with n processes and up to f Byzantine failures.
+ * Three groups of at most f processes are Byzantine in turn. Returns undefined unless 2 ≤ n ≤ 3f,
+ * since an algorithm exists otherwise.
  */
 export function lyingProof(
   { n, f }: { readonly n: number; readonly f: number },

@@ -3,7 +3,7 @@ import { count, plural, range } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import type { NamedWindows } from './construction.js';
 
-/** As in "p0 lies": the processes that have no double in a window. */
+/** Names the processes that have no double in a window, as in "p0 lies". */
 export function liarWords({ n, doubles }: WindowProof, members: readonly number[]): string {
   const correct = new Set(members.map((it) => doubles[it]!.process));
   const liars = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.has(p));

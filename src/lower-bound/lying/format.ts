@@ -18,14 +18,14 @@ import { modelDiagnostic } from '../chain/explain-execution.js';
 import type { NamedWindows } from './construction.js';
 import { explainWindowFault, liarWords } from './explain.js';
 
-/** A proof as it was read. `fault` says where and why the kernel rejects it. */
+/** A parsed and checked proof. `fault` is the diagnostic if the kernel rejects it. */
 export interface CheckedWindows {
   readonly kind: 'windows';
   readonly proof: NamedWindows;
   readonly fault: Diagnostic | undefined;
 }
 
-/** The hexagon for 1,000 processes has 14 MB, and one window of it takes n² steps to check. */
+/** The hexagon for 1,000 processes is 14 MB, and checking one window takes n² steps. */
 const [MOST_BYTES, MOST_WINDOWS] = [32 << 20, 1000];
 
 /** Reads a file in the format `sameview/windows`, and checks the proof in it. */
@@ -33,7 +33,7 @@ export function checkWindows(chunks: TextSource): Promise<CheckedWindows | Inval
   return read(chunks, ({ reading }) => new TextReader(new WindowsGrammar(), MOST_BYTES, reading));
 }
 
-/** A proof as such a file. */
+/** Serialises a proof in the `sameview/windows` format. */
 export function formatWindows(proof: NamedWindows): string {
   const { n, f, doubles, windows, names } = proof;
   const named = (all: readonly number[]): string => all.map((it) => names[it]).join(' ');
@@ -46,13 +46,13 @@ export function formatWindows(proof: NamedWindows): string {
   ].join('\n');
 }
 
-/** A letter tells apart doubles of one process with the same input. */
+/** A letter distinguishes doubles of the same process with the same input. */
 const NAME = /^p(0|[1-9]\d{0,8})=(\d)[a-z]?$/;
 const WORDS = /[^ \t,]+/g;
 
 const HINT = 'write a double as "p1=0 hears p0=1 p2=0" and a window as "p1=0 p2=0"';
 
-/** Doubles and windows may stand in any order, so names are looked up at the end. */
+/** Doubles and windows may appear in any order, so names are resolved at the end. */
 class WindowsGrammar implements TextGrammar<CheckedWindows> {
   readonly format = 'windows';
   #model = { n: 0, f: 0 };
@@ -108,7 +108,7 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
     return undefined;
   }
 
-  /** A name that was not declared gets an index behind all doubles, which the kernel rejects. */
+  /** An undeclared name gets an out-of-range index, which the kernel rejects. */
   readonly #indexOf = (name: string): number => {
     if (!this.#indexes.has(name)) this.#indexes.set(name, this.#indexes.size);
     return this.#indexes.get(name)!;

@@ -17,10 +17,7 @@ import {
 } from '../../kernel/proof/proof.js';
 import { type Change, crashChange, type Link } from '../chain/derivation.js';
 
-/**
- * A lemma with all that it is used on, by name; the theorem where there is none. `alive` are in
- * increasing order.
- */
+/** A lemma with its arguments, or the theorem if there is no lemma. `alive` is sorted. */
 export interface AppliedLemma {
   readonly lemma: ProofLemma<number> | undefined;
   readonly processes: readonly number[];
@@ -30,8 +27,8 @@ export interface AppliedLemma {
 }
 
 /**
- * One thing that a body does, in at least one link. `failing`: how processes fail after it;
- * `proposals`: the inputs that differ after it from those before.
+ * A step of a body, with at least one link. `failing` lists the failures after it, and `proposals`
+ * the inputs that it changes.
  */
 export interface BodyStep {
   readonly action: BodyAction;
@@ -40,16 +37,13 @@ export interface BodyStep {
   readonly proposals: readonly Change[];
 }
 
-/**
- * A link, a lemma on some processes (backwards where it is undone), or all that a loop does for one
- * process.
- */
+/** A link, a use of a lemma (reversed if undone), or one iteration of a loop. */
 export type BodyAction =
   | { readonly kind: 'link'; readonly link: Link }
   | { readonly kind: 'use'; readonly applied: AppliedLemma; readonly back: boolean }
   | LoopTurn;
 
-/** What a loop does for one process; `from`: how processes fail before it. */
+/** One iteration of a loop. `from` lists the failures before it. */
 export interface LoopTurn {
   readonly kind: 'turn';
   readonly process: number;
@@ -57,16 +51,13 @@ export interface LoopTurn {
   readonly steps: () => readonly BodyStep[];
 }
 
-/**
- * Goes through the body of a lemma with the names that its processes have there, and notes the
- * links and the lemmas that it uses.
- */
+/** Interprets a lemma's body for concrete processes, recording its links and lemma uses. */
 export class Body {
   readonly #names: number[] = [];
   readonly #numbers: readonly number[];
-  /** How processes fail at this point; another array after each change. */
+  /** The current failures. Each change replaces the array. */
   #failing: readonly Crash[] = [];
-  /** The processes that are alive, by those that are gone. */
+  /** Caches the live processes for each set of dead ones. */
   readonly #alive = new Map<string, readonly number[]>();
   #steps: BodyStep[] = [];
 
@@ -79,14 +70,14 @@ export class Body {
     this.#numbers = numbersOf(applied, model);
   }
 
-  /** What is done from the start of the lemma to its end. */
+  /** The steps from the start of the lemma to its end. */
   steps(): readonly BodyStep[] {
     const { lemma, processes } = this.applied;
     const failing = crashesOf(lemma?.from ?? [], this.applied, this.model);
     return this.#stepsFrom(processes, failing, lemma?.body ?? this.proof.theorem, false);
   }
 
-  /** What these statements do where these have names, and these fail. */
+  /** The steps of these statements, given the named processes and the initial failures. */
   #stepsFrom(
     names: readonly number[],
     failing: readonly Crash[],
@@ -138,7 +129,7 @@ export class Body {
     const done = this.#steps;
     for (const process of (first === 'lowest') === back ? range.toReversed() : range) {
       const from = this.#failing;
-      // The steps of a turn are computed again on demand: keeping them all would take gigabytes.
+      // An iteration's steps are recomputed on demand, since keeping them would take gigabytes.
       const steps = () => this.#stepsFrom([...outer, process], from, body, back);
       const inside = steps();
       this.#steps = done;
@@ -202,7 +193,7 @@ export class Body {
     return this.applied.alive.filter((p) => processes.has(p));
   }
 
-  /** Most uses of lemmas in a body find the same processes gone. */
+  /** Cached, because most lemma uses in a body have the same dead processes. */
   #aliveWithout(gone: readonly Crash[]): readonly number[] {
     const key = gone.map(({ process }) => process).join();
     const alive = this.#alive.get(key) ?? without(this.applied.alive, gone);
@@ -215,7 +206,7 @@ export class Body {
   }
 
   /**
-   * The process that is named, or the lowest correct one that does not hear of what `differ` see
+   * The named witness, or else the lowest correct process that no difference in `differ` reaches
    * after the round.
    */
   #witness(
@@ -235,7 +226,7 @@ export class Body {
     );
   }
 
-  /** The last round in which one of these sends. */
+  /** The last round in which any of these processes sends. */
   #lastRoundOf(processes: ReadonlySet<number>): number {
     const rounds = [...processes].map((p) => this.#crashOf(p)?.round ?? this.model.rounds);
     return Math.max(...rounds);
@@ -251,12 +242,12 @@ export class Body {
     return evaluate(sum, this.#numbers);
   }
 
-  /** The processes that have no name here. */
+  /** The processes that have no name in this scope. */
   #others(): readonly number[] {
     return this.applied.alive.filter((p) => !this.#names.includes(p));
   }
 
-  /** Those alive at the start of a round, without this process. */
+  /** The processes other than `process` that are alive at the start of `round`. */
   #othersIn(round: number, process: number): readonly number[] {
     const gone = this.#failing.filter((crash) => crash.round < round);
     return without(this.applied.alive, [{ process }, ...gone]);
@@ -277,7 +268,7 @@ export function linksOf(steps: readonly BodyStep[]): bigint {
   return steps.reduce((sum, { links }) => sum + links, 0n);
 }
 
-/** The inputs that differ after the steps from those before. */
+/** The inputs that the steps change. */
 export function proposalsIn(steps: readonly BodyStep[]): readonly Change[] {
   const changed = new Map<number, Change>();
   // There are only two values, so a second change of an input undoes the first.
@@ -305,9 +296,9 @@ function numbersOf(
 }
 
 /**
- * How the processes of a lemma fail: exactly as the kernel's `ProofChecker` reads it, since the
- * next part of the chain goes on from there. A process that a clause names counts as reached even
- * if it has crashed before; "all but these" leaves out those that have crashed before.
+ * The crashes that a lemma's clauses describe. This must match `ProofChecker` exactly, because the
+ * chain continues from here: a receiver named in a clause counts as reached even if it has already
+ * crashed, whereas "all but" excludes crashed processes.
  */
 export function crashesOf(
   clauses: readonly Clause<number>[],

@@ -40,7 +40,7 @@ export function explainVerdict(
   return diagnosticOf(fault.code, at(path), `${nameOf(fault.case)}: ${message}`, hint);
 }
 
-/** The path to a part of a proof; without a part, to the theorem. */
+/** The path to a part of a proof, or to the theorem if no part is given. */
 function pathTo(proof: object, part: object | undefined): Path {
   return part === undefined ? ['theorem'] : (find(proof, part, []) ?? []);
 }
@@ -55,7 +55,7 @@ function find(value: unknown, part: object, path: Path): Path | undefined {
   return undefined;
 }
 
-/** The names of processes at one place of a proof, and whether its statements are undone there. */
+/** The process names in scope at a point in a proof, and whether it is inside an `undo`. */
 interface Context {
   readonly names: readonly string[];
   readonly isUndone: boolean;

@@ -27,8 +27,8 @@ import {
 } from './body.js';
 
 /**
- * The chain that a proof stands for, from α^0 on; each lemma is expanded on demand. The kernel has
- * accepted the proof, and knows how long the chain of each lemma is.
+ * The chain that an accepted proof describes, starting at α^0. Lemmas are expanded lazily, using
+ * the lengths that the kernel computed.
  */
 export function expand(proof: Proof<number>, accepted: ProofAccepted): IterableChain {
   const { model } = accepted;
@@ -36,10 +36,10 @@ export function expand(proof: Proof<number>, accepted: ProofAccepted): IterableC
   return iterable({ model, start: allPropose(model.n, 0), derivation, ...PROOF_NAMES });
 }
 
-/** Makes derivations of what lemmas do, each on demand. */
+/** Builds the derivation of each lemma on demand. */
 class Expansion {
   readonly #model: Model;
-  /** The number of links of each lemma, by all that it depends on. */
+  /** The number of links of each case, keyed by everything that it depends on. */
   readonly #links: ReadonlyMap<string, bigint>;
 
   constructor(
@@ -60,7 +60,7 @@ class Expansion {
     return new Body(this.proof, this.#model, applied, this.#lengthOf).steps();
   }
 
-  /** Steps in sequence, under a name; `from`: how processes fail before them. */
+  /** A named sequence of steps. `from` lists the failures before them. */
   #stretch(title: string, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
     const until = (i: number) => changesOf(from, steps.slice(0, i));
     const parts = this.#partsOf(steps);
@@ -91,7 +91,7 @@ class Expansion {
     return action.back ? reverse(lemma) : lemma;
   }
 
-  /** A turn of more than one part is a part by itself, named after its link if it has one. */
+  /** An iteration with several parts becomes one part, named after its link if it has one. */
   #turn({ process, from, steps }: LoopTurn): Derivation {
     const inside = steps();
     if (inside.length === 1) return this.#derivation(inside[0]!.action);
@@ -121,7 +121,7 @@ class Expansion {
     this.#links.get(keyOf({ ...applied, alive: applied.alive.length }))!;
 }
 
-/** What these steps change, where `from` fail before them. */
+/** The net changes made by these steps, starting from the failures `from`. */
 function changesOf(from: readonly Crash[], steps: readonly BodyStep[]): readonly Change[] {
   const last = steps.at(-1);
   return last === undefined ? [] : [...proposalsIn(steps), ...crashesBetween(from, last.failing)];

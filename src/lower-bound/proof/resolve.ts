@@ -11,13 +11,10 @@ import type {
 } from '../../kernel/proof/proof.js';
 import { count } from '../../text/count.js';
 
-/**
- * The numbers that every proof can speak of; in a lemma its round and its own numbers come after
- * them.
- */
+/** The built-in numbers. In a lemma, they are followed by its round and its numeric parameters. */
 const NUMBERS = ['n', 'f', 'rounds', 'alive'];
 
-/** A name that does not fit, and where it stands. It is thrown only within this file. */
+/** A name resolution error and its path. It never escapes this file. */
 class Misfit extends Error {
   constructor(
     readonly code: Code,
@@ -32,7 +29,7 @@ export type Resolved =
   | { readonly kind: 'resolved'; readonly proof: Proof<number> }
   | { readonly kind: 'invalid'; readonly fault: Misfit };
 
-/** Finds what every name means: which lemma, which of the processes named so far, which number. */
+/** Resolves each name to a lemma, a process in scope, or a number. */
 export function resolve({ lemmas, theorem }: Proof<string>): Resolved {
   try {
     const resolved = lemmas.map((lemma, i) => resolveLemma(lemma, lemmas, ['lemmas', i]));
@@ -63,7 +60,7 @@ function resolveLemma(
   return { ...lemma, from, to, body: scope.block(lemma.body, [...path, 'body']) };
 }
 
-/** The names that are known at a place, each standing for its place in the list. */
+/** The names in scope. Each resolves to its index in the list. */
 class Scope {
   readonly #processes: string[] = [];
   readonly #numbers = [...NUMBERS];
@@ -175,7 +172,7 @@ class Scope {
     }
   }
 
-  /** A block in which one process more has a name. */
+  /** Resolves a block with one more process name in scope. */
   #naming(
     { name, body }: { readonly name: string; readonly body: readonly Statement<string>[] },
     path: Path,

@@ -1,8 +1,8 @@
 import type { Model } from '../../kernel/model/model.js';
 
 /**
- * The textbook's proof for any n, f and rounds ≤ min(f, n−2), with comments to read aloud (theory,
- * any f: the textbook recursion). Nothing trusts it: it is checked like any other.
+ * The textbook proof for any n, f and rounds ≤ min(f, n−2), with explanatory comments (see
+ * docs/how-to/proofs.md). It is checked like any other proof.
  */
 export function textbookProof({ n, f, rounds }: Model): string {
   return `sameview/proof 1

@@ -7,9 +7,9 @@ import type { Work } from '../../work.js';
 import { type Chain, stepsFrom } from '../chain/chain.js';
 
 /**
- * A chain of executions from α^0 to α^n, each a step. Sets of processes are bit sets: `faulty` of
- * each step, and `unfit` of each link from a step to the next, the processes that cannot be its
- * witness: they are faulty in one of the two, or tell them apart.
+ * A chain from α^0 to α^n whose executions are called steps. `faulty` has a bit set for each step.
+ * `unfit` has one for each link: the processes that cannot witness it, because they are faulty on
+ * either side or can distinguish the two sides.
  */
 export interface Staircase {
   readonly steps: readonly Execution[];
@@ -17,12 +17,12 @@ export interface Staircase {
   readonly unfit: readonly number[];
 }
 
-/** A link may take the place of so many of the chain's. */
+/** Maximum number of original links that one new link may replace. */
 const REACH = 64;
 
 /**
- * Some of the executions of a chain, as few as do, such that of each link at most `most` processes
- * are unfit. At most 31 processes: a set is one word.
+ * Picks as few executions of a chain as possible such that each link has at most `most` unfit
+ * processes. Supports up to 31 processes, since a set is one word.
  */
 export function* coarsenChain(chain: Chain, most: number): Work<Staircase> {
   const executions = Array.from(stepsFrom(chain), ({ execution }) => execution);
@@ -55,9 +55,7 @@ function comparison(model: Model): (one: Execution, other: Execution) => number 
   };
 }
 
-/**
- * The places on a shortest way from 0 to `count` − 1 in steps that are allowed and not too long.
- */
+/** A shortest path from 0 to `count` − 1 that uses only allowed steps of bounded length. */
 function* fewest(
   count: number,
   isAllowed: (from: number, to: number) => boolean,
@@ -75,7 +73,7 @@ function* fewest(
   return way;
 }
 
-/** From where `to` is reached with the fewest steps. */
+/** The predecessor of `to` on a shortest path. */
 function nearest(
   distance: readonly number[],
   to: number,

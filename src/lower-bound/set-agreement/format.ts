@@ -18,7 +18,7 @@ import { formatExecution, type NotationFault, parseExecution } from '../chain/no
 import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
 import { setAgreementModelText } from './provable.js';
 
-/** Reads simplices from bytes as they arrive. */
+/** Reads simplices from a stream of bytes. */
 export function readSimplices(chunks: Chunks, sink: SimplexSink): Promise<ReadResult> {
   return read<ReadResult>(
     chunks,
@@ -37,12 +37,9 @@ export function simplexLine({ execution, processes }: Simplex): string {
 
 /** Receives simplices while they are read. */
 export interface SimplexSink {
-  /** Takes the model, before any simplex. `setAgreementModelFault` has accepted it. */
+  /** Receives the model, already validated, before any simplex. */
   model(model: SetAgreementModel): void;
-  /**
-   * Takes the next simplex. A path stops the reader: it leads, within the simplex, to what is
-   * wrong.
-   */
+  /** Receives the next simplex. To stop the reader, return the path to a fault in the simplex. */
   simplex(simplex: Simplex, at: Position): Path | undefined;
 }
 
@@ -54,8 +51,8 @@ const MODEL: ModelGrammar = {
 };
 
 /**
- * The text format of simplices. After the model, `n=5 f=2 rounds=1 agreement=2`, stands one simplex
- * per line, its processes before its execution: `p0,p1,p2 00012 p3@1-p0`.
+ * The text format for simplices. The model line (`n=5 f=2 rounds=1 agreement=2`) is followed by one
+ * simplex per line: its processes, then its execution, as in `p0,p1,p2 00012 p3@1-p0`.
  */
 class SimplicesGrammar implements TextGrammar<ReadResult> {
   readonly format = 'simplices';
@@ -132,7 +129,7 @@ const HINT =
   'write a simplex as "p0,p1,p2 00012 p3@1-p0": its processes, then the inputs and ' +
   'crashes of its execution';
 
-/** The offset of a process in the list of names; without an index, that of the list. */
+/** The offset of a process in the list of names, or of the list if no index is given. */
 function offsetOf(names: string, index: string | number | undefined): number {
   return index === undefined
     ? 0

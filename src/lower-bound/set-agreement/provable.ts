@@ -4,15 +4,15 @@ import { beyondBound } from '../chain/provable.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 
 /**
- * Why there are no simplices that prove that k-set agreement takes more than this model's rounds;
- * undefined where there are. For 2 ≤ k.
+ * Explains why no simplices can prove that k-set agreement needs more rounds than this model has.
+ * Returns undefined if such a proof exists. Requires k ≥ 2.
  */
 export function notProvable(model: SetAgreementModel): Diagnostic | undefined {
   const proof = `proof for ${setAgreementModelText(model, ', ')}`;
   return beyondBound(failuresOf(model).setAgreement, model, proof, model.agreement + 1);
 }
 
-/** A model as in a file: `n=5 f=2 rounds=1 agreement=2`, and `failures` if not crashes. */
+/** Formats a model line, such as `n=5 f=2 rounds=1 agreement=2`. Crashes are implied. */
 export function setAgreementModelText(model: SetAgreementModel, separator = ' '): string {
   const { n, f, rounds, agreement, failures = 'crash' } = model;
   const sizes = [`n=${n}`, `f=${f}`, `rounds=${rounds}`, `agreement=${agreement}`];

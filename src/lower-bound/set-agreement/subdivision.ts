@@ -11,18 +11,19 @@ import { textbook } from '../chain/textbook.js';
 import { coarsenChain, type Staircase } from './coarsen-chain.js';
 
 /**
- * The sizes up to which simplices are generated: a set of processes is one word; the other two
- * bound time and memory.
+ * Limits on generation. A set of processes must fit in one word; the other limits bound time and
+ * memory.
  */
 const LIMITS = { processes: 31, links: 40_000, orders: 1e10, simplices: 3_000_000 };
 
 /**
- * Simplices that prove that k-set agreement takes more than `rounds` rounds, for any model in which
- * it does (ask `notProvable` first). A chain for consensus, in which at most `rounds` processes
- * fail, is taken k times: the points N ≥ x_1 ≥ … ≥ x_k ≥ 0 stand for the merged executions, Kuhn's
- * triangulation of them is subdivided at what its simplices' witnesses see, and what is counted
- * twice is left out (docs/explanation/k-set.md).
- * @throws LimitReached if that is too much work
+ * Generates simplices that prove that k-set agreement needs more than `rounds` rounds. Call
+ * `notProvable` first.
+ *
+ * Each point N ≥ x_1 ≥ … ≥ x_k ≥ 0 merges k executions of a consensus chain with at most `rounds`
+ * failures. Kuhn's triangulation of these points is subdivided at the witnesses' views, and
+ * duplicates cancel (see docs/explanation/k-set.md).
+ * @throws LimitReached if the proof would be too large
  */
 export function* subdivision(model: SetAgreementModel): Work<readonly Simplex[]> {
   if (model.rounds === 0) return [unheard(model)];
@@ -44,7 +45,7 @@ export function* subdivision(model: SetAgreementModel): Work<readonly Simplex[]>
   return [...kept.values()];
 }
 
-/** Without a round, each process knows only its own input: k + 1 different ones suffice. */
+/** With no rounds, each process knows only its own input, so k + 1 distinct inputs suffice. */
 function unheard({ n, agreement }: SetAgreementModel): Simplex {
   const inputs = Array.from({ length: n }, (_, p) => (p <= agreement ? p : 0));
   return {
@@ -53,9 +54,7 @@ function unheard({ n, agreement }: SetAgreementModel): Simplex {
   };
 }
 
-/**
- * A chain with room for k at once: of n processes one is left that is unfit for none of k links.
- */
+/** A chain in which any k links have a common witness. */
 function* stairsOf({ n, rounds, agreement }: SetAgreementModel): Work<Staircase> {
   if (n > LIMITS.processes)
     throw new LimitReached(`n=${n} exceeds the limit of ${LIMITS.processes} processes`);
@@ -72,12 +71,12 @@ function* stairsOf({ n, rounds, agreement }: SetAgreementModel): Work<Staircase>
   return stairs;
 }
 
-/** Every point has about 2^k·k! ways to grow, and there are about N^k/k! of them. */
+/** There are about N^k/k! points, and each can grow in about 2^k·k! ways. */
 function stepsIn(top: number, k: number): number {
   return (2 * top) ** k;
 }
 
-/** Where some value is not known it is not decided, so that such a simplex counts for nothing. */
+/** A simplex that does not know some value cannot decide it, so it is dropped. */
 function toggle(
   kept: Map<string, Simplex>,
   views: Views,
@@ -94,8 +93,8 @@ function toggle(
 }
 
 /**
- * A point with the simplices that the execution at it contributes, as sets of their processes; now
- * and then with the share of points that is done.
+ * A point and the simplices that its execution contributes, as process sets. Some entries also
+ * report progress.
  */
 interface PointSimplices {
   readonly point: readonly number[];
@@ -104,11 +103,11 @@ interface PointSimplices {
 }
 
 /**
- * Kuhn's triangulation of the points N ≥ x_1 ≥ … ≥ x_k ≥ 0: a simplex goes from a point upwards,
- * one coordinate after the other by one. All executions along a stretch of such a way have a
- * witness in common. The subdivided simplices are the ways in which a stretch grows from one point,
- * at either end, until it has grown by every coordinate; its vertices are what the witnesses of
- * these stretches see. Where two of them are the same there is nothing to count.
+ * Kuhn's triangulation of the points N ≥ x_1 ≥ … ≥ x_k ≥ 0. A simplex is a path that increments
+ * each coordinate once, and all executions on a segment of that path share a witness. Each
+ * subdivided simplex is a way to grow a segment from one point, at either end, until it spans every
+ * coordinate. Its vertices are the views of those segments' witnesses. Degenerate simplices are
+ * skipped.
  */
 class Triangulation {
   readonly #top: number;
@@ -154,10 +153,7 @@ class Triangulation {
     }
   }
 
-  /**
-   * The stretch has grown `count` times; `before` are the witnesses of the stretches that it grew
-   * from.
-   */
+  /** The segment has grown `count` times; `before` holds the earlier segments' witnesses. */
   #grow(count: number, before: number): void {
     const witness = this.#witness();
     if ((before & witness) !== 0) return;
@@ -174,7 +170,7 @@ class Triangulation {
     }
   }
 
-  /** One end moves by one in coordinate `i`, over that link of the chain, and back again. */
+  /** Moves one end by one step in coordinate `i`, recurses, and moves it back. */
   #growAt(end: number[], i: number, by: number, link: number, count: number, set: number): void {
     const unfit = this.#unfit[i]!;
     end[i]! += by;
@@ -186,10 +182,7 @@ class Triangulation {
     end[i]! -= by;
   }
 
-  /**
-   * The lowest-numbered process that is correct in all executions of the stretch and cannot tell
-   * them apart.
-   */
+  /** The lowest-numbered process that is correct, with the same view, throughout the segment. */
   #witness(): number {
     const fit = this.#all & ~this.#unfit.reduce((set, it) => set | it, 0);
     if (fit === 0) throw new Error('executions of a simplex without a witness');
@@ -198,10 +191,10 @@ class Triangulation {
 }
 
 /**
- * Merges executions with inputs 0 and 1 into one: a message is lost if it is lost in any of them,
- * and a process proposes the number of executions in which it proposes 1. A process that is correct
- * in two executions, and cannot tell them apart, still cannot after both are merged with the same
- * others: it hears less, and nothing new differs (docs/explanation/k-set.md).
+ * Merges binary executions into one. A message is lost if any of them loses it, and a process's
+ * input is the number of them in which its input is 1. A witness for two executions is still a
+ * witness after both are merged with the same others, because it only hears less (see
+ * docs/explanation/k-set.md).
  */
 function merge(executions: readonly Execution[]): Execution {
   const [first] = executions;
@@ -213,7 +206,7 @@ function merge(executions: readonly Execution[]): Execution {
   return { inputs, crashes: [...crashes.values()].sort((a, b) => a.process - b.process) };
 }
 
-/** The crash in which a message is lost where it is in either. */
+/** The crash that loses every message that either crash loses. */
 function both(one: Crash | undefined, other: Crash): Crash {
   if (one === undefined || other.round < one.round) return other;
   if (one.round < other.round) return one;

@@ -8,10 +8,7 @@ import type {
   RoundOutcome,
 } from '../failures/failure-kind.js';
 
-/**
- * The ways for a round to go after each situation, asked for once and, where wanted, written out
- * one by one.
- */
+/** Caches the possible outcomes of a round for each situation, and lists them on demand. */
 export class Deliveries {
   readonly #ways = new Map<number, readonly RoundOutcome[]>();
   readonly #deliveries = new Map<number, readonly Delivery[]>();
@@ -28,7 +25,7 @@ export class Deliveries {
     return remembered(this.#ways, situation, () => this.failures.ways(situation));
   }
 
-  /** @throws LimitReached beyond the limit: each leads to a state of its own */
+  /** @throws LimitReached if there are too many, since each leads to a distinct state */
   each(faulty: number, stopped: number, isLast: boolean): readonly Delivery[] {
     return remembered(
       this.#deliveries,

@@ -5,26 +5,21 @@ import { LimitReached, type Work } from '../../work.js';
 import type { Delivery, FailureModel, History } from '../failures/failure-kind.js';
 import { Deliveries } from './deliveries.js';
 
-/**
- * What stands for the view of a process that has stopped, and, among facets, of one that is faulty.
- */
+/** The placeholder for the view of a crashed process or, in a facet, of a faulty one. */
 export const NONE = -1;
 
-/** How many states are entered in one step. */
+/** The number of states to add between progress reports. */
 const PIECE = 1 << 12;
 
 /**
- * All executions at once, round by round: those with the same view for each process, and the same
- * faulty processes, are one state from then on. The first way to reach each state is kept, so that
- * an execution can be given for it.
+ * One round's level of the tree of all executions. Executions with the same views and the same
+ * faulty processes are merged into one state. The first path to each state is kept, so that an
+ * execution can be reconstructed.
  */
 export interface Level {
   /** n views, then the set of faulty processes. */
   readonly states: Rows;
-  /**
-   * Per state the one of the level before from which it was first reached, and the number of that
-   * one's delivery.
-   */
+  /** For each state, its first parent and the index of the delivery that leads from it. */
   readonly parents: readonly number[];
   readonly deliveries: readonly number[];
 }
@@ -35,8 +30,8 @@ export interface StateTree {
   readonly deliveries: Deliveries;
   readonly levels: readonly Level[];
   /**
-   * The views after each round, from round 1 on: per row what every process showed the one whose
-   * view it is (NONE: it was not heard), and which one that is.
+   * The views after each round, starting with round 1. A row holds the view received from each
+   * process (NONE if it was not heard), and the receiver.
    */
   readonly views: readonly Rows[];
 }
@@ -51,8 +46,8 @@ export interface ExecutionTree extends StateTree {
 }
 
 /**
- * Every execution of the model; at most `limit` facets and states altogether.
- * @throws LimitReached where there are more
+ * Enumerates every execution of the model.
+ * @throws LimitReached if there are more than `limit` facets and states in total
  */
 export function* executionTree(
   model: Model,
@@ -76,8 +71,8 @@ export function statesInTree(model: Model, failures: FailureModel): number | und
 }
 
 /**
- * The states until after round `rounds`. At most `limit` states after each.
- * @throws LimitReached where there are more
+ * Enumerates the states up to the end of round `rounds`.
+ * @throws LimitReached if a round has more than `limit` states
  */
 export function* stateTree(
   model: Model,
@@ -115,7 +110,7 @@ export function viewOfInput({ values = 2 }: Model, process: number, input: numbe
   return values * process + input;
 }
 
-/** The views of all processes at the end of the tree, if all propose `value` and none fails. */
+/** The final views in the failure-free execution with all inputs `value`. */
 export function unanimousViews({ model, views }: StateTree, value: Value): Int32Array {
   let seen = Int32Array.from({ length: model.n }, (_, p) => viewOfInput(model, p, value));
   for (const level of views)
@@ -132,7 +127,7 @@ class Round implements Level {
   readonly #view: Int32Array;
   readonly #state: Int32Array;
   readonly #known: Int32Array;
-  /** The places of `#known` that the state at hand has filled. */
+  /** The entries of `#known` that the current state has filled. */
   readonly #filled: number[] = [];
 
   constructor(
@@ -147,12 +142,12 @@ class Round implements Level {
     this.views = new Rows(n + 1);
     this.#view = new Int32Array(n + 1);
     this.#state = new Int32Array(n + 1);
-    // Per process and set of those that it hears, the number of its view in the state at hand; the
-    // sets are few, states are many.
+    // Caches the current state's view for each process and set of senders. There are few sets but
+    // many states.
     this.#known = new Int32Array(n << n).fill(NONE);
   }
 
-  /** `rounds`: with how many of them this is done. */
+  /** `rounds` is the number of rounds to enumerate. */
   *run(limit: number, rounds: number): Work<void> {
     const { before, ways } = this;
     for (let state = 0, entered = 0; state < before.states.size; state++) {
@@ -169,7 +164,7 @@ class Round implements Level {
     if (this.states.size > limit) throw new LimitReached();
   }
 
-  /** Makes room for what comes in before the next step. */
+  /** Reserves space for everything added before the next step. */
   *#reserve(done: number): Work<void> {
     yield done;
     for (const rows of [this.states, this.views]) for (const _ of rows.reserve(PIECE)) yield done;
@@ -183,8 +178,8 @@ class Round implements Level {
   }
 
   /**
-   * Writes down the state to which the delivery leads; after the last round only what correct
-   * processes see counts.
+   * Records the state that a delivery leads to. After the last round, only the views of correct
+   * processes count.
    */
   #enter(state: number, { faulty, heard }: Delivery): void {
     const { n } = this.model;

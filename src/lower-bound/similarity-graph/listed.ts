@@ -7,8 +7,8 @@ import type { PseudosphereSurvey } from './pseudospheres/survey.js';
 import { componentsOf, distancesFrom, shortestPath, similarityGraph } from './similarity-graph.js';
 
 /*
- * The search that lists every facet. The quicker ones take the last round as a product of what each
- * process may hear; this one is for failures where it is no such product.
+ * The search that lists every facet. The faster searches treat the last round as a product of what
+ * each process can hear; this one handles failure models where that does not hold.
  */
 
 /** Measured: per facet, and for each process in it. */

@@ -12,30 +12,30 @@ import {
 } from './similarity-graph.js';
 
 /**
- * A node of the graph: executions that no correct process tells apart, and, up to renaming, their
+ * A node of the graph: executions that no correct process can distinguish and, optionally, their
  * renamings.
  */
 export interface OutlineNode {
-  /** One of its executions, as it is written. */
+  /** A sample execution, in chain notation. */
   readonly execution: string;
-  /** How many facets it stands for. */
+  /** The number of facets that the node represents. */
   readonly facets: number;
   readonly correct: number;
-  /** Numbered from 0, that of α^0 first; up to renaming. */
+  /** The component's number, up to renaming. The component of α^0 is 0. */
   readonly component: number;
-  /** Links from α^0; undefined: it is in another component. */
+  /** The distance from α^0 in links, or undefined if the node is unreachable. */
   readonly distance: number | undefined;
 }
 
-/** Two nodes with executions that look the same to some process. */
+/** Two nodes whose executions some process cannot distinguish. */
 export interface OutlineEdge {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * The similarity graph as plain data, small enough to draw. `chain`: the nodes of a shortest chain
- * from α^0 to α^n, empty where there is none.
+ * The similarity graph as plain data, small enough to draw. `chain` lists the nodes of a shortest
+ * chain from α^0 to α^n, and is empty if there is none.
  */
 export interface Outline {
   readonly nodes: readonly OutlineNode[];
@@ -44,15 +44,15 @@ export interface Outline {
 }
 
 export interface OutlineOptions {
-  /** One node for all renamings of an execution. */
+  /** Whether to merge all renamings of an execution into one node. */
   readonly isRenamed: boolean;
-  /** The component of α^0 alone. */
+  /** Whether to include only the component of α^0. */
   readonly isOwnOnly?: boolean;
-  /** How many edges there may be; beyond, LimitReached is thrown. */
+  /** Maximum number of edges. LimitReached is thrown beyond it. */
   readonly limit?: number;
 }
 
-/** What of the graph can be drawn or written to a file. @throws LimitReached */
+/** Converts the graph to plain data for drawing or export. @throws LimitReached */
 export function* outline(
   graph: SimilarityGraph,
   { isRenamed, isOwnOnly = false, limit }: OutlineOptions,
@@ -100,7 +100,7 @@ export function executionWith({ tree }: SimilarityGraph, facet: number): Executi
   return tree.deliveries.failures.execution(historyOf(tree, facet));
 }
 
-/** Each pair of different nodes with a view in common once, the smaller number first. */
+/** Each pair of distinct nodes that share a view, once, with the smaller number first. */
 function* edgesOf(
   graph: SimilarityGraph,
   numberOf: (facet: number) => number | undefined,
@@ -123,8 +123,7 @@ function* edgesOf(
 }
 
 /**
- * Which facets go over into one another when processes are renamed: exchanging neighbours is enough
- * to get everywhere.
+ * The orbits of the facets under renaming. Swaps of neighbouring processes generate all renamings.
  */
 function facetOrbits(graph: SimilarityGraph): UnionFind {
   const { tree, facetCount, views } = graph;
@@ -142,7 +141,7 @@ function facetOrbits(graph: SimilarityGraph): UnionFind {
   return orbits;
 }
 
-/** Per view of the last round the one that it becomes when p−1 and p are exchanged. */
+/** The image of each final view when p−1 and p are swapped. */
 function renamedViews({ model, views }: ExecutionTree, p: number): Int32Array {
   const { n, values = 2 } = model;
   const ofInput = (view: number): number =>

@@ -5,25 +5,18 @@ import { type ExecutionTree, NONE } from './execution-tree.js';
 import { componentsOf, type SimilarityGraph, seenIn } from './similarity-graph.js';
 
 /**
- * A decision for every view after the last round, by the component that its executions are in: so
- * no two correct processes ever decide differently, and all of them decide. A component with an
- * execution in which the correct processes know of one value alone decides that one, since it may
- * be what all propose. Any other one decides the smallest value that each of its views knows of, so
- * that some process has proposed it; if there is none, 0, which validity allows where not all
- * propose the same.
+ * A decision for every final view, chosen per component so that correct processes always agree. If
+ * the correct processes in one of a component's executions know only one value, the component
+ * decides it, since all inputs might have that value. Any other component decides the smallest
+ * value that all its views know. If there is none, it decides 0, which validity allows because the
+ * inputs are not unanimous.
  */
 export type Rule =
   | { readonly kind: 'rule'; readonly decisions: Uint8Array }
-  /**
-   * One component has executions in which all propose one value, and others in which all propose
-   * another one.
-   */
+  /** One component contains unanimous executions for two different values. */
   | { readonly kind: 'impossible'; readonly ends: readonly [Unanimous, Unanimous] };
 
-/**
- * A facet of executions in which all propose this value, or may do so as far as the correct
- * processes know.
- */
+/** A facet in which all inputs are this value, as far as the correct processes know. */
 interface Unanimous {
   readonly facet: number;
   readonly value: Value;
@@ -48,10 +41,7 @@ export function ruleOf(graph: SimilarityGraph): Rule {
   return { kind: 'rule', decisions };
 }
 
-/**
- * Per component a facet that comes of an execution in which all propose `value`: one in which no
- * correct process knows of another value.
- */
+/** For each component, a facet in which no correct process knows a value other than `value`. */
 function unanimousFacets(
   graph: SimilarityGraph,
   components: UnionFind,
@@ -67,7 +57,7 @@ function unanimousFacets(
   return found;
 }
 
-/** Per component the values that each of its views knows of. */
+/** For each component, the values that all its views know. */
 function commonValues(
   { viewCount, first, facets, facetCount }: SimilarityGraph,
   components: UnionFind,
@@ -78,7 +68,7 @@ function commonValues(
   return common;
 }
 
-/** For each view after the last round, the set of values that it knows to be proposed. */
+/** For each final view, the set of input values that it knows. */
 function knownValues({ model: { n, values = 2 }, views }: ExecutionTree): Int32Array {
   let knows = Int32Array.from({ length: values * n }, (_, view) => 1 << (view % values));
   for (const level of views) {

@@ -8,10 +8,10 @@ import { failuresOf } from '../failures/failure-kinds.js';
 import { type ExecutionTree, executionTree, NONE, unanimousViews } from './execution-tree.js';
 
 /**
- * The similarity graph of a model. Its nodes are facets: executions grouped by what the correct
- * processes see; facets that share a view are similar. Nothing but typed arrays: facet x has the
- * views `views[x·n] … views[x·n+n−1]`, in order of the processes, NONE for faulty ones; view v is
- * in the facets `facets[first[v]] … facets[first[v+1]−1]`.
+ * The similarity graph of a model, stored in typed arrays. Its nodes are facets, which group
+ * executions by the views of the correct processes. Facets that share a view are adjacent. Facet x
+ * has the views `views[x·n] … views[x·n+n−1]` in process order, with NONE for faulty processes.
+ * View v is in the facets `facets[first[v]] … facets[first[v+1]−1]`.
  */
 export interface SimilarityGraph {
   readonly tree: ExecutionTree;
@@ -51,7 +51,7 @@ export function* similarityGraph(
   };
 }
 
-/** The facet in which all propose `value` and each process hears all others in every round. */
+/** The facet of the failure-free execution with all inputs `value`. */
 export function unanimous(tree: ExecutionTree, value: Value): number {
   const facet = tree.facets.states.find(Int32Array.of(...unanimousViews(tree, value), 0));
   if (facet === undefined) throw new Error('the execution without failures is not in the graph');
@@ -64,7 +64,7 @@ export function seenIn({ tree, views }: SimilarityGraph, facet: number): readonl
   return [...views.subarray(facet * n, (facet + 1) * n)].filter((view) => view !== NONE);
 }
 
-/** Which facets are connected; each facet stands for itself. */
+/** The connected components of the facets, without symmetry. */
 export function componentsOf({ facetCount, viewCount, first, facets }: SimilarityGraph): UnionFind {
   const components = new UnionFind(facetCount);
   for (let v = 0; v < viewCount; v++) {
@@ -75,8 +75,8 @@ export function componentsOf({ facetCount, viewCount, first, facets }: Similarit
 }
 
 /**
- * Per facet how many links it is from `start`; NONE where no chain leads there. Breadth first, each
- * view is looked at once.
+ * Each facet's distance from `start`, or NONE if it is unreachable. The breadth-first search visits
+ * each view once.
  */
 export function distancesFrom(graph: SimilarityGraph, start: number): Int32Array {
   const { views, first, facets } = graph;
@@ -103,13 +103,13 @@ export function distancesFrom(graph: SimilarityGraph, start: number): Int32Array
   return distances;
 }
 
-/** One step of a way: the facet, and whose view it shares with the one before. */
+/** One step of a path: a facet, and the process whose view it shares with the previous one. */
 export interface PathStep {
   readonly facet: number;
   readonly witness: number | undefined;
 }
 
-/** A shortest way to `end` from where `distances` are measured; undefined where there is none. */
+/** A shortest path to `end` from the origin of `distances`, or undefined if there is none. */
 export function shortestPath(
   graph: SimilarityGraph,
   distances: Int32Array,

@@ -27,11 +27,11 @@ import { QuotientSearch } from './quotient/search.js';
 import { shortestChain } from './quotient/shortest.js';
 import { States } from './quotient/states.js';
 
-/** Renamings of more processes are too many to list, and sets of more too many to number. */
+/** With more processes, there are too many renamings to list or too many sets to number. */
 export const MOST_RENAMED = 9;
 export const MOST_PROCESSES = 20;
 
-/** How much of the similarity graph there is. */
+/** The size of a similarity graph. */
 export interface Sizes {
   readonly executions: bigint;
   readonly facets: bigint;
@@ -39,37 +39,34 @@ export interface Sizes {
 }
 
 /**
- * What is found of the similarity graph (theory, section 7). Every figure is that of all
- * executions, also where renamed ones were looked at once.
+ * The statistics of a similarity graph (see docs/explanation/graph.md). Counts cover all
+ * executions, even when the search uses symmetry.
  */
 export interface Survey extends Omit<Sizes, 'executions'> {
-  /** Known for crashes. */
+  /** Only computed for crash failures. */
   readonly executions: bigint | undefined;
   readonly model: Model;
   readonly isRenamed: boolean;
   readonly components: bigint;
   /** The component of α^0. */
   readonly own: Extent;
-  /** How many links are between α^0 and α^n; undefined: they are in different components. */
+  /** The distance from α^0 to α^n in links, or undefined if they are not connected. */
   readonly shortest: number | undefined;
-  /** The distance from α^0 to what is farthest of its component; undefined: not asked for. */
+  /** The distance from α^0 to the farthest reachable facet, or undefined if not requested. */
   readonly eccentricity: number | undefined;
-  /** How many states and views were kept. */
+  /** The number of states and views stored. */
   readonly kept: { readonly states: number; readonly views: number };
 }
 
 export interface SurveyOptions {
-  /**
-   * Whether executions that are renamings of each other are looked at once; by default wherever
-   * they can be.
-   */
+  /** Whether to search executions up to renaming. Defaults to true where supported. */
   readonly isRenamed?: boolean;
   readonly eccentricity?: boolean;
-  /** How many states may be kept; beyond, LimitReached is thrown. */
+  /** Maximum number of states to store. The search throws LimitReached beyond it. */
   readonly limit?: number;
 }
 
-/** Of crashes and two values it is known by formula: that takes no time. */
+/** The sizes by formula, which exists for crashes with binary inputs. */
 export function sizesOf(model: Model): Sizes | undefined {
   return isBinaryCrashModel(model) ? sizesByFormula(model) : undefined;
 }
@@ -78,15 +75,12 @@ function sizesByFormula(model: Model): Sizes {
   return { executions: executionCount(model), facets: facetCount(model), views: viewCount(model) };
 }
 
-/**
- * Can executions that are renamings of each other be looked at once? Only where they crash and
- * propose 0 or 1.
- */
+/** Whether the search can use symmetry, which requires crash failures and binary inputs. */
 export function canBeRenamed(model: Model): boolean {
   return isBinaryCrashModel(model) && (model.n <= MOST_RENAMED || model.rounds <= 1);
 }
 
-/** About how many states will be kept, and how many bytes that takes; before any work. */
+/** Estimates the number of states and bytes that a search needs, without running it. */
 export function estimate(
   model: Model,
   isRenamed: boolean,
@@ -110,8 +104,8 @@ export function estimate(
 }
 
 /**
- * Pairs of sets of processes that may crash one after the other in a chain are listed: their number
- * grows with f as 4^n.
+ * The search lists pairs of faulty sets that can be adjacent in a chain. For large f, their number
+ * grows as 4^n.
  */
 function pairsOfTurns(model: Model): number {
   const { n } = model;
@@ -129,16 +123,16 @@ function leastOf({ n, f }: Model): number {
 }
 
 /**
- * True if almost nothing is linked: there are no rounds, no process may crash, or no two could stay
- * correct while another one crashes.
+ * Whether almost nothing is linked: there are no rounds, no process can crash, or no two processes
+ * can stay correct while a third crashes.
  */
 function isTrivial(model: Model): boolean {
   return model.rounds === 0 || (isBinaryCrashModel(model) && leastOf(model) >= model.n);
 }
 
 /**
- * Looks at the whole graph. At most MOST_PROCESSES processes.
- * @throws LimitReached beyond the limit
+ * Computes the statistics of the whole graph, for up to MOST_PROCESSES processes.
+ * @throws LimitReached if the limit is exceeded
  */
 export function* survey(model: Model, options: SurveyOptions = {}): Work<Survey> {
   if (isTrivial(model)) return trivialSurvey(model, options);
@@ -166,15 +160,14 @@ export function* survey(model: Model, options: SurveyOptions = {}): Work<Survey>
 }
 
 /**
- * A shortest chain from α^0 to α^n; undefined where there is none.
- * @throws LimitReached beyond the limit
+ * Finds a shortest chain from α^0 to α^n, or returns undefined if there is none.
+ * @throws LimitReached if the limit is exceeded
  */
 export function* shortest(
   model: Model,
   options: SurveyOptions = {},
 ): Work<readonly Step[] | undefined> {
-  // More values make no chain shorter: where each but 0 is read as 1, a chain from α^0 to α^n stays
-  // one.
+  // Extra values never shorten a chain, since mapping every non-zero value to 1 preserves it.
   const binary: Model = { ...model, values: 2 };
   if (isTrivial(binary))
     return model.rounds === 0 && model.n > 1 ? withoutRounds(model) : undefined;
@@ -187,7 +180,7 @@ export function* shortest(
   return search.shortest === undefined ? undefined : shortestChain(search);
 }
 
-/** The search for a model that is not that of the slides. */
+/** The search for models other than crashes with binary inputs. */
 function searchFor(model: Model) {
   return failuresOf(model).coupledWays === undefined
     ? {
@@ -233,8 +226,8 @@ function trivialSurvey(model: Model, options: SurveyOptions): Survey {
 }
 
 /**
- * Without a round a process sees its own input alone: p0 does not notice that all others change
- * theirs, nor p1 that p0 does.
+ * With no rounds, a view is just the process's own input. p0 witnesses a change of all other
+ * inputs, and then p1 witnesses a change of p0's.
  */
 function withoutRounds({ n }: Model): readonly Step[] {
   const ones = allPropose(n, 1);

@@ -15,12 +15,12 @@ const readDocument = documentReader('proof', proofSchema);
 /** The fields that hold sums, except in a lemma, where they hold names. */
 const SUMS: readonly string[] = ['round', 'count', 'left', 'right', 'numbers'];
 
-/** The fields that may hold words of the language. The schema lists their values. */
+/** The fields that may hold keywords. The schema lists their values. */
 const FIXED: readonly string[] = ['kind', 'first', 'end'];
 
 const ONE: Sum<string> = { constant: 1, plus: [], minus: [] };
 
-/** The fields that may be left out, by the kind of the part. */
+/** Defaults for optional fields, by `kind`. */
 const DEFAULTS: Readonly<Record<string, object>> = {
   clause: { but: false, reaches: [] },
   lemma: { numbers: [] },
@@ -52,7 +52,7 @@ export function readJson(bytes: Uint8Array): ProofResult {
   return resolved(written as unknown as Proof<string>, model, (path) => json.at(path));
 }
 
-/** Parses the sums in a part, and adds what was left out. */
+/** Parses the sums in a part, and fills in defaults. */
 function partOf(part: unknown, json: Located, path: Path, isSum: boolean): unknown {
   if (typeof part === 'string') return isSum ? sumOf(part, json, path) : wordOf(part, json, path);
   if (Array.isArray(part)) return part.map((it, i) => partOf(it, json, [...path, i], isSum));

@@ -18,30 +18,30 @@ import type {
 import { Places } from './places.js';
 import { attempt, Cursor, type Line, tokenize, Unexpected } from './tokens.js';
 
-/** The most blocks inside each other. */
+/** Maximum nesting depth of blocks. */
 const MAX_NESTING = 20;
 
 const RELATIONS: readonly Relation[] = ['=', '≠', '<', '≤', '>', '≥'];
 
-/** A proof with the names that the file uses, and the places of its parts. */
+/** A proof with its names as written, and the source position of each part. */
 export interface Parsed {
   readonly proof: Proof<string>;
   readonly places: Places;
 }
 
-/** Parses the lemmas and the theorem. `end` is the place where the file ends. */
+/** Parses the lemmas and the theorem. `end` is the position of the end of the file. */
 export function parse(lines: readonly Line[], end: Position): Parsed | Invalid {
   const parser = new Parser(withoutMargin(lines), end);
   return attempt(() => ({ proof: parser.proof(), places: parser.places }));
 }
 
-/** Moves a proof that is indented as a whole, as a quotation is, to the left. */
+/** Removes indentation that all lines share, as in a pasted quotation. */
 function withoutMargin(lines: readonly Line[]): readonly Line[] {
   const margin = lines.reduce((least, { indent }) => Math.min(least, indent), Infinity);
   return margin === 0 ? lines : lines.map((line) => ({ ...line, indent: line.indent - margin }));
 }
 
-/** Parses a sum that stands alone, as in JSON. */
+/** Parses a standalone sum, as used in JSON. */
 export function parseSum(text: string): Sum<string> {
   const line = tokenize({ text: text.trimEnd(), indent: 0, number: 1 });
   if ('kind' in line) throw new Unexpected(line.diagnostic);
@@ -71,7 +71,7 @@ class Parser {
     return this.places.mark({ lemmas, theorem }, START);
   }
 
-  /** Parses a sum, and nothing behind it. */
+  /** Parses a sum and stops after it. */
   sum(cursor: Cursor): Sum<string> {
     return this.#ended(cursor, this.#sum(cursor));
   }
@@ -96,7 +96,7 @@ class Parser {
     return this.places.mark(lemma, cursor.start);
   }
 
-  /** Parses `from:` or `to:`, and the failures behind it. */
+  /** Parses `from:` or `to:` and the failures that follow. */
   #failures(word: 'from' | 'to', indent: number): readonly Clause<string>[] {
     const expected = `"${word}:" and a list of failures`;
     const cursor = this.#begin(indent, expected);
@@ -148,7 +148,7 @@ class Parser {
     );
   }
 
-  /** Checks that the line behind a block is indented like a line above it. */
+  /** Checks that the line after a block returns to an enclosing indentation level. */
   #close(above: number): void {
     if (this.#line && this.#line.indent > above)
       throw this.#unexpected('indentation that matches an enclosing block');
@@ -160,7 +160,7 @@ class Parser {
     return statements;
   }
 
-  /** Parses the statements that belong to the one above them: a block, or what follows `let`. */
+  /** Parses the body of the previous statement: a block, or the statements after `let`. */
   #nested(indent: number): readonly Statement<string>[] {
     if (++this.#depth > MAX_NESTING) {
       const message = `blocks are nested more than ${MAX_NESTING} deep`;
@@ -338,7 +338,7 @@ class Parser {
     return { kind: 'named', processes: this.places.mark([cursor.name(expected)], at, 0) };
   }
 
-  /** Parses a number of processes. If it is left out, it is one. */
+  /** Parses a process count, which defaults to one. */
   #count(cursor: Cursor): Sum<string> {
     return cursor.isSum ? this.#sum(cursor) : { constant: 1, plus: [], minus: [] };
   }

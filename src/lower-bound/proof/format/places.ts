@@ -2,17 +2,17 @@ import type { Position } from '../../../input/diagnostic.js';
 
 type Key = string | number;
 
-/** What a path leads through. At its end may be a text, which has no place of its own. */
+/** A node on a path. A path may end in a string, which has no position of its own. */
 interface Parts {
   readonly [key: Key]: Parts;
 }
 
-/** The places of the parts of a value in the text that it was read from. */
+/** Maps the parts of a parsed value to their source positions. */
 export class Places {
   readonly #parts = new WeakMap<object, Position>();
   readonly #keys = new WeakMap<object, Map<Key, Position>>();
 
-  /** Notes the place of a part; with a key, that of a field of the part. */
+  /** Records the position of a part or, given a key, of one of its fields. */
   mark<T extends object>(part: T, at: Position, key?: Key): T {
     if (key === undefined) this.#parts.set(part, at);
     else this.#keys.set(part, (this.#keys.get(part) ?? new Map()).set(key, at));
@@ -20,8 +20,8 @@ export class Places {
   }
 
   /**
-   * The place of the part that a path leads to, or of the smallest part around it that has one. The
-   * root has one.
+   * The position of the part at `path`, or of the nearest enclosing part that has one. The root
+   * always has one.
    */
   at(root: object, path: readonly Key[]): Position {
     let found = this.#parts.get(root)!;

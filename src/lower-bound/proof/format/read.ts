@@ -10,7 +10,7 @@ import { parse } from './parse.js';
 import { type ProofResult, resolved } from './result.js';
 import { type Line, tokenize } from './tokens.js';
 
-/** No proof is longer, in bytes. */
+/** Maximum size of a proof, in bytes. */
 const LIMIT = 1 << 20;
 
 /** Reads a proof, as text or JSON. */
@@ -30,9 +30,7 @@ const MODEL: ModelGrammar = {
   mayBeMissing: true,
 };
 
-/**
- * The text format of proofs. The line with the model may be left out; lemmas and theorem follow.
- */
+/** The text format for proofs: an optional model line, then the lemmas and the theorem. */
 class ProofGrammar implements TextGrammar<ProofResult> {
   readonly format = 'proof';
   readonly #lines: Line[] = [];

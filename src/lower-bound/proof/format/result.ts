@@ -3,16 +3,16 @@ import type { Model, Path } from '../../../kernel/model/model.js';
 import type { Proof } from '../../../kernel/proof/proof.js';
 import { resolve } from '../resolve.js';
 
-/** A proof that was read. */
+/** A parsed proof. */
 export interface ReadProof {
   readonly kind: 'proof';
-  /** With the names that the file uses. */
+  /** The proof with its names as written. */
   readonly written: Proof<string>;
-  /** With the numbers that the checker uses. */
+  /** The proof with names resolved to the indices that the checker uses. */
   readonly proof: Proof<number>;
-  /** The model that the file names, if it does. */
+  /** The model that the file declares, if any. */
   readonly model: Model | undefined;
-  /** The place of a part in the file. */
+  /** The source position of a part. */
   readonly at: (path: Path) => Position;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The JSON Schema (2020-12) of a proof. The reader checks the names, and the checker whether the
- * proof holds.
+ * The JSON Schema (2020-12) for proofs. It covers only structure: the parser checks names, and the
+ * kernel checks validity.
  */
 const name = { type: 'string', pattern: '^[\\p{L}_][\\p{L}\\p{N}_]*$' } as const;
 const names = { type: 'array', items: name } as const;
@@ -13,7 +13,7 @@ function record(properties: object, optional: readonly string[] = []): object {
   return { type: 'object', properties, required, additionalProperties: false };
 }
 
-/** One of several records, which differ in their `kind`. */
+/** A union of records, discriminated by `kind`. */
 function variants(records: Readonly<Record<string, object>>): object {
   const allOf = Object.entries(records).map(([kind, then]) => ({
     if: { properties: { kind: { const: kind } } },

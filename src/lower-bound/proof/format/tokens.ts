@@ -9,10 +9,10 @@ import {
 import type { TextLine } from '../../../input/lines.js';
 import { quote } from '../../../text/json.js';
 
-/** A line of a proof, in words and signs. */
+/** A tokenised line of a proof. */
 export interface Line {
   readonly number: number;
-  /** How many blanks stand before it. */
+  /** The number of leading spaces. */
   readonly indent: number;
   readonly tokens: readonly Token[];
   /** The column after the last token. */
@@ -21,7 +21,7 @@ export interface Line {
 
 export interface Token {
   readonly kind: 'word' | 'number' | 'sign';
-  /** In one spelling: the arrow is →, the relations are ≤ ≥ ≠, the minus is -. */
+  /** The normalised spelling, using →, ≤, ≥, ≠ and an ASCII minus. */
   readonly text: string;
   readonly column: number;
 }
@@ -38,7 +38,7 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ['−', '-'],
 ]);
 
-/** Cuts a line into words and signs. */
+/** Splits a line into tokens. */
 export function tokenize({ text, indent, number }: TextLine): Line | Invalid {
   const tab = text.slice(0, indent).search(/[^ ]/);
   if (tab >= 0)
@@ -76,7 +76,7 @@ function strange(text: string, from: number, line: number): Invalid {
   );
 }
 
-/** The words of the language. They cannot be names. */
+/** The keywords, which cannot be used as names. */
 export const WORDS = new Set(
   (
     'all and be but do each else fails first for from highest if in is lemma let lowest nobody ' +
@@ -85,17 +85,17 @@ export const WORDS = new Set(
   ).split(' '),
 );
 
-/** No number in a proof has more digits. */
+/** Maximum number of digits in a number. */
 const MAX_DIGITS = 9;
 
-/** Ends the recursion of a parser. It never leaves `attempt`. */
+/** Unwinds the parser on a syntax error. `attempt` always catches it. */
 export class Unexpected extends Error {
   constructor(readonly diagnostic: Diagnostic) {
     super(diagnostic.message);
   }
 }
 
-/** What a parser returns, or what it found wrong. */
+/** Runs a parser, and returns its result or its diagnostic. */
 export function attempt<T>(parse: () => T): T | Invalid {
   try {
     return parse();
@@ -105,18 +105,18 @@ export function attempt<T>(parse: () => T): T | Invalid {
   }
 }
 
-/** Goes through one line word by word. */
+/** Reads one line token by token. */
 export class Cursor {
   #next = 0;
 
   constructor(readonly line: Line) {}
 
-  /** The place where the line begins. */
+  /** The position of the start of the line. */
   get start(): Position {
     return { line: this.line.number, column: this.line.indent + 1 };
   }
 
-  /** The place of the next word, or the end of the line. */
+  /** The position of the next token, or of the end of the line. */
   get here(): Position {
     return { line: this.line.number, column: this.#token?.column ?? this.line.end };
   }

@@ -10,14 +10,14 @@ import type {
   Sum,
 } from '../../../kernel/proof/proof.js';
 
-/** A proof in JSON. */
+/** Serialises a proof as JSON. */
 export function writeProofJson(proof: Proof<string>, model?: Model): string {
   const { lemmas, theorem } = proof;
   const value = { format: 'sameview/proof', version: 1, model, lemmas, theorem };
   return `${JSON.stringify(value, (_, part) => (isSum(part) ? sum(part) : part), 2)}\n`;
 }
 
-/** A proof as text. Without a model it is for any model. */
+/** Serialises a proof as text. The model line is omitted if no model is given. */
 export function writeProof(proof: Proof<string>, model?: Model): string {
   const head = model === undefined ? '' : `n=${model.n} f=${model.f} rounds=${model.rounds}\n`;
   const parts = [...proof.lemmas.map(lemma), ['theorem:', ...block(proof.theorem)]];
@@ -127,12 +127,12 @@ function end({ end, count }: { readonly end: End; readonly count: Sum<string> })
   return isOnly(count) ? `the ${end}` : `the ${end} ${sum(count)}`;
 }
 
-/** Whether the number is one, which is left out. */
+/** Whether the count is 1, which is not written. */
 function isOnly({ constant, plus, minus }: Sum<string>): boolean {
   return constant === 1 && plus.length + minus.length === 0;
 }
 
-/** A sum as text. What is added stands before what is subtracted. */
+/** Formats a sum, with added terms before subtracted ones. */
 function sum({ constant, plus, minus }: Sum<string>): string {
   const terms = [...plus.map((name) => `+${name}`), ...minus.map((name) => `-${name}`)];
   const own = constant < 0 ? String(constant) : `+${constant}`;

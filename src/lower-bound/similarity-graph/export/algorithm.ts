@@ -4,10 +4,10 @@ import { NONE } from '../execution-tree.js';
 import type { SimilarityGraph } from '../similarity-graph.js';
 
 /**
- * The decision rule as an ES module that `refute` and `run` take: in every round each process sends
- * all it has seen, as the number of its view, and it decides by the component of its last view.
- * `decisions` has one decision per view. A process with a view that no correct process can have is
- * faulty, and decides its own input.
+ * The decision rule as an ES module for `refute` and `run`. In each round, every process sends the
+ * number of its view, and it decides according to its final view's component. `decisions` has one
+ * entry per view. A process whose view no correct process can have is faulty, and decides its own
+ * input.
  */
 export function* algorithmModule(
   { tree, viewCount }: SimilarityGraph,

@@ -4,12 +4,11 @@ import { notationOf } from '../outline.js';
 import { type SimilarityGraph, seenIn, unanimous } from '../similarity-graph.js';
 
 /**
- * The bound as a question to a SAT solver (DIMACS CNF): can every view after the last round be
- * given a decision so that in each execution all correct processes decide alike, and v where all
- * propose v and none fails? It is unsatisfiable exactly where a chain connects two of these ends.
- * With two values variable v stands for "a process with view v decides 1"; with more there is one
- * for each view and value. The comments say which view each variable is of: whose, in which
- * execution.
+ * The bound as a SAT problem in DIMACS CNF: can each final view be assigned a decision so that the
+ * correct processes always agree, and decide v in the failure-free execution with all inputs v? It
+ * is unsatisfiable if and only if a chain connects two such executions. With two values, variable v
+ * means "view v decides 1"; otherwise there is one variable per view and value. Comments give each
+ * variable's process and a sample execution.
  */
 export function* dimacs(graph: SimilarityGraph): Generator<string> {
   const { values = 2 } = graph.tree.model;
@@ -25,7 +24,7 @@ export function* dimacs(graph: SimilarityGraph): Generator<string> {
     yield typeof clause === 'string' ? `c ${clause}\n` : `${clause.join(' ')} 0\n`;
 }
 
-/** Literals, at least one of which must be true; or what the clauses after it say. */
+/** A disjunction of literals, or a comment on the clauses that follow. */
 type Clause = readonly number[] | string;
 
 function* variables(graph: SimilarityGraph): Generator<string> {
@@ -41,7 +40,7 @@ function* variables(graph: SimilarityGraph): Generator<string> {
   }
 }
 
-/** The literal that stands for "a process with this view decides this value". */
+/** The literal for "a process with this view decides this value". */
 function decides({ tree }: SimilarityGraph, view: number, value: Value): number {
   const { values = 2 } = tree.model;
   if (values === 2) return value === 1 ? view + 1 : -(view + 1);
@@ -84,7 +83,7 @@ function* agreeing(graph: SimilarityGraph): Generator<Clause> {
   }
 }
 
-/** Pairs of views that are beside each other in some execution, correct processes in a circle. */
+/** Pairs of views that are adjacent when an execution's correct processes form a cycle. */
 function neighbours(graph: SimilarityGraph): readonly (readonly [number, number])[] {
   const known = new Set<number>();
   for (let x = 0; x < graph.facetCount; x++) {

@@ -2,7 +2,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { modelText } from '../../chain/variant.js';
 import type { Outline } from '../outline.js';
 
-/** The outline as a table: a line per node, with the nodes beside it. */
+/** The outline as CSV: one line per node, with its neighbours. */
 export function* csv({ nodes, edges, chain }: Outline): Generator<string> {
   const isOnChain = new Set(chain);
   const beside: number[][] = nodes.map(() => []);
@@ -47,10 +47,7 @@ export function* graphml({ nodes, edges, chain }: Outline): Generator<string> {
   yield '  </graph>\n</graphml>\n';
 }
 
-/**
- * The outline for Graphviz: one line per node and edge, the shortest chain in bold, nodes of a
- * distance on a level.
- */
+/** The outline for Graphviz. A shortest chain is bold, and nodes at equal distance share a rank. */
 export function* dot({ nodes, edges, chain }: Outline, model: Model): Generator<string> {
   const isOnChain = new Set(chain);
   const steps = new Set(chain.slice(1).map((node, i) => pair(chain[i]!, node)));

@@ -8,18 +8,18 @@ import { failuresOf } from '../../failures/failure-kinds.js';
 import { Deliveries, sizeOfWays } from '../deliveries.js';
 import { NONE, type StateTree, situationOf, stateTree } from '../execution-tree.js';
 
-/** How many excerpts are entered in one step. */
+/** The number of excerpts to add between progress reports. */
 const PIECE = 1 << 12;
 
 /**
- * The similarity graph without a list of its facets. All executions that go through one state
- * before the last round, and have the same correct processes, form a pseudosphere (Herlihy,
- * Rajsbaum and Tuttle 1998): each correct process hears all correct processes, and any of the
- * others that go on, whatever the rest hears. So a pseudosphere stands for a product of facets. Two
- * views of different processes are together in a facet exactly if they are in one pseudosphere.
+ * The similarity graph without a list of facets. The executions that share a state before the last
+ * round and a set of correct processes form a pseudosphere (Herlihy, Rajsbaum and Tuttle 1998):
+ * each correct process hears from all correct processes and, independently, from any subset of the
+ * other running ones. A pseudosphere is therefore a product of facets. Views of two different
+ * processes share a facet if and only if they share a pseudosphere.
  *
- * What a process hears in the last round is an excerpt: the views of some processes in that state.
- * A view is an excerpt with the process that hears it, and has the number n·excerpt + process.
+ * An excerpt is what a process hears in the last round: the views of some processes in that state.
+ * A view is an excerpt plus its receiver, and has the number n·excerpt + process.
  */
 export class Pseudospheres {
   readonly model: Model;
@@ -35,8 +35,8 @@ export class Pseudospheres {
   /** Per union how many of the processes in its excerpt need not be heard. */
   readonly #optional = new IntList();
   /**
-   * Per pseudosphere the correct processes, a state that leads there, and where its excerpts begin
-   * in `heard`; those of the last pseudosphere end where the list does.
+   * For each pseudosphere, its correct processes, a state that leads to it, and the start of its
+   * excerpts in `heard`.
    */
   readonly correct = new IntList();
   readonly states = new IntList();
@@ -61,7 +61,7 @@ export class Pseudospheres {
     return this.correct.size;
   }
 
-  /** Where the excerpts of a pseudosphere stop in `heard`. */
+  /** The end of a pseudosphere's excerpts in `heard`. */
   end(sphere: number): number {
     return sphere + 1 < this.size ? this.first.at(sphere + 1) : this.heard.size;
   }
@@ -103,7 +103,7 @@ export class Pseudospheres {
     for (const some of subsetsOf(may[hearer]!)) this.#hear(state, must[hearer]!, some, correct);
   }
 
-  /** Some of the processes that need not be heard, with all that must be. */
+  /** A subset of the optional senders, together with all required ones. */
   #hear(state: number, must: number, some: number, correct: number): void {
     const excerpt = this.#excerptOf(state, must | some);
     this.heard.push(excerpt);
@@ -143,19 +143,18 @@ export function* pseudospheresOf(model: Model, limit: number): Work<Pseudosphere
   return pseudospheres;
 }
 
-/** So many products of ways for a single round to go, about, are too many to list. */
+/** Roughly the number of single-round products that is too large to list. */
 const MOST_WAYS = 1e6;
 
 /**
- * Measured, per process's view in a state, and per excerpt each time that it is heard; where many
- * are faulty the same ones are heard more often, and it takes less.
+ * Measured bytes per view in a state, and per occurrence of an excerpt. With many faulty processes,
+ * excerpts repeat more often and use less.
  */
 const [VIEW_BYTES, EXCERPT_BYTES] = [14, 50];
 
 /**
- * About how many states there are before the last round, how many excerpts of them, and how many
- * bytes that takes: as if executions that go differently never led to the same state. Infinite
- * where there are too many even to count.
+ * Estimates the numbers of states before the last round, excerpts and bytes, assuming that distinct
+ * executions never reach the same state. Infinite if there are too many to count.
  */
 export function estimate(model: Model): {
   readonly states: number;

@@ -7,21 +7,21 @@ import { allPropose, withFailures } from '../../failures/omissions.js';
 import { NONE, pastOf, situationOf, unanimousViews } from '../execution-tree.js';
 import type { Pseudospheres } from './pseudospheres.js';
 
-/** How many views are looked at in one step. */
+/** The number of views to visit between progress reports. */
 const PIECE = 1 << 12;
 
 /**
- * What is known of a pseudosphere besides the process whose view led there first: no view of it was
- * reached, or all its views were.
+ * Markers for a pseudosphere with no view reached, or with all views reached. Otherwise it stores
+ * the process whose view reached it first.
  */
 const [UNTOUCHED, DONE] = [-1, -2];
 
 /**
- * How far each view is from α^0: the links to the nearest facet that has it; breadth first over
- * views and pseudospheres.
+ * Breadth-first search over views and pseudospheres. A view's distance is the number of links from
+ * α^0 to the nearest facet that contains it.
  */
 export class PseudosphereSearch {
-  /** Per view; NONE where no chain leads there. */
+  /** The distance of each view, or NONE if it is unreachable. */
   readonly distances: Int32Array;
   /** The views of all processes in α^0 and α^n. */
   readonly zero: readonly number[];
@@ -39,7 +39,7 @@ export class PseudosphereSearch {
     this.one = unanimous(found, 1);
   }
 
-  /** How many links a shortest chain from α^0 to α^n has; undefined: there is none. */
+  /** The length of a shortest chain from α^0 to α^n, or undefined if there is none. */
   get shortest(): number | undefined {
     const reached = this.one
       .map((view) => this.distances[view]!)
@@ -52,7 +52,7 @@ export class PseudosphereSearch {
     yield* scaleProgress(this.#spread(), 0.3, 1);
   }
 
-  /** Counts the pseudospheres of each excerpt, then puts each pseudosphere where the counts say. */
+  /** A counting sort of the pseudospheres by excerpt. */
   *#index(): Work<void> {
     const { excerpts, heard, first, size } = this.found;
     const places = new RowPlaces(excerpts.size);
@@ -85,7 +85,7 @@ export class PseudosphereSearch {
         if (before === DONE || before === process) continue;
         touched[sphere] = before === UNTOUCHED ? process : DONE;
         this.#each(sphere, (other) => {
-          // Two different views of one process are in no facet together.
+          // Two different views of one process never share a facet.
           if (other % n !== process) reach(other, this.distances[view]! + 1);
         });
       }
@@ -146,7 +146,7 @@ export class PseudosphereSearch {
   }
 }
 
-/** The views of all processes if all propose `value` and none fails. */
+/** The views in the failure-free execution with all inputs `value`. */
 function unanimous({ model, tree, excerpts }: Pseudospheres, value: Value): readonly number[] {
   const seen = unanimousViews(tree, value);
   const excerpt = excerpts.find(seen);
@@ -154,10 +154,7 @@ function unanimous({ model, tree, excerpts }: Pseudospheres, value: Value): read
   return Array.from(seen, (_, p) => excerpt * model.n + p);
 }
 
-/**
- * A shortest chain from α^0 to α^n, which the search must have reached. It is followed back from
- * α^n.
- */
+/** Reconstructs a shortest chain backwards from α^n, which the search must have reached. */
 export function shortestChain(search: PseudosphereSearch): readonly Step[] {
   const { found, distances, one } = search;
   const { n } = found.model;
@@ -207,7 +204,7 @@ function heardIn({ excerpts, model: { n } }: Pseudospheres, excerpt: number): nu
   return heard;
 }
 
-/** The same to every process, but faulty processes that lose no message become correct. */
+/** An indistinguishable execution in which faulty processes that lose no message are correct. */
 function withoutIdle({ inputs, crashes, omissions }: Execution, rounds: number): Execution {
   const others = inputs.length - crashes.length;
   const left = crashes.filter(({ round, reaches }) => round < rounds || reaches.length < others);

@@ -7,15 +7,15 @@ import type { Extent } from '../quotient/counts.js';
 import { estimate, type Pseudospheres, pseudospheresOf } from './pseudospheres.js';
 import { PseudosphereSearch, shortestChain } from './search.js';
 
-/** What the pseudospheres tell of the similarity graph of a model that has rounds. */
+/** The statistics computed from pseudospheres, for a model with at least one round. */
 export interface PseudosphereSurvey extends Figures {
   readonly shortest: number | undefined;
   readonly eccentricity: number | undefined;
-  /** How many states and excerpts were kept. */
+  /** The number of states and excerpts stored. */
   readonly kept: { readonly states: number; readonly views: number };
 }
 
-/** An estimate may be too large, though hardly by as much. */
+/** An estimate can be too high, but hardly ever by this factor. */
 const MARGIN = 8;
 
 export function* surveyPseudospheres(
@@ -30,7 +30,7 @@ export function* surveyPseudospheres(
     0.7,
     isFarWanted ? 0.9 : 1,
   );
-  // Alone in its component α^0 is as far as it gets.
+  // If α^0 is isolated, it is its own farthest facet.
   const farthest =
     isFarWanted && figures.own.facets > 1n
       ? yield* scaleProgress(search.eccentricity(), 0.9, 1)
@@ -70,8 +70,8 @@ interface Figures extends Extent {
 const PIECE = 1 << 14;
 
 /**
- * How much there is altogether, and in the component of this view. All views of a pseudosphere are
- * connected, unless only one process is correct there.
+ * The size of the whole graph and of this view's component. All views of a pseudosphere are
+ * connected, unless it has only one correct process.
  */
 function* figuresOf(found: Pseudospheres, zero: number): Work<Figures> {
   const components = yield* componentsOf(found);
@@ -102,7 +102,7 @@ function* figuresOf(found: Pseudospheres, zero: number): Work<Figures> {
   };
 }
 
-/** Which views are connected; numbers that are no view stay for themselves. */
+/** Which views are connected. Numbers that do not denote a view remain singletons. */
 function* componentsOf(found: Pseudospheres): Work<UnionFind> {
   const { n } = found.model;
   const components = new UnionFind(n * found.excerpts.size);

@@ -9,12 +9,12 @@ import { carried, originOf, type StateWithRoots, stabilizer } from './naming.js'
 import { factorial, identity, Subgroup } from './renamings.js';
 import type { States } from './states.js';
 
-/** How many states are joined or counted in one step. */
+/** The number of states to join or count between progress reports. */
 const PIECE = 1 << 14;
 
 /**
- * How many components the facets form. Where states are taken up to renaming, what is one there may
- * be many that are renamings of one another.
+ * The number of components. Under symmetry, one component of the quotient may represent several
+ * that are renamings of each other.
  */
 export function* componentCount(states: States, joined: UnionFind): Work<bigint> {
   const components = states.isRenamed
@@ -23,7 +23,7 @@ export function* componentCount(states: States, joined: UnionFind): Work<bigint>
   return components + countIsolated(states);
 }
 
-/** What belongs to the component of a state. */
+/** The size of a state's component. */
 export function* extentOf({ last, model }: States, joined: UnionFind, state: number): Work<Extent> {
   const own = joined.find(state);
   const counts: bigint[] = new Array(model.n + 1).fill(0n);
@@ -45,7 +45,7 @@ export function extent(fewest: number, counts: readonly bigint[]): Extent {
   return { facets: sum(facets), views: sum(counts.map((count, size) => count * BigInt(size))) };
 }
 
-/** Which states are connected: forgetting one process more leads to states of one component. */
+/** Connects each state with the states that result from forgetting one process. */
 export function* joinedStates(level: QuotientLevel): Work<UnionFind> {
   const sets = new UnionFind(level.big + level.small);
   for (let u = 0; u < level.big; u++) {
@@ -56,8 +56,8 @@ export function* joinedStates(level: QuotientLevel): Work<UnionFind> {
 }
 
 /**
- * The states of the least size to which no bigger one leads, and those with a single process: each
- * is a component of its own, and so is the state without processes.
+ * Counts isolated states: minimal states that no larger state leads to, single-process states, and
+ * the empty state.
  */
 function countIsolated({ model, least, last }: States): bigint {
   const counts = stateCounts(model, model.rounds - 1);
@@ -66,25 +66,21 @@ function countIsolated({ model, least, last }: States): bigint {
   return counts[least]! - reached + sum(counts.slice(1, least)) + (model.f === model.n ? 1n : 0n);
 }
 
-/**
- * The components where nothing is joined, because there are no more processes than the least
- * number.
- */
+/** The components when there are too few processes for any states to be connected. */
 export function unjoinedComponents(model: Model): bigint {
   return sum(stateCounts(model, model.rounds - 1).slice(1)) + (model.f === model.n ? 1n : 0n);
 }
 
 /**
- * Around each component up to renaming, all states are named, one after the other; where a state is
- * met again with other names, the renaming between the two leads from a component to itself. Of n!
- * renamings only as many as cannot be put together from these lead to different ones.
+ * Traverses each component of the quotient, naming its states. Reaching a state again under
+ * different names gives a renaming that maps the component to itself. These renamings generate a
+ * subgroup, and the number of actual components is n! divided by its order.
  */
 function* renamedComponents(states: States, sets: UnionFind): Work<bigint> {
   const { last, model } = states;
   const ways = new Neighbours(last);
   const names: (readonly number[] | undefined)[] = new Array(last.big + last.small);
-  // Every renaming leaves α^0 and α^n what they are, so each of their components is one, and there
-  // is no need to go around them.
+  // Every renaming fixes α^0 and α^n, so their components count once and need no traversal.
   const ends = new Set([states.unanimous(0), states.unanimous(1)].map((end) => sets.find(end)));
   let [components, done] = [BigInt(ends.size), 0];
   for (let root = 0; root < names.length; root++) {

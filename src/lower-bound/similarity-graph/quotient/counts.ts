@@ -2,14 +2,14 @@ import { binomial } from '../../../collections/binomial.js';
 import type { Model } from '../../../kernel/model/model.js';
 
 /*
- * The numbers of states, facets and views, by formula. A state after a round is what the processes
- * see that have not crashed. It follows from exactly one state before the round, one set of
- * survivors, and for each crashing process one set of survivors that it reaches. This set is not
- * empty: a process that reaches none has crashed a round earlier, reaching all. A facet is a state
- * after the last round. A view after a round is a process of a state before it.
+ * Formulas for the numbers of states, facets and views. A state holds the views of the processes
+ * that have not crashed. It arises from exactly one previous state, one set of survivors and, for
+ * each crashing process, one non-empty set of survivors that it reaches. (Reaching none counts as a
+ * crash in the previous round that reaches all.) A facet is a state after the last round, and a
+ * view is a process of the previous round's state.
  */
 
-/** Per number of processes still there, the number of states after `round`. */
+/** The number of states after `round`, indexed by the number of remaining processes. */
 export function stateCounts({ n, f }: Model, round: number): readonly bigint[] {
   let counts = Array.from({ length: n + 1 }, (_, size) =>
     size >= n - f ? binomial(n, size) << BigInt(size) : 0n,
@@ -36,8 +36,8 @@ export function viewCount(model: Model): bigint {
 }
 
 /**
- * In how many ways `left` of `size` processes survive a round, each of the others reaching some of
- * them.
+ * The number of ways for `left` of `size` processes to survive a round while each of the others
+ * reaches at least one of them.
  */
 export function followings(size: number, left: number): bigint {
   return binomial(size, left) * ((1n << BigInt(left)) - 1n) ** BigInt(size - left);

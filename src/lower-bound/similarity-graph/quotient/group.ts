@@ -1,8 +1,8 @@
 import { factorial, Renamings } from './renamings.js';
 
 /**
- * The renamings of the positions 0 … size−1 under which something stays the same. `first[i]`: the
- * lowest position to which one of them takes i, so that positions with the same `first` are alike.
+ * A stabiliser: a group of renamings of the positions 0 … size−1. `first[i]` is the lowest position
+ * in the orbit of i, so positions with the same `first` are equivalent.
  */
 export interface Group {
   readonly size: number;
@@ -10,16 +10,13 @@ export interface Group {
   readonly first: Uint8Array;
   /** The numbers of its renamings. */
   readonly elements: () => Int32Array;
-  /** The images of one that takes a position to another that is like it. */
+  /** The images of a renaming that maps a position to an equivalent one. */
   readonly taking: (from: number, to: number) => ArrayLike<number>;
 }
 
 export const TRIVIAL = 0;
 
-/**
- * Every group that was met, kept once; it is known by its number. Number 0 is the group of the
- * identity alone, for any size.
- */
+/** Interns groups, identifying each by a number. Number 0 is the trivial group of any size. */
 export class Groups {
   readonly #groups: Group[] = [
     {
@@ -55,9 +52,7 @@ export class Groups {
     return this.#numberOf(`${size}: ${elements}`, group);
   }
 
-  /**
-   * The number of the group that moves the first `head` positions among themselves, and the others.
-   */
+  /** The number of the group that permutes the first `head` positions and the rest separately. */
   ofTwoParts(size: number, head: number): number {
     const order = factorial(head) * factorial(size - head);
     if (order === 1) return TRIVIAL;

@@ -1,33 +1,30 @@
 import { Renamings } from './renamings.js';
 
 /**
- * The states after a round: only what each process sees that has not crashed; the number of crashes
- * follows. Forgetting one of the processes gives another state, in which that process has crashed
- * too, after reaching all others; so the states are partially ordered. Those with more than the
- * least number of processes come first. The smallest, by far the most, are kept only after the last
- * round, if a bigger one leads to them: the rest are similar to no other.
+ * The states after a round. A state holds only the views of the processes that have not crashed.
+ * Forgetting a process gives another state, in which that process crashed after reaching everyone,
+ * so states are partially ordered. States with more than the minimum number of processes come
+ * first. Most states have the minimum; those are stored only after the last round, and only if a
+ * larger state leads to them, since the rest are isolated.
  *
- * If states are taken up to renaming, a state's processes are positions, and a link tells where
- * each goes: forgetting position x of state u leads to the state `targets[start[u]+x]`, whose
- * positions are those of u without x, closed up, and then renamed by number `renamings[start[u]+x]`
- * (always the identity where there is no renaming).
+ * Under symmetry, a state's processes are positions, and each link records how they move.
+ * Forgetting position x of state u leads to `targets[start[u]+x]`. Its positions are those of u
+ * without x, renumbered without gaps and then permuted by `renamings[start[u]+x]`. Without
+ * symmetry, that permutation is the identity.
  */
 export interface QuotientLevel {
   readonly before: QuotientLevel | undefined;
-  /** How many states there are with more than the least number of processes, and with it. */
+  /** The numbers of states with more than the minimum of processes, and with the minimum. */
   readonly big: number;
   readonly small: number;
-  /**
-   * Per state the number of its processes, and the number of the group of renamings under which it
-   * stays the same.
-   */
+  /** For each state, its number of processes and the index of its stabiliser. */
   readonly sizes: Uint8Array;
   readonly groups: Uint16Array;
-  /** Per state how many it stands for; undefined: itself alone. */
+  /** The size of each state's orbit, or undefined if every orbit has size 1. */
   readonly counts: Float64Array | undefined;
   /**
-   * Per state the one before the round, and the code of what happened in it; before any round the
-   * sets of processes and of ones among the positions.
+   * Each state's parent and the code of the round's outcome. For an input state, the set of
+   * processes and the set of positions with input 1.
    */
   readonly parents: Int32Array;
   readonly codes: Int32Array;
@@ -38,10 +35,10 @@ export interface QuotientLevel {
 
 /** Forgets several processes of a state, one after the other. */
 export class Forgetting {
-  /** Where that leads, and where each position goes that is not forgotten. */
+  /** The resulting state, and the new place of each remaining position. */
   state = 0;
   readonly to = new Uint8Array(32);
-  /** Whether the positions are merely closed up. */
+  /** Whether the positions are only renumbered, not permuted. */
   isPlain = true;
   readonly #places = new Uint8Array(32);
 
@@ -58,7 +55,7 @@ export class Forgetting {
     }
   }
 
-  /** Where the positions go, if those that are not forgotten are closed up first. */
+  /** The permutation applied after the remaining positions are renumbered. */
   closedUp(size: number, forgotten: number): Uint8Array {
     const places = this.#places;
     for (let i = 0, j = 0; i < size; i++)

@@ -17,8 +17,8 @@ function forgettable(size: number, least: number): readonly number[] {
 }
 
 /**
- * One way on, from where `without` is forgotten and position `from` looks: forget the set number
- * `way` instead, and let the process at `place` look.
+ * A move from the view of position `from` with `without` forgotten, to the view of the process at
+ * `place` with set number `way` forgotten.
  */
 interface SymmetryStep {
   readonly way: number;
@@ -71,7 +71,7 @@ export class Links {
     yield* this.#listUses();
   }
 
-  /** Which processes one may forget, by number. */
+  /** The sets of processes that can be forgotten, by number. */
   sets(size: number): readonly number[] {
     return this.#sets[size]!;
   }
@@ -85,7 +85,7 @@ export class Links {
       : this.#targets[this.#several[t]! + way - 1 - size]!;
   }
 
-  /** Where the position goes that is number `place` among those not forgotten. */
+  /** The image of the remaining position with index `place`. */
   position(t: number, way: number, place: number): number {
     const { level } = this;
     if (way === 0 || level.renamings === undefined) return place;
@@ -100,9 +100,9 @@ export class Links {
   }
 
   /**
-   * The turns that one may take in the last round at a state with `size` processes, seen as the one
-   * without set number `way` by the process at `from`: the processes that are forgotten now or then
-   * crash, enough processes survive both, and among them are `from` and another, which looks next.
+   * The moves available in the last round from a state with `size` processes, starting at the view
+   * of `from` with set number `way` forgotten. Processes forgotten on either side crash. Enough
+   * must remain, including `from` and the process whose view comes next.
    */
   turns(size: number, way: number, from: number): readonly SymmetryStep[] {
     this.#turns[size] ??= turnsOf(size, this.sets(size), this.least);
@@ -127,7 +127,7 @@ export class Links {
     }
   }
 
-  /** Counts the uses of each state, then puts each where the counts say. */
+  /** A counting sort of the uses by state. */
   *#listUses(): Work<void> {
     const { level } = this;
     const places = this.#places;

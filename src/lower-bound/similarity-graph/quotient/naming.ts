@@ -5,9 +5,9 @@ import { identity, imagesOf, Renamings } from './renamings.js';
 import type { States } from './states.js';
 
 /*
- * A state up to renaming does not say which process is which. To name it, every process must be
- * named that one of its processes ever heard of, even if it has crashed since: the positions of the
- * inputs from which the state comes, called its roots here.
+ * A state up to renaming does not identify its processes. To make it concrete, we must name every
+ * process that any of its processes has heard of, including crashed ones. These are the state's
+ * roots: the positions in the input state from which it descends.
  */
 
 /**
@@ -41,7 +41,7 @@ export function carried(
   return now;
 }
 
-/** The processes of the inputs from which a state comes. They are positions if it is renamed. */
+/** The processes of the input state that a state descends from (positions, under symmetry). */
 export function originOf(states: States, round: number, state: number): number {
   let origin = state;
   for (let k = round; k >= 0; k--) origin = states.levels[k]!.parents[origin]!;
@@ -52,7 +52,7 @@ function rootsOf(states: States, round: number, state: number): readonly number[
   return identity(sizeOf(originOf(states, round, state)));
 }
 
-/** Per position of a state its root. */
+/** The root of each position of a state. */
 export function rootOfPositions(states: States, round: number, state: number): readonly number[] {
   const level = states.levels[round]!;
   if (round === 0) return identity(level.sizes[state]!);
@@ -60,14 +60,14 @@ export function rootOfPositions(states: States, round: number, state: number): r
   return membersOf(survivorsOf(states, round, state)).map((p) => before[p]!);
 }
 
-/** The processes of the state before that are still there, as positions of that state. */
+/** The remaining processes, as positions in the previous state. */
 export function survivorsOf(states: States, round: number, state: number): number {
   const level = states.levels[round]!;
   return states.codes(level.before!.sizes[level.parents[state]!]!).decode(level.codes[state]!)
     .survivors;
 }
 
-/** The same for a single process, step by step as the links were found (see NextLevel). */
+/** Forgets a single process, following the links as they were found (see NextLevel). */
 function one(states: States, round: number, state: number, position: number): StateWithRoots {
   const level = states.levels[round]!;
   const forgetting = new Forgetting();
@@ -93,7 +93,7 @@ function one(states: States, round: number, state: number, position: number): St
   return { state: target, roots: below.roots.map((root) => (root < 0 ? root : turned[root]!)) };
 }
 
-/** Where a renaming of a state's positions, under which it stays the same, takes its roots. */
+/** How a renaming that fixes a state permutes its roots. */
 export function rootsUnder(
   states: States,
   round: number,
@@ -121,7 +121,7 @@ function isIdentity(images: ArrayLike<number>): boolean {
   return true;
 }
 
-/** Renamings of a state's roots that generate all those under which the state stays the same. */
+/** Generators of the state's stabiliser, as renamings of its roots. */
 export function stabilizer(
   states: States,
   round: number,
@@ -135,7 +135,7 @@ export function stabilizer(
   ];
 }
 
-/** The same for those that move none of the state's processes, but only crashed ones. */
+/** The same for renamings that move only crashed processes. */
 function kernel(states: States, round: number, state: number): readonly (readonly number[])[] {
   if (round === 0) return [];
   return [
@@ -144,10 +144,7 @@ function kernel(states: States, round: number, state: number): readonly (readonl
   ];
 }
 
-/**
- * The renamings of the state before the round that leave alone what happened in the round, by what
- * they do to the roots.
- */
+/** The renamings of the previous state that fix the round's outcome, acting on the roots. */
 function lifted(
   states: States,
   round: number,
@@ -162,7 +159,7 @@ function lifted(
   return symmetries[which].map((it) => rootsUnder(states, round - 1, parent, imagesOf(size, it)));
 }
 
-/** Zeros come first, then ones; those of a kind may be exchanged. */
+/** Zeros come first, then ones. Positions with equal inputs are interchangeable. */
 function halves(size: number, ones: number): readonly (readonly number[])[] {
   const swaps: number[][] = [];
   for (let i = 1; i < size; i++) {

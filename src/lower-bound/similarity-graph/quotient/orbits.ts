@@ -5,8 +5,8 @@ import { imagesOf, Renamings, Subgroup } from './renamings.js';
 import { placeIn, type RoundCodes } from './round-codes.js';
 
 /**
- * The lowest code of an orbit, how to get there, the group that renames its survivors, and how many
- * codes it stands for.
+ * An orbit's lowest code, the renaming that leads to it, the group that permutes its survivors, and
+ * the orbit's size.
  */
 interface SmallOrbit {
   readonly lowest: number;
@@ -16,19 +16,18 @@ interface SmallOrbit {
 }
 
 /**
- * The codes for the next round from a state that stays the same under a group of renamings: those
- * that go over into one another are the same up to renaming, and the lowest of them stands for all.
- * Codes with more survivors than the least are listed once and for all; those with the least, of
- * which there are far more, when they are asked for.
+ * The orbits of the next round's codes under a state's stabiliser, each represented by its lowest
+ * code. Codes with more than the minimum number of survivors are listed up front. The rest are far
+ * more numerous, so they are computed on demand.
  */
 export class Orbits {
   /**
-   * The big codes that stand for others, in increasing order, and the group of each, which renames
-   * its survivors.
+   * The representative big codes in increasing order, and the group acting on the survivors of
+   * each.
    */
   lowest = new Int32Array();
   groups = new Uint16Array();
-  /** How many different codes each stands for. */
+  /** The size of each orbit. */
   sizes = new Int32Array();
   readonly #rank: Int32Array;
   readonly #renaming: Int32Array;
@@ -45,7 +44,7 @@ export class Orbits {
     this.#renaming = new Int32Array(codes.big);
   }
 
-  /** Lists the big codes that stand for others; to be done before anything else is asked. */
+  /** Lists the representative big codes. Must run before any other method. */
   *list(): Work<void> {
     const { codes, group } = this;
     const [lowest, groups, sizes]: [number[], number[], number[]] = [[], [], []];
@@ -66,7 +65,7 @@ export class Orbits {
     this.sizes = Int32Array.from(sizes);
   }
 
-  /** The place of a big code's lowest among `lowest`. */
+  /** The index in `lowest` of a big code's representative. */
   rank(code: number): number {
     return this.#rank[code]!;
   }
@@ -76,7 +75,7 @@ export class Orbits {
     return code < this.codes.big ? this.#renaming[code]! : this.few(code).renaming;
   }
 
-  /** What is to be known of a code that is not big. */
+  /** The orbit of a code that is not big. */
   few(code: number): SmallOrbit {
     const known = this.#few.get(code);
     if (known !== undefined) return known;
@@ -95,8 +94,7 @@ export class Orbits {
   }
 
   /**
-   * Tells where the group takes the code, with the renaming back; gives the renamings that leave it
-   * as it is.
+   * Reports each image of the code with the inverse renaming, and returns the code's stabiliser.
    */
   #around(code: number, visit: (image: number, inverse: number) => void): number[] {
     const { codes, group } = this;
@@ -112,10 +110,7 @@ export class Orbits {
     return fixing;
   }
 
-  /**
-   * The group of what renamings that leave the code as it is do to its survivors, these numbered by
-   * their places.
-   */
+  /** The action of a code's stabiliser on its survivors, which are numbered by position. */
   #groupOf(code: number, fixing: readonly number[]): number {
     if (fixing.length === 1) return TRIVIAL;
     const { survivors } = this.codes.decode(code);
@@ -141,10 +136,10 @@ function inversesOf(group: Group): Int32Array {
   });
 }
 
-/** Renamings that leave a code alone, by number. */
+/** The renamings that fix a code, by number. */
 export interface CodeSymmetries {
   readonly all: readonly number[];
-  /** A few that generate all of them. */
+  /** A small generating set. */
   readonly generators: readonly number[];
   /** The same for those that move none of the survivors. */
   readonly ofCrashed: readonly number[];

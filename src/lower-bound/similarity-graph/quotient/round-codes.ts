@@ -3,11 +3,11 @@ import { fullSet, membersOf, sizeOf, subsetsOf } from '../../../collections/bits
 const UNKNOWN = -1;
 
 /**
- * The different outcomes of a round from a state with `size` processes: the set of survivors (at
- * least `least`), and for each process that crashes the set of survivors that it reaches, which is
- * not empty (one that reaches none has crashed a round earlier, reaching all). Each outcome has a
- * number, its code. Those with more survivors have lower codes; `big` of them have more than
- * `least`.
+ * Numbers the outcomes of a round from a state with `size` processes. An outcome is a set of at
+ * least `least` survivors and, for each crashing process, the non-empty set of survivors that it
+ * reaches. (Reaching none counts as a crash in the previous round that reaches all.) An outcome's
+ * number is its code. Outcomes with more survivors have lower codes, and the first `big` have more
+ * than `least`.
  */
 export class RoundCodes {
   readonly count: number;
@@ -19,12 +19,12 @@ export class RoundCodes {
   readonly #offset: Float64Array;
   readonly #survivors: readonly number[];
   readonly #crashing: readonly (readonly number[])[];
-  /** What `decode` found: the survivors, and those that each crashing process reaches. */
+  /** The result of `decode`: the survivors, and those that each crashing process reaches. */
   survivors = 0;
   readonly reached: Int32Array;
   #held = 0;
   readonly #heldReached: Int32Array;
-  /** What `without` found: the processes to forget in the state before the round. */
+  /** The result of `without`: the processes to forget in the previous state. */
   forgotten = 0;
 
   constructor(
@@ -52,7 +52,7 @@ export class RoundCodes {
     this.#forgotten = new Uint16Array(big * size);
   }
 
-  /** The code of what `survivors` and `reached` say. */
+  /** Encodes `survivors` and `reached`. */
   encode(): number {
     const { survivors, reached } = this;
     let [code, weight] = [this.#offset[survivors]!, 1];
@@ -83,13 +83,13 @@ export class RoundCodes {
     return this.turned(images, start);
   }
 
-  /** Takes up a code, to rename it in many ways. */
+  /** Loads a code so that it can be renamed repeatedly. */
   hold(code: number): void {
     this.#held = this.decode(code).survivors;
     this.#heldReached.set(this.reached);
   }
 
-  /** The code that was taken up, after renaming position i to `images[start + i]`. */
+  /** The loaded code after renaming position i to `images[start + i]`. */
   turned(images: ArrayLike<number>, start: number): number {
     const held = this.#held;
     this.survivors = imageOf(held, images, start);
@@ -134,7 +134,7 @@ export class RoundCodes {
     return target.encode();
   }
 
-  /** Found by bisection: codes are in the order of their sets' offsets. */
+  /** Uses binary search, since codes are ordered by their sets' offsets. */
   #survivorsOf(code: number): number {
     let [low, high] = [0, this.#survivors.length - 1];
     while (low < high) {
@@ -166,7 +166,7 @@ function gather(part: number, set: number): number {
   return gathered;
 }
 
-/** The opposite of `gather`. */
+/** The inverse of `gather`. */
 function scatter(places: number, set: number): number {
   let scattered = 0;
   let place = 0;

@@ -6,12 +6,12 @@ import type { States } from './states.js';
 
 const PIECE = 1 << 13;
 
-/** What stands for the distance of a view that was not reached. */
+/** The distance of a view that has not been reached. */
 const UNREACHED = 0xffff;
 
 /**
- * One way in which a view is seen from a bigger state: that of `user` without the set number `way`,
- * by the process at `position` of the user.
+ * One occurrence of a view in a larger state: `user` without set number `way`, as seen from
+ * `position` in `user`.
  */
 export interface ViewUse {
   readonly user: number;
@@ -20,15 +20,15 @@ export interface ViewUse {
 }
 
 /**
- * Breadth-first search from α^0. A view after the last round is a state before it together with one
- * of its processes, which in that round hears exactly the processes of the state. Two views of
- * different processes are together in an execution if their states have a common one from which
- * both come by forgetting, and enough processes see both.
+ * Breadth-first search from α^0. A final view is a state before the last round plus one of its
+ * processes, which hears from exactly that state's processes. Views of two different processes
+ * occur in one execution if both states are restrictions of a common state and share enough
+ * processes.
  */
 export class QuotientSearch {
   readonly links: Links;
   readonly first: Float64Array;
-  /** Per view how many links lead from α^0 to the nearest execution that has it. */
+  /** For each view, the distance from α^0 to the nearest execution that contains it. */
   readonly distances: Uint16Array;
   readonly zero: number;
   readonly one: number;
@@ -50,12 +50,12 @@ export class QuotientSearch {
     this.one = states.unanimous(1);
   }
 
-  /** How many views, up to renaming, were reached. */
+  /** The number of views reached, up to renaming. */
   get reached(): number {
     return this.#tail;
   }
 
-  /** The length of a shortest chain, as far as it is found. */
+  /** The length of a shortest chain, once it has been found. */
   get shortest(): number | undefined {
     const nearest = this.distance(this.one, 0);
     return nearest === UNREACHED ? undefined : nearest + 1;
@@ -65,7 +65,7 @@ export class QuotientSearch {
     return this.distances[this.#view(state, position)]!;
   }
 
-  /** Goes on until α^n is reached, or through to the end of the component. */
+  /** Runs until it reaches α^n, or until it exhausts the component. */
   *run(isWhole: boolean): Work<void> {
     const { last } = this.states;
     yield* scaleProgress(this.links.join(), 0, 0.5);
@@ -91,10 +91,7 @@ export class QuotientSearch {
     });
   }
 
-  /**
-   * How many links the farthest execution of the component is from α^0, once all of it was
-   * searched.
-   */
+  /** The distance from α^0 to the farthest execution. Requires a full search of the component. */
   *eccentricity(): Work<number> {
     const { last, model } = this.states;
     let farthest = 0;
@@ -111,9 +108,9 @@ export class QuotientSearch {
   }
 
   /**
-   * The largest distance of the views by which an execution may be reached, if `survivors` go on
-   * from state t: each of them hears any of the others, whatever the rest hears, so that all of
-   * them can be as far as they get, and the nearest of them counts.
+   * The maximum distance of an execution in which `survivors` continue from state t. Each of them
+   * chooses independently whom it hears, so all can take their farthest view at once, and the
+   * nearest of those views determines the distance.
    */
   #farthest(t: number, survivors: number): number {
     const size = this.states.last.sizes[t]!;
@@ -148,7 +145,7 @@ export class QuotientSearch {
     }
   }
 
-  /** Views that are the same up to renaming are one, that of the lowest position. */
+  /** Views that are equal up to renaming are represented by the lowest position. */
   #view(state: number, position: number): number {
     return (
       this.first[state]! + this.states.groups.at(this.states.last.groups[state]!).first[position]!

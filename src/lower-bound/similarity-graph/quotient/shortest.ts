@@ -16,8 +16,8 @@ interface NamedView {
 }
 
 /**
- * A shortest chain from α^0 to α^n, which the search must have reached. It is followed back from
- * α^n, and named on the way.
+ * Reconstructs a shortest chain backwards from α^n, naming processes along the way. The search must
+ * have reached α^n.
  */
 export function shortestChain(search: QuotientSearch): readonly Step[] {
   const { states } = search;
@@ -39,8 +39,8 @@ function witnessOf(states: States, { state, position, names }: NamedView): numbe
 }
 
 /**
- * A view one link nearer to α^0, and an execution that has both. A process that no other heard of
- * proposes what it did in `inputs`, so that less changes.
+ * A view one link nearer to α^0, and an execution that contains both views. A process that nobody
+ * heard from keeps its value in `inputs`, to minimise changes.
  */
 function back(
   search: QuotientSearch,
@@ -99,8 +99,8 @@ function nearer(search: QuotientSearch, { state, position }: NamedView): Nearer 
 }
 
 /**
- * The names of the user's roots: those of the view's state where they are the same, and for the
- * others any that are free, or its own where it is not renamed.
+ * Names the roots of `user`. Roots shared with the view's state keep their names. The rest get any
+ * free name, or their own name if symmetry is off.
  */
 function namesOfUser(
   { states, links }: QuotientSearch,

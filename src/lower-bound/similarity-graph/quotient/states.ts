@@ -10,10 +10,10 @@ import { type CodeSymmetries, Orbits, symmetriesOf } from './orbits.js';
 import { Renamings } from './renamings.js';
 import { largeSets, placeIn, RoundCodes } from './round-codes.js';
 
-/** How many states are entered or linked in one step. */
+/** The number of states to add or link between progress reports. */
 const PIECE = 1 << 4;
 
-/** The states of a model after each round but the last, up to renaming the processes or not. */
+/** The states of a model after each round but the last, optionally up to renaming. */
 export class States {
   readonly groups = new Groups();
   /** With fewer processes left, none can be a witness, or more than f have crashed. */
@@ -23,9 +23,7 @@ export class States {
   readonly #levels: QuotientLevel[] = [];
   readonly #symmetries = new Map<number, CodeSymmetries>();
 
-  /**
-   * @param limit how many states there may be after one round: beyond, `find` throws LimitReached
-   */
+  /** @param limit maximum number of states per round; `find` throws LimitReached beyond it */
   constructor(
     readonly model: Model,
     readonly isRenamed: boolean,
@@ -44,7 +42,7 @@ export class States {
     return this.#levels.at(-1)!;
   }
 
-  /** Finds all of them. There must be more processes than the least, and a round. */
+  /** Enumerates the states. Requires a round, and more than the minimum number of processes. */
   *find(): Work<void> {
     const { rounds } = this.model;
     this.#levels.push(this.isRenamed ? this.#inputsUpToRenaming() : this.#inputs());
@@ -55,7 +53,7 @@ export class States {
     }
   }
 
-  /** Lists what may follow upon the states, which takes long where a group is large. */
+  /** Lists the states' successors, which is slow for large groups. */
   *#listOrbits({ big, sizes, groups }: QuotientLevel): Work<void> {
     for (let t = 0; t < big; t++) {
       if (groups[t] === TRIVIAL || this.#orbits.has(groups[t]!)) continue;
@@ -71,8 +69,8 @@ export class States {
   }
 
   /**
-   * The state before the last round in which no process has crashed, and all proposed `value`: at
-   * each level the first that follows from the one before.
+   * The failure-free state before the last round with all inputs `value`. At each level, it is the
+   * first successor of the previous one.
    */
   unanimous(value: Value): number {
     const { n } = this.model;
@@ -82,7 +80,7 @@ export class States {
     return state;
   }
 
-  /** The renamings in a group that leave a code alone; many states have both in common. */
+  /** The stabiliser of a code within a group. Cached, since many states share both. */
   symmetries(size: number, group: number, code: number): CodeSymmetries {
     const key = group * 2 ** 32 + code;
     let known = this.#symmetries.get(key);
@@ -100,18 +98,15 @@ export class States {
   }
 
   /**
-   * What may follow upon a state of this many processes that stays the same under the group;
-   * undefined: everything is different from everything else.
+   * The successor orbits for a state with this size and stabiliser, or undefined if every orbit is
+   * trivial.
    */
   orbits(size: number, group: number): Orbits | undefined {
     if (group === TRIVIAL) return undefined;
     return this.#orbits.get(group) ?? runToEnd(this.#list(size, group));
   }
 
-  /**
-   * Before any round a state is the inputs of the processes that have not crashed, zeros first: how
-   * many of each.
-   */
+  /** An input state lists the live processes' inputs, zeros first, so two counts identify it. */
   #inputsUpToRenaming(): QuotientLevel {
     const { n } = this.model;
     const [parents, codes, targets]: [number[], number[], number[]] = [[], [], []];
@@ -130,7 +125,7 @@ export class States {
     return this.#level(parents, codes, groups, targets, Float64Array.from(counts));
   }
 
-  /** Every set of processes with every set of ones in it, the large sets first. */
+  /** Every set of processes with every assignment of inputs, largest sets first. */
   #inputs(): QuotientLevel {
     const [parents, codes, targets]: [number[], number[], number[]] = [[], [], []];
     const first = new Map<number, number>();
@@ -177,15 +172,15 @@ export class States {
   }
 }
 
-/** A set of positions without position x, closed up. */
+/** A set of positions without position x, renumbered without gaps. */
 function without(set: number, x: number): number {
   const below = set & ((1 << x) - 1);
   return below | ((set >>> (x + 1)) << x);
 }
 
 /**
- * One round more: every state of `before` with more than the least number of processes goes on in
- * every way.
+ * Adds a round: every state of `before` with more than the minimum number of processes continues in
+ * every possible way.
  */
 class NextLevel {
   readonly #base: Int32Array;
@@ -240,7 +235,7 @@ class NextLevel {
     return this.#level();
   }
 
-  /** How many ways to go on there are from a state, up to renaming. */
+  /** The number of a state's successors, up to renaming. */
   #ways(t: number): number {
     const size = this.before.sizes[t]!;
     return (
