@@ -94,8 +94,7 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
     );
   if (options.export === undefined) return figures(context, model, options);
   const option = options.json ? '--json' : options.eccentricity ? '--eccentricity' : undefined;
-  if (option !== undefined)
-    throw usageError(`${option} cannot be used with --export`);
+  if (option !== undefined) throw usageError(`${option} cannot be used with --export`);
   const { graphExport } = await import('./graph/graph-export.js');
   const search = graphExport(model, options.export, options.symmetry ?? true, limitOf(options));
   const pieces = await performWithin(context, { doing: 'searching' }, search);

@@ -4,9 +4,9 @@ import { notBuilt } from '../lower-bound/chain/strategy.js';
 import { textbook } from '../lower-bound/chain/textbook.js';
 import type { Extent } from '../lower-bound/similarity-graph/quotient/counts.js';
 import type { Sizes, Survey } from '../lower-bound/similarity-graph/survey.js';
-import { count, grouped, groupedCount } from '../text/count.js';
+import { grouped, groupedCount } from '../text/count.js';
 import { exactNumber, jsonDocument } from '../text/json.js';
-import { consensus, crashes, shortestData, shortestWords } from './chain/conclusion.js';
+import { consensus, modelPhrase, shortestData, shortestWords } from './chain/conclusion.js';
 import type { Style } from './style.js';
 import { columns } from './table.js';
 
@@ -71,11 +71,10 @@ function searchWords({ isRenamed, kept }: Survey): string {
 }
 
 function verdict({ model, shortest }: Survey): string {
-  const { n, rounds } = model;
-  const where = `in ${count(rounds, 'round')} with n=${n} processes if ${crashes(model)}`;
+  const where = modelPhrase(model);
   return shortest === undefined
-    ? `disconnected: ${consensus(model)} is solvable ${where}`
-    : `connected: α^0 ≈ α^n\nNo algorithm solves ${consensus(model)} ${where}.`;
+    ? `disconnected: ${consensus(model)} is solvable ${where}.`
+    : `connected: a chain leads from α^0 to α^n.\nNo algorithm solves ${consensus(model)} ${where}.`;
 }
 
 export function graphJson(survey: Survey): string {

@@ -9,8 +9,8 @@ const slip = async (): Promise<string> =>
   (await page()).replace('silence(p) from round k+1', 'silence(p) from round k+2');
 
 test(
-  'a proof is told from a chain by its first line, whatever is before it and in whatever ' +
-    'pieces it comes',
+  'a proof is recognised by its header, regardless of leading comments and of how the ' +
+    'input is chunked',
   async () => {
     const text = `\ufeff# mine\n\n# and yours\n${await page()}`;
     async function* bytes() {
@@ -28,16 +28,16 @@ test(
     ])
       expect(await sameview('check -', { stdin })).toMatchObject({
         exit: 2,
-        stdout: expect.stringContaining('not a chain'),
+        stdout: expect.stringContaining('could not read the input as a chain'),
       });
     expect(await sameview('check -', { stdin: 'sameview/proof 1\n' })).toMatchObject({
       exit: 2,
-      stdout: expect.stringContaining('not a proof'),
+      stdout: expect.stringContaining('could not read the input as a proof'),
     });
   },
 );
 
-test('expand writes nothing of a proof that does not hold', async () => {
+test('expand writes nothing for an invalid proof', async () => {
   expect(await sameview('expand -', { stdin: await slip() })).toMatchObject({
     exit: 1,
     stdout: '',

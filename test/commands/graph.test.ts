@@ -10,15 +10,20 @@ import { testIo } from '../io.js';
 const folder = sharedFolder();
 
 describe('graph', () => {
-  test('says where the ends are apart, and how to get the algorithm', async () => {
+  test('reports disconnected ends, and how to export an algorithm', async () => {
     const { exit, stdout } = await sameview('graph -n 3 -f 2 --no-symmetry');
     expect(exit).toBe(0);
     expect(stdout).toMatch(/^ {2}shortest +none /m);
-    expect(stdout).toContain('Every execution was searched');
-    expect(stdout).toMatch(
-      /^disconnected: consensus can be solved among n=3 processes in 2 rounds /m,
-    );
-    expect(stdout).toContain('"sameview graph -n 3 -f 2 --export algorithm"');
+    expect(stdout).toMatch(/^Searched \d+ states before the last round\.$/m);
+    expect(stdout).toMatch(/^disconnected: consensus is solvable in 2 rounds with n=3 processes /m);
+    expect(stdout).toContain('sameview graph -n 3 -f 2 --export algorithm\n');
+  });
+
+  test('prints the corollaries only with --why, but always has them in JSON', async () => {
+    const output = async (rest: string) => (await sameview(`graph -n 3 -f 1${rest}`)).stdout;
+    expect(await output('')).not.toMatch(/randomised|approximate/);
+    expect(await output(' --why')).toMatch(/randomised.*1\/9.*approximate.*1\/7/s);
+    expect(JSON.parse(await output(' --json')).chance.failsOneIn).toBe(9);
   });
 
   test(
@@ -42,12 +47,12 @@ describe('graph', () => {
     const { exit, stdout, stderr } = await sameview('graph -n 4 -f 2 --limit 10');
     expect(exit).toBe(3);
     expect(stdout).toMatch(/^ {2}facets +7,304 /m);
-    expect(stderr).toBe('incomplete: there are more than 10 states (--limit).\n');
+    expect(stderr).toBe('incomplete: the graph has more than 10 states (--limit)\n');
     const json = JSON.parse((await sameview('graph -n 4 -f 2 --limit 10 --json')).stdout);
     expect(json).toMatchObject({ verdict: 'incomplete', facets: 7304, views: 3856 });
   });
 
-  test('at the limit of an export writes neither a file nor figures in its stead', async () => {
+  test('writes nothing if an export exceeds the limit', async () => {
     const file = join(folder, 'none.dot');
     expect((await sameview(`graph -n 4 -f 2 --export dot --limit 10 -o '${file}'`)).exit).toBe(3);
     expect(() => readFileSync(file)).toThrow('ENOENT');
@@ -57,22 +62,22 @@ describe('graph', () => {
     });
   });
 
-  test('says first how large it will be, where that takes time', async () => {
+  test('estimates memory use before a long search', async () => {
     const { stderr } = await sameview('graph -n 6 -f 3 -r 3 --no-symmetry --limit 1000');
     expect(stderr).toMatch(/^about [\d,]+ states, about \d+ MB of memory$/m);
   });
 
-  test('says which failures are meant, and how many values', async () => {
+  test('names the failure model and the number of values', async () => {
     const { exit, stdout } = await sameview(
       'graph -n 4 -f 2 -r 1 --failures general-omission --values 2',
     );
     expect(exit).toBe(0);
     expect(stdout).not.toContain('executions ');
-    expect(stdout).toMatch(/^ {2}shortest +6 .* the textbook's chain has 28$/m);
-    expect(stdout).toContain('if up to f=2 of them may crash or omit to send or to receive.');
+    expect(stdout).toMatch(/^ {2}shortest +6 .* \(textbook chain: 28\)$/m);
+    expect(stdout).toContain('up to 2 faulty processes (send and receive omissions).');
     const apart = await sameview('graph -n 3 -f 1 -r 2 --failures send-omission --values 3');
     expect(apart.stdout).toContain(
-      '"sameview graph -n 3 -f 1 -r 2 --failures send-omission --values 3 --export algorithm"',
+      'sameview graph -n 3 -f 1 -r 2 --failures send-omission --values 3 --export algorithm\n',
     );
   });
 
@@ -100,7 +105,7 @@ describe('graph', () => {
     },
   );
 
-  test('gives up at the limit without any figure where there are no formulas', async () => {
+  test('prints no counts at the limit if the model has no formulas', async () => {
     const [text, json] = await Promise.all(
       ['', ' --json'].map((rest) =>
         sameview(`graph -n 4 -f 2 --failures send-omission --limit 10${rest}`),
@@ -109,7 +114,7 @@ describe('graph', () => {
     expect(text).toMatchObject({
       exit: 3,
       stdout: '',
-      stderr: 'incomplete: there are more than 10 states (--limit).\n',
+      stderr: 'incomplete: the graph has more than 10 states (--limit)\n',
     });
     expect(JSON.parse(json!.stdout)).toEqual({
       verdict: 'incomplete',
@@ -136,7 +141,7 @@ describe('graph', () => {
       expect((await sameview(`graph -n 6 -f 3 ${rest}`, { signal: abort.signal })).exit).toBe(130);
   });
 
-  test('shows how far it is on a terminal', async () => {
+  test('shows progress on a terminal', async () => {
     const abort = new AbortController();
     const io = testIo({ stderrIsTerminal: true, signal: abort.signal });
     const searched = run('graph -n 6 -f 3 -r 3 --no-symmetry'.split(' '), io);

@@ -11,7 +11,7 @@ const files = {
 };
 
 test.each([
-  ['check open', 1, 'the last window has p2=0'],
+  ['check open', 1, 'the last window contains p2=0'],
   ['check open --hints few', 1, 'or the last one only 1\nrejected'],
   ['check open --all', 2, '--all does not apply'],
   ['draw open', 0, 'open:12:1: window.end'],
@@ -21,7 +21,7 @@ test.each([
   ['draw long', 3, 'picture.too-large'],
   ['check longer', 2, 'at most 1000 windows'],
   [`${GENERATE} -r 2`, 2, '--rounds does not apply'],
-  [`${GENERATE} -o a.json`, 2, 'only as text'],
+  [`${GENERATE} -o a.json`, 2, 'only the text format'],
   [`${GENERATE} | draw - --process-names A,B,C --value-names no,yes`, 0, '[A=yes]'],
   [`${GENERATE} | draw - --format mermaid`, 0, 'w2n3(["p0=1"]):::lit'],
 ])('%s ends with %i', async (line, code, words) => {

@@ -57,10 +57,13 @@ test('the page has a row for each verdict', () => {
   expect([...ROWS.keys()]).toEqual(Object.keys(JUDGES));
 });
 
-test.each(Object.entries(JUDGES))('%s depends on exactly the code listed in its row', (verdict, judges) => {
-  const paths = ROWS.get(verdict)!;
-  const reached = reachedFrom(judges);
-  const isIn = (file: string, path: string) => file === path || file.startsWith(join(path, '/'));
-  expect(reached.filter((file) => !paths.some((path) => isIn(file, path)))).toEqual([]);
-  expect(paths.filter((path) => !reached.some((file) => isIn(file, path)))).toEqual([]);
-});
+test.each(Object.entries(JUDGES))(
+  '%s depends on exactly the code listed in its row',
+  (verdict, judges) => {
+    const paths = ROWS.get(verdict)!;
+    const reached = reachedFrom(judges);
+    const isIn = (file: string, path: string) => file === path || file.startsWith(join(path, '/'));
+    expect(reached.filter((file) => !paths.some((path) => isIn(file, path)))).toEqual([]);
+    expect(paths.filter((path) => !reached.some((file) => isIn(file, path)))).toEqual([]);
+  },
+);

@@ -19,7 +19,7 @@ export function byzantineModel({ n, f }: Pick<WindowProof, 'n' | 'f'>): string {
 /** The two lines of the verdict on an accepted proof. */
 export function windowsConclusion(proof: WindowProof): readonly string[] {
   return [
-    `a valid proof with ${count(proof.windows.length, 'window')}, for any number of rounds`,
+    `a valid proof with ${count(proof.windows.length, 'window')}, for any number of rounds.`,
     `No algorithm without signatures solves consensus with ${byzantineModel(proof)}.`,
   ];
 }

@@ -81,7 +81,11 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
     }
     if (verb === 'hears') return this.#declare(name, line);
     if (this.#windows.push(line) <= MOST_WINDOWS) return undefined;
-    return invalid('format.too-long', placeOf(line), `a proof can have at most ${MOST_WINDOWS} windows`);
+    return invalid(
+      'format.too-long',
+      placeOf(line),
+      `a proof can have at most ${MOST_WINDOWS} windows`,
+    );
   }
 
   end(end: Position): CheckedWindows {

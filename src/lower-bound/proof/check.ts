@@ -177,9 +177,7 @@ function wrongStart(
   const end = used && failures(isUndone ? used.to : used.from);
   const lemma = isUndone ? `undoing ${used?.name}` : `using ${used?.name}`;
   return {
-    message:
-      `${lemma} requires "${end}", but from round ${found} on, ` +
-      failingWords(names),
+    message: `${lemma} requires "${end}", but from round ${found} on, ${failingWords(names)}`,
   };
 }
 

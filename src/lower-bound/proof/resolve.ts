@@ -140,11 +140,7 @@ class Scope {
       }
       case 'propose': {
         if (this.isLemma)
-          throw new Misfit(
-            'proof.input-in-lemma',
-            path,
-            'only the theorem can change an input',
-          );
+          throw new Misfit('proof.input-in-lemma', path, 'only the theorem can change an input');
         const process = this.#process(statement.process, [...path, 'process']);
         return { ...statement, process, witness: this.#witness(statement.witness, path) };
       }
@@ -233,11 +229,7 @@ class Scope {
     const index = this.#processes.indexOf(name);
     if (index >= 0) return index;
     if (this.#numbers.includes(name))
-      throw new Misfit(
-        'proof.unknown-name',
-        path,
-        `expected a process, but ${name} is a number`,
-      );
+      throw new Misfit('proof.unknown-name', path, `expected a process, but ${name} is a number`);
     throw new Misfit('proof.unknown-name', path, `unknown process ${name}`);
   }
 
@@ -250,11 +242,7 @@ class Scope {
     const index = this.#numbers.indexOf(name);
     if (index >= 0) return index;
     if (this.#processes.includes(name))
-      throw new Misfit(
-        'proof.unknown-name',
-        path,
-        `expected a number, but ${name} is a process`,
-      );
+      throw new Misfit('proof.unknown-name', path, `expected a number, but ${name} is a process`);
     throw new Misfit('proof.unknown-name', path, `unknown number ${name}`);
   }
 }
@@ -262,7 +250,11 @@ class Scope {
 function mustBeOthers(receivers: readonly string[], sender: string, path: Path): void {
   const itself = receivers.indexOf(sender);
   if (itself >= 0)
-    throw new Misfit('proof.to-itself', [...path, itself], `${sender} cannot send a message to itself`);
+    throw new Misfit(
+      'proof.to-itself',
+      [...path, itself],
+      `${sender} cannot send a message to itself`,
+    );
 }
 
 function parameters({ processes, numbers }: ProofLemma<string>): string {

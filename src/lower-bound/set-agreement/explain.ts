@@ -20,8 +20,7 @@ export function explainSetAgreementModelFault(
 ): Explanation {
   if (fault.code === 'simplices.agreement')
     return {
-      message:
-`agreement must be between 1 and ${MAX_AGREEMENT}, found ${fault.found}`,
+      message: `agreement must be between 1 and ${MAX_AGREEMENT}, found ${fault.found}`,
     };
   if (fault.code !== 'simplices.model-size') return explainModelFault(fault, executionModel(model));
   return {
@@ -66,8 +65,7 @@ export function explainSimplicesFault(
       return openFace(fault.vertices, fault.level, simplex);
     case 'simplices.even':
       return {
-        message:
-`the number of remaining views that know only 0 must be odd, found ${fault.found}`,
+        message: `the number of remaining views that know only 0 must be odd, found ${fault.found}`,
         hint: 'the simplices must connect an execution with all inputs 0 to one with no input 0',
       };
     default: {
@@ -89,7 +87,6 @@ function openFace(vertices: readonly Vertex[], level: number, simplex: string): 
       `in ${simplex}, the ${plural(vertices.length, 'view')} of ${list(views)} ` +
       `${isOne ? 'knows' : 'together know'} the values ${values}, ` +
       `but ${isOne ? 'occurs' : 'occur'} in an odd number of simplices`,
-    hint:
-'add a simplex that shares these views, or hide one of the values from them',
+    hint: 'add a simplex that shares these views, or hide one of the values from them',
   };
 }

@@ -2,7 +2,7 @@ import type { SimplicesAccepted } from '../../kernel/set-agreement/verdict.js';
 import { count } from '../../text/count.js';
 import type { Answer } from '../answer.js';
 import { acceptedAnswer } from '../chain/check-answer.js';
-import { crashes } from '../chain/conclusion.js';
+import { modelPhrase } from '../chain/conclusion.js';
 
 /** What accepted simplices prove. */
 export function simplicesAnswer(file: string, verdict: SimplicesAccepted): Answer {
@@ -10,8 +10,8 @@ export function simplicesAnswer(file: string, verdict: SimplicesAccepted): Answe
   const k = model.agreement;
   const task = k === 1 ? 'consensus' : `${k}-set agreement`;
   const sentences = [
-    `a valid proof with ${count(simplices, 'simplex', 'simplices')} and ${count(views, 'view')}`,
-    `No algorithm solves ${task} in ${count(model.rounds, 'round')} with n=${model.n} processes if ${crashes(model)}.`,
+    `a valid proof with ${count(simplices, 'simplex', 'simplices')} and ${count(views, 'view')}.`,
+    `No algorithm solves ${task} ${modelPhrase(model)}.`,
   ];
   const conclusion = sentences.join(' ');
   return acceptedAnswer(file, sentences, { claim, model, simplices, views, conclusion });

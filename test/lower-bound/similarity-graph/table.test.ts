@@ -55,7 +55,9 @@ test('the page shows the table of the data', () => {
       return `| ${[n, f, rounds, ...figures].join(' | ')} |`;
     });
   expect(
-    lines('docs/explanation/graph.md').filter((line) => /^(\| [\d,]+ ){6}\| [\d,]{3,} \|$/.test(line)),
+    lines('docs/explanation/graph.md').filter((line) =>
+      /^(\| [\d,]+ ){6}\| [\d,]{3,} \|$/.test(line),
+    ),
   ).toEqual(expected);
 });
 

@@ -67,7 +67,8 @@ class Parser {
     const cursor = this.#begin(0, '"lemma" or "theorem:"');
     cursor.word('theorem', '"lemma" or "theorem:"');
     const theorem = this.places.mark(this.#block(cursor, 0), cursor.start);
-    if (this.#line) throw new Cursor(this.#line).unexpected('the end of the file after the theorem');
+    if (this.#line)
+      throw new Cursor(this.#line).unexpected('the end of the file after the theorem');
     return this.places.mark({ lemmas, theorem }, START);
   }
 
@@ -142,10 +143,7 @@ class Parser {
     this.#endLine(cursor);
     const line = this.#line;
     if (line && line.indent > above) return line.indent;
-    throw this.#unexpected(
-      'a block',
-      'indent the body by two spaces',
-    );
+    throw this.#unexpected('a block', 'indent the body by two spaces');
   }
 
   /** Checks that the line after a block returns to an enclosing indentation level. */
@@ -350,7 +348,8 @@ class Parser {
     let isMinus = cursor.skip('-');
     for (;;) {
       const digits = cursor.digits();
-      if (digits === undefined) (isMinus ? minus : plus).push(cursor.name('a number such as "k+1"'));
+      if (digits === undefined)
+        (isMinus ? minus : plus).push(cursor.name('a number such as "k+1"'));
       else constant += isMinus ? -digits : digits;
       if (cursor.skip('+')) isMinus = false;
       else if (cursor.skip('-')) isMinus = true;
@@ -381,7 +380,12 @@ class Parser {
   #unexpected(expected: string, hint?: string): Unexpected {
     if (this.#line) return new Cursor(this.#line).unexpected(expected, hint);
     return new Unexpected(
-      diagnosticOf('format.syntax', this.end, `expected ${expected}, found the end of the file`, hint),
+      diagnosticOf(
+        'format.syntax',
+        this.end,
+        `expected ${expected}, found the end of the file`,
+        hint,
+      ),
     );
   }
 }

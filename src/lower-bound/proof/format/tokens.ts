@@ -157,10 +157,7 @@ export class Cursor {
     const token = this.#token;
     if (token?.kind !== 'word') throw this.unexpected(expected);
     if (WORDS.has(token.text))
-      throw this.unexpected(
-        expected,
-        `"${token.text}" is a keyword and cannot be used as a name`,
-      );
+      throw this.unexpected(expected, `"${token.text}" is a keyword and cannot be used as a name`);
     this.#next++;
     return token.text;
   }

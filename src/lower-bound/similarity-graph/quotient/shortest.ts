@@ -94,7 +94,8 @@ function nearer(search: QuotientSearch, { state, position }: NamedView): Nearer 
     );
     if (turn !== undefined) found ??= { use, ...turn };
   });
-  if (found === undefined) throw new Error('a view has a distance, but no neighbour that is nearer');
+  if (found === undefined)
+    throw new Error('a view has a distance, but no neighbour that is nearer');
   return found;
 }
 
