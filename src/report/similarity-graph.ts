@@ -74,7 +74,8 @@ function verdict({ model, shortest }: Survey): string {
   const where = modelPhrase(model);
   return shortest === undefined
     ? `disconnected: ${consensus(model)} is solvable ${where}.`
-    : `connected: a chain leads from α^0 to α^n.\nNo algorithm solves ${consensus(model)} ${where}.`;
+    : 'connected: a chain leads from α^0 to α^n.\n' +
+        `No algorithm solves ${consensus(model)} ${where}.`;
 }
 
 export function graphJson(survey: Survey): string {

@@ -43,7 +43,7 @@ test.each([
   expect(fault ? `${fault.code} ${fault.at?.line}:${fault.at?.column}` : 'accepted').toBe(expected);
 });
 
-test('a window without doubles proves nothing, even if all may lie', () => {
+test('a window without doubles proves nothing, even if f = n', () => {
   const proof = { n: 1, f: 1, doubles: [], windows: [[]] };
   expect(windowProofFault(proof)?.code).toBe('window.too-small');
 });

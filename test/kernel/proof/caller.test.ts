@@ -32,7 +32,7 @@ describe(
       expect([kindWith(steps), kindWith(steps - 1)]).toEqual(['accepted', 'too-long']);
     });
 
-    test('what is no model is refused, and named', () => {
+    test('an invalid model is rejected, and the error names the fault', () => {
       expect(() => new ProofChecker(proof, { ...MODEL, f: 5 })).toThrow(
         new RangeError('not a model: model.faulty = 5'),
       );

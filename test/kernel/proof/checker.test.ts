@@ -109,7 +109,7 @@ describe(
     'by the definition of a view',
   () => {
     slowTest.each(MODELS)(
-      'for every proof that is one slip away from those that come along: n=$n f=$f rounds=$rounds',
+      'for every proof that is one edit away from a bundled one: n=$n f=$f rounds=$rounds',
       (model) => {
         const seen = new Set([...written, ...slipped].map((proof) => agree(proof, model)));
         expect([...seen].sort()).toEqual(
@@ -331,7 +331,7 @@ test('a proof that leaves a failure behind leads to an execution with that failu
   });
 });
 
-test('a proof of the bound ends where all propose 1 and no process has failed', async () => {
+test('a proof of the bound ends with all inputs 1 and no failures', async () => {
   const model = { n: 4, f: 2, rounds: 2 };
   const text = textbookProof(model);
   const { proof } = await proofOf(text);

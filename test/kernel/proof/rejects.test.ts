@@ -338,7 +338,7 @@ test.each([
   ['-n 5 -f 3 -r 1', 0, ' 45 links'],
   ['-n 5', 2, 'proof.no-model'],
   ['-n 5 -f 9', 2, 'model.faulty'],
-])('a proof without a model is judged in that of the options: %s', async (options, exit, words) => {
+])('a proof without a model takes its model from the options: %s', async (options, exit, words) => {
   const said = await sameview(`check - ${options}`, { stdin: pageWith(PAGE, { 2: '' }) });
   expect([said.exit, exit === 0 ? said.stdout : said.stderr]).toEqual([
     exit,

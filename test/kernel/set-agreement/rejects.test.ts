@@ -174,8 +174,8 @@ test.each<[options: string, told: string]>([
 });
 
 test.each<[options: string, exit: number, told: string]>([
-  ['-n 5 -f 2 --agreement 0', 2, 'simplices.agreement: agreement=0'],
-  ['-n 5 -f 2 --agreement 10', 2, 'simplices.agreement: agreement=10'],
+  ['-n 5 -f 2 --agreement 0', 2, 'simplices.agreement: agreement must be between 1 and 9, found 0'],
+  ['-n 5 -f 2 --agreement 10', 2, 'simplices.agreement: agreement must be between 1 and 9, found 10'],
   ['-n 5 -f 2 --agreement two', 2, "usage: option '--agreement <k>'"],
   ['-n 5 -f 2 --agreement 2 --format json', 2, 'usage: --format is for chains'],
   ['-n 5 -f 2 --agreement 2 --format chain', 2, 'usage: --format is for chains'],

@@ -67,7 +67,7 @@ test('an execution adds no view to itself, and no two processes have the same', 
   expect(views.count).toBe(3 + 3 + 2);
 });
 
-test('views are told apart by all that is in them, whatever numbers the parts have', () => {
+test('views are distinguished by their entire content, however their parts are numbered', () => {
   const alone = (a: number, b: number): Execution => ({
     inputs: new Array(13).fill(0),
     crashes: allProcesses(model).flatMap((process) =>

@@ -4,7 +4,7 @@ type Json = unknown;
 
 const NAMES = ['p', 'q', 's', 'w'];
 
-/** What stands in for a word, whatever it means there. */
+/** Replacements for each word, regardless of its meaning in context. */
 const WORDS: Readonly<Record<string, readonly string[]>> = {
   remove: ['restore'],
   restore: ['remove'],

@@ -23,7 +23,7 @@ export async function proofOf(text: string): Promise<ReadProof> {
   return read;
 }
 
-/** All that come along: the textbook's and those that people wrote. */
+/** All bundled proofs: the textbook proof and the alternatives. */
 export async function shipped(): Promise<
   readonly { readonly name: string; readonly text: string; readonly read: ReadProof }[]
 > {

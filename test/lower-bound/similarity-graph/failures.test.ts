@@ -136,7 +136,7 @@ describe.each(
     }
   });
 
-  test('has the facet of another one exactly if its correct processes see the same', () => {
+  test('shares a facet with another exactly if the correct processes have the same views', () => {
     const names = new Names();
     const facets = new Map<string, number>();
     for (const failing of everyFailing(model)) {

@@ -62,9 +62,7 @@ function* decisive(graph: SimilarityGraph): Generator<Clause> {
 
 function* valid(graph: SimilarityGraph): Generator<Clause> {
   const { values = 2 } = graph.tree.model;
-  yield 'Validity: ' +
-    `${values === 2 ? 'decide 0 if all inputs are 0, and 1 if all are 1' : 'decide v if all inputs are v'}, ` +
-    'in failure-free executions.';
+  yield 'Validity: if all inputs are v and no process fails, every process decides v.';
   for (let value = 0; value < values; value++) {
     for (const view of seenIn(graph, unanimous(graph.tree, value)))
       yield [decides(graph, view, value)];

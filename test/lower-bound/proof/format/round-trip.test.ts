@@ -15,7 +15,7 @@ import { everything, proofOf, resolvedOf, shipped } from '../read.js';
 const proofs = await shipped();
 const MODEL = { n: 5, f: 3, rounds: 3 };
 
-/** Proofs of all shapes: those that come along, and what slips make of them. */
+/** Proofs of all shapes: the bundled ones and their mutants. */
 const sane: readonly Proof<string>[] = proofs
   .flatMap(({ read }) => [read.written, ...mutants(read.written)])
   .filter(
