@@ -11,13 +11,10 @@ import type {
 } from '../../kernel/proof/proof.js';
 import { count } from '../../text/count.js';
 
-/**
- * The numbers that every proof can speak of; in a lemma its round and its own numbers come after
- * them.
- */
+/** The built-in numbers. In a lemma, they are followed by its round and its numeric parameters. */
 const NUMBERS = ['n', 'f', 'rounds', 'alive'];
 
-/** A name that does not fit, and where it stands. It is thrown only within this file. */
+/** A name resolution error and its path. It never escapes this file. */
 class Misfit extends Error {
   constructor(
     readonly code: Code,
@@ -32,7 +29,7 @@ export type Resolved =
   | { readonly kind: 'resolved'; readonly proof: Proof<number> }
   | { readonly kind: 'invalid'; readonly fault: Misfit };
 
-/** Finds what every name means: which lemma, which of the processes named so far, which number. */
+/** Resolves each name to a lemma, a process in scope, or a number. */
 export function resolve({ lemmas, theorem }: Proof<string>): Resolved {
   try {
     const resolved = lemmas.map((lemma, i) => resolveLemma(lemma, lemmas, ['lemmas', i]));
@@ -53,7 +50,7 @@ function resolveLemma(
 ): ProofLemma<number> {
   const first = lemmas.findIndex((it) => it.name === lemma.name);
   if (first < Number(path[1]))
-    throw new Misfit('proof.name-twice', [...path, 'name'], `there are two lemmas ${lemma.name}`);
+    throw new Misfit('proof.name-twice', [...path, 'name'], `lemma ${lemma.name} is defined twice`);
   const scope = new Scope(lemmas, true);
   lemma.processes.forEach((name, i) => void scope.nameProcess(name, [...path, 'processes', i]));
   scope.nameNumber(lemma.round, [...path, 'round']);
@@ -63,7 +60,7 @@ function resolveLemma(
   return { ...lemma, from, to, body: scope.block(lemma.body, [...path, 'body']) };
 }
 
-/** The names that are known at a place, each standing for its place in the list. */
+/** The names in scope. Each resolves to its index in the list. */
 class Scope {
   readonly #processes: string[] = [];
   readonly #numbers = [...NUMBERS];
@@ -88,10 +85,10 @@ class Scope {
       throw new Misfit(
         'proof.name-twice',
         path,
-        `${name} means something already: it is a number of every proof`,
+        `${name} is a built-in number and cannot be redefined`,
       );
     if (this.#processes.includes(name) || this.#numbers.includes(name))
-      throw new Misfit('proof.name-twice', path, `${name} means something already here`);
+      throw new Misfit('proof.name-twice', path, `${name} is already defined`);
   }
 
   clauses(clauses: readonly Clause<string>[], path: Path): Clause<number>[] {
@@ -101,13 +98,13 @@ class Scope {
         throw new Misfit(
           'proof.failure',
           [...here, 'process'],
-          `it is said twice how ${clause.process} fails`,
+          `the failure of ${clause.process} is described twice`,
         );
       if (clause.but && clause.reaches.length === 0)
         throw new Misfit(
           'proof.failure',
           here,
-          'a process that reaches all others is silent from the next round',
+          'write a process that reaches all others as silent from the next round',
         );
       const process = this.#process(clause.process, [...here, 'process']);
       const reaches = this.#processList(clause.reaches, [...here, 'reaches']);
@@ -122,7 +119,7 @@ class Scope {
       throw new Misfit(
         'proof.after-let',
         [...path, after],
-        '"let" names a process for the rest of its block: what follows it belongs into its body',
+        'statements that follow "let" must be inside its body',
       );
     return statements.map((statement, i) => this.#statement(statement, [...path, i]));
   }
@@ -143,11 +140,7 @@ class Scope {
       }
       case 'propose': {
         if (this.isLemma)
-          throw new Misfit(
-            'proof.input-in-lemma',
-            path,
-            'inputs are flipped in the theorem only: a lemma speaks of its round and later ones',
-          );
+          throw new Misfit('proof.input-in-lemma', path, 'only the theorem can change an input');
         const process = this.#process(statement.process, [...path, 'process']);
         return { ...statement, process, witness: this.#witness(statement.witness, path) };
       }
@@ -157,7 +150,7 @@ class Scope {
           throw new Misfit(
             'proof.name-twice',
             [...path, 'of'],
-            'these have names already: "for" goes through others',
+            '"for" cannot iterate over processes that already have names',
           );
         return { ...statement, of, body: this.#naming(statement, path) };
       }
@@ -175,7 +168,7 @@ class Scope {
     }
   }
 
-  /** A block in which one process more has a name. */
+  /** Resolves a block with one more process name in scope. */
   #naming(
     { name, body }: { readonly name: string; readonly body: readonly Statement<string>[] },
     path: Path,
@@ -190,7 +183,7 @@ class Scope {
     const index = this.lemmas.findIndex((it) => it.name === use.lemma);
     const lemma = this.lemmas[index];
     if (lemma === undefined)
-      throw new Misfit('proof.unknown-name', [...path, 'lemma'], `there is no lemma ${use.lemma}`);
+      throw new Misfit('proof.unknown-name', [...path, 'lemma'], `unknown lemma ${use.lemma}`);
     if (
       lemma.processes.length !== use.processes.length ||
       lemma.numbers.length !== use.numbers.length
@@ -198,7 +191,7 @@ class Scope {
       throw new Misfit(
         'proof.arguments',
         [...path, 'lemma'],
-        `${lemma.name} is about ${parameters(lemma)}, and here it is given ${counts(use)}`,
+        `${lemma.name} takes ${parameters(lemma)}, but was given ${counts(use)}`,
       );
     const processes = this.#processList(use.processes, [...path, 'processes']);
     const numbers = use.numbers.map((it, i) => this.#sum(it, [...path, 'numbers', i]));
@@ -226,7 +219,7 @@ class Scope {
         throw new Misfit(
           'proof.same-process',
           [...path, i],
-          `${name} is named twice: these are different processes`,
+          `${name} is listed twice, but the processes must be distinct`,
         );
       return this.#process(name, [...path, i]);
     });
@@ -236,12 +229,8 @@ class Scope {
     const index = this.#processes.indexOf(name);
     if (index >= 0) return index;
     if (this.#numbers.includes(name))
-      throw new Misfit(
-        'proof.unknown-name',
-        path,
-        `${name} is a number, and here stands a process`,
-      );
-    throw new Misfit('proof.unknown-name', path, `no process is called ${name} here`);
+      throw new Misfit('proof.unknown-name', path, `expected a process, but ${name} is a number`);
+    throw new Misfit('proof.unknown-name', path, `unknown process ${name}`);
   }
 
   #sum({ constant, plus, minus }: Sum<string>, path: Path): Sum<number> {
@@ -253,19 +242,19 @@ class Scope {
     const index = this.#numbers.indexOf(name);
     if (index >= 0) return index;
     if (this.#processes.includes(name))
-      throw new Misfit(
-        'proof.unknown-name',
-        path,
-        `${name} is a process, and here stands a number`,
-      );
-    throw new Misfit('proof.unknown-name', path, `no number is called ${name} here`);
+      throw new Misfit('proof.unknown-name', path, `expected a number, but ${name} is a process`);
+    throw new Misfit('proof.unknown-name', path, `unknown number ${name}`);
   }
 }
 
 function mustBeOthers(receivers: readonly string[], sender: string, path: Path): void {
   const itself = receivers.indexOf(sender);
   if (itself >= 0)
-    throw new Misfit('proof.to-itself', [...path, itself], `${sender} sends no message to itself`);
+    throw new Misfit(
+      'proof.to-itself',
+      [...path, itself],
+      `${sender} cannot send a message to itself`,
+    );
 }
 
 function parameters({ processes, numbers }: ProofLemma<string>): string {

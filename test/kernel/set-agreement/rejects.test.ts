@@ -174,15 +174,19 @@ test.each<[options: string, told: string]>([
 });
 
 test.each<[options: string, exit: number, told: string]>([
-  ['-n 5 -f 2 --agreement 0', 2, 'simplices.agreement: agreement=0'],
-  ['-n 5 -f 2 --agreement 10', 2, 'simplices.agreement: agreement=10'],
+  ['-n 5 -f 2 --agreement 0', 2, 'simplices.agreement: agreement must be between 1 and 9, found 0'],
+  [
+    '-n 5 -f 2 --agreement 10',
+    2,
+    'simplices.agreement: agreement must be between 1 and 9, found 10',
+  ],
   ['-n 5 -f 2 --agreement two', 2, "usage: option '--agreement <k>'"],
-  ['-n 5 -f 2 --agreement 2 --format json', 2, 'usage: --format is for chains'],
-  ['-n 5 -f 2 --agreement 2 --format chain', 2, 'usage: --format is for chains'],
-  ['-n 5 -f 2 --agreement 2 --values 3', 2, 'usage: --values is for chains'],
-  ['-n 5 -f 2 --agreement 2 --from 1', 2, 'usage: --from is for chains'],
-  ['-n 5 -f 2 --agreement 2 --count 1', 2, 'usage: --count is for chains'],
-  ['-n 5 -f 2 --agreement 2 --shard 1/2', 2, 'usage: --shard is for chains'],
+  ['-n 5 -f 2 --agreement 2 --format json', 2, 'usage: --format applies to chains'],
+  ['-n 5 -f 2 --agreement 2 --format chain', 2, 'usage: --format applies to chains'],
+  ['-n 5 -f 2 --agreement 2 --values 3', 2, 'usage: --values applies to chains'],
+  ['-n 5 -f 2 --agreement 2 --from 1', 2, 'usage: --from applies to chains'],
+  ['-n 5 -f 2 --agreement 2 --count 1', 2, 'usage: --count applies to chains'],
+  ['-n 5 -f 2 --agreement 2 --shard 1/2', 2, 'usage: --shard applies to chains'],
   ['-n 5 -f 2 --agreement 2 --strategy short', 2, 'usage: --strategy short'],
   ['-n 0 -f 0 --agreement 2', 2, 'model.processes'],
   ['-n 5 -f 6 --agreement 2', 2, 'model.faulty'],

@@ -18,30 +18,30 @@ import type {
 import { Places } from './places.js';
 import { attempt, Cursor, type Line, tokenize, Unexpected } from './tokens.js';
 
-/** The most blocks inside each other. */
+/** Maximum nesting depth of blocks. */
 const MAX_NESTING = 20;
 
 const RELATIONS: readonly Relation[] = ['=', '≠', '<', '≤', '>', '≥'];
 
-/** A proof with the names that the file uses, and the places of its parts. */
+/** A proof with its names as written, and the source position of each part. */
 export interface Parsed {
   readonly proof: Proof<string>;
   readonly places: Places;
 }
 
-/** Parses the lemmas and the theorem. `end` is the place where the file ends. */
+/** Parses the lemmas and the theorem. `end` is the position of the end of the file. */
 export function parse(lines: readonly Line[], end: Position): Parsed | Invalid {
   const parser = new Parser(withoutMargin(lines), end);
   return attempt(() => ({ proof: parser.proof(), places: parser.places }));
 }
 
-/** Moves a proof that is indented as a whole, as a quotation is, to the left. */
+/** Removes indentation that all lines share, as in a pasted quotation. */
 function withoutMargin(lines: readonly Line[]): readonly Line[] {
   const margin = lines.reduce((least, { indent }) => Math.min(least, indent), Infinity);
   return margin === 0 ? lines : lines.map((line) => ({ ...line, indent: line.indent - margin }));
 }
 
-/** Parses a sum that stands alone, as in JSON. */
+/** Parses a standalone sum, as used in JSON. */
 export function parseSum(text: string): Sum<string> {
   const line = tokenize({ text: text.trimEnd(), indent: 0, number: 1 });
   if ('kind' in line) throw new Unexpected(line.diagnostic);
@@ -67,11 +67,12 @@ class Parser {
     const cursor = this.#begin(0, '"lemma" or "theorem:"');
     cursor.word('theorem', '"lemma" or "theorem:"');
     const theorem = this.places.mark(this.#block(cursor, 0), cursor.start);
-    if (this.#line) throw new Cursor(this.#line).unexpected('the end: the theorem comes last');
+    if (this.#line)
+      throw new Cursor(this.#line).unexpected('the end of the file after the theorem');
     return this.places.mark({ lemmas, theorem }, START);
   }
 
-  /** Parses a sum, and nothing behind it. */
+  /** Parses a sum and stops after it. */
   sum(cursor: Cursor): Sum<string> {
     return this.#ended(cursor, this.#sum(cursor));
   }
@@ -79,7 +80,7 @@ class Parser {
   #lemma(): ProofLemma<string> {
     const cursor = new Cursor(this.#line!);
     cursor.word('lemma');
-    const [nameAt, name] = [cursor.here, cursor.name('the name of the lemma')];
+    const [nameAt, name] = [cursor.here, cursor.name('a lemma name')];
     cursor.word('(');
     const processes = cursor.is(')') || cursor.is(';') ? [] : this.#names(cursor);
     const numbers = cursor.skip(';') ? this.#names(cursor) : [];
@@ -96,9 +97,9 @@ class Parser {
     return this.places.mark(lemma, cursor.start);
   }
 
-  /** Parses `from:` or `to:`, and the failures behind it. */
+  /** Parses `from:` or `to:` and the failures that follow. */
   #failures(word: 'from' | 'to', indent: number): readonly Clause<string>[] {
-    const expected = `"${word}:" and who fails there`;
+    const expected = `"${word}:" and a list of failures`;
     const cursor = this.#begin(indent, expected);
     cursor.word(word, expected);
     cursor.word(':');
@@ -142,16 +143,13 @@ class Parser {
     this.#endLine(cursor);
     const line = this.#line;
     if (line && line.indent > above) return line.indent;
-    throw this.#unexpected(
-      'a block',
-      'what belongs to the line above stands below it, indented by two blanks',
-    );
+    throw this.#unexpected('a block', 'indent the body by two spaces');
   }
 
-  /** Checks that the line behind a block is indented like a line above it. */
+  /** Checks that the line after a block returns to an enclosing indentation level. */
   #close(above: number): void {
     if (this.#line && this.#line.indent > above)
-      throw this.#unexpected('a line that is indented like one above it');
+      throw this.#unexpected('indentation that matches an enclosing block');
   }
 
   #block(cursor: Cursor, above: number): readonly Statement<string>[] {
@@ -160,10 +158,10 @@ class Parser {
     return statements;
   }
 
-  /** Parses the statements that belong to the one above them: a block, or what follows `let`. */
+  /** Parses the body of the previous statement: a block, or the statements after `let`. */
   #nested(indent: number): readonly Statement<string>[] {
     if (++this.#depth > MAX_NESTING) {
-      const message = `more than ${MAX_NESTING} blocks inside each other`;
+      const message = `blocks are nested more than ${MAX_NESTING} deep`;
       const at = this.#line ? new Cursor(this.#line).here : this.end;
       throw new Unexpected({ code: 'format.too-deep', at, message });
     }
@@ -225,7 +223,7 @@ class Parser {
   }
 
   #messages(kind: 'remove' | 'restore', cursor: Cursor): Messages<string> {
-    const [at, sender] = [cursor.here, cursor.name('the process that sends')];
+    const [at, sender] = [cursor.here, cursor.name('the sender')];
     cursor.word('→');
     const receivers = this.#selection(cursor, 'the receivers');
     cursor.words('in round');
@@ -268,10 +266,10 @@ class Parser {
     cursor.word('each');
     const isAll = cursor.skip('other');
     const [at, name] = [cursor.here, cursor.name('a name for the process')];
-    if (!isAll) cursor.word('of', '"of" and which others');
+    if (!isAll) cursor.word('of', '"of" and a set of processes');
     const of: ProcessSelection<string> = isAll
       ? { kind: 'others' }
-      : this.#selection(cursor, 'which others');
+      : this.#selection(cursor, 'a set of processes');
     cursor.word(',', '", lowest first" or ", highest first"');
     const first = this.#end(cursor);
     cursor.word('first');
@@ -338,7 +336,7 @@ class Parser {
     return { kind: 'named', processes: this.places.mark([cursor.name(expected)], at, 0) };
   }
 
-  /** Parses a number of processes. If it is left out, it is one. */
+  /** Parses a process count, which defaults to one. */
   #count(cursor: Cursor): Sum<string> {
     return cursor.isSum ? this.#sum(cursor) : { constant: 1, plus: [], minus: [] };
   }
@@ -350,7 +348,8 @@ class Parser {
     let isMinus = cursor.skip('-');
     for (;;) {
       const digits = cursor.digits();
-      if (digits === undefined) (isMinus ? minus : plus).push(cursor.name('a number, as in "k+1"'));
+      if (digits === undefined)
+        (isMinus ? minus : plus).push(cursor.name('a number such as "k+1"'));
       else constant += isMinus ? -digits : digits;
       if (cursor.skip('+')) isMinus = false;
       else if (cursor.skip('-')) isMinus = true;
@@ -381,7 +380,12 @@ class Parser {
   #unexpected(expected: string, hint?: string): Unexpected {
     if (this.#line) return new Cursor(this.#line).unexpected(expected, hint);
     return new Unexpected(
-      diagnosticOf('format.syntax', this.end, `the proof ends, but ${expected} is missing`, hint),
+      diagnosticOf(
+        'format.syntax',
+        this.end,
+        `expected ${expected}, found the end of the file`,
+        hint,
+      ),
     );
   }
 }
