@@ -19,7 +19,7 @@ const ARGUMENTS = [
   '--disable-sync',
 ];
 
-/** A page of Chromium, driven through the two pipes of its DevTools protocol. */
+/** A Chromium page, driven through the two pipes of its DevTools protocol. */
 export class ChromiumPage {
   readonly #process: ChildProcess;
   readonly #answers = new Map<number, (answer: Answer) => void>();
@@ -39,7 +39,7 @@ export class ChromiumPage {
       detached: process.platform !== 'win32',
     });
     this.#ended = new Promise((_, reject) => {
-      const fail = (): void => reject(usageError(`${path} ended before it had drawn anything`));
+      const fail = (): void => reject(usageError(`${path} exited before rendering anything`));
       this.#process.on('error', fail).on('exit', fail);
       signal.addEventListener('abort', () => reject(signal.reason));
     });
@@ -64,7 +64,7 @@ export class ChromiumPage {
     });
   }
 
-  /** In a sandbox, where there can be one: not for the superuser, nor in every container. */
+  /** Uses the sandbox if possible. It is unavailable to root and in some containers. */
   static async #open(path: string, profile: string, signal: AbortSignal): Promise<ChromiumPage> {
     for (let isBoxed = process.getuid?.() !== 0; ; isBoxed = false) {
       const page = new ChromiumPage(path, profile, signal, isBoxed);
@@ -79,7 +79,7 @@ export class ChromiumPage {
     }
   }
 
-  /** Sends a command of the DevTools protocol, and waits for its result. */
+  /** Sends a DevTools protocol command, and waits for its result. */
   async call(method: string, params: object = {}): Promise<Readonly<Record<string, unknown>>> {
     const id = ++this.#last;
     const answered = new Promise<Answer>((resolve) => this.#answers.set(id, resolve));
@@ -87,7 +87,7 @@ export class ChromiumPage {
     const message = JSON.stringify({ id, method, params, ...session });
     (this.#process.stdio[3] as Writable).write(`${message}\0`);
     const { result, error } = await Promise.race([answered, this.#ended]);
-    if (error !== undefined) throw new Error(`Chromium refuses ${method}: ${error.message}`);
+    if (error !== undefined) throw new Error(`Chromium rejected ${method}: ${error.message}`);
     return result ?? {};
   }
 
@@ -119,7 +119,7 @@ export class ChromiumPage {
   }
 }
 
-/** Ends the helpers of a browser, which could still write into its profile for a moment. */
+/** Kills the browser's child processes, which could otherwise still write to its profile. */
 function endGroup(leader: number): void {
   try {
     if (process.platform !== 'win32') process.kill(-leader, 'SIGKILL');
@@ -149,8 +149,8 @@ interface Answer {
 }
 
 /**
- * Gives `use` a folder that is gone afterwards, also after Ctrl-C, which `use` hears of by
- * `io.signal`. @throws Refusal where the system has no place for it
+ * Gives `use` a temporary folder and removes it afterwards, even after Ctrl-C, which aborts
+ * `io.signal`. @throws Refusal if the folder cannot be created
  */
 async function withTemporaryFolder<T>(
   io: Surroundings,
@@ -159,7 +159,7 @@ async function withTemporaryFolder<T>(
   const release = io.holdInterrupts();
   try {
     const folder = await mkdtemp(join(tmpdir(), 'sameview-')).catch((error: unknown) => {
-      const hint = 'TMPDIR names the folder for temporary files';
+      const hint = 'set TMPDIR to a writable folder';
       throw unwritable(tmpdir(), reasonOf(error), hint);
     });
     return await use(folder).finally(() =>

@@ -27,7 +27,7 @@ import { Refusal } from '../commands/framework/refusal.js';
 import type { Io, Surroundings } from './io.js';
 import { assertMayRun, assertMayWrite } from './scenario-guard.js';
 
-/** Bytes that are read at once. */
+/** Chunk size for reading, in bytes. */
 const PIECE = 1 << 18;
 
 /** The disk, for one command. `isForced` lets it overwrite inputs and read-only files. */
@@ -64,8 +64,8 @@ export class DiskFiles implements Files {
   }
 
   /**
-   * Writes under a temporary name beside the file, and renames that once it is whole. A device or
-   * a pipe is written to as it is. `assertMine` can still refuse just before the renaming.
+   * Writes to a temporary file in the same folder, and renames it when complete. Devices and pipes
+   * are written directly. `assertMine` can still throw just before the rename.
    */
   async write(
     path: string,
@@ -126,7 +126,7 @@ export class DiskFiles implements Files {
     );
   }
 
-  /** What is known of a file that may be written, if it exists. */
+  /** Checks that a file may be written, and returns its status if it exists. */
   async #writable(path: string): Promise<Stats | undefined> {
     await assertMayWrite(this.io, path);
     const known = await stat(path).catch(() => undefined);
@@ -136,13 +136,13 @@ export class DiskFiles implements Files {
       throw unwritable(path, reasonOf(error));
     });
     const reason = known && !this.isForced ? this.#protectionOf(known) : undefined;
-    if (reason !== undefined) throw unwritable(path, reason, '--force overwrites it');
+    if (reason !== undefined) throw unwritable(path, reason, 'use --force to overwrite it');
     return known;
   }
 
-  /** Why a file should stay as it is. The superuser can write every file, so the mode counts. */
+  /** Why a file must not be overwritten. Checks the mode, because root can write any file. */
   #protectionOf(known: Stats): string | undefined {
-    if (this.#inputs.has(identityOf(known))) return 'this command reads it';
+    if (this.#inputs.has(identityOf(known))) return 'it is an input of this command';
     return (known.mode & 0o222) === 0 ? 'it is read-only' : undefined;
   }
 }
@@ -156,15 +156,15 @@ function identityOf({ dev, ino }: Stats): string {
   return `${dev}:${ino}`;
 }
 
-/** A file that is being written. Nothing is seen of it before `finish`. */
+/** A file that is being written. It becomes visible only after `finish`. */
 interface Target extends Sink {
   finish(): Promise<void>;
   abandon(): Promise<void>;
 }
 
 /**
- * Opens a target when there is something to write. From then on Ctrl-C has to wait until the target
- * is tidied up; before, the work may take long and there is nothing to tidy up.
+ * Opens a target on the first write. From then on, Ctrl-C waits for the target to be cleaned up.
+ * Until then there is nothing to clean up, so long work can be interrupted at once.
  */
 function whenWritten(io: Pick<Io, 'holdInterrupts'>, open: () => Promise<Target>): Target {
   let target: Target | undefined;
@@ -188,8 +188,8 @@ function whenWritten(io: Pick<Io, 'holdInterrupts'>, open: () => Promise<Target>
 }
 
 /**
- * A target that writes to the file `actual`, and is called `path`; `settle` is told in the end
- * whether all of it was written.
+ * A target that writes to the file `actual`, but is called `path` in messages. At the end, `settle`
+ * is told whether the file is complete.
  */
 async function opened(
   path: string,
@@ -218,7 +218,7 @@ async function opened(
   };
 }
 
-/** The bytes of a plain file, each piece in the same memory. */
+/** The bytes of a plain file, read into one reused buffer. */
 function* piecesOf(path: string): Generator<Uint8Array> {
   const file = openSync(path, 'r');
   try {
@@ -231,10 +231,9 @@ function* piecesOf(path: string): Generator<Uint8Array> {
 }
 
 /**
- * The file in which a check keeps its result, again and again. A reader finds either the previous
- * result or all of this one. Two checks that are given the same file would overwrite each other's
- * results, so one of them is refused: each looks at what is there just before it writes. A lock
- * would stay behind when a process is killed.
+ * The file to which a check periodically saves its result, atomically. Two checks given the same
+ * file would overwrite each other's results, so each inspects the file just before writing, and
+ * fails if the other has changed it. A lock file would be left behind by a killed process.
  */
 class GuardedResultFile implements ResultFile {
   /** What this command has read or written there. */
@@ -263,18 +262,18 @@ class GuardedResultFile implements ResultFile {
     this.#known = text;
   }
 
-  /** `age`: for how many milliseconds this process has been there. */
+  /** `age`: how long this process has been running, in milliseconds. */
   async #assertMine(temporary: string, age: number): Promise<void> {
     const found = await readFile(this.path, 'utf8').catch(() => undefined);
     if (found === undefined || found === this.#known) return;
     const isLeft = this.#known === undefined && !(await isYounger(this.path, age, temporary));
     if (isLeft) return;
-    const hint = 'give every shard a file of its own';
-    throw unwritable(this.path, 'another command writes it at the same time', hint);
+    const hint = 'give each shard its own result file';
+    throw unwritable(this.path, 'another command is writing to it', hint);
   }
 }
 
-/** File systems tell the time only so exactly, in milliseconds. */
+/** The assumed precision of file timestamps, in milliseconds. */
 const COARSE = 10;
 
 /**

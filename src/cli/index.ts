@@ -1,5 +1,5 @@
 /**
- * The commands of sameview as a function: the same answers as in a shell, without a process.
+ * Runs sameview's commands in-process, with the same results as in a shell.
  *
  * @module sameview/commands
  */
@@ -15,25 +15,25 @@ export type { Captured } from '../commands/framework/capture.js';
 export type { FileNote } from '../commands/framework/respond.js';
 export type { Finding } from '../report/answer.js';
 
-/** What a command line finds around it. */
+/** The environment in which a command line runs. */
 export interface CommandOptions {
-  /** Files by their paths. With them, the commands neither read nor write files on the disk. */
+  /** In-memory files, keyed by path. If given, commands never read or write the disk. */
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
   readonly stdin?: string | Uint8Array | AsyncIterable<Uint8Array>;
   /** Stops the command; the promise is then rejected with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
-/** The answer to a command line. */
+/** The result of a command line. */
 export interface CommandResult extends Captured {
   /** The files that were written, if `files` was given. */
   readonly written: Readonly<Record<string, Uint8Array>>;
 }
 
 /**
- * Runs a command line, as in `generate -n 3 -f 1 | check -`, or one command given word by word.
- * It prints nothing. Bad input is a result with exit code 2, not an exception.
- * @throws SyntaxError for a line that needs a shell: only quotes and `|` have a meaning
+ * Runs a command line such as `generate -n 3 -f 1 | check -`, or one command given as an array of
+ * arguments. Prints nothing. Invalid input gives a result with exit code 2, not an exception.
+ * @throws SyntaxError if the line uses shell syntax other than quotes and `|`
  */
 export async function sameview(
   line: string | readonly string[],

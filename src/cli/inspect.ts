@@ -9,7 +9,7 @@ import type { ReplaySetting } from '../refute/replay.js';
 import { Simulator } from '../refute/simulator/simulator.js';
 import type { Io } from './io.js';
 
-/** A client that connects can run any code, so the address cannot be chosen. */
+/** A client that connects can run any code, so the host is not configurable. */
 const LOOPBACK = '127.0.0.1';
 
 /** Runs an execution once in this process, without limits and on the algorithm's own states. */
@@ -27,7 +27,7 @@ export async function inspect(
   if ('kind' in model) return;
   const simulator = new Simulator(algorithm, model);
   if (!simulator.allows(execution)) return;
-  // The debug terminal of an editor has attached already.
+  // In an editor's debug terminal, a debugger is already attached.
   if (inspector.url() === undefined) await awaitDebugger(io, port);
   const session = breakOnceAt(loaded.algorithm.init);
   simulator.observe(execution);
@@ -40,10 +40,10 @@ async function awaitDebugger({ stderr }: Io, port: number): Promise<void> {
   if (url === undefined)
     throw usageError(
       `the debugger cannot listen on port ${port}`,
-      '--inspect-port 0 takes a free one',
+      'use --inspect-port 0 to pick a free port',
     );
   await stderr.write(
-    `Waiting for a debugger: "node inspect ${new URL(url).host}", chrome://inspect, or ` +
+    `Waiting for a debugger. Use "node inspect ${new URL(url).host}", chrome://inspect, or ` +
       '"Attach" in your editor.\n',
   );
   inspector.waitForDebugger();

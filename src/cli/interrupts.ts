@@ -1,19 +1,19 @@
 import { Interrupted } from '../commands/framework/context.js';
 
-/** Ctrl-C, the request to end, and a terminal that was closed; with their numbers. */
+/** The signal numbers for Ctrl-C, a termination request and a closed terminal. */
 const SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const;
 
 type Signal = keyof typeof SIGNALS;
 
 /**
- * Milliseconds in which a second signal is the first one once more: npx, npm and "timeout" hand on
- * what the terminal or they themselves have sent to the whole group already.
+ * A second signal within this many milliseconds counts as a duplicate. npx, npm and `timeout`
+ * forward signals that the whole process group has already received.
  */
 const ECHO = 1000;
 
 /**
- * Gives `Io.holdInterrupts`: while it holds, a signal only aborts `abort`, so that the command can
- * tidy up. A second signal ends the process without waiting for that.
+ * Implements `Io.holdInterrupts`. While interrupts are held, a signal only aborts `abort`, so the
+ * command can clean up. A second signal ends the process immediately.
  */
 export function interruptsOf(abort: AbortController): () => () => Promise<void> {
   let holders = 0;
@@ -26,7 +26,7 @@ export function interruptsOf(abort: AbortController): () => () => Promise<void> 
   return () => {
     if (holders++ === 0) for (const it of signals) process.on(it, interrupt);
     return async () => {
-      // A signal that has come, but was not noticed yet, would be lost.
+      // Otherwise a pending signal would be lost.
       await yieldToEventLoop();
       if (--holders === 0) for (const it of signals) process.off(it, interrupt);
     };
@@ -34,21 +34,21 @@ export function interruptsOf(abort: AbortController): () => () => Promise<void> 
 }
 
 /**
- * Ends the process by the signal, as if it had not been held: an exit code alone would not end the
- * loop of a shell in which the program runs.
+ * Re-raises the signal to end the process. An exit code alone would not stop a shell loop that
+ * runs the program.
  */
 export function endBy({ signal }: Interrupted): never {
   process.removeAllListeners(signal);
   try {
     process.kill(process.pid, signal);
   } catch {
-    // Windows does not know every signal.
+    // Windows does not support every signal.
   }
-  // The first process of a container does not end by a signal.
+  // PID 1 in a container ignores signals that it does not handle.
   process.exit(128 + SIGNALS[signal]);
 }
 
-/** Lets signals, closed pipes and whatever else is waiting be noticed. */
+/** Lets pending events run, such as signals and closed pipes. */
 export async function yieldToEventLoop(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
 }

@@ -4,7 +4,7 @@ import { interruptsOf } from './interrupts.js';
 export { Interrupted } from '../commands/framework/context.js';
 
 /**
- * An output stream for text, given as a string or in UTF-8. `write` waits until it has gone out.
+ * An output stream for text, given as a string or in UTF-8. `write` waits until it is flushed.
  */
 export interface Output {
   readonly isTerminal: boolean;
@@ -12,7 +12,7 @@ export interface Output {
   write(text: string | Uint8Array): Promise<void>;
 }
 
-/** All that a command may touch of the world; tests bring their own. */
+/** A command's streams, environment and signals. Tests supply their own. */
 export interface Io {
   readonly stdin: AsyncIterable<Uint8Array>;
   readonly stdinIsTerminal: boolean;
@@ -21,14 +21,13 @@ export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** When this process began, in milliseconds since 1970, if it runs only one command. */
   readonly began?: number;
-  /** Aborted by Ctrl-C while interrupts are held, and where standard output cannot be written. */
+  /** Aborted by Ctrl-C while interrupts are held, or if standard output cannot be written. */
   readonly signal: AbortSignal;
   /** Aborted, with `ClosedPipe` as reason, when the output pipe is closed. */
   readonly closed: AbortSignal;
   /**
-   * Lets the command tidy up at Ctrl-C, until the returned function is called. At all other times
-   * the system ends the process at once, however busy it is. To the parent process, both look the
-   * same.
+   * Lets the command clean up on Ctrl-C, until the returned function is called. Otherwise the
+   * operating system ends the process at once. The parent process sees no difference.
    */
   readonly holdInterrupts: () => () => Promise<void>;
 }
@@ -36,10 +35,10 @@ export interface Io {
 /** The process without its streams. */
 export type Surroundings = Pick<Io, 'env' | 'signal' | 'began' | 'holdInterrupts'>;
 
-/** The reader of our output has closed the pipe, as in `| head`: a normal end. */
+/** The reader of our output has closed the pipe, as in `| head`. This is not an error. */
 export class ClosedPipe extends Error {}
 
-/** Standard output cannot be written, say to a full disk. */
+/** Standard output cannot be written, for example because the disk is full. */
 export class BrokenOutput extends Error {}
 
 /** The process's own streams, environment and signals. */
@@ -55,7 +54,7 @@ export function nodeIo(): Io {
     stdin: standardInput(abort.signal),
     stdinIsTerminal: isatty(0),
     stdout: output(stdout, AbortSignal.any([abort.signal, closed.signal])),
-    // Still open after Ctrl-C, to say how far the command came.
+    // Still open after Ctrl-C, to report how far the command got.
     stderr: output(stderr),
     env,
     began: Date.now() - 1000 * process.uptime(),
@@ -65,7 +64,7 @@ export function nodeIo(): Io {
   };
 }
 
-/** Opened at the first read: an open standard input keeps a process alive. */
+/** Opened at the first read, because an open standard input keeps a process alive. */
 async function* standardInput(signal: AbortSignal): AsyncGenerator<Uint8Array> {
   const { stdin } = process;
   signal.addEventListener('abort', () => stdin.destroy(signal.reason));

@@ -55,7 +55,7 @@ async function streamOf(io: Io, output: Output): Promise<Stream> {
   return { isTerminal, screen, write: (text) => output.write(text) };
 }
 
-/** Scripts and style of the page, as the build leaves them; also if this file runs as source. */
+/** The page's built scripts and styles. They are also used when this file runs from source. */
 async function pageAssets(): Promise<PageAssets> {
   const { resolve } = createRequire(import.meta.url);
   const [script, steps, style, editor, algorithm] = await Promise.all([
@@ -68,7 +68,7 @@ async function pageAssets(): Promise<PageAssets> {
   return { script, steps, style, editor, algorithm };
 }
 
-/** A scenario gets none: both wait for a person, and one of them opens a port. */
+/** Not available to scenarios, because both tools are interactive and one opens a port. */
 function developerTools(io: Io, argv: readonly string[]): DeveloperTools | undefined {
   const hostFor = (its: Io) => shellHost(its, argv);
   if (rightsIn(io.env)) return undefined;
@@ -78,7 +78,7 @@ function developerTools(io: Io, argv: readonly string[]): DeveloperTools | undef
   };
 }
 
-/** The colours of an output, if it wants any. Scripts start faster without loading them. */
+/** The colours for an output. Chalk is loaded only if needed, which speeds up scripts. */
 async function styleFor(io: Io, output: Output): Promise<Style> {
   if (!hasColours(io, output)) return PLAIN;
   const chalk = new (await import('chalk')).Chalk({ level: 1 });
@@ -92,7 +92,7 @@ async function styleFor(io: Io, output: Output): Promise<Style> {
   };
 }
 
-/** NO_COLOR decides first, then FORCE_COLOR, then whether a terminal reads the output. */
+/** NO_COLOR takes precedence over FORCE_COLOR. By default, only terminals get colours. */
 function hasColours({ env }: Io, { isTerminal }: Output): boolean {
   const { NO_COLOR, FORCE_COLOR, TERM } = env;
   if (NO_COLOR !== undefined && NO_COLOR !== '') return false;

@@ -3,13 +3,13 @@ import { usageError } from '../commands/framework/refusal.js';
 import { ChromiumPage } from './chromium.js';
 import type { Surroundings } from './io.js';
 
-/** A PNG has this many pixels per pixel of the screen, in each direction. */
+/** PNG pixels per CSS pixel, in each direction. */
 const RESOLUTION = 2;
 
-/** Chromium can take no larger picture of a page. */
+/** Maximum side of a Chromium screenshot, in pixels. */
 const LARGEST = 16_000;
 
-/** Lets Chromium print a picture, or a page on the paper that its style sheet names. */
+/** Renders a diagram or a page with Chromium. A page's style sheet sets its paper size. */
 export function print(
   io: Surroundings,
   source: Printable,
@@ -24,7 +24,7 @@ export function print(
 async function pngOf(page: ChromiumPage, svg: string): Promise<Uint8Array> {
   const { width, height } = sizeOf(svg);
   if (Math.max(width, height) * RESOLUTION > LARGEST)
-    throw usageError('this picture is too large for a PNG', 'draw less of it, or write SVG or PDF');
+    throw usageError('this diagram is too large for PNG', 'draw a smaller part, or use SVG or PDF');
   await show(page, `<style>body{margin:0}svg{display:block}</style>${svg}`);
   const clip = { x: 0, y: 0, width, height, scale: RESOLUTION };
   const params = { format: 'png', clip, captureBeyondViewport: true };

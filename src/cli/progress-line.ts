@@ -8,8 +8,7 @@ import type { Io } from './io.js';
 const [FIRST, INTERVAL] = [500, 200];
 
 /**
- * Shows how much of a task is done: a line on standard error, drawn over itself, and only where
- * that is a terminal.
+ * Shows a task's progress on one self-updating line of standard error, if that is a terminal.
  */
 export class ProgressLine implements Progress {
   readonly #start = Date.now();
@@ -34,13 +33,13 @@ export class ProgressLine implements Progress {
     await this.io.stderr.write(`\r\u001b[K${progressWords({ ...this.task, unit }, done, seconds)}`);
   }
 
-  /** Wipes the line. */
+  /** Clears the line. */
   async end(): Promise<void> {
     if (this.#shown > 0) await this.io.stderr.write('\r\u001b[K');
   }
 }
 
-/** As in "checked 1,200 links, 600 a second, 50 %, 2 s left". */
+/** For example, "checked 1,200 links, 600 a second, 50 %, 2 s left". */
 function progressWords(
   { doing, unit, total }: Omit<TaskDescription, 'unit'> & { readonly unit: string | undefined },
   done: number,

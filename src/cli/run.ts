@@ -8,7 +8,7 @@ import { yieldToEventLoop } from './interrupts.js';
 import { BrokenOutput, ClosedPipe, type Io } from './io.js';
 import { shellHost } from './node-host.js';
 
-/** Runs a command line (without the program's name) and gives its exit code. Never throws. */
+/** Runs a command line (without the program's name) and returns its exit code. Never throws. */
 export async function run(argv: readonly string[], world: Io): Promise<Exit> {
   const produces = COMMANDS.find(({ name }) => name === argv[0])?.produces;
   const isProducer = produces === 'always' || (produces !== undefined && argv.includes(produces));
@@ -29,7 +29,7 @@ export async function run(argv: readonly string[], world: Io): Promise<Exit> {
   }
 }
 
-/** Failures of the system: a full disk, or a current folder that has been deleted. */
+/** Recognises system failures, such as a full disk or a deleted working directory. */
 function refusalOf(error: unknown): Refusal | undefined {
   if (error instanceof BrokenOutput) return unwritable('standard output', reasonOf(error.cause));
   const isFolderGone = error instanceof Error && 'syscall' in error && error.syscall === 'uv_cwd';
@@ -38,7 +38,7 @@ function refusalOf(error: unknown): Refusal | undefined {
 
 async function admitBug(error: unknown, io: Io): Promise<Exit> {
   const message = error instanceof Error ? error.message : String(error);
-  await io.stderr.write(`sameview: this is a bug in sameview: ${message}\n`);
+  await io.stderr.write(`sameview: internal error (please report this bug): ${message}\n`);
   if (io.env['SAMEVIEW_DEBUG'] && error instanceof Error) await io.stderr.write(`${error.stack}\n`);
   return EXIT.bug;
 }

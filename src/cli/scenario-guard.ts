@@ -4,7 +4,7 @@ import { Refusal } from '../commands/framework/refusal.js';
 import { isWithin, rightsIn } from '../scenario/rights.js';
 import type { Io } from './io.js';
 
-const TRUST = '"sameview scenarios --trust" allows this, if you trust who wrote the scenario';
+const TRUST = 'add --trust if you trust the author of the scenario';
 
 /** @throws Refusal if a scenario runs this command, and is not trusted to run user code */
 export function assertMayRun({ env }: Pick<Io, 'env'>, program: string): void {
@@ -19,15 +19,18 @@ export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Pr
   if (!rights.isTrusted) throw forbidden(`this scenario writes the file ${path}`, TRUST);
   const [folder, target] = await Promise.all([realpath(rights.folder), realPlace(resolve(path))]);
   if (!isWithin(folder, target))
-    throw forbidden(`${path} is outside of the scenario's folder`, 'write it beside the scenario');
+    throw forbidden(
+      `${path} is outside the scenario's folder`,
+      'write the file inside that folder',
+    );
 }
 
-/** Where a file is, or would be: symbolic links may lead elsewhere. */
+/** Resolves symbolic links in a path, even if the file does not exist yet. */
 async function realPlace(path: string): Promise<string> {
   return realpath(path).catch(() => (dirname(path) === path ? path : realPlace(dirname(path))));
 }
 
-/** @throws Refusal if a scenario runs this command: replaying might never end */
+/** @throws Refusal if a scenario runs this command, which could recurse forever */
 export function assertNoScenario({ env }: Pick<Io, 'env'>): void {
   if (rightsIn(env)) throw forbidden('a scenario cannot replay scenarios');
 }

@@ -4,12 +4,12 @@ import { visible } from '../text/escape.js';
 import type { Io } from './io.js';
 
 /**
- * Tells the user what to do with a page that was written. `open` also starts a browser, but only at
- * a terminal; and it names the file in any case, because the user has not chosen it.
+ * Tells the user where a page was written. `open` always prints the path, because the user did not
+ * choose it, and starts a browser if the output is a terminal.
  */
 export async function showPage(io: Io, file: string, how: 'open' | 'mention'): Promise<void> {
   const path = resolve(file);
-  const words = `Wrote ${visible(path)}\nOpen it in a browser: it needs no network.\n`;
+  const words = `Wrote ${visible(path)}\nOpen it in a browser. It works offline.\n`;
   if (how === 'mention') return io.stderr.isTerminal ? io.stderr.write(words) : undefined;
   await io.stdout.write(words);
   const opener = openerOf(io, process.platform);
@@ -20,7 +20,7 @@ export async function showPage(io: Io, file: string, how: 'open' | 'mention'): P
   await new Promise((started) => child.once('spawn', started).once('error', started));
 }
 
-/** The program that opens a page; undefined where there is no terminal or no display. */
+/** The program that opens a page; undefined if there is no terminal or no display. */
 export function openerOf({ env, stdout }: Io, platform: string): string | undefined {
   if (!stdout.isTerminal) return undefined;
   if (env['BROWSER']) return env['BROWSER'] === 'none' ? undefined : env['BROWSER'];

@@ -14,7 +14,7 @@ import type { Io } from './io.js';
 /** Polling also sees files that an editor replaces, and those on mounted disks. */
 const LOOK_EVERY_MS = 200;
 
-/** Answers a command line again and again. A change of the module ends a search that is running. */
+/** Reruns a command line whenever the module changes, cancelling any search in progress. */
 export async function watch(
   io: Io,
   argv: readonly string[],
@@ -22,7 +22,8 @@ export async function watch(
   reference: string,
 ): Promise<never> {
   const source = sourceOf(reference, process.cwd());
-  if (!isFile(source)) throw usageError('--watch needs a file', 'name one such as ./mine.ts');
+  if (!isFile(source))
+    throw usageError('--watch needs a file', 'give the path of your algorithm, such as ./mine.ts');
   const stop = AbortSignal.any([io.signal, io.closed]);
   const once = argv.filter((it) => it !== '--watch');
   const files = new Set([resolve(source)]);
@@ -32,7 +33,8 @@ export async function watch(
     const outdated = new AbortController();
     const signal = AbortSignal.any([stop, outdated.signal]);
     const answered = respond(once, await hostFor({ ...io, signal })).then(
-      () => io.stderr.write(`\nWatching ${visible(source)} and its imports; Ctrl-C ends it.\n`),
+      () =>
+        io.stderr.write(`\nWatching ${visible(source)} and its imports. Press Ctrl-C to stop.\n`),
       (error: unknown) => outdated.abort(error),
     );
     while (!signal.aborted && (await versionOf(files)) === version) await setTimeout(LOOK_EVERY_MS);
@@ -45,7 +47,7 @@ export async function watch(
 
 const CHANGED = new Error('the module has changed');
 
-/** With an import that is missing, the files that it could mean: one of them may be created. */
+/** The files to watch, including the candidates for a missing import, which may appear later. */
 async function importsOf(source: string): Promise<readonly string[]> {
   const { modules, missing } = moduleGraph(
     platform,
@@ -54,7 +56,7 @@ async function importsOf(source: string): Promise<readonly string[]> {
     (file) => !file.includes('node_modules'),
   );
   const awaited = missing.flatMap(({ name, from }) =>
-    ['', '.ts', '.js'].map((ending) => resolve(from, '..', name.replace(/\.js$/, '') + ending)),
+    ['', '.ts', '.js'].map((suffix) => resolve(from, '..', name.replace(/\.js$/, '') + suffix)),
   );
   return [...modules.map(({ file }) => file), ...awaited];
 }

@@ -1,121 +1,156 @@
 import type { Declare } from './framework/question.js';
 
-/** A command of the program. Only the command that is called is loaded. */
+/** A top-level command. Its module is loaded only when the command is used. */
 interface CommandEntry {
   readonly name: string;
+  /** The heading under which `--help` lists the command. */
+  readonly group: string;
   readonly summary: string;
   /**
-   * When the command only writes something, and gives no verdict: always, or with an option. Such a
-   * command stops when its output pipe is closed. All others go on, since their exit code is the
-   * verdict.
+   * Whether the command only produces output and gives no verdict, either always or with the given
+   * option. Such a command stops when its output pipe is closed. Other commands keep running,
+   * because their exit code is the verdict.
    */
   readonly produces?: 'always' | `--${string}`;
-  /** Left out for a command that needs a shell: `cli/node-host.ts` has it. */
+  /** Absent for commands that need a shell, which `cli/node-host.ts` provides. */
   readonly load?: () => Promise<{ readonly declare: Declare }>;
 }
 
 /** All commands, in the order in which the help lists them. */
 export const COMMANDS: readonly CommandEntry[] = [
   {
-    name: 'generate',
-    summary: 'write the chain of executions that proves the bound',
+    name: 'lesson',
+    group: 'Learn',
+    summary: 'open an interactive lesson on the f+1 round lower bound',
     produces: 'always',
-    load: () => import('./generate.js'),
-  },
-  {
-    name: 'expand',
-    summary: 'write the chain that a proof stands for',
-    produces: 'always',
-    load: () => import('./expand.js'),
-  },
-  {
-    name: 'check',
-    summary: 'check a chain or a proof, and say what it proves',
-    load: () => import('./check.js'),
-  },
-  {
-    name: 'merge',
-    summary: 'say what the shards of a chain prove together',
-    produces: '--missing',
-    load: () => import('./merge.js'),
-  },
-  {
-    name: 'similar',
-    summary: 'compare two executions, process by process',
-    load: () => import('./similar.js'),
-  },
-  {
-    name: 'view',
-    summary: 'show what each process sees of an execution',
-    produces: 'always',
-    load: () => import('./view.js'),
-  },
-  {
-    name: 'draw',
-    summary: 'draw an execution, a link, or a chain',
-    produces: 'always',
-    load: () => import('./draw.js'),
+    load: () => import('./lesson.js'),
   },
   {
     name: 'explore',
-    summary: 'write a web page to explore a proof, a run or a story',
+    group: 'Learn',
+    summary: 'write a web page to explore a proof, run, story or algorithm',
     produces: 'always',
     load: () => import('./explore.js'),
   },
   {
+    name: 'generate',
+    group: 'Prove and check lower bounds',
+    summary: 'generate a chain of executions that proves the lower bound',
+    produces: 'always',
+    load: () => import('./generate.js'),
+  },
+  {
+    name: 'check',
+    group: 'Prove and check lower bounds',
+    summary: 'check a chain or a proof, and report what it proves',
+    load: () => import('./check.js'),
+  },
+  {
+    name: 'expand',
+    group: 'Prove and check lower bounds',
+    summary: 'expand a proof into its chain',
+    produces: 'always',
+    load: () => import('./expand.js'),
+  },
+  {
+    name: 'merge',
+    group: 'Prove and check lower bounds',
+    summary: 'combine the results of checking a chain in shards',
+    produces: '--missing',
+    load: () => import('./merge.js'),
+  },
+  {
+    name: 'graph',
+    group: 'Prove and check lower bounds',
+    summary: 'analyse the similarity graph of all executions',
+    produces: '--export',
+    load: () => import('./graph.js'),
+  },
+  {
+    name: 'draw',
+    group: 'Inspect executions',
+    summary: 'draw an execution, a link or a chain',
+    produces: 'always',
+    load: () => import('./draw.js'),
+  },
+  {
+    name: 'view',
+    group: 'Inspect executions',
+    summary: "show each process's view of an execution",
+    produces: 'always',
+    load: () => import('./view.js'),
+  },
+  {
+    name: 'similar',
+    group: 'Inspect executions',
+    summary: 'compare two executions, process by process',
+    load: () => import('./similar.js'),
+  },
+  {
+    name: 'refute',
+    group: 'Test algorithms',
+    summary: 'search for an execution in which an algorithm fails',
+    load: () => import('./refute.js'),
+  },
+  {
+    name: 'run',
+    group: 'Test algorithms',
+    summary: 'run an algorithm in one execution',
+    load: () => import('./run.js'),
+  },
+  {
     name: 'worksheet',
-    summary: 'write exercises about a chain, or their solution',
+    group: 'Teach',
+    summary: 'create a worksheet or its solution',
     produces: 'always',
     load: () => import('./worksheet.js'),
   },
   {
     name: 'grade',
-    summary: 'grade what a class has handed in',
+    group: 'Teach',
+    summary: "grade students' submissions",
     load: () => import('./grade.js'),
   },
   {
-    name: 'refute',
-    summary: 'find an execution in which an algorithm fails',
-    load: () => import('./refute.js'),
-  },
-  {
-    name: 'run',
-    summary: 'run an algorithm in one execution',
-    load: () => import('./run.js'),
-  },
-  {
-    name: 'graph',
-    summary: 'search all executions: which are connected, and how closely',
-    produces: '--export',
-    load: () => import('./graph.js'),
-  },
-  {
     name: 'recover',
-    summary: 'rollback-recovery: how far processes go back after a crash',
+    group: 'Recovery and replication',
+    summary: 'find the recovery line after a crash',
     load: () => import('./recover.js'),
   },
   {
     name: 'replicate',
-    summary: 'state machine replication: Multi-Paxos, its safety and its liveness',
+    group: 'Recovery and replication',
+    summary: 'explore Multi-Paxos, and check Raft logs and Paxos traces',
     load: () => import('./replicate.js'),
   },
   {
+    name: 'explain',
+    group: 'Tools',
+    summary: 'explain a diagnostic code',
+    produces: 'always',
+    load: () => import('./explain.js'),
+  },
+  {
     name: 'scenarios',
-    summary: 'replay scenarios and compare the results with what is expected',
+    group: 'Tools',
+    summary: 'replay scenarios and check their results',
   },
   {
     name: 'schema',
-    summary: 'print the JSON Schema of a format',
+    group: 'Tools',
+    summary: 'print the JSON Schema of a file format',
     produces: 'always',
     load: () => import('./schema.js'),
   },
   {
     name: 'lsp',
-    summary: 'help an editor with chains, proofs and runs, while you type',
+    group: 'Tools',
+    summary: 'start the language server',
   },
   {
     name: 'completion',
-    summary: 'print a script with which a shell completes commands',
+    group: 'Tools',
+    summary: 'print a shell completion script',
     produces: 'always',
     load: () => import('./completion.js'),
   },

@@ -1,30 +1,30 @@
 import { Argument } from '@commander-js/extra-typings';
 import { SCRIPTS, SHELLS, type Shell, suggestionLine } from './completion/shell.js';
 import { suggestions } from './completion/suggest.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare } from './framework/question.js';
 
 const HELP = `
-With words of a command line, it prints what can stand in the place of the last one. The scripts
-ask for that, so they never need an update.
-
-For good:
+To enable completion permanently:
   bash  echo 'source <(sameview completion bash)' >> ~/.bashrc
-  zsh   echo 'source <(sameview completion zsh)' >> ~/.zshrc      (after compinit)
+  zsh   echo 'source <(sameview completion zsh)' >> ~/.zshrc   (after compinit)
   fish  sameview completion fish > ~/.config/fish/completions/sameview.fish
 
-Examples:
-  sameview completion bash
-  sameview completion zsh -- check --re
-`;
+The scripts ask sameview for suggestions, so they never need updating.`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Print the script for bash', 'completion bash'],
+  ['List the completions of a partial command line', 'completion zsh -- check --re'],
+];
 
 export const declare: Declare = (command, _, answering) => {
-  command
+  withExamples(command, EXAMPLES)
     .description(
-      'Prints a script with which a shell completes commands, options, their values, and the ' +
-        'names of algorithms and scenarios.',
+      'Prints a shell script that completes commands, options, option values, and the names of ' +
+        'algorithms and scenarios.',
     )
-    .addArgument(new Argument('<shell>', 'which shell').choices(SHELLS))
-    .argument('[word...]', 'after --: the words of a command line, without "sameview"')
+    .addArgument(new Argument('<shell>', 'your shell').choices(SHELLS))
+    .argument('[word...]', 'a command line to complete, after -- and without "sameview"')
     .addHelpText('after', HELP)
     .action(
       answering((shell, words) => {

@@ -9,6 +9,7 @@ import { replicationTraceSchema } from '../replication/trace/schema.js';
 import { refutationSchema, runResultSchema } from '../report/refute/refutation-schema.js';
 import { scenarioSchema } from '../scenario/scenario.js';
 import { jsonDocument } from '../text/json.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare } from './framework/question.js';
 
 const SCHEMAS = {
@@ -27,25 +28,26 @@ const SCHEMAS = {
 const HELP = `
 Formats:
   chain              a chain of executions
-  proof              a proof in lemmas
-  run                the events of a run
-  replication        a story of state machine replication
-  replication-trace  a line of a log of state machine replication
-  assignment         what students are to hand in, for grade
-  scenario           a command line and what is expected of it
-  shard              the result of checking a part of a chain
-  refutation         what refute finds out about an algorithm
-  run-result         what an algorithm does in one execution
+  proof              a proof made of lemmas
+  run                a rollback-recovery run
+  replication        a replication story
+  replication-trace  one line of a Raft log or Paxos trace
+  assignment         an assignment for "grade"
+  scenario           a command line and its expected result
+  shard              the result of checking one shard of a chain
+  refutation         the JSON output of "refute"
+  run-result         the JSON output of "run"`;
 
-Example:
-  sameview schema chain
-`;
+const EXAMPLES: readonly HelpExample[] = [
+  ['Print the schema for chains', 'schema chain'],
+  ['Print the schema for assignments', 'schema assignment'],
+];
 
 export const declare: Declare = (command, _, answering) => {
-  command
-    .description('Prints the JSON Schema (2020-12) of a format.')
+  withExamples(command, EXAMPLES)
+    .description('Prints the JSON Schema (2020-12) of a file format.')
     .addArgument(
-      new Argument('<format>', 'which format').choices(
+      new Argument('<format>', 'the format to describe').choices(
         Object.keys(SCHEMAS) as readonly (keyof typeof SCHEMAS)[],
       ),
     )

@@ -11,7 +11,7 @@ export interface ReplayedScenario {
   readonly outcome: ScenarioOutcome;
 }
 
-/** What came of all scenarios. */
+/** The combined result of all scenarios. */
 export function scenariosAnswer(
   replayed: readonly ReplayedScenario[],
   broken: readonly BrokenScenario[],
@@ -40,13 +40,13 @@ function findingOf({ found, outcome: { differences } }: ReplayedScenario): Findi
   const { manifest: source, scenario } = found;
   if (differences.length === 0) return { source, conclusion: scenario.title };
   const message = differences.join('; ');
-  const hint = `it ran: ${scenario.run}`;
+  const hint = `the command was: ${scenario.run}`;
   return { source, diagnostic: { code: 'scenario.differs', at: START, message, hint } };
 }
 
 const START = { line: 1, column: 1 };
 
-/** One scenario in a line, with its differences below; `width` is that of the longest name. */
+/** One line per scenario, with its differences below. `width` is the longest name's length. */
 export function scenarioText(
   { name, scenario }: FoundScenario,
   { differences, printed, needsOutput, seconds }: ScenarioOutcome,
@@ -61,15 +61,17 @@ export function scenarioText(
   return `${head} ${time}\n${details}${shown}`;
 }
 
-/** Of a long output the first lines. */
+/** Maximum number of output lines shown. */
 const MOST_LINES = 12;
 
 function excerpt(printed: string): string {
   const lines = printed.trimEnd().split('\n');
-  if (printed.trim() === '') return '      it printed nothing\n';
+  if (printed.trim() === '') return '      (no output)\n';
   const more = lines.length - MOST_LINES;
-  const shown = lines.slice(0, MOST_LINES).concat(more > 0 ? [`… and ${count(more, 'line')}`] : []);
-  return `      it printed:\n${shown.map((it) => `        ${visible(it)}\n`).join('')}`;
+  const shown = lines
+    .slice(0, MOST_LINES)
+    .concat(more > 0 ? [`… and ${count(more, 'more line')}`] : []);
+  return `      output:\n${shown.map((it) => `        ${visible(it)}\n`).join('')}`;
 }
 
 export function brokenText({ manifest, diagnostic }: BrokenScenario, style: Style): string {
@@ -77,10 +79,10 @@ export function brokenText({ manifest, diagnostic }: BrokenScenario, style: Styl
   return `${style.bad('FAIL')}  ${words}\n`;
 }
 
-/** The last line. */
+/** The summary line. */
 function totalText(found: number, failed: number, style: Style): string {
   const total = count(found, 'scenario');
   return failed === 0
     ? `${style.good('all as expected')}: ${total}\n`
-    : `${style.bad(`${failed} not as expected`)} of ${total}\n`;
+    : `${style.bad(`${failed} of ${total} failed`)}\n`;
 }

@@ -1,4 +1,4 @@
-/** One word of a command line, with its quotes, or what stands between two commands. */
+/** Matches a pipe, or one word of a command line including its quotes. */
 const WORDS = /\||(?:'[^']*'|"[^"]*"|[^\s'"|])+/g;
 
 /**
@@ -13,14 +13,15 @@ export function commandsOf(run: string): readonly (readonly string[])[] {
   return commands.map((words) => (words[0] === 'sameview' ? words.slice(1) : words));
 }
 
-/** Why a command line cannot be run here: a shell would understand more. */
+/** Explains why a command line is malformed or needs a real shell. Undefined if it is fine. */
 export function commandLineFault(run: string): string | undefined {
   const plain = run.replace(/'[^']*'|"[^"]*"/g, (quoted) => '_'.repeat(quoted.length));
   const [quote] = /['"]/.exec(plain) ?? [];
-  if (quote !== undefined) return `the quote ${quote} is not closed`;
+  if (quote !== undefined) return `unclosed quote ${quote}`;
   const [sign] = /&&|\|\||>>|[<>;&`]|\$\(/.exec(plain) ?? [];
-  if (sign !== undefined) return `${sign} is for a shell: here only quotes and | have a meaning`;
+  if (sign !== undefined)
+    return `unsupported shell syntax ${sign} (only quotes and | are supported)`;
   return commandsOf(run).some((words) => words.length === 0)
-    ? 'a command is missing beside |'
+    ? 'missing command before or after |'
     : undefined;
 }

@@ -4,10 +4,10 @@ import { environmentOf, type ScenarioRights } from './rights.js';
 
 const PROGRAM = createRequire(import.meta.url).resolve('#program');
 
-/** The most bytes that are read of what one command prints. */
+/** Maximum output of one command, in bytes. */
 const MOST_BYTES = 64 * 1024 * 1024;
 
-/** Milliseconds in which a command that was asked to end may tidy up. */
+/** Milliseconds that a command has to clean up after SIGTERM. */
 const GRACE = 2000;
 
 /** What a pipeline wrote, and the exit code of its last command. */
@@ -17,13 +17,12 @@ export interface PipelineResult {
   readonly stderr: string;
 }
 
-/** The pipeline was ended, or could not begin; the message says why. */
+/** The pipeline was stopped or could not start; the message says why. */
 export class PipelineStopped extends Error {}
 
 /**
- * Runs the commands as a shell does, each in a process of its own that reads what the one before
- * writes. They all end after `seconds`, if one of them prints too much, or if the signal is
- * aborted, and so does every process that they have started.
+ * Runs the commands as a shell pipeline, one process each. They and their child processes are
+ * killed after `seconds`, if one of them prints too much, or if the signal is aborted.
  * @throws PipelineStopped
  */
 export async function runPipeline(
@@ -33,7 +32,7 @@ export async function runPipeline(
   signal: AbortSignal,
 ): Promise<PipelineResult> {
   const end = new AbortController();
-  const late = new PipelineStopped(`it did not end within ${seconds} s`);
+  const late = new PipelineStopped(`timed out after ${seconds} s`);
   const timer = setTimeout(() => end.abort(late), seconds * 1000);
   const either = AbortSignal.any([signal, end.signal]);
   try {
@@ -56,10 +55,10 @@ export async function runPipeline(
 
 function notStarted(error: unknown): PipelineStopped {
   const reason = error instanceof Error ? error.message : String(error);
-  return new PipelineStopped(`it cannot be run: ${reason}`, { cause: error });
+  return new PipelineStopped(`could not start: ${reason}`, { cause: error });
 }
 
-/** Each command leads a group of its own, so that its children can be ended with it. */
+/** Each command leads its own process group, so its children can be killed with it. */
 function start(
   words: readonly string[],
   rights: ScenarioRights,
@@ -109,7 +108,7 @@ async function textOf(
   for await (const chunk of stream ?? []) {
     size += chunk.length;
     if (size <= MOST_BYTES) chunks.push(Buffer.from(chunk));
-    else end.abort(new PipelineStopped(`it printed more than ${MOST_BYTES / 2 ** 20} MiB`));
+    else end.abort(new PipelineStopped(`output exceeded ${MOST_BYTES / 2 ** 20} MiB`));
   }
   return Buffer.concat(chunks).toString('utf8');
 }

@@ -22,7 +22,7 @@ export interface BrokenScenario {
   readonly diagnostic: Diagnostic;
 }
 
-/** Replays all scenarios, one per processor at the same time; outcomes keep the order. */
+/** Replays all scenarios, one per core at a time. The outcomes are in input order. */
 export function replayAll(
   found: readonly FoundScenario[],
   seconds: number,
@@ -51,14 +51,14 @@ export interface ScenarioOutcome {
   readonly seconds: number;
 }
 
-/** Runs a scenario in the folder of its manifest. It ends after `seconds`. */
+/** Runs a scenario in the folder of its manifest. It times out after `seconds`. */
 async function replay(
   scenario: Scenario,
   rights: ScenarioRights,
   seconds: number,
   signal: AbortSignal,
 ): Promise<ScenarioOutcome> {
-  if (signal.aborted) return { differences: ['it was interrupted'], printed: '', seconds: 0 };
+  if (signal.aborted) return { differences: ['interrupted'], printed: '', seconds: 0 };
   const start = performance.now();
   const time = (): number => (performance.now() - start) / 1000;
   try {
@@ -82,7 +82,7 @@ interface Difference {
   readonly needsOutput?: boolean;
 }
 
-/** Where a result is not what a scenario expects, one difference per line. */
+/** Lists the ways in which a result differs from a scenario's expectations. */
 export function differences(
   { exit, stdout, stderr }: PipelineResult,
   expected: Scenario['expect'],
@@ -122,8 +122,8 @@ function jsonDifferences(text: string, expected: unknown): readonly Difference[]
 }
 
 /**
- * Of objects only the expected fields count, of lists all elements. Places are JSON pointers. A
- * code may also be expected by the name that it had in the first release.
+ * Compares only the expected fields of objects, but all elements of arrays. Locations are JSON
+ * pointers. A diagnostic code also matches the name that it had in the first release.
  */
 function dataDifferences(found: unknown, expected: unknown, pointer: string): readonly string[] {
   if (Array.isArray(expected) && Array.isArray(found))

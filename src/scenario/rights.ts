@@ -2,14 +2,14 @@ import nodePath, { type PlatformPath, resolve } from 'node:path';
 
 /**
  * What the commands of a scenario may do. They may always read. Only a trusted scenario may run
- * user code, and write files, but none outside of its folder.
+ * user code, or write files, and it can write only inside its folder.
  */
 export interface ScenarioRights {
   readonly folder: string;
   readonly isTrusted: boolean;
 }
 
-/** The variable of the environment that tells a command its rights. No scenario can change it. */
+/** The environment variable that tells a command its rights. No scenario can change it. */
 const VARIABLE = 'SAMEVIEW_SCENARIO';
 
 type Environment = Readonly<Record<string, string | undefined>>;

@@ -9,12 +9,12 @@ import { commandLineFault } from './command-line.js';
 export const scenarioSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'sameview/scenario 1',
-  description: 'A case: a command line, run in the folder of this file, and what must come of it.',
+  description: 'A command line, run in the folder of this file, and its expected result.',
   type: 'object',
   properties: {
     format: { const: 'sameview/scenario' },
     version: { const: 1 },
-    title: { type: 'string', minLength: 1, description: 'What the case shows, in a sentence.' },
+    title: { type: 'string', minLength: 1, description: 'What the scenario shows, in a sentence.' },
     run: {
       type: 'string',
       minLength: 1,
@@ -26,18 +26,18 @@ export const scenarioSchema = {
         exit: { type: 'integer', description: 'The exit code of the last command.' },
         json: {
           description:
-            'What the standard output, read as JSON, must contain: of objects the given ' +
-            'fields, of lists all elements.',
+            'The JSON expected on standard output. Objects may have additional fields, but ' +
+            'arrays must have exactly these elements.',
         },
         stdout: {
           type: 'array',
           items: { type: 'string' },
-          description: 'Texts that must be in the standard output.',
+          description: 'Strings that standard output must contain.',
         },
         stderr: {
           type: 'array',
           items: { type: 'string' },
-          description: 'Texts that must be in the standard error.',
+          description: 'Strings that standard error must contain.',
         },
       },
       required: ['exit'],

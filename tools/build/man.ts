@@ -4,12 +4,14 @@ import { nodeIo } from '../../src/cli/io.js';
 import { shellHost } from '../../src/cli/node-host.js';
 import { COMMANDS } from '../../src/commands/command-list.js';
 import { declareProgram } from '../../src/commands/framework/ask.js';
+import { examplesSection } from '../../src/commands/framework/examples.js';
+import { GET_STARTED } from '../../src/commands/framework/help.js';
+import { NOTATION_HELP } from '../../src/commands/framework/notation-help.js';
 import { contextOf } from '../../src/commands/framework/respond.js';
 import { version } from '../../src/commands/framework/version.js';
 
 /*
- * Writes the manual page `sameview.1` from what the commands say about themselves in their help.
- * `man dist/sameview.1` shows it.
+ * Builds the man page from the commands' help. View it with `man dist/sameview.1`.
  */
 
 export async function buildManual(): Promise<void> {
@@ -27,7 +29,10 @@ function page(program: CommandUnknownOpts): readonly string[] {
     `.TH SAMEVIEW 1 ${new Date().toISOString().slice(0, 10)} "sameview ${version()}" "User Commands"`,
     ...['.SH NAME', `sameview \\- check proofs that consensus needs f+1 rounds`],
     ...['.SH SYNOPSIS', '.B sameview', '.I command', '[options]'],
-    ...['.SH DESCRIPTION', text(program.description()), ...afterHelp(program)],
+    ...['.SH DESCRIPTION', text(program.description()), ...verbatim(GET_STARTED)],
+    ...afterHelp(program),
+    // A paragraph break directly after a heading is redundant, and mandoc warns about it.
+    ...['.SH NOTATION', ...verbatim(NOTATION_HELP).slice(1)],
     ...['.SH COMMANDS', ...program.commands.flatMap(section)],
   ];
 }
@@ -38,6 +43,7 @@ function section(command: CommandUnknownOpts): readonly string[] {
   return [
     `.SS ${text(help.commandUsage(command))}`,
     text(command.description()),
+    ...verbatim(examplesSection(command)),
     ...help
       .visibleArguments(command)
       .flatMap((it) => entry(help.argumentTerm(it), help.argumentDescription(it))),
@@ -54,15 +60,20 @@ function entry(term: string, description: string): readonly string[] {
   return ['.TP', `.B ${text(term)}`, text(description)];
 }
 
-/** Examples and notes, line by line as the help shows them. */
+/** The notes at the end of a command's help. */
 function afterHelp(command: CommandUnknownOpts): readonly string[] {
   let shown = '';
   command.configureOutput({ writeOut: (part) => (shown += part) }).outputHelp();
-  const notes = shown.slice(command.helpInformation().length).trim();
-  return notes === '' ? [] : ['.PP', '.nf', ...notes.split('\n').map(text), '.fi'];
+  return verbatim(shown.slice(command.helpInformation().length));
 }
 
-/** Text for a line of its own: a dot at its start would make it a request. */
+/** A paragraph that keeps its line breaks. */
+function verbatim(block: string): readonly string[] {
+  const lines = block.trim();
+  return lines === '' ? [] : ['.PP', '.nf', ...lines.split('\n').map(text), '.fi'];
+}
+
+/** Escapes one line of text. In roff, a leading dot would start a request. */
 function text(words: string): string {
   const escaped = words.replaceAll('\\', '\\e').replaceAll('-', '\\-').replaceAll('\n', ' ');
   return escaped.replace(/^(?=[.'])/, '\\&');

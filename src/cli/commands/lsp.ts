@@ -1,25 +1,29 @@
 import { Readable, Writable } from 'node:stream';
+import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
 import type { Declare } from '../../commands/framework/question.js';
 import { serve } from '../../language-server/server.js';
 import type { Io } from '../io.js';
 
 const HELP = `
-Editors start it themselves. The page on editors in the documentation says how to tell VS Code,
-Neovim and Helix.
-`;
+Your editor starts this command. See "Editors and shells" in the documentation
+to set up VS Code, Neovim or Helix.`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['The command to put in your editor settings', 'lsp'],
+  ['The same, for editors that always pass a transport', 'lsp --stdio'],
+];
 
 export const question =
   (io: Io): Declare =>
   (command, _, answering) => {
-    command
+    withExamples(command, EXAMPLES)
       .description(
-        'Helps an editor with chains, proofs and runs, in the Language Server Protocol on ' +
-          'standard input and output: says what is wrong as you type, shows what a process sees ' +
-          'and who can tell two executions apart, completes witnesses, and repairs links.',
+        'Starts a language server for chains, proofs and runs on standard input and output. It ' +
+          'reports errors as you type, shows views on hover, completes witnesses and fixes links.',
       )
-      .option('--stdio', 'what some editors add; it changes nothing')
-      // The package that speaks the protocol looks for this option itself.
-      .option('--clientProcessId <id>', "the editor's process: the server ends when that has ended")
+      .option('--stdio', 'accepted for compatibility; has no effect')
+      // The protocol library reads this option itself.
+      .option('--clientProcessId <id>', 'exit when the process with this ID exits')
       .addHelpText('after', HELP)
       .action(
         answering(async () => {

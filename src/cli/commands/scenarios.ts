@@ -1,4 +1,5 @@
 import { Argument } from '@commander-js/extra-typings';
+import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
 import type { Stream } from '../../commands/framework/host.js';
 import type { Declare } from '../../commands/framework/question.js';
 import { numberBetween } from '../../commands/options/number.js';
@@ -15,38 +16,36 @@ import type { Io } from '../io.js';
 import { assertNoScenario } from '../scenario-guard.js';
 import { bundledScenarios, findScenarios, MANIFEST } from './scenarios/find.js';
 
-const EXAMPLE = `
-Example:
-  sameview scenarios
-`;
+const HELP = `
+A scenario can read any file that you can read.
+Run "sameview schema scenario" for the format of ${MANIFEST}.`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Replay all bundled scenarios', 'scenarios'],
+  ['Replay one bundled scenario', 'scenarios drawn-omission'],
+];
 
 export const question =
   (io: Io, stdout: Stream): Declare =>
   (command, context, answering) => {
-    command
+    withExamples(command, EXAMPLES)
       .description(
-        'Replays every scenario in the given folders; without a folder, those that come with ' +
-          `sameview. A scenario is a folder with a file ${MANIFEST}; "sameview schema scenario" ` +
-          'describes its format. What it runs may read every file that you can read.',
+        'Replays scenarios and checks their results. A scenario is a folder whose ' +
+          `${MANIFEST} file holds a command line and its expected result.`,
       )
       .addArgument(
         offering(
           new Argument(
             '[path...]',
-            `folders to search, files called ${MANIFEST}, or names of scenarios of sameview`,
+            `folders, ${MANIFEST} files or names of bundled scenarios (default: all bundled ones)`,
           ),
           bundledScenarios,
         ),
       )
-      .option(
-        '--timeout <seconds>',
-        'the longest time for one scenario',
-        numberBetween(1, 86_400),
-        120,
-      )
-      .option('--trust', 'let scenarios run programs, and write files in their folders')
+      .option('--timeout <seconds>', 'time limit per scenario', numberBetween(1, 86_400), 120)
+      .option('--trust', 'allow scenarios to run code and to write files in their folders')
       .addOption(reporterOption())
-      .addHelpText('after', EXAMPLE)
+      .addHelpText('after', HELP)
       .action(
         answering(async (paths, { timeout, trust, reporter }) => {
           assertNoScenario(io);
@@ -61,7 +60,7 @@ export const question =
       );
   };
 
-/** Writes each outcome as soon as all before it are known. */
+/** Prints the outcomes in order, each as early as possible. */
 async function replayEach(
   scenarios: readonly FoundScenario[],
   timeout: number,

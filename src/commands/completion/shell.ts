@@ -5,8 +5,8 @@ export const SHELLS = ['bash', 'zsh', 'fish'] as const;
 export type Shell = (typeof SHELLS)[number];
 
 /**
- * Each asks the program itself what can stand at the cursor. Where it knows nothing that fits, the
- * shell completes the name of a file. No script evaluates what a person has typed.
+ * Each script asks sameview for completions, and falls back to file names if there are none. No
+ * script evaluates what the user typed.
  */
 export const SCRIPTS: Readonly<Record<Shell, string>> = {
   bash: `# Completes sameview in bash.
@@ -40,7 +40,7 @@ complete --command sameview --no-files --keep-order --arguments '(__sameview_com
 `,
 };
 
-/** A suggestion as the script of a shell wants it. */
+/** Formats a suggestion for a shell's completion script. */
 export function suggestionLine({ word, description }: Suggestion, shell: Shell): string {
   if (shell === 'bash' || description === '') return `${word}\n`;
   if (shell === 'fish') return `${word}\t${description}\n`;

@@ -1,13 +1,13 @@
 import type { Argument, CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { offeredFor } from '../options/offered.js';
 
-/** A word that can stand at the cursor. */
+/** A possible completion of the word at the cursor. */
 export interface Suggestion {
   readonly word: string;
   readonly description: string;
 }
 
-/** What the words before the cursor have said. */
+/** The parser's state after the words before the cursor. */
 interface Place {
   readonly command: CommandUnknownOpts;
   /** How many arguments the command has already. */
@@ -16,7 +16,7 @@ interface Place {
   readonly option?: Option | undefined;
 }
 
-/** What can stand in the place of the last word, in the order of the help. */
+/** The completions of the last word, in the order of the help. */
 export function suggestions(
   program: CommandUnknownOpts,
   words: readonly string[],
@@ -28,7 +28,7 @@ export function suggestions(
   return possible.filter(({ word }) => word.startsWith(current));
 }
 
-/** Bash takes an equals sign for a word: `--format=s` comes as `--format`, `=` and `s`. */
+/** Bash splits at equals signs, so `--format=s` arrives as `--format`, `=` and `s`. */
 function lastApart(words: readonly string[]): readonly [readonly string[], string] {
   const [current = '', ...before] = words.toReversed();
   return [before.filter((word) => word !== '=').toReversed(), current === '=' ? '' : current];

@@ -1,25 +1,21 @@
-import {
-  Command,
-  CommanderError,
-  type CommandUnknownOpts,
-  Help,
-} from '@commander-js/extra-typings';
+import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Answer } from '../../report/answer.js';
-import { closest } from '../../text/closest.js';
 import { quote } from '../../text/json.js';
 import { COMMANDS } from '../command-list.js';
-import { formatIn, noteEnding } from '../options/output.js';
+import { checkExtension, formatIn } from '../options/output.js';
 import type { Context } from './context.js';
-import { examplesSection } from './examples.js';
+import { quotedFor } from './examples.js';
 import { exists } from './files.js';
+import { GET_STARTED, HELP_LAYOUT } from './help.js';
 import { type CommandHost, needsShell } from './host.js';
+import { groupOptions } from './option-groups.js';
 import type { Answered, Answering, Declare, Form, Reply } from './question.js';
-import { type Refusal, usageError } from './refusal.js';
+import { Refusal, usageError } from './refusal.js';
 import { versionText } from './version.js';
 
 /**
- * Parses a command line, and asks its question. Returns what is to be written, the main answer
- * last. The help is an answer, too.
+ * Parses a command line and runs its command. Returns the answers to write, with the main answer
+ * last. Help text is also returned as an answer.
  * @throws Refusal
  */
 export async function ask(
@@ -29,6 +25,10 @@ export async function ask(
 ): Promise<readonly Answered[]> {
   if (argv.length === 0) return ofProgram({ outcome: 'invalid', error: () => FIRST_STEPS });
   if (argv[0] === 'version') return ask(['--version'], context, hosted);
+  if (argv[0] === 'help' && argv[1] === 'notation') {
+    const { NOTATION_HELP } = await import('./notation-help.js');
+    return ofProgram({ outcome: 'holds', document: withExamplesFor(context.shell, NOTATION_HELP) });
+  }
   await refuseFile(context, argv[0]);
   let help = '';
   const collect = (text: string): void => {
@@ -49,27 +49,40 @@ export async function ask(
     async (...given) => {
       // Commander passes the command after its arguments and options.
       const command = given.at(-1) as CommandUnknownOpts;
-      await noteEnding(context, command);
+      await checkExtension(context, command);
       answers = answersIn(await answer(...given), command);
     };
   await declareProgram(program, loadedFor(argv), hosted, (question, command) =>
     question(command, context, answering),
   );
+  let failed: CommandUnknownOpts = program;
+  for (const command of withDescendants(program))
+    command.exitOverride((error) => {
+      failed = command;
+      throw error;
+    });
   try {
-    await program.parseAsync([...withoutHelpCommand(argv, program)], { from: 'user' });
+    await program.parseAsync([...(await withoutHelpCommand(argv, program))], { from: 'user' });
     return answers;
   } catch (error) {
-    if (!(error instanceof CommanderError)) throw error;
-    if (error.exitCode === 0) return ofProgram({ outcome: 'holds', document: help });
-    if (error.code !== 'commander.help') throw usageOf(error);
-    return ofProgram({ outcome: 'invalid', error: () => help });
+    if (error instanceof CommanderError) {
+      if (error.exitCode === 0) return ofProgram({ outcome: 'holds', document: help });
+      if (error.code === 'commander.help')
+        return ofProgram({ outcome: 'invalid', error: () => help });
+    } else if (!(error instanceof Refusal)) throw error;
+    const { splitExecution, usageOf } = await import('./usage.js');
+    const called = program.commands.find((it) => it.name() === argv[0]);
+    const split = called && splitExecution(called, argv, context.shell);
+    throw split ?? (error instanceof Refusal ? error : usageOf(failed, error, context.shell));
   }
 }
 
-/** The examples in the help have single quotes, which cmd.exe does not understand. */
+function withDescendants(command: CommandUnknownOpts): readonly CommandUnknownOpts[] {
+  return [command, ...command.commands.flatMap(withDescendants)];
+}
+
 function withExamplesFor(shell: Context['shell'], help: string): string {
-  if (shell === undefined || shell === 'posix') return help;
-  return help.replace(/^ {2}sameview .*/gm, (example) => example.replaceAll("'", '"'));
+  return help.replace(/^ {2}sameview .*/gm, (example) => quotedFor(shell, example));
 }
 
 function ofProgram(answer: Answer): readonly Answered[] {
@@ -83,79 +96,61 @@ function answersIn(answer: Reply, command: CommandUnknownOpts): readonly Answere
   return attachment ? [...answersIn(attachment, command), own] : [own];
 }
 
-/** As in "recover line". */
+/** For example, "recover line". */
 function nameOf(command: CommandUnknownOpts): string {
   const { parent } = command;
   return parent?.parent ? `${nameOf(parent)} ${command.name()}` : command.name();
 }
 
-/** Commander's message as one of our diagnostics. */
-function usageOf({ message }: CommanderError): Refusal {
-  const [, reason = message, suggestion] =
-    /^(?:error: )?(.*?)(?:\n\((Did you mean .*)\))?$/s.exec(message) ?? [];
-  const hint = '"sameview help" lists the commands, "sameview help COMMAND" its options';
-  return usageError(reason, suggestion ?? hint);
-}
-
-/** Names the command that reads a file, where a file stands in the place of the command. */
+/** Handles a file given in place of a command, by naming the command that reads it. */
 async function refuseFile(context: Context, word = ''): Promise<void> {
   if (word.startsWith('-') || ['help', ...NAMES].includes(word)) return;
   if (await exists(context.files, word)) {
     await (await import('./input.js')).openFor(context, word);
-    throw usageError(`${word} is a file, but in no format of sameview`, COMMAND_FIRST);
+    throw usageError(`${word} is not a command, and its file format is unknown`, COMMAND_FIRST);
   }
-  if (/[./\\]/.test(word)) throw usageError(`there is no file ${quote(word)}`, COMMAND_FIRST);
+  if (/[./\\]/.test(word))
+    throw usageError(`no such command or file ${quote(word)}`, COMMAND_FIRST);
 }
 
-const COMMAND_FIRST = 'a command comes first, as in "sameview check FILE"';
+const COMMAND_FIRST = 'start with a command, as in "sameview check FILE"';
 
 const NAMES = COMMANDS.map(({ name }) => name);
 
-/** Helps a person who does not know yet where to begin. */
-const FIRST_STEPS = `Three things to begin with:
+const FIRST_STEPS = `${GET_STARTED}\nRun "sameview --help" for a list of commands.\n`;
 
-  sameview generate -n 3 -f 1                  write the proof for 3 processes and 1 crash
-  sameview explore -n 4 -f 2 -o proof.html     write a web page that leads through a proof
-  sameview refute floodset -n 4 -f 2 -r 2      see how an algorithm fails that is too fast
-
-"sameview help" lists all commands.
-`;
-
-/** The commands whose options are needed: the one that is called, or is asked about. */
+/** The commands to load: the one that is called, or those that help or completion is about. */
 function loadedFor(argv: readonly string[]): readonly string[] {
   const [first = ''] = argv;
   return ['help', 'completion'].includes(first) ? argv : [first];
 }
 
-/** `help recover cut` means `recover cut --help`. @throws Refusal if there is no such command */
-function withoutHelpCommand(argv: readonly string[], program: Command): readonly string[] {
+/** Rewrites `help recover cut` to `recover cut --help`. @throws Refusal for an unknown command */
+async function withoutHelpCommand(
+  argv: readonly string[],
+  program: CommandUnknownOpts,
+): Promise<readonly string[]> {
   const [first, ...path] = argv;
   if (first !== 'help' || path.length === 0) return argv;
-  let known = program.commands;
+  let parent = program;
   for (const name of path) {
-    const command = known.find((it) => it.name() === name);
-    if (command === undefined) {
-      const names = known.map((it) => it.name());
-      const meant = closest(name, names);
-      const hint = meant === undefined ? '"sameview help" lists them' : `did you mean ${meant}?`;
-      throw usageError(`there is no command ${quote(path.join(' '))}`, hint);
-    }
-    known = command.commands;
+    const command = parent.commands.find((it) => it.name() === name);
+    if (command === undefined) throw (await import('./usage.js')).unknownCommand(parent, name);
+    parent = command;
   }
   return [...path, '--help'];
 }
 
 const HELP = `
-Example:
-  sameview generate -n 3 -f 1 | sameview check -
+Run "sameview help COMMAND" for a command's examples and options.
+Run "sameview help notation" to see how executions and chains are written.
 
-Exit codes: 0 holds, 1 does not hold, 2 bad input or usage, 3 incomplete, 70 our bug,
-130 interrupted.
-"sameview help COMMAND" shows a command's options and an example.`;
+Exit codes: 0 success, 1 negative verdict, 2 invalid input or usage,
+3 limit reached, 70 internal error, 130 interrupted.`;
 
 /**
- * Gives the program all its commands. Only those in `loaded` know their arguments and options: to
- * load all of them takes long.
+ * Adds every command to the program. Only those in `loaded` get their arguments and options,
+ * because loading all of them would slow down start-up.
  */
 export async function declareProgram(
   program: Command,
@@ -164,32 +159,32 @@ export async function declareProgram(
   declare: (question: Declare, command: Command) => void,
 ): Promise<void> {
   program
-    .configureHelp({
-      formatHelp: (command, help) =>
-        Help.prototype.formatHelp
-          .call(help, command, help)
-          .replace(/^(?=Arguments:|Options:)/m, () => examplesSection(command)),
-    })
+    .configureHelp(HELP_LAYOUT)
     .description(
-      'Generates, checks and explains the chains of look-alike executions that prove the ' +
-        'f+1 round lower bound for consensus.',
+      'Generates, checks and explains the indistinguishability proof that consensus needs f+1 ' +
+        'rounds.',
     )
-    .option('-v, --version', 'print the version, and what it was built from')
+    .option('-v, --version', 'print the version and build information')
+    .helpOption('-h, --help', 'show this help')
     .addHelpText('after', HELP);
-  for (const { name, summary, load = hosted?.[name] } of COMMANDS) {
+  for (const { name, group, summary, load = hosted?.[name] } of COMMANDS) {
+    program.commandsGroup(`${group}:`);
     const command = program.command(name).summary(summary).description(summary);
     if (!loaded.includes(name)) continue;
     if (load === undefined) throw needsShell(`sameview ${name}`);
     declare((await load()).declare, command);
-    addFileOptions(command);
+    for (const it of withDescendants(command)) {
+      addFileOptions(it as Command);
+      groupOptions(it);
+    }
   }
+  program.helpCommand('help [command]', 'show help for a command or for the notation');
 }
 
-/** Adds `--force`, which the host acts on, and `--strict`, which `respond` acts on. */
+/** Adds `--force`, which the host handles, and `--strict`, which `respond` handles. */
 function addFileOptions(command: Command): void {
   const writes = command.options.some(({ long }) => long === '--output' || long === '--result');
-  if (writes) command.option('--force', 'also overwrite an input, or a file that is read-only');
+  if (writes) command.option('--force', 'allow overwriting an input or a read-only file');
   const reads = command.registeredArguments.some((it) => /file|folder/.test(it.name()));
-  if (reads) command.option('--strict', 'read files to the letter, not as their writer meant them');
-  for (const it of command.commands) addFileOptions(it as Command);
+  if (reads) command.option('--strict', 'disable lenient parsing');
 }

@@ -9,15 +9,15 @@ import { MemorySink } from './memory-files.js';
 import { type FileNote, respond } from './respond.js';
 import { FILE } from './write-answer.js';
 
-/** What a command line found out, and what it would print in a shell. */
+/** The result of a command line, and what it would print in a shell. */
 export interface Captured {
-  /** Of the last command: 0 holds, 1 does not hold, 2 bad input or usage, 3 incomplete. */
+  /** The last command's exit code: 0 success, 1 negative verdict, 2 invalid, 3 incomplete. */
   readonly exit: number;
   readonly stdout: string;
   readonly stderr: string;
-  /** The last command's result as JSON data; undefined if it only makes a document. */
+  /** The last command's result as JSON data; undefined if it only writes a document. */
   readonly data: Readonly<Record<string, unknown>> | undefined;
-  /** What the commands accepted, and the diagnostics of what they did not. */
+  /** A conclusion for each accepted input, and a diagnostic for each problem. */
   readonly findings: readonly Finding[];
   readonly notes: readonly FileNote[];
 }
@@ -25,14 +25,14 @@ export interface Captured {
 /** A host without its streams. */
 export type QuietHost = System & Pick<CommandHost, 'print'>;
 
-/** Runs the commands of a pipeline one after the other, with their streams in memory. */
+/** Runs the commands of a pipeline in sequence, with their streams in memory. */
 export async function capture(
   commands: readonly (readonly string[])[],
   hostFor: (argv: readonly string[]) => QuietHost,
   stdin: Chunks = [],
 ): Promise<Captured> {
   const errors = new MemorySink('standard error');
-  // Notes come while other work goes on, which a full buffer must not break.
+  // Notes are written during other work, which must not fail if this buffer is full.
   const stderr: Stream = { ...FILE, write: (text) => errors.write(text).catch(() => undefined) };
   const responses = [];
   let printed: Uint8Array | undefined;
@@ -42,7 +42,7 @@ export async function capture(
     const streams = { stdin: printed ? [printed] : stdin, stdinIsTerminal: false, stdout, stderr };
     responses.push(await respond(argv, { ...hostFor(argv), ...streams }));
     printed = output.bytes;
-    // The beginning of a chain is a chain, too: the next command must not take it for the whole.
+    // A truncated chain is still a valid chain, so the next command must not receive it.
     if (output.isFull) break;
   }
   const { answer } = responses.at(-1)!;
@@ -51,7 +51,7 @@ export async function capture(
     exit: EXIT[answer.outcome],
     stdout: readableText(printed!),
     stderr: readableText(errors.bytes),
-    // It can be larger than the input.
+    // Computed lazily, because it can be larger than the input.
     get data() {
       return data();
     },

@@ -23,23 +23,23 @@ export interface System {
   readonly developerTools?: DeveloperTools | undefined;
 }
 
-/** Is told how much of a task is done. Waiting for it lets signals in. */
+/** Receives a task's progress. Awaiting it gives signal handlers a chance to run. */
 export interface Progress {
   at(done: number, unit?: string): Promise<void>;
   end(): Promise<void>;
 }
 
-/** Everything that a question can use to find its answer. */
+/** Everything that a command can use to compute its answer. */
 export interface Context extends System {
   /** The bytes of the file `-`. */
   readonly stdin: () => AsyncIterable<Uint8Array>;
   /** How to read the file that messages call `source`. Its notes are added to the answer. */
   readonly reading: (source: string) => Reading;
-  /** Tells the user something that cannot wait for the answer. */
+  /** Prints a note immediately, before the answer is ready. */
   readonly note: (words: string | ((style: Style) => string)) => Promise<void>;
 }
 
-/** A signal such as Ctrl-C came while interrupts were held. */
+/** A signal such as Ctrl-C arrived while interrupts were held. */
 export class Interrupted extends Error {
   readonly time = performance.now();
 

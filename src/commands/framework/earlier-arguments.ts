@@ -1,6 +1,6 @@
 /**
- * A command line of the first release in today's words. Options said what `recover` and `replicate`
- * should do; these are subcommands today, and no help shows the options.
+ * Translates a command line from the first release. Back then, options selected what `recover` and
+ * `replicate` did. They are now subcommands, and the options are hidden.
  */
 export function todaysArguments(argv: readonly string[]): readonly string[] {
   const [command = '', ...rest] = argv;
@@ -15,7 +15,7 @@ export function todaysArguments(argv: readonly string[]): readonly string[] {
   return [command, subcommand, ...words.toSpliced(at, 1 + mode.length), ...more];
 }
 
-/** The subcommand that an option chose, and what follows it there. Some take the option's value. */
+/** The subcommand and arguments that replace an option. Some use the option's value. */
 type Mode = (() => readonly string[]) | ((value: string) => readonly string[]);
 
 const MODES: Readonly<Record<string, Readonly<Record<string, Mode>>>> = {

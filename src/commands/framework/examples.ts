@@ -1,3 +1,5 @@
+import type { UserShell } from '../../text/shell.js';
+
 /** What a command line does, and the command line without the leading `sameview`. */
 export type HelpExample = readonly [purpose: string, commandLine: string];
 
@@ -12,10 +14,20 @@ export function withExamples<Command extends object>(
   return command;
 }
 
+/** The examples of a command, in the order in which its help shows them. */
+export function examplesOf(command: object): readonly HelpExample[] {
+  return EXAMPLES.get(command) ?? [];
+}
+
 /** The "Examples" section of a command's help, or an empty string if it has none. */
 export function examplesSection(command: object): string {
-  const entries = (EXAMPLES.get(command) ?? []).map(
+  const entries = examplesOf(command).map(
     ([purpose, commandLine]) => `  # ${purpose}\n  sameview ${commandLine}\n`,
   );
   return entries.length === 0 ? '' : `Examples:\n${entries.join('\n')}\n`;
+}
+
+/** Examples are written with single quotes, which cmd.exe does not understand. */
+export function quotedFor(shell: UserShell | undefined, example: string): string {
+  return shell === undefined || shell === 'posix' ? example : example.replaceAll("'", '"');
 }

@@ -3,11 +3,11 @@ import type { Chunks } from '../../input/input.js';
 import { Refusal } from './refusal.js';
 
 /**
- * The files of a command, on a disk or in memory. Methods that read throw an error for `reasonOf`;
+ * A command's file system, on disk or in memory. Methods that read throw an error for `reasonOf`;
  * all others throw Refusal.
  */
 export interface Files {
-  /** Where relative paths begin. */
+  /** The base directory for relative paths. */
   readonly directory: string;
   /** Follows symbolic links. */
   status(path: string): Promise<{ readonly kind: FolderEntry['kind']; readonly size: number }>;
@@ -20,9 +20,9 @@ export interface Files {
   readWhole(path: string): Promise<Uint8Array>;
   /** The file appears only after `produce` has written all of it. */
   write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void>;
-  /** Refuses, before long work, a file that cannot be written after it. */
+  /** Fails early, before a long task, if its output file cannot be written. */
   assertWritable(path: string): Promise<void>;
-  /** Refuses user code that may not run. `source` is the file or package in `reference`. */
+  /** Rejects user code that may not run. `source` is the file or package in `reference`. */
   assertRunnable(reference: string, source: string): Promise<void>;
   makeFolder(path: string): Promise<void>;
   resultFile(path: string): ResultFile;
@@ -38,10 +38,10 @@ export interface Sink {
   write(text: string | Uint8Array): Promise<void>;
 }
 
-/** The file in which long work saves its result again and again. */
+/** The file to which a long task periodically saves its result. */
 export interface ResultFile {
   readonly path: string;
-  /** What an earlier command has left there, which this one may then replace. */
+  /** Reads what an earlier command saved. This command may then replace it. */
   read(): Promise<Uint8Array | undefined>;
   write(text: string): Promise<void>;
 }
@@ -61,16 +61,16 @@ export function unreadable(path: string, reason: string): Refusal {
   });
 }
 
-/** The operating system's reason in words. */
+/** Describes an operating system error. */
 export function reasonOf(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   const reasons: Readonly<Record<string, string>> = {
-    ENOENT: 'there is no such file or folder',
+    ENOENT: 'no such file or folder',
     EACCES: 'permission denied',
     EISDIR: 'it is a folder',
-    ENOTDIR: 'a part of the path is not a folder',
-    EFBIG: 'it would be too large',
-    ENOSPC: 'no space is left',
+    ENOTDIR: 'part of the path is not a folder',
+    EFBIG: 'file too large',
+    ENOSPC: 'no space left on device',
     EROFS: 'the file system is read-only',
   };
   return reasons[code] ?? (error instanceof Error ? error.message : String(error));

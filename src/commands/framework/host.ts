@@ -11,11 +11,11 @@ export interface CommandHost extends System {
   readonly stdinIsTerminal: boolean;
   readonly stdout: Stream;
   readonly stderr: Stream;
-  /** Prints a picture in SVG or a web page. Left out where no browser can be started. */
+  /** Converts an SVG or a web page to PNG or PDF. Absent if no browser can be started. */
   readonly print?: (source: Printable, format: 'png' | 'pdf') => Promise<Uint8Array>;
-  /** Leads a person to a page that was written. Left out where there is no shell. */
+  /** Points the user to a page that was written. Absent outside a shell. */
   readonly showPage?: (file: string, how: 'open' | 'mention') => Promise<void>;
-  /** The commands that only this host has, by their names in the list of commands. */
+  /** The commands that only this host has, keyed by their names in `COMMANDS`. */
   readonly commands?: Readonly<Record<string, () => Promise<{ readonly declare: Declare }>>>;
 }
 
@@ -27,12 +27,12 @@ export interface Stream extends Sink {
   readonly screen: Screen;
 }
 
-/** Refuses what a host cannot do. */
+/** The error for a feature that this host lacks. */
 export function needsShell(what: string): Refusal {
-  return usageError(`${what} is not available here`, 'use sameview in a shell for this');
+  return usageError(`${what} is not available here`, 'run sameview from a terminal instead');
 }
 
-/** What the exit code of every command means. */
+/** The exit codes, which are the same for every command. */
 export const EXIT = {
   holds: 0,
   fails: 1,

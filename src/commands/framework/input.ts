@@ -27,7 +27,7 @@ export interface InputFile {
 }
 
 /**
- * Opens a file, or standard input for `-`, and reads as much of it as it takes to tell its format.
+ * Opens a file, or standard input for `-`, and reads just enough to detect its format.
  * Throws Refusal.
  */
 export async function openFile(
@@ -41,8 +41,8 @@ export async function openFile(
 }
 
 /**
- * The same for a command. Throws Refusal for a file that another command reads; without a command,
- * for all files in a known format.
+ * Like `openFile`, but throws Refusal if the file's format belongs to another command. If no
+ * command is given, it throws for every known format.
  */
 export async function openFor(
   context: Context,
@@ -56,7 +56,7 @@ export async function openFor(
   throw new Refusal(fault, file.name);
 }
 
-/** With `isLent` it is faster, but a piece may be overwritten by the next one. */
+/** Streams a file. `isLent` is faster, but each chunk may be overwritten by the next. */
 export async function* readFrom(
   context: Context,
   path: string,
@@ -74,7 +74,7 @@ export async function* readFrom(
   }
 }
 
-/** Names the command that reads a file, if this one does not; without a command, in any case. */
+/** Names the command that reads a file, unless it is the given command. */
 export function otherCommand(
   { quoted, input: { format } }: InputFile,
   command = '',
@@ -88,7 +88,7 @@ export function otherCommand(
   return diagnosticOf('format.other', format.at, `this is ${title}`, `read it with: ${line}`);
 }
 
-/** The command's name, without what follows it. */
+/** The command's name, without its subcommand or options. */
 function nameIn(command: string): string | undefined {
   return command.split(' ')[0];
 }

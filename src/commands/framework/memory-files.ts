@@ -5,9 +5,9 @@ import { usageError } from './refusal.js';
 
 /** Files that exist only in memory. A folder exists if a file is in it. */
 export class MemoryFiles implements Files {
-  /** By their absolute paths. */
+  /** Keyed by absolute path. */
   readonly contents = new Map<string, Uint8Array>();
-  /** What commands have written, by the paths that they used, with slashes on every system. */
+  /** Files written by commands, keyed by the path as given, with forward slashes. */
   readonly written = new Map<string, Uint8Array>();
   readonly #folders = new Map<string, Map<string, FolderEntry['kind']>>();
 
@@ -59,8 +59,8 @@ export class MemoryFiles implements Files {
   async assertRunnable(reference: string): Promise<void> {
     if (this.hasLoader) return;
     throw usageError(
-      `cannot run ${reference}: with files in memory only bundled algorithms run`,
-      'leave out "files", and keep the algorithm on the disk',
+      `cannot run ${reference}: in-memory files support only bundled algorithms`,
+      'omit "files" and put the algorithm on disk',
     );
   }
 
@@ -82,7 +82,7 @@ export class MemoryFiles implements Files {
     this.#folder(dirname(whole)).set(basename(whole), 'file');
   }
 
-  /** The entries of a folder, which is made if it is new. */
+  /** The entries of a folder, creating it if needed. */
   #folder(whole: string): Map<string, FolderEntry['kind']> {
     const entries = this.#folders.get(whole) ?? new Map();
     this.#folders.set(whole, entries);
@@ -95,7 +95,7 @@ export class MemoryFiles implements Files {
   }
 }
 
-/** A chain can be longer than any memory. */
+/** Output is capped because a chain can be far larger than memory. */
 const MOST_MEBIBYTES = 256;
 
 /** Collects what is written to the output called `name`. */
@@ -116,8 +116,8 @@ export class MemorySink implements Sink {
     if (this.isFull)
       throw unwritable(
         this.name,
-        `at most ${MOST_MEBIBYTES} MiB are kept in memory`,
-        'ask for a part, or write it to a file on the disk',
+        `in-memory output is limited to ${MOST_MEBIBYTES} MiB`,
+        'request a smaller part, or write to a file on disk',
       );
     this.#buffer.add(bytes);
   }

@@ -2,13 +2,13 @@ import type { Chunks } from '../../input/input.js';
 import { type AsyncWork, LimitReached, type TaskDescription, type Work } from '../../work.js';
 import type { Progress, System } from './context.js';
 
-/** Milliseconds of work between two looks at signals. */
+/** Milliseconds of work between checks for signals. */
 const STRETCH = 20;
 
 /**
- * Does long work: shows its progress, and stops it at Ctrl-C. While interrupts are held, the work
- * gets that as an exception at its `yield`, so that it can save what it has. At all other times the
- * system ends the process, also in the middle of a step that takes long.
+ * Runs a long task, showing progress and stopping on Ctrl-C. While interrupts are held, the task
+ * receives an exception at its `yield`, so it can save its state. Otherwise the operating system
+ * ends the process, even in the middle of a long step.
  */
 export async function perform<T>(
   system: System,
@@ -28,7 +28,7 @@ export async function perform<T>(
   }
 }
 
-/** The same for work that has a limit: gives the limit if that was reached. */
+/** Like `perform`, but returns `LimitReached` instead of throwing it. */
 export async function performWithin<T>(
   system: System,
   task: TaskDescription,
@@ -42,12 +42,12 @@ export async function performWithin<T>(
   }
 }
 
-/** The fewest and the most bytes that are handed on at once. */
-const [FEWEST, MOST] = [1 << 9, 1 << 18];
+/** Minimum and maximum chunk size, in bytes. */
+const [MIN_CHUNK, MAX_CHUNK] = [1 << 9, 1 << 18];
 
 /**
- * The same for a caller that processes bytes as they arrive: it gets them in pieces, and in smaller
- * ones where it takes long. `total` is how many bytes there are, where that is known.
+ * Like `perform`, for a caller that processes a stream of bytes. Chunks shrink when the caller is
+ * slow. `total` is the stream's length in bytes, if known.
  */
 export async function* performOn(
   system: System,
@@ -64,7 +64,9 @@ export async function* performOn(
         yield piece;
         start += piece.length;
         read += piece.length;
-        length = supervisor.isDue ? Math.max(length >> 1, FEWEST) : Math.min(2 * length, MOST);
+        length = supervisor.isDue
+          ? Math.max(length >> 1, MIN_CHUNK)
+          : Math.min(2 * length, MAX_CHUNK);
         if (supervisor.isDue) await supervisor.look(read / 1e6);
         system.signal.throwIfAborted();
       }
@@ -73,7 +75,7 @@ export async function* performOn(
   }
 }
 
-/** Supervises one task: shows its progress, and lets signals in. */
+/** Supervises one task: shows its progress and lets signal handlers run. */
 export class Supervisor {
   readonly #progress: Progress;
   /** From `Date`, because loading `performance` would slow down every start. */
@@ -86,18 +88,18 @@ export class Supervisor {
     this.#progress = system.progress(task);
   }
 
-  /** Is it time to look again? */
+  /** Whether it is time to call `look` again. */
   get isDue(): boolean {
     return Math.abs(Date.now() - this.#last) >= STRETCH;
   }
 
-  /** Shows how much is done, and lets signals in. */
+  /** Reports progress and lets signal handlers run. */
   async look(done: number, unit?: string): Promise<void> {
     await this.#progress.at(done, unit);
     this.#last = Date.now();
   }
 
-  /** @throws the reason of an interrupt that came at the very end */
+  /** @throws the reason of an interrupt that arrived at the very end */
   async end(): Promise<void> {
     await this.#progress.end();
     this.system.signal.throwIfAborted();

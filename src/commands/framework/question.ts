@@ -5,37 +5,37 @@ import type { Reporter } from '../reporters/report.js';
 import type { Context } from './context.js';
 
 /**
- * A command is a question: it declares its arguments and options, and wraps the function that finds
- * its answer in `answering`. That function prints nothing and knows no terminal.
+ * Declares a command's arguments and options, and wraps its handler in `answering`. The handler
+ * returns an answer; it never prints, and has no access to the terminal.
  */
 export type Declare = (command: Command, context: Context, answering: Answering) => void;
 
-/** Makes an action for commander of a function that returns an answer. */
+/** Turns a function that returns an answer into a commander action. */
 export type Answering = <A extends unknown[]>(
   answer: (...given: A) => Reply | Promise<Reply>,
 ) => (...given: A) => Promise<void>;
 
-/** An answer, and how to write it where the options alone do not say that. */
+/** An answer, plus its output form if the options alone do not determine it. */
 export interface Reply extends Answer {
   readonly form?: Form;
-  /** A second output, such as a table of grades beside the report. It is written first. */
+  /** A second output, such as a grade table next to the report. It is written first. */
   readonly attachment?: Reply;
 }
 
-/** The options of a command that choose a form of its answer, and a place for it. */
+/** The options that select an answer's format and destination. */
 export interface Form extends PictureSize {
   readonly reporter?: Reporter | undefined;
-  /** Left out: the ending of the output file says it. */
+  /** Defaults to the format that the output file's extension selects. */
   readonly format?: string | undefined;
   readonly json?: true | undefined;
   readonly output?: string | undefined;
-  /** What a shell does once the page is in a file. */
+  /** What to do after writing a page to a file, when running in a shell. */
   readonly afterWriting?: 'open' | 'mention';
 }
 
-/** An answer, with the command that gave it and the form in which it is wanted. */
+/** An answer, with the command that produced it and the requested output form. */
 export interface Answered {
-  /** As in "recover line". */
+  /** For example, "recover line". */
   readonly command: string;
   readonly answer: Answer;
   readonly form: Form;

@@ -1,9 +1,8 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 
 /**
- * Thrown for a bad input, bad usage, or work that is too large: the command ends before it judges
- * anything. `source` is the
- * file or argument that the diagnostic is about.
+ * Thrown for invalid input, invalid usage or work that exceeds a limit. The command ends without a
+ * verdict. `source` is the file or argument that the diagnostic is about.
  */
 export class Refusal extends Error {
   constructor(
@@ -14,7 +13,7 @@ export class Refusal extends Error {
   }
 }
 
-/** Refuses options or arguments that make no sense, alone or together. */
+/** The error for invalid or conflicting options and arguments. */
 export function usageError(message: string, hint?: string): Refusal {
   return new Refusal({
     code: 'usage',

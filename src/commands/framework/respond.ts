@@ -9,7 +9,7 @@ import { performOn } from './perform.js';
 import { Refusal } from './refusal.js';
 import { writeAnswer } from './write-answer.js';
 
-/** What was read as something else, and in which file. */
+/** A note on a correction made by lenient parsing, with the file that it applies to. */
 export interface FileNote extends ReadingNote {
   readonly source: string;
 }
@@ -20,8 +20,8 @@ interface Responded {
 }
 
 /**
- * Answers a command line, given without the program's name, and writes the answer. A refusal is an
- * answer, too.
+ * Runs a command line, given without the program name, and writes its answer. A `Refusal` is also
+ * written and returned as an answer.
  * @throws the reason of the host's signal
  */
 export async function respond(given: readonly string[], host: CommandHost): Promise<Responded> {
@@ -41,7 +41,7 @@ export async function respond(given: readonly string[], host: CommandHost): Prom
   }
 }
 
-/** Tells the user, and also the program that asked for a report. */
+/** Reports an error to the user, and in the format of the requested reporter. */
 export async function refuse(
   argv: readonly string[],
   host: CommandHost,
@@ -53,7 +53,7 @@ export async function refuse(
   return answered.answer;
 }
 
-/** What a question gets of its host: no stream to write to. */
+/** The part of the host that commands can use. It has no output streams. */
 export function contextOf(host: CommandHost, isStrict = false): Context & { notes(): FileNote[] } {
   const { files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, stderr } = host;
   const readings: (readonly [string, Reading])[] = [];
@@ -72,6 +72,6 @@ export function contextOf(host: CommandHost, isStrict = false): Context & { note
 }
 
 async function* typedInput({ stdin, stderr }: CommandHost): AsyncGenerator<Uint8Array> {
-  await stderr.write('Reading from the terminal; end it with Ctrl-D.\n');
+  await stderr.write('Reading from the terminal. Press Ctrl-D to finish.\n');
   yield* stdin;
 }

@@ -1,11 +1,11 @@
 import { visibleLines } from '../../text/escape.js';
 
-/** A line that is longer is cut here. */
+/** Longer lines are split. */
 const LONGEST = 1 << 16;
 
 /**
- * Passes on what user code prints, without commands to a terminal or a CI service. It does so in
- * whole lines, since a command in two pieces would not be noticed.
+ * Forwards the output of user code, escaping terminal and CI commands. It works on whole lines,
+ * because a command split across two chunks would go unnoticed.
  */
 export class UserOutputSanitizer {
   #rest = '';

@@ -2,18 +2,18 @@ import { createRequire } from 'node:module';
 
 const load = createRequire(import.meta.url);
 
-/** What the build writes beside the code; without a commit where it was built without git. */
+/** Metadata written by the build. A build made without git has no commit. */
 interface Build {
   readonly commit?: string;
   readonly isClean?: boolean;
 }
 
-/** The version of this program, as its package says. */
+/** The version in package.json. */
 export function version(): string {
   return load('sameview/package.json').version;
 }
 
-/** What a report of a bug has to say: the version, that of Node, and what this was built from. */
+/** What a bug report needs: the versions of sameview and Node, and the source commit. */
 export function versionText(): string {
   return `sameview ${version()}\nNode ${process.versions.node}\n${origin(load('#build'))}`;
 }

@@ -14,7 +14,7 @@ import { perform } from './perform.js';
 import type { Answered, Form } from './question.js';
 import { usageError } from './refusal.js';
 
-/** The one place that writes answers: as text, report, document or picture, to a stream or file. */
+/** The one place that writes answers: text, reports, documents and diagrams. */
 export async function writeAnswer(
   host: CommandHost,
   answered: Answered,
@@ -58,12 +58,12 @@ async function contentOf(
   const drawn = picture && (await rendered(picture(), form, screen));
   if (format === 'png' || format === 'pdf') {
     const name = format.toUpperCase();
-    if (isTerminal) throw usageError(`a terminal cannot show ${name}`, `add -o FILE.${format}`);
+    if (isTerminal) throw usageError(`cannot write ${name} to a terminal`, `add -o FILE.${format}`);
     if (host.print === undefined) throw needsShell(name);
     return host.print(drawn === undefined ? { html: page! } : { svg: drawn }, format);
   }
   if (page !== undefined && isTerminal)
-    throw usageError('a terminal cannot show a web page', 'write it to a file: -o proof.html');
+    throw usageError('cannot write a web page to a terminal', 'add -o FILE.html');
   return page ?? drawn;
 }
 
@@ -95,7 +95,7 @@ function writeContent(host: CommandHost, sink: Sink, content: Content | Uint8Arr
     : perform(host, content.task, written(sink, content));
 }
 
-/** The number of characters to write at once, where the pieces are short texts. */
+/** Short pieces are batched into writes of at least this many characters. */
 const LENGTH = 1 << 16;
 
 async function* written(target: Sink, { pieces, done }: Pieces): AsyncWork<void> {
@@ -114,8 +114,8 @@ async function* written(target: Sink, { pieces, done }: Pieces): AsyncWork<void>
 }
 
 /**
- * Lets the next piece be made while the last one still goes out: `write` answers once the piece
- * before has. The caller must not change a piece until the next answer.
+ * Overlaps producing a piece with writing the previous one: `write` resolves once the previous
+ * piece is written. The caller must not modify a piece until the next call resolves.
  */
 export class BufferedWriter {
   #going: Promise<void> = Promise.resolve();

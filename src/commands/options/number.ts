@@ -13,16 +13,16 @@ function assertWhole(text: string, digits: number): void {
     throw new InvalidArgumentError(`It must have at most ${digits} digits.`);
 }
 
-/** How many processes there are. That 0 is too few is for the model to say. */
+/** The number of processes. Zero passes here, because the model reports it. */
 export function processCount(text: string): number {
   if (/^-\d+$/.test(text)) throw new InvalidArgumentError('It must be at least 1.');
   return wholeNumber(text);
 }
 
-/** The number of a process, with or without its p. */
+/** A process number, with or without the "p". */
 export function processNumber(text: string): number {
   const [, number] = /^p?(\d{1,4})$/.exec(text) ?? [];
-  if (number === undefined) throw new InvalidArgumentError('It must be a process, as in p2.');
+  if (number === undefined) throw new InvalidArgumentError('It must be a process, such as p2.');
   return Number(number);
 }
 
@@ -41,7 +41,7 @@ export function bigNumber(text: string): bigint {
   return BigInt(text);
 }
 
-/** A number that a size or a factor can have. */
+/** A size or a scale factor. */
 export function positiveNumber(text: string): number {
   const value = Number(text);
   if (!/^\d+(\.\d+)?$/.test(text) || value < 0.01 || value > 1e6)

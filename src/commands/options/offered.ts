@@ -1,9 +1,9 @@
 import type { Argument, Option } from '@commander-js/extra-typings';
 
-/** A function where it takes time to find them. */
+/** Use a function if the words are slow to compute. */
 type Words = readonly string[] | (() => readonly string[]);
 
-/** Values that are offered to a shell, of arguments and options that also take others. */
+/** Shell completions for arguments and options that also accept other values. */
 const OFFERED = new WeakMap<object, Words>();
 
 /** Lets a shell complete the value of this argument or option to one of these words. */

@@ -1,10 +1,12 @@
 import { extname } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { visible } from '../../text/escape.js';
+import { list } from '../../text/list.js';
 import type { Context } from '../framework/context.js';
+import { usageError } from '../framework/refusal.js';
 
-/** The formats that the ending of a file's name stands for; a command writes one of them. */
-const ENDINGS: Readonly<Record<string, string | readonly string[]>> = {
+/** The formats that each file extension selects. A command supports at most one of them. */
+const EXTENSIONS: Readonly<Record<string, string | readonly string[]>> = {
   '.svg': 'svg',
   '.tex': ['tikz', 'latex'],
   '.tikz': 'tikz',
@@ -28,11 +30,11 @@ const ENDINGS: Readonly<Record<string, string | readonly string[]>> = {
 };
 
 export function outputOption() {
-  return new Option('-o, --output <file>', 'write to this file; - is standard output').default('-');
+  return new Option('-o, --output <file>', 'write to this file').default('-', 'standard output');
 }
 
 export function jsonOption() {
-  return new Option('--json', 'write the result as JSON');
+  return new Option('--json', 'print the result as JSON');
 }
 
 /** The formats that a command writes, the default first. */
@@ -41,22 +43,22 @@ type Formats<F extends string> = readonly [F, ...F[]];
 export function formatOption<const F extends string>(formats: Formats<F>) {
   return new Option(
     '--format <format>',
-    `how to write it (default: the ending of the output file, or ${formats[0]})`,
+    `output format (default: from the file extension, or ${formats[0]})`,
   ).choices<Formats<F>>(formats);
 }
 
 /**
- * The format that was chosen, or that of the output's ending. Any other ending stands for the
- * default; `noteEnding` tells so.
+ * The format given by `--format`, or else by the output file's extension, or else the default.
+ * `checkExtension` reports an extension that selects no format.
  */
 export function formatOf<const F extends string>(
   formats: Formats<F>,
   { format, output }: { readonly format?: F | undefined; readonly output: string },
 ): F {
-  return format ?? formatByEnding(formats, output) ?? formats[0];
+  return format ?? formatByExtension(formats, output) ?? formats[0];
 }
 
-/** The same for a command that declares its formats; one without them writes text. */
+/** Like `formatOf`, with the formats that a command declares. Without any, it writes text. */
 export function formatIn(
   command: CommandUnknownOpts,
   {
@@ -72,29 +74,88 @@ function formatsOf(command: CommandUnknownOpts): readonly string[] | undefined {
   return command.options.find(({ long }) => long === '--format')?.argChoices;
 }
 
-function formatByEnding<F extends string>(formats: readonly F[], output: string): F | undefined {
-  const meant = [ENDINGS[extname(output).toLowerCase()]].flat();
-  return formats.find((it) => meant.includes(it));
+function formatByExtension<F extends string>(formats: readonly F[], output: string): F | undefined {
+  return formats.find((it) => selects(extname(output).toLowerCase(), it));
 }
 
-/** Endings that say nothing of the format, or name one that other options choose. */
-const PLAIN = ['', '.txt', '.simplices', '.windows'];
+function selects(extension: string, format: string): boolean {
+  return [EXTENSIONS[extension]].flat().includes(format);
+}
+
+/** Extensions that imply no format, or a format that other options select. */
+const NEUTRAL = ['', '.txt', '.simplices', '.windows'];
+
+/** Well-known formats that no command writes. */
+const FOREIGN =
+  /^\.(jpe?g|gif|webp|avif|bmp|tiff?|e?ps|docx?|odt|rtf|epub|pptx?|odp|xlsx?|ods|zip|gz|mp4)$/;
+
+/** The command to suggest for an extension that the current command cannot write. */
+const WRITERS: Readonly<Record<string, string>> = {
+  '.svg': 'draw',
+  '.png': 'draw',
+  '.pdf': 'draw',
+  '.tex': 'draw',
+  '.html': 'explore',
+  '.chain': 'generate',
+  '.proof': 'generate',
+};
+
+/** These commands have no `--format`, and always write a web page. */
+const PAGE_COMMANDS = ['explore', 'lesson'];
 
 interface OutputOptions {
   readonly format?: string;
+  readonly export?: string;
   readonly output?: string;
   readonly reporter?: string;
+  readonly json?: true;
 }
 
-/** Tells a person that a command cannot write what the ending of its output stands for. */
-export async function noteEnding({ note }: Context, command: CommandUnknownOpts): Promise<void> {
-  const formats = formatsOf(command);
-  const { format, output = '', reporter = 'human' } = command.opts() as OutputOptions;
-  const ending = extname(output);
-  if (!formats || format !== undefined || reporter !== 'human' || PLAIN.includes(ending)) return;
-  if (formatByEnding(formats, output) !== undefined) return;
-  await note(
-    `${visible(output)}: written as ${formats[0]}, since ${ending} stands for none of the ` +
-      `formats (--format: ${formats.join(', ')})\n`,
+/**
+ * Checks the output file's extension, unless an option names the format. An unknown extension gets
+ * the default format, with a note.
+ * @throws Refusal for a well-known extension that the command cannot write
+ */
+export async function checkExtension(
+  { note }: Context,
+  command: CommandUnknownOpts,
+): Promise<void> {
+  const options = command.opts() as OutputOptions;
+  const { output = '', reporter = 'human' } = options;
+  const extension = extname(output).toLowerCase();
+  if ((options.format ?? options.export) !== undefined || NEUTRAL.includes(extension)) return;
+  const declared = formatsOf(command);
+  const formats = declared ?? [PAGE_COMMANDS.includes(command.name()) ? 'html' : 'text'];
+  if (formatByExtension(formats, output) !== undefined) return;
+  const isForeign = FOREIGN.test(extension);
+  if (!isForeign && (options.json || reporter !== 'human')) return;
+  // Plain text is valid Markdown.
+  if (isForeign || (extension in EXTENSIONS && extension !== '.md'))
+    throw usageError(
+      `unsupported extension ${extension} for "${command.name()}"`,
+      extensionHint(command, formats, extension),
+    );
+  if (declared !== undefined)
+    await note(
+      `${visible(output)}: note: writing ${formats[0]} format, because ${visible(extension)} ` +
+        `selects no format (use --format ${list(formats, 'or')})\n`,
+    );
+}
+
+/** Names the option, the extensions or the command to use instead. */
+function extensionHint(
+  { options }: CommandUnknownOpts,
+  formats: readonly string[],
+  extension: string,
+): string {
+  const format = String(EXTENSIONS[extension]);
+  const exports = options.find(({ long }) => long === '--export')?.argChoices;
+  if (exports?.includes(format)) return `add --export ${format}`;
+  if (format === 'json' && options.some(({ long }) => long === '--json')) return 'add --json';
+  const supported = formats.flatMap((it) =>
+    it === 'text' ? '.txt' : (Object.keys(EXTENSIONS).find((key) => selects(key, it)) ?? []),
   );
+  const writer = WRITERS[extension];
+  const other = writer === undefined ? '' : `, or use "sameview ${writer}" to write ${extension}`;
+  return `use ${list(supported, 'or')}${other}`;
 }

@@ -1,10 +1,10 @@
 import type { Finding, Report } from '../../report/answer.js';
 import { visibleLines } from '../../text/escape.js';
 
-/** Of each step GitHub shows so many errors, and so many notices. The rest is only in its log. */
+/** GitHub shows this many errors and this many notices per step. The rest are only logged. */
 const SHOWN = 10;
 
-/** The findings as workflow commands of GitHub Actions, which shows them beside the line. */
+/** The findings as GitHub Actions workflow commands, which annotate the source lines. */
 export function github({ findings }: Report): string {
   const errors = findings.filter((it) => 'diagnostic' in it);
   const notices = findings.filter((it) => 'conclusion' in it);
@@ -16,10 +16,10 @@ export function github({ findings }: Report): string {
     .join('');
 }
 
-/** The last annotation that is shown says how many there are. */
+/** The last visible annotation gives the total. */
 function moreAfter(finding: Finding, all: readonly Finding[], what: string): string {
   if (all.length <= SHOWN || all[SHOWN - 1] !== finding) return '';
-  return message(`\nGitHub shows ${SHOWN} of ${all.length} ${what}. The log has them all.`);
+  return message(`\nGitHub shows ${SHOWN} of ${all.length} ${what}. See the log for the rest.`);
 }
 
 function annotation(finding: Finding): string {
@@ -34,7 +34,7 @@ function annotation(finding: Finding): string {
   return `::error ${file}${place},title=${property(code)}::${message(words)}`;
 }
 
-/** Workflow commands define escapes for their text, and more of them for their properties. */
+/** Workflow commands need escapes in their text, and additional ones in their properties. */
 function message(text: string): string {
   return visibleLines(text).replaceAll('%', '%25').replaceAll('\n', '%0A');
 }

@@ -1,7 +1,7 @@
 import type { Finding, Report } from '../../report/answer.js';
 import { escapeXml } from '../../text/escape.js';
 
-/** The findings as a JUnit test suite, a test case each. */
+/** The findings as a JUnit test suite, with one test case each. */
 export function junit({ command, findings }: Report): string {
   const failures = findings.filter((it) => 'diagnostic' in it).length;
   const counts = `tests="${findings.length}" failures="${failures}" errors="0"`;

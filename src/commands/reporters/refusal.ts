@@ -6,12 +6,12 @@ import type { Answered } from '../framework/question.js';
 import type { Refusal } from '../framework/refusal.js';
 import { isReporter, type Reporter } from './report.js';
 
-/** How the documents of some commands begin. Of these, `--json` is a reporter, too. */
+/** The JSON headers of the commands for which `--json` is short for `--reporter json`. */
 const HEADERS: Readonly<Record<string, object>> = { refute: REFUTATION, run: RUN_RESULT };
 
 /**
- * A refusal as an answer, with the report that the command line asks for. Its options may be what
- * is refused, so they are looked up in the words themselves.
+ * Turns a `Refusal` into an answer for the requested reporter. The reporter is read from the raw
+ * arguments, because parsing them may be what failed.
  */
 export function refusalAnswer(argv: readonly string[], { diagnostic, source }: Refusal): Answered {
   const [command = ''] = argv;

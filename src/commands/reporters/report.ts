@@ -7,7 +7,7 @@ import { github } from './github.js';
 import { junit } from './junit.js';
 import { sarif } from './sarif.js';
 
-/** Every way to write a report. A new one is added here, and all commands have it. */
+/** All report formats. A format added here is available in every command with `--reporter`. */
 const REPORTERS = {
   json: ({ data }: Report) => jsonDocument(withEarlierCodes(data)),
   github,
@@ -15,13 +15,13 @@ const REPORTERS = {
   junit,
 } as const;
 
-/** What some commands report to programs: what is wrong, in one file or in each of several. */
+/** The diagnostics in a JSON report, for one file or for several. */
 interface ReportData {
   readonly diagnostics?: readonly Diagnostic[];
   readonly files?: readonly ReportData[];
 }
 
-/** Every diagnostic also says what its code was called in the first release. */
+/** Adds to each diagnostic the name that its code had in the first release. */
 function withEarlierCodes(data: ReportData): ReportData {
   const { diagnostics, files } = data;
   return {
@@ -36,7 +36,7 @@ function withEarlierCode({ code, ...diagnostic }: Diagnostic): Diagnostic {
   return { code, ...(earlierCode && { earlierCode }), ...diagnostic };
 }
 
-/** `human` is the answer as a person reads it. */
+/** `human` is the ordinary text output. */
 export type Reporter = 'human' | keyof typeof REPORTERS;
 
 const NAMES = ['human', ...(Object.keys(REPORTERS) as (keyof typeof REPORTERS)[])] as const;
@@ -46,14 +46,14 @@ export function isReporter(name: string): name is Reporter {
 }
 
 export function reporterOption() {
-  return new Option('--reporter <reporter>', 'how to write the result')
+  return new Option('--reporter <reporter>', 'report format')
     .choices(NAMES)
     .default('human' as const);
 }
 
 /** The short form of `--reporter json`. */
 export function jsonReporterOption() {
-  return new Option('--json', 'the same as --reporter json').implies({ reporter: 'json' });
+  return new Option('--json', 'short for --reporter json').implies({ reporter: 'json' });
 }
 
 export function formatReport(report: Report, reporter: Exclude<Reporter, 'human'>): string {

@@ -23,7 +23,7 @@ export function sarif({ findings }: Report): string {
 }
 
 function resultOf(finding: Finding): object {
-  const uri = finding.source === STDIN ? 'stdin' : addressOf(finding.source);
+  const uri = finding.source === STDIN ? 'stdin' : uriOf(finding.source);
   const location = (region: object): object => ({
     physicalLocation: { artifactLocation: { uri }, ...region },
   });
@@ -46,10 +46,10 @@ function resultOf(finding: Finding): object {
 }
 
 /**
- * A relative path stays relative, so that it fits every copy of the folder. A name may hold signs
- * that mean something in an address, and Windows has another slash.
+ * Converts a path to a URI, escaping reserved characters and replacing Windows backslashes. A
+ * relative path stays relative, so the report is valid in any checkout.
  */
-function addressOf(file: string): string {
+function uriOf(file: string): string {
   const path = file.replaceAll(sep, '/').split('/').map(encodeURIComponent).join('/');
   return /^(\/|[a-z]%3A\/)/i.test(path) ? new URL(path, 'file:///').href : path;
 }

@@ -17,15 +17,15 @@ const BUNDLED = join(dirname(PACKAGE), 'scenarios');
 /** The name of a scenario's manifest. */
 export const MANIFEST = 'scenario.json';
 
-/** What was found in some folders. */
+/** The valid and invalid scenarios that a search found. */
 interface Scenarios {
   readonly found: readonly FoundScenario[];
   readonly broken: readonly BrokenScenario[];
 }
 
 /**
- * The scenarios in some folders, or of some manifests; without any, the bundled ones, which are
- * always trusted.
+ * Finds the scenarios in the given folders or manifests. Without paths, it returns the bundled
+ * scenarios, which are always trusted.
  */
 export async function findScenarios(
   context: Context,
@@ -50,7 +50,7 @@ async function manifests(paths: readonly string[]): Promise<readonly string[]> {
     code: 'file.unreadable',
     at: undefined,
     message: `no ${MANIFEST} in ${paths.join(', ')}`,
-    hint: 'a scenario is a folder with such a file',
+    hint: `give a folder that contains a ${MANIFEST} file`,
   });
 }
 
@@ -109,6 +109,6 @@ async function scenarioIn(
 const misspelled = diagnosticOf(
   'file.unreadable',
   undefined,
-  `this is not called ${MANIFEST}`,
-  'rename it, so that its scenario is replayed',
+  `this file is not named ${MANIFEST}`,
+  'rename the file to have it replayed',
 );

@@ -1,0 +1,26 @@
+/** The text of `sameview help notation`. It fits a terminal of 80 columns and 30 lines. */
+export const NOTATION_HELP = `An execution is one input digit per process, p0 first, followed by its failures.
+Quote it on the command line:
+  sameview draw '0110 p0@1-p3'
+
+  0110         p1 and p2 have input 1, and no process fails
+  p0@2         p0 crashes in round 2, and no process receives its last message
+  p0@2:p1,p3   p0 crashes in round 2, and only p1 and p3 receive its message
+  p0@2-p3      p0 crashes in round 2, and only p3 misses its message
+  p0@2-        p0 crashes in round 2 after sending to every process
+
+Other kinds of failure (select them with --failures):
+  p0!2-p3      send omission: p0 does not send its round-2 message to p3
+  p0?2-p3      receive omission: p0 does not receive p3's round-2 message
+  p0/2-p3      message loss: the network loses p0's round-2 message to p3
+
+A chain file has a header, the model, and one execution per line:
+  sameview/chain 1
+  n=3 f=1 rounds=1
+  000                # a comment
+  ~p1 000 p0@1-p2    # p1 has the same view as in the previous execution
+  ~ 000 p0@1         # the witness is optional
+
+In output, ~ joins similar executions, and ≈ joins the two ends of a chain.
+α^i is the failure-free execution in which the first i processes have input 1.
+`;

@@ -1,0 +1,23 @@
+import { declare as declareExplore } from './explore.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
+import type { Declare } from './framework/question.js';
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Write sameview.html and open it in a browser', 'lesson'],
+  ['Write a copy to share with a class', 'lesson -o lesson.html'],
+];
+
+/** The lesson is the page that `explore` writes when it is given nothing to explore. */
+export const declare: Declare = (command, context, answering) => {
+  withExamples(command, EXAMPLES)
+    .description(
+      'Opens an interactive lesson on why consensus needs f+1 rounds. The lesson is a single ' +
+        'HTML file that works offline.',
+    )
+    .option('-o, --output <file>', 'write the page to this file without opening it')
+    .action(async ({ output }) => {
+      const explore = command.createCommand(command.name()).exitOverride();
+      declareExplore(explore, context, answering);
+      await explore.parseAsync(output === undefined ? [] : ['--output', output], { from: 'user' });
+    });
+};
