@@ -40,7 +40,7 @@ rm -f lost
 
 beforeEach(() => writeFileSync(join(folder, 'sbatch'), SBATCH, { mode: 0o755 }));
 
-test('the script for Slurm submits an array, then what is missing, until merge answers', () => {
+test('the Slurm script submits an array, then what is missing, until merge answers', () => {
   writeFileSync(join(folder, 'lost'), '1\n3\n4\n');
   const output = bash(`'${EXAMPLES}/slurm.sh' 4 2 4 out`);
   expect(output).toContain('merge.missing: there is no result of shard 1,3-4, out of 4');
@@ -49,7 +49,7 @@ test('the script for Slurm submits an array, then what is missing, until merge a
   expect(JSON.parse(readFileSync(join(folder, 'out/2.json'), 'utf8')).shard).toBe('2/4');
 });
 
-test('the script for Slurm gives up if jobs leave nothing, or if merge refuses', () => {
+test('the Slurm script gives up if jobs leave nothing, or if merge fails', () => {
   bash('mkdir out; sameview check -n 4 -f 2 --shard 1/2 --result out/1.json >/dev/null');
   writeFileSync(join(folder, 'lost'), '2\n');
   expect(bash(`'${EXAMPLES}/slurm.sh' 4 2 2 out`)).toMatch(
@@ -59,7 +59,7 @@ test('the script for Slurm gives up if jobs leave nothing, or if merge refuses',
   expect(bash(`'${EXAMPLES}/slurm.sh' 4 2 2 out`)).toMatch(/merge\.model.*\n.*\nexit 2\n$/);
 });
 
-test('the scripts say how they are called', () => {
+test('the scripts print their usage', () => {
   for (const script of ['slurm.sh', 'parallel.sh', 'slurm-on-one-machine.sh'])
     expect(bash(`'${EXAMPLES}/${script}'`)).toMatch(/^usage: .*\nexit 2\n$/);
 });

@@ -29,7 +29,7 @@ const COMPLETED = [
   ['sameview check home', 'sameview check homework/'],
 ] as const;
 
-describe('after Tab the whole word stands there', () => {
+describe('Tab completes the word', () => {
   test('in bash', (context) => {
     const bash = tool('Bash', context);
     // ^U empties the line, so that nothing of it is run. Bash shows the line on standard error.

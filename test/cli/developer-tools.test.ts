@@ -24,7 +24,7 @@ function write(rounds: string): void {
   writeFileSync(`${folder}/rounds.mjs`, `export const howMany = () => ${rounds};`);
 }
 
-test('--watch answers again when an import changes, also after an error', async () => {
+test('--watch reruns when an import changes, even after an error', async () => {
   writeFileSync(`${folder}/mine.mjs`, MODULE);
   write('-1');
   const abort = new AbortController();
@@ -61,7 +61,7 @@ test('--inspect listens on loopback, and stops once, in init', async () => {
   expect(await closed).toEqual([0, null]);
 });
 
-test('an exception has its lines, also behind an alias, and a command', async () => {
+test('an exception shows its source lines, even through an alias, and a command', async () => {
   writeFileSync(
     `${folder}/tsconfig.json`,
     '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',

@@ -13,7 +13,7 @@ const at = (name: string): string => join(folder, name);
 const generate = (output: string, ...more: readonly string[]) =>
   sameview(['generate', '-n', '3', '-f', '1', '--format', 'chain', '-o', output, ...more]);
 
-test('a file may have the longest name that the system takes', async () => {
+test('a file may have the longest name that the system allows', async () => {
   const name = 'x'.repeat(255);
   expect((await generate(at(name))).exit).toBe(0);
   expect(readdirSync(folder)).toEqual([name]);
@@ -51,7 +51,7 @@ test.each([
   for (const output of [name, 'other']) {
     const { stderr } = await sameview(words(output));
     expect(stderr).toContain('file.unwritable');
-    expect(stderr).toContain('this command reads it');
+    expect(stderr).toContain('it is an input of this command');
     expect(readFileSync(at(name), 'utf8')).toBe(text);
   }
   expect((await sameview([...words(name), '--force'])).exit).toBeLessThan(2);

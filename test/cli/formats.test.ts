@@ -134,6 +134,6 @@ test('a file in an unknown format is not a command', async () => {
   const path = join(folder, 'notes.txt');
   writeFileSync(path, 'buy milk\n');
   expect(await answer('', path)).toMatch(
-    /notes\.txt is a file, but in no format of sameview[\s\S]*exit 2$/,
+    /notes\.txt is not a command, and its file format is unknown[\s\S]*exit 2$/,
   );
 });

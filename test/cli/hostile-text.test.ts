@@ -24,10 +24,10 @@ const OBEYED = new RegExp(
   'mu',
 );
 
-/** The colours of our own. */
+/** The colour codes that sameview itself prints. */
 const COLOURS = /\u001b\[(1|2|22|31|32|33|36|39)m/g;
 
-/** The scripts of a page are ours. What they show stands beside them, as JSON. */
+/** A page's scripts are our own. The data that they show is embedded separately, as JSON. */
 const SCRIPTS = /<script(?! type="application\/json").*?<\/script>/gs;
 
 const folder = sharedFolder();

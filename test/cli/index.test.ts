@@ -11,7 +11,7 @@ test.each([
   'graph -n 3 -f 1 --json',
   'recover simulate --messages 20 --format json',
   'refute floodset -n 3 -f 1 -r 1 --json',
-])('the words are those of the shell, and the data is that of %s', async (line) => {
+])('output matches the shell, and data matches the JSON report: %s', async (line) => {
   const plain = line.replace(/ --(\w+ )?json$/, '');
   const data = JSON.parse((await inShell(line)).stdout);
   expect(await sameview(plain)).toMatchObject({ ...(await inShell(plain)), data });
@@ -45,7 +45,7 @@ test('shards are kept, resumed and merged in memory', async () => {
   });
 });
 
-test('findings and notes have their places', async () => {
+test('findings and notes have locations', async () => {
   const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1–p2\n';
   expect(await sameview(['check', '-'], { stdin })).toMatchObject({
     exit: 1,
@@ -56,7 +56,7 @@ test('findings and notes have their places', async () => {
 
 slowTest('an output that does not fit into memory ends the pipeline', async () => {
   const { exit, stderr } = await sameview('generate -n 9 -f 7 --format ndjson | check -');
-  expect([exit, stderr]).toEqual([2, expect.stringContaining('at most 256 MiB')]);
+  expect([exit, stderr]).toEqual([2, expect.stringContaining('limited to 256 MiB')]);
 });
 
 test('a signal stops long work', async () => {
@@ -64,7 +64,7 @@ test('a signal stops long work', async () => {
   await expect(sameview('check -n 20 -f 18', { signal })).rejects.toThrow(/timeout/);
 });
 
-test('what needs a shell is refused', async () => {
+test('commands that need a shell are rejected', async () => {
   await expect(sameview('check a > b')).rejects.toThrow(SyntaxError);
-  expect((await sameview('lsp')).stderr).toContain('use sameview in a shell');
+  expect((await sameview('lsp')).stderr).toContain('run sameview from a terminal');
 });

@@ -23,7 +23,7 @@ test.each([
   );
 });
 
-test('a reader that goes away ends generate quietly, with exit 0', () => {
+test('a closed pipe ends generate quietly, with exit 0', () => {
   expect(
     bash(
       'set +o pipefail; { sameview generate -n 7 -f 5 2>err; echo "exit $?" >code; } | ' +
@@ -32,7 +32,7 @@ test('a reader that goes away ends generate quietly, with exit 0', () => {
   ).toBe('sameview/chain 1\nexit 0\n');
 });
 
-test('Ctrl-C ends also the loop of a shell in which a command keeps its result', async () => {
+test('Ctrl-C also ends a shell loop around a command that saves its result', async () => {
   const check = `"${process.execPath}" "${PROGRAM}" check -n 9 -f 7 --result all.json`;
   const shell = spawn('bash', ['-c', `for i in 1 2; do ${check}; touch next; done`], {
     cwd: folder,
@@ -46,7 +46,7 @@ test('Ctrl-C ends also the loop of a shell in which a command keeps its result',
   expect([await ended, readdirSync(folder)]).toEqual(['SIGINT', ['all.json']]);
 });
 
-test('a file that exists is replaced only by a whole one', () => {
+test('an existing file is replaced only by a complete one', () => {
   writeFileSync(join(folder, 'a.json'), 'precious');
   expect(bash('sameview generate -n 3 -f 2 -o a.json 2>/dev/null; echo $?')).toBe('2\n');
   expect(readFileSync(join(folder, 'a.json'), 'utf8')).toBe('precious');
@@ -63,7 +63,7 @@ test('a link is written through, and a file keeps its mode', () => {
   );
 });
 
-test('what is no plain file is written to as it is', () => {
+test('a special file is written directly', () => {
   expect(
     bash(
       'mkfifo pipe; sameview generate -n 3 -f 1 -o pipe & head -1 pipe; wait; test -p ' +
@@ -72,7 +72,7 @@ test('what is no plain file is written to as it is', () => {
   ).toBe('sameview/chain 1\npipe\n');
 });
 
-test('where the whole does not fit, nothing is left, and it is said', () => {
+test('output that does not fit is reported and leaves no file', () => {
   const script =
     "(trap '' XFSZ; ulimit -f 1; sameview generate -n 6 -f 1 -o short.chain 2>err; echo " +
     '$?); ls -A; cut -c1-40 err';

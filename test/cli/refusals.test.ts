@@ -100,7 +100,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
     ['-n 3 -f 1 --strip all', 'as in 0..7'],
     ['-n 3 -f 1 --at 1 --strip 0..1', 'cannot be used with'],
     ['000 --scale 0', 'positive number'],
-    ['000 --highlight x', 'as in p2'],
+    ['000 --highlight x', 'such as p2'],
   ],
   explore: [
     ['-r 2', 'nothing to explore: give -n and -f, or a file'],
@@ -128,7 +128,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
   grade: [
     ['7', 'the number of a worksheet needs the -n and -f'],
     ['7 -n 4 -f 1', 'name a folder or a zip archive'],
-    ['7 /nowhere -n 4 -f 1', 'there is no such file'],
+    ['7 /nowhere -n 4 -f 1', 'no such file'],
     ['7 package.json -n 4 -f 1', 'it is not a zip archive'],
     ['no-such-sheet .', 'file.unreadable'],
     ['package.json .', 'format.schema'],
@@ -165,13 +165,13 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
     ['--timeout 0', 'from 1 to 86400'],
     ['--timeout 99999999', 'from 1 to 86400'],
     ['--timeout x', 'whole number'],
-    ['/nowhere', 'there is no such file'],
+    ['/nowhere', 'no such file'],
   ],
   schema: [['nothing', 'Allowed choices']],
 };
 
 describe.each(Object.entries(REFUSED))('%s', (command, cases) => {
-  test.each(cases)('%s is refused: %s', async (options, reason) => {
+  test.each(cases)('%s is rejected: %s', async (options, reason) => {
     const { exit, stdout, stderr } = await sameview(`${command} ${options}`);
     expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
     expect(stderr).toContain(reason);

@@ -8,7 +8,7 @@ import { testIo, type World } from '../io.js';
 import { posixTest } from '../law.js';
 import { sameview } from './sameview.js';
 
-/** The exit code of the last command but one of a pipeline. */
+/** The exit code of the second command in a pipeline. */
 function pipeStatus(pipeline: string): number {
   const echo = `${pipeline}; echo ${'$'}{PIPESTATUS[1]}`;
   return Number(execFileSync('bash', ['-c', echo], { encoding: 'utf8' }));
@@ -16,12 +16,12 @@ function pipeStatus(pipeline: string): number {
 
 const CHAIN = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n';
 
-test('help of a command is the same in both spellings, also of a subcommand', async () => {
+test('help COMMAND equals COMMAND --help, for subcommands too', async () => {
   for (const command of ['check', 'recover cut'])
     expect(await sameview(`help ${command}`)).toEqual(await sameview(`${command} --help`));
 });
 
-test('says its version, that of Node, and what it was built from', async () => {
+test('prints its version, the Node version and the source commit', async () => {
   const { version } = JSON.parse(
     readFileSync(new URL('../../package.json', import.meta.url), 'utf8'),
   );
@@ -35,29 +35,32 @@ test('says its version, that of Node, and what it was built from', async () => {
     });
 });
 
-test('shows three commands that run as they stand when it is asked for nothing', async () => {
+test('without arguments, it shows three commands that run as shown', async () => {
   const { exit, stderr } = await sameview('');
   expect(exit).toBe(2);
   const commands = Array.from(stderr.matchAll(/^ {2}sameview (.*?) {3,}/gm), ([, line]) => line!);
   expect(commands).toHaveLength(3);
   for (const line of commands) {
-    const answer = await sameview(line.replace(/ -o \S+$/, ''));
+    const answer = await sameview(line === 'lesson' ? 'lesson -o -' : line);
     expect(answer.exit).toBeLessThanOrEqual(1);
     expect(answer.stdout.length).toBeGreaterThan(100);
   }
 });
 
+test('lesson writes the same page as explore without arguments', async () => {
+  expect(await sameview('lesson -o -')).toEqual(await sameview('explore -o -'));
+});
+
 test.each([
-  ['help chekc', 'there is no command "chekc"\n  hint: did you mean check?'],
-  ['help recover zigzg', 'there is no command "recover zigzg"\n  hint: did you mean zigzag?'],
+  ['help chekc', `unknown command 'chekc'\n  hint: did you mean "sameview check"?`],
   ['constructor name', "unknown command 'constructor'"],
-  ['chek x', 'Did you mean check?'],
+  ['chek x', 'did you mean "sameview check"?'],
   ['check', 'sameview: usage: nothing to check: give a file, or -n and -f\n  hint: '],
-  ['help nope', 'sameview: usage: there is no command "nope"'],
-  ['answer1.chain', 'there is no file "answer1.chain"\n  hint: a command comes first'],
+  ['help nope', `unknown command 'nope'\n  hint: run "sameview --help"`],
+  ['answer1.chain', 'no such command or file "answer1.chain"\n  hint: start with a command'],
   ['generate -n -3 -f 1', "argument '-3' is invalid. It must be at least 1."],
   ['generate -n 3 -f -1', "argument '-1' is invalid. It must be at least 0."],
-])('%s is answered with what is wrong', async (line, words) => {
+])('the error for "%s" says what is wrong', async (line, words) => {
   const { exit, stderr } = await sameview(line);
   expect(exit).toBe(2);
   expect(stderr).toContain(words);
@@ -72,7 +75,7 @@ test.each([
   [{ stdoutIsTerminal: true, env: { TERM: 'dumb' } }, false],
   [{ env: { FORCE_COLOR: '1' } }, true],
   [{ stdoutIsTerminal: true, env: { FORCE_COLOR: '0' } }, false],
-] as const)('in the world %j, colours are wanted: %s', async (world, coloured) => {
+] as const)('with %j, output is coloured: %s', async (world, coloured) => {
   const { stdout } = await sameview('check -', { stdin: CHAIN, ...world });
   expect(stdout.includes('\u001b[')).toBe(coloured);
 });
@@ -96,18 +99,15 @@ posixTest('the exit code gives the verdict even if standard output is closed', a
   ).toBe(1);
 });
 
-test.runIf(process.platform === 'linux')(
-  'a full disk is told as such, and not taken for a bug',
-  () => {
-    const result = spawnSync('bash', ['-c', `node '${PROGRAM}' generate -n 4 -f 2 > /dev/full`]);
-    expect([result.status, String(result.stderr)]).toEqual([
-      2,
-      'sameview: file.unwritable: cannot write standard output: no space is left\n',
-    ]);
-  },
-);
+test.runIf(process.platform === 'linux')('a full disk is reported as such, not as a bug', () => {
+  const result = spawnSync('bash', ['-c', `node '${PROGRAM}' generate -n 4 -f 2 > /dev/full`]);
+  expect([result.status, String(result.stderr)]).toEqual([
+    2,
+    'sameview: file.unwritable: cannot write standard output: no space left on device\n',
+  ]);
+});
 
-test('input that cannot be read is refused, with the reason', async () => {
+test('unreadable input is an error that gives the reason', async () => {
   const stdin = (async function* (): AsyncGenerator<Uint8Array> {
     yield Buffer.from('sameview/chain 1');
     throw new Error('the disk is gone');
@@ -118,9 +118,11 @@ test('input that cannot be read is refused, with the reason', async () => {
   });
 });
 
-test('an error of ours is owned up to, with exit 70 and without a stack trace', async () => {
+test('an internal error exits with 70 and prints no stack trace', async () => {
   const io = testIo({ stdin: CHAIN });
   const broken = { ...io.stdout, write: () => Promise.reject(new TypeError('boom')) };
   expect(await run(['check', '-'], { ...io, stdout: broken })).toBe(70);
-  expect(io.written.stderr).toMatch(/^sameview: this is a bug in sameview: boom\n$/);
+  expect(io.written.stderr).toMatch(
+    /^sameview: internal error \(please report this bug\): boom\n$/,
+  );
 });

@@ -16,7 +16,7 @@ beforeEach(() => {
   };
 });
 
-test('explore alone writes the lesson and names the file, also if no browser starts', async () => {
+test('explore alone writes the lesson and names the file, even if no browser starts', async () => {
   const path = resolve('sameview.html');
   const result = await sameview('explore', {
     stdoutIsTerminal: true,
@@ -45,7 +45,7 @@ test.each([
   expect(openerOf(testIo({ stdoutIsTerminal, env }), platform)).toBe(it);
 });
 
-test('with -o a person is told what to do with the file, and a script is not', async () => {
+test('with -o, advice on opening the file is printed only at a terminal', async () => {
   const terminal = {
     stdoutIsTerminal: true,
     stderrIsTerminal: true,

@@ -9,7 +9,7 @@ import { sameview } from './sameview.js';
 const folder = sharedFolder();
 afterEach(() => void vi.unstubAllEnvs());
 
-test('Chromium makes a PNG and a PDF, which are as large as the picture', async (context) => {
+test('Chromium makes a PNG and a PDF, of the same size as the diagram', async (context) => {
   const env = { CHROMIUM: tool('Chromium', context) };
   const svg = (await sameview("draw '000 p0@1' --format svg --width 10cm --scale 2")).stdout;
   const [width, height] = [...svg.matchAll(/ (?:width|height)="([\d.]+)"/g)].map((it) => +it[1]!);
@@ -28,7 +28,7 @@ test('Chromium makes a PNG and a PDF, which are as large as the picture', async 
   expect(Number(points)).toBeCloseTo(width! * 0.75, -0.5);
 });
 
-test('a picture leaves no temporary file, finished or interrupted', async (context) => {
+test('rendering leaves no temporary file, even if interrupted', async (context) => {
   vi.stubEnv('CHROMIUM', tool('Chromium', context));
   const temporary = join(folder, 'temporary');
   mkdirSync(temporary);
@@ -47,7 +47,7 @@ test('a picture leaves no temporary file, finished or interrupted', async (conte
   expect([status, readdirSync(temporary)]).toEqual(['SIGTERM', []]);
 });
 
-test('where there is no place for temporary files, the answer names it', async () => {
+test('an unusable temporary folder is named in the error', async () => {
   vi.stubEnv('TMPDIR', '/nowhere');
   const world = { env: { CHROMIUM: process.execPath } };
   const { exit, stderr } = await sameview(`draw 000 -o ${join(folder, 'b.png')}`, world);
@@ -66,7 +66,7 @@ test('without Chromium, the answer says what to install', async () => {
 });
 
 test.each(['draw 000', 'recover -', 'replicate duel', 'worksheet -n 4 -f 1'])(
-  '%s writes its first format where a file ending does not stand for any, and says so',
+  '%s writes its default format for an unknown extension, with a note',
   async (command) => {
     const stdin = 'p0: [] a!\np1: a?\n';
     const written = async (name: string) => {
@@ -76,7 +76,13 @@ test.each(['draw 000', 'recover -', 'replicate duel', 'worksheet -n 4 -f 1'])(
     };
     const plain = await written('a.txt');
     expect(plain).toMatchObject({ exit: 0, stderr: '' });
-    const note = /\/a\.jpg: written as \w+, since \.jpg stands for none of the formats/;
-    expect(await written('a.jpg')).toEqual({ ...plain, stderr: expect.stringMatching(note) });
+    const note = /\/a\.xyz: note: writing \w+ format, because \.xyz selects no format/;
+    expect(await written('a.xyz')).toEqual({ ...plain, stderr: expect.stringMatching(note) });
   },
 );
+
+test('an explicit --format allows any extension', async () => {
+  const file = join(folder, 'forced.jpg');
+  expect(await sameview(`draw 000 --format svg -o ${file}`)).toMatchObject({ exit: 0, stderr: '' });
+  expect(readFileSync(file, 'utf8')).toContain('<svg');
+});

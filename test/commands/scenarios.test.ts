@@ -52,7 +52,7 @@ test('a folder of a user: each case in a line, its differences below, and the to
     'FAIL  ',
     'exit 0, expected 1',
     '/links is 15, expected 16',
-    '1 not as expected of 2 scenarios',
+    '1 of 2 scenarios failed',
   ]) {
     expect(stdout).toContain(part);
   }
@@ -63,7 +63,7 @@ test('what was printed is shown where it is not as expected', async () => {
   manifest('bad', { run, expect: { exit: 0, stdout: ['sameview/chain 2'] } });
   const { stdout } = await replay(folder);
   expect(stdout).toContain(
-    'does not contain "sameview/chain 2"\n      it printed:\n        sameview/chain 1\n',
+    'does not contain "sameview/chain 2"\n      output:\n        sameview/chain 1\n',
   );
   expect(stdout).toContain('        … and 7 lines\n');
 });
@@ -72,10 +72,16 @@ test.each([
   ['{"format":"sameview/scenario"', 'format.syntax'],
   [{ expect: { exit: 0 }, extra: 1 }, 'format.schema'],
   [{ expect: {} }, 'format.schema'],
-  [{ run: "view '000 -f 1", expect: { exit: 0 } }, "format.syntax: the quote ' is not closed"],
-  [{ run: 'generate -n 3 -f 1 > a', expect: { exit: 0 } }, 'format.syntax: > is for a shell'],
-  [{ run: 'schema run && check -', expect: { exit: 0 } }, 'format.syntax: && is for a shell'],
-  [{ run: 'schema run | | check -', expect: { exit: 0 } }, 'a command is missing beside |'],
+  [{ run: "view '000 -f 1", expect: { exit: 0 } }, "format.syntax: unclosed quote '"],
+  [
+    { run: 'generate -n 3 -f 1 > a', expect: { exit: 0 } },
+    'format.syntax: unsupported shell syntax >',
+  ],
+  [
+    { run: 'schema run && check -', expect: { exit: 0 } },
+    'format.syntax: unsupported shell syntax &&',
+  ],
+  [{ run: 'schema run | | check -', expect: { exit: 0 } }, 'missing command before or after |'],
 ])('the broken manifest %j is named', async (content, reason) => {
   manifest('broken', content);
   const alone = await replay(folder);
@@ -89,7 +95,7 @@ test('a broken manifest does not stop the others', async () => {
   manifest('good', { expect: { exit: 0 } });
   const both = await replay(folder);
   expect(both.exit).toBe(1);
-  expect(both.stdout).toMatch(/FAIL {2}.*broken[\s\S]*ok {4}.*good[\s\S]*1 not as expected of 2/);
+  expect(both.stdout).toMatch(/FAIL {2}.*broken[\s\S]*ok {4}.*good[\s\S]*1 of 2 scenarios failed/);
 });
 
 test('a misspelled manifest is named', async () => {
@@ -107,7 +113,7 @@ test('tools get a finding for each scenario', async () => {
     1,
     [
       `::error file=${folder}/bad/scenario.json,line=1,col=1,title=scenario.differs::` +
-        'exit 0, expected 1 (it ran: check -n 3 -f 1 --reporter json)',
+        'exit 0, expected 1 (the command was: check -n 3 -f 1 --reporter json)',
       `::notice file=${folder}/good/scenario.json,title=accepted::good`,
       '',
     ],
@@ -152,7 +158,7 @@ describe('a scenario from a stranger', () => {
     manifest('out', { run: `${WRITES} ${path}`, expect: { exit: 0 } });
     symlinkSync(folder, join(folder, 'out', 'link'));
     const { exit, stdout } = await replay(join(folder, 'out', 'scenario.json'), '--trust');
-    expect([exit, stdout]).toEqual([1, expect.stringContaining("outside of the scenario's")]);
+    expect([exit, stdout]).toEqual([1, expect.stringContaining("outside the scenario's")]);
     expect(existsSync(join(folder, 'b.chain'))).toBe(false);
   });
 
@@ -161,14 +167,14 @@ describe('a scenario from a stranger', () => {
     manifest('long', { run: `check ${'a'.repeat(200_000)}`, expect: { exit: 2 } });
     manifest('right', { expect: { exit: 0 } });
     const { exit, stdout } = await replay(folder);
-    expect([exit, stdout]).toEqual([1, expect.stringContaining('2 not as expected of 3')]);
-    expect(stdout.match(/it cannot be run: /g)).toHaveLength(2);
+    expect([exit, stdout]).toEqual([1, expect.stringContaining('2 of 3 scenarios failed')]);
+    expect(stdout.match(/could not start: /g)).toHaveLength(2);
   });
 
   test('ends when its time is over', async () => {
     manifest('long', { run: 'graph -n 7 -f 4', expect: { exit: 0 } });
     const { stdout } = await replay(folder, '--timeout', '1');
-    expect(stdout).toContain('it did not end within 1 s');
+    expect(stdout).toContain('timed out after 1 s');
   }, 60_000);
 
   test('ends with all processes that it has started', async () => {
@@ -202,13 +208,13 @@ test('a folder with the name of a manifest is not a manifest', async () => {
   });
 });
 
-test('a folder without a manifest, or none at all, is refused', async () => {
+test('a folder without a manifest, or none at all, is rejected', async () => {
   expect(await replay(folder)).toMatchObject({
     exit: 2,
     stderr: expect.stringContaining('no scenario.json'),
   });
   expect(await replay(join(folder, 'nowhere'))).toMatchObject({
     exit: 2,
-    stderr: expect.stringContaining('there is no such file'),
+    stderr: expect.stringContaining('no such file'),
   });
 });

@@ -74,11 +74,11 @@ const LIMITS: readonly Limit[] = [
     within: { line: 'similar 000 000 -f 1 --values 10' },
   },
   {
-    what: 'A line of a file',
+    what: 'Line length',
     past: { line: 'check -', stdin: ' '.repeat(16 * 1024 * 1024 + 1) },
   },
   {
-    what: 'A proof in a file',
+    what: 'Proof file size',
     past: { line: 'check -', stdin: `sameview/proof 1\n#${' '.repeat(1 << 20)}` },
   },
   {
@@ -94,7 +94,7 @@ const LIMITS: readonly Limit[] = [
     what: 'Processes of a shortest chain',
     past: { line: 'generate -n 21 -f 1 --strategy shortest' },
   },
-  { what: 'States of that search', past: { line: 'generate -n 8 -f 6 --strategy shortest' } },
+  { what: 'States in that search', past: { line: 'generate -n 8 -f 6 --strategy shortest' } },
   {
     what: 'Simplices of k-set agreement',
     past: { line: 'generate -n 40 -f 20 --agreement 2' },
@@ -102,11 +102,11 @@ const LIMITS: readonly Limit[] = [
   },
   { what: 'Processes of a graph', past: { line: 'graph -n 21 -f 1' } },
   {
-    what: 'Names of processes in views',
+    what: 'Process names in views',
     past: { line: `view ${zeros(200)} -f 198` },
     within: { line: `view ${zeros(200)} -f 198 --process p0` },
   },
-  { what: 'Executions in a picture', past: { line: 'draw -n 6 -f 4 --strip 0..5000' } },
+  { what: 'Executions in a diagram', past: { line: 'draw -n 6 -f 4 --strip 0..5000' } },
   { what: 'Messages of a drawn chain', past: { line: `draw ${zeros(1000)} -r 1000` } },
   {
     what: 'Messages of a drawn run',
@@ -114,7 +114,7 @@ const LIMITS: readonly Limit[] = [
     within: { line: 'recover - --crash p1 --format svg', stdin: exchanges(1500) },
   },
   {
-    what: 'Messages in all pictures',
+    what: 'Messages in all diagrams',
     past: { line: 'recover - --steps --format svg', stdin: dominoes(320) },
   },
   {
@@ -127,7 +127,7 @@ const LIMITS: readonly Limit[] = [
     past: { line: 'explore -', stdin: dominoes(1000) },
   },
   {
-    what: 'A document with spans',
+    what: 'Span export size',
     past: { line: 'recover -', stdin: `{"resourceSpans":[${' '.repeat(128_000_000)}` },
   },
   {
@@ -145,7 +145,7 @@ const LIMITS: readonly Limit[] = [
     within: { line: 'explore -', stdin: log(5000) },
   },
   {
-    what: 'Slots of a story told in steps',
+    what: 'Slots of a story with --steps',
     past: { line: 'replicate - --steps', stdin: story(10) },
   },
 ];

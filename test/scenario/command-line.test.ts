@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
 
-test('a command line is taken apart as a shell does it', () => {
+test('a command line is split as in a shell', () => {
   expect(commandsOf(`sameview similar '000' "000 p0@1-p2" -f 1|check -`)).toEqual([
     ['similar', '000', '000 p0@1-p2', '-f', '1'],
     ['check', '-'],

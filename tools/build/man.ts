@@ -25,8 +25,9 @@ export async function buildManual(): Promise<void> {
 }
 
 function page(program: CommandUnknownOpts): readonly string[] {
+  const date = new Date().toISOString().slice(0, 10);
   return [
-    `.TH SAMEVIEW 1 ${new Date().toISOString().slice(0, 10)} "sameview ${version()}" "User Commands"`,
+    `.TH SAMEVIEW 1 ${date} "sameview ${version()}" "User Commands"`,
     ...['.SH NAME', `sameview \\- check proofs that consensus needs f+1 rounds`],
     ...['.SH SYNOPSIS', '.B sameview', '.I command', '[options]'],
     ...['.SH DESCRIPTION', text(program.description()), ...verbatim(GET_STARTED)],

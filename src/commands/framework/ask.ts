@@ -10,7 +10,7 @@ import { GET_STARTED, HELP_LAYOUT } from './help.js';
 import { type CommandHost, needsShell } from './host.js';
 import { groupOptions } from './option-groups.js';
 import type { Answered, Answering, Declare, Form, Reply } from './question.js';
-import { Refusal, usageError } from './refusal.js';
+import { usageError } from './refusal.js';
 import { versionText } from './version.js';
 
 /**
@@ -55,7 +55,7 @@ export async function ask(
   await declareProgram(program, loadedFor(argv), hosted, (question, command) =>
     question(command, context, answering),
   );
-  let failed: CommandUnknownOpts = program;
+  let failed: CommandUnknownOpts | undefined;
   for (const command of withDescendants(program))
     command.exitOverride((error) => {
       failed = command;
@@ -65,15 +65,13 @@ export async function ask(
     await program.parseAsync([...(await withoutHelpCommand(argv, program))], { from: 'user' });
     return answers;
   } catch (error) {
-    if (error instanceof CommanderError) {
-      if (error.exitCode === 0) return ofProgram({ outcome: 'holds', document: help });
-      if (error.code === 'commander.help')
-        return ofProgram({ outcome: 'invalid', error: () => help });
-    } else if (!(error instanceof Refusal)) throw error;
-    const { splitExecution, usageOf } = await import('./usage.js');
+    if (error instanceof CommanderError && error.exitCode === 0)
+      return ofProgram({ outcome: 'holds', document: help });
+    if (error instanceof CommanderError && error.code === 'commander.help')
+      return ofProgram({ outcome: 'invalid', error: () => help });
+    const { explainFailure } = await import('./usage.js');
     const called = program.commands.find((it) => it.name() === argv[0]);
-    const split = called && splitExecution(called, argv, context.shell);
-    throw split ?? (error instanceof Refusal ? error : usageOf(failed, error, context.shell));
+    throw explainFailure(error, failed ?? called ?? program, argv, context.shell);
   }
 }
 

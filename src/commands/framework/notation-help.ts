@@ -1,5 +1,6 @@
-/** The text of `sameview help notation`. It fits a terminal of 80 columns and 30 lines. */
-export const NOTATION_HELP = `An execution is one input digit per process, p0 first, followed by its failures.
+/** The text of `sameview help notation`. It fits a terminal of 80 columns and 24 lines. */
+export const NOTATION_HELP = `\
+An execution is one input digit per process, p0 first, followed by its failures.
 Quote it on the command line:
   sameview draw '0110 p0@1-p3'
 

@@ -1,12 +1,23 @@
-import type { CommanderError, CommandUnknownOpts } from '@commander-js/extra-typings';
+import { CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { closest } from '../../text/closest.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
 import { examplesOf, quotedFor } from './examples.js';
-import { type Refusal, usageError } from './refusal.js';
+import { Refusal, usageError } from './refusal.js';
 
-/*
- * Explains a command line that has already failed. Nothing here runs for one that works.
+/**
+ * Returns the error to report for a command line that has failed. Guessing at mistakes only after a
+ * failure means that a working command line is never rejected. Bugs and interrupts pass through.
  */
+export function explainFailure(
+  error: unknown,
+  command: CommandUnknownOpts,
+  argv: readonly string[],
+  shell: UserShell | undefined,
+): unknown {
+  if (error instanceof Refusal) return splitExecution(command, argv, shell) ?? error;
+  if (!(error instanceof CommanderError)) return error;
+  return splitExecution(command, argv, shell) ?? usageOf(command, error, shell);
+}
 
 /** Words that people try as commands, and the commands that they mean. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -32,7 +43,7 @@ export function unknownCommand(parent: CommandUnknownOpts, name: string): Refusa
 }
 
 /** Turns commander's error into a diagnostic that names the most likely mistake. */
-export function usageOf(
+function usageOf(
   command: CommandUnknownOpts,
   { code, message }: CommanderError,
   shell: UserShell | undefined,
@@ -78,7 +89,7 @@ const FAILURE = /^p\d+[@!?/]\d+([:-][p\d,]*)?$/i;
  * Detects an execution that the shell split at its spaces. The hint repeats the command line with
  * the missing quotes. Returns undefined if no execution was split.
  */
-export function splitExecution(
+function splitExecution(
   command: CommandUnknownOpts,
   argv: readonly string[],
   shell: UserShell | undefined,

@@ -18,7 +18,7 @@ function target() {
 /** Lets everything happen that is not waiting for a piece to go out. */
 const meanwhile = () => new Promise((resolve) => setImmediate(resolve));
 
-test('the next piece may be made while the last goes out, but is written after it', async () => {
+test('the next piece can be produced during a write, but is written after it', async () => {
   const { pieces, write } = target();
   const out = new BufferedWriter({ write });
   await out.write('a');
@@ -30,7 +30,7 @@ test('the next piece may be made while the last goes out, but is written after i
   expect(pieces.map(({ text }) => text)).toEqual(['a', 'b']);
 });
 
-test('the end comes when the last piece has gone out', async () => {
+test('end waits for the last write', async () => {
   const { pieces, write } = target();
   const out = new BufferedWriter({ write });
   await out.write('a');
@@ -44,7 +44,7 @@ test('the end comes when the last piece has gone out', async () => {
   await end;
 });
 
-test.each(['write', 'end'] as const)('a piece that fails is told to the next %s', async (next) => {
+test.each(['write', 'end'] as const)('a failed write is reported by the next %s', async (next) => {
   const { pieces, write } = target();
   const out = new BufferedWriter({ write });
   await out.write('a');

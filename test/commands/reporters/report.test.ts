@@ -43,7 +43,7 @@ test('JUnit has a test case for each finding', () => {
   expect(failure?.text).toMatch(/:4:2\ntwo lines$/);
 });
 
-test('GitHub shows each finding in a line, at its place', () => {
+test('GitHub shows each finding on one line, with its location', () => {
   const [good, bad, ...rest] = formatReport(REPORT, 'github').split('\n');
   expect(good).toBe('::notice file=good.chain,title=accepted::all links hold');
   expect(bad).toMatch(/^::error file=a<b>&"%25%2C%3A.*,line=4,col=2,title=link\.no-witness::/);
@@ -62,7 +62,7 @@ test('GitHub shows ten errors and ten notices, and the last ones say how many th
   expect(telling).toEqual([18, 19]);
   expect(lines[18]).toBe(
     '::notice file=good.chain,title=accepted::all links hold' +
-      '%0AGitHub shows 10 of 12 notices. The log has them all.',
+      '%0AGitHub shows 10 of 12 notices. See the log for the rest.',
   );
   expect(lines[19]).toContain('10 of 12 errors.');
   const few = formatReport({ ...REPORT, findings: findings.slice(0, 20) }, 'github');
@@ -84,7 +84,7 @@ test('SARIF has a result for each finding, and a rule for each code', () => {
   ]);
 });
 
-test('SARIF says that a column counts UTF-16 units, as places do', async () => {
+test('SARIF says that a column counts UTF-16 units, as locations do', async () => {
   const run = 'sameview/run 1\np0: 😀!p1 x?\np1: 😀?\n';
   const { stdout } = await sameview('recover - --reporter sarif', { stdin: run });
   const [{ columnKind, results }] = JSON.parse(stdout).runs;
@@ -99,14 +99,14 @@ test('SARIF says that a column counts UTF-16 units, as places do', async () => {
 test.each([
   ['home work/a#b.chain', 'home%20work/a%23b.chain'],
   ['/home work/a.chain', 'file:///home%20work/a.chain'],
-])('SARIF names the file %s by its address', (source, address) => {
+])('SARIF names the file %s by its URI', (source, address) => {
   const findings = [{ source, conclusion: 'all links hold' }];
   const [run] = JSON.parse(formatReport({ ...REPORT, findings }, 'sarif')).runs;
   const [{ physicalLocation }] = run.results[0].locations;
   expect(physicalLocation.artifactLocation.uri).toBe(address);
 });
 
-test('a renamed code comes with its first name, also where there are several files', () => {
+test('a renamed code includes its original name, even with several files', () => {
   const diagnostic = { code: 'model.faulty', at: undefined, message: 'f=5' } as const;
   const data = { diagnostics: [diagnostic] };
   const written = {
