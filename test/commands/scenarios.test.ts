@@ -65,7 +65,7 @@ test('what was printed is shown where it is not as expected', async () => {
   expect(stdout).toContain(
     'does not contain "sameview/chain 2"\n      output:\n        sameview/chain 1\n',
   );
-  expect(stdout).toContain('        … and 7 lines\n');
+  expect(stdout).toContain('        … and 7 more lines\n');
 });
 
 test.each([
@@ -101,7 +101,7 @@ test('a broken manifest does not stop the others', async () => {
 test('a misspelled manifest is named', async () => {
   writeFileSync(join(folder, 'senario.json'), '{}');
   expect((await replay(folder)).stdout).toContain(
-    'senario.json: file.unreadable: this is not called',
+    'senario.json: file.unreadable: this file is not named',
   );
 });
 
