@@ -69,7 +69,8 @@ export async function openInput(chunks: TextSource, reading = new Reading()): Pr
   }
 }
 
-async function* linesOf(chunks: TextSource, reading: Reading): AsyncGenerator<Uint8Array> {
+/** Converts a text to UTF-8 in which every line ends with a line feed. */
+export async function* linesOf(chunks: TextSource, reading: Reading): AsyncGenerator<Uint8Array> {
   const endings = new LineEndings();
   for await (const chunk of inUtf8(chunksOf(chunks), reading)) yield endings.write(chunk);
   yield endings.end();

@@ -1,10 +1,11 @@
 import type { Diagnostic } from '../input/diagnostic.js';
 import { visible, visibleLines } from '../text/escape.js';
+import { renderExcerpt } from './excerpt.js';
 import type { Style } from './style.js';
 
 /**
- * A diagnostic as compilers write it: `file:line:column: code: message`, with the hint below. Names
- * of files and texts in the message are untrusted.
+ * Formats a diagnostic like a compiler: `file:line:column: code: message`, then the source line if
+ * the style can supply it, then the hint. File names and messages are treated as untrusted text.
  */
 export function renderDiagnostic(
   { code, at, message, hint }: Diagnostic,
@@ -16,5 +17,10 @@ export function renderDiagnostic(
     ...(at ? [at.line, at.column] : []),
   ].join(':');
   const head = `${place === '' ? 'sameview' : place}: ${style.bad(code)}: ${visible(message)}`;
-  return hint === undefined ? head : `${head}\n  ${style.hint('hint:')} ${visibleLines(hint)}`;
+  const excerpt =
+    at && source !== undefined
+      ? renderExcerpt(at, (line) => style.sourceLine?.(source, line), style)
+      : undefined;
+  const advice = hint === undefined ? undefined : `  ${style.hint('hint:')} ${visibleLines(hint)}`;
+  return [head, excerpt, advice].filter((it) => it !== undefined).join(excerpt ? '\n\n' : '\n');
 }

@@ -1,27 +1,29 @@
-/** Marks the meaning of words. A terminal shows it as a colour, a page perhaps in another way. */
+/** Marks up text by meaning. A terminal shows each meaning as a colour. */
 export interface Style {
   readonly good: Mark;
   readonly bad: Mark;
-  /** Something is open or deserves a look. */
+  /** For something that is undecided or needs attention. */
   readonly warning: Mark;
   readonly hint: Mark;
   readonly strong: Mark;
   readonly faint: Mark;
+  /** Looks up a line of an input, counted from 1. If present, diagnostics quote their source. */
+  readonly sourceLine?: (source: string, line: number) => string | undefined;
 }
 
 type Mark = (words: string) => string;
 
 /** One of the meanings that a style can mark. */
-export type Meaning = keyof Style;
+export type Meaning = Exclude<keyof Style, 'sourceLine'>;
 
-const asItIs: Mark = (words) => words;
+const unchanged: Mark = (words) => words;
 
-/** Leaves all words as they are. */
+/** The style that adds no markup. */
 export const PLAIN: Style = {
-  good: asItIs,
-  bad: asItIs,
-  warning: asItIs,
-  hint: asItIs,
-  strong: asItIs,
-  faint: asItIs,
+  good: unchanged,
+  bad: unchanged,
+  warning: unchanged,
+  hint: unchanged,
+  strong: unchanged,
+  faint: unchanged,
 };

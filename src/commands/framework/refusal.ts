@@ -9,6 +9,8 @@ export class Refusal extends Error {
   constructor(
     readonly diagnostic: Diagnostic,
     readonly source?: string,
+    /** The text to quote, if `source` is an argument rather than a file. */
+    readonly text?: string,
   ) {
     super(diagnostic.message);
   }

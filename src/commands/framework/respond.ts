@@ -5,8 +5,10 @@ import { ask } from './ask.js';
 import type { Context } from './context.js';
 import { todaysArguments } from './earlier-arguments.js';
 import type { CommandHost } from './host.js';
+import { STDIN } from './input.js';
 import { performOn } from './perform.js';
 import { Refusal } from './refusal.js';
+import { Sources } from './sources.js';
 import { writeAnswer } from './write-answer.js';
 
 /** What was read as something else, and in which file. */
@@ -26,18 +28,19 @@ interface Responded {
  */
 export async function respond(given: readonly string[], host: CommandHost): Promise<Responded> {
   const argv = todaysArguments(given);
-  const context = contextOf(host, argv.includes('--strict'));
+  const sources = new Sources(host.files);
+  const context = contextOf(host, argv.includes('--strict'), sources);
   try {
     const all = await ask(argv, context, host.commands);
     const notes = context.notes();
-    for (const answered of all) await writeAnswer(host, answered, notes);
+    for (const answered of all) await writeAnswer(host, answered, notes, sources);
     for (const { source, at, message } of notes)
       await context.note(`${visible(`${source}:${at.line}:${at.column}: note: ${message}`)}\n`);
     return { answer: all.at(-1)!.answer, notes };
   } catch (error) {
     host.signal.throwIfAborted();
     if (!(error instanceof Refusal)) throw error;
-    return { answer: await refuse(argv, host, error), notes: [] };
+    return { answer: await refuse(argv, host, error, sources), notes: [] };
   }
 }
 
@@ -46,27 +49,37 @@ export async function refuse(
   argv: readonly string[],
   host: CommandHost,
   refusal: Refusal,
+  sources = new Sources(host.files),
 ): Promise<Answer> {
   const { refusalAnswer } = await import('../reporters/refusal.js');
   const answered = refusalAnswer(argv, refusal);
-  await writeAnswer(host, answered);
+  if (refusal.source && refusal.text) sources.add(refusal.source, refusal.text);
+  await writeAnswer(host, answered, [], sources);
   return answered.answer;
 }
 
 /** What a question gets of its host: no stream to write to. */
-export function contextOf(host: CommandHost, isStrict = false): Context & { notes(): FileNote[] } {
+export function contextOf(
+  host: CommandHost,
+  isStrict = false,
+  sources = new Sources(host.files),
+): Context & { notes(): FileNote[] } {
   const { files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, stderr } = host;
   const readings: (readonly [string, Reading])[] = [];
   return {
     ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool, shell },
     developerTools: host.developerTools,
-    stdin: () => (host.stdinIsTerminal ? typedInput(host) : performOn(host, host.stdin)),
+    stdin: () =>
+      sources.record(STDIN, host.stdinIsTerminal ? typedInput(host) : performOn(host, host.stdin)),
     reading(source) {
       const reading = new Reading(isStrict);
       readings.push([source, reading]);
       return reading;
     },
-    note: (words) => stderr.write(typeof words === 'string' ? words : words(stderr.screen.style)),
+    note: async (words) =>
+      stderr.write(
+        typeof words === 'string' ? words : await sources.quoting(stderr.screen.style, words),
+      ),
     notes: () => readings.flatMap(([source, it]) => it.notes.map((note) => ({ source, ...note }))),
   };
 }

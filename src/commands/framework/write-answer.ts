@@ -13,25 +13,31 @@ import { type CommandHost, needsShell, type Stream } from './host.js';
 import { perform } from './perform.js';
 import type { Answered, Form } from './question.js';
 import { usageError } from './refusal.js';
+import { Sources } from './sources.js';
 
 /** The one place that writes answers: as text, report, document or picture, to a stream or file. */
 export async function writeAnswer(
   host: CommandHost,
   answered: Answered,
   notes: readonly object[] = [],
+  sources = new Sources(host.files),
 ): Promise<void> {
   const { answer, form } = answered;
   const { output = '-', reporter = 'human' } = form;
   const content =
     reporter === 'human'
-      ? await contentOf(host, answer, form)
+      ? await contentOf(host, answer, form, sources)
       : await reportOf(answered, reporter, notes);
   if (content !== undefined) {
     const produce = (sink: Sink) => writeContent(host, sink, content);
     await (output === '-' ? produce(host.stdout) : host.files.write(output, produce));
     if (form.afterWriting && output !== '-') await host.showPage?.(output, form.afterWriting);
   }
-  if (answer.error) await writeContent(host, host.stderr, answer.error(host.stderr.screen));
+  const { screen } = host.stderr;
+  const error = await sources.quoting(screen.style, (style) =>
+    answer.error?.({ ...screen, style }),
+  );
+  if (error !== undefined) await writeContent(host, host.stderr, error);
 }
 
 async function reportOf(
@@ -48,11 +54,14 @@ async function contentOf(
   host: CommandHost,
   answer: Answer,
   form: Form,
+  sources: Sources,
 ): Promise<Content | Uint8Array | undefined> {
   const { format = 'text', output = '-' } = form;
   const { screen, isTerminal } = output === '-' ? host.stdout : FILE;
   const words =
-    answer.document ?? answer.documents?.[format]?.() ?? wordsOf(answer, format, screen);
+    answer.document ??
+    answer.documents?.[format]?.() ??
+    (await sources.quoting(screen.style, (style) => wordsOf(answer, format, { ...screen, style })));
   if (words !== undefined) return words;
   const { page, picture } = answer;
   const drawn = picture && (await rendered(picture(), form, screen));

@@ -24,6 +24,7 @@ export function parseArgument(text: string, source: string, first = 0): Executio
     new Refusal(
       { code: fault.code, at: { line: 1, column }, ...explainExecutionFault(fault, model, first) },
       source,
+      text,
     );
   if (notation.kind === 'parsed') {
     const { execution, columnOf } = notation;
@@ -33,7 +34,7 @@ export function parseArgument(text: string, source: string, first = 0): Executio
   const n = text.search(/\D|$/);
   if (fault.kind === 'execution') throw refusal(fault.column, fault.fault, { n });
   const at = { line: 1, column: fault.column };
-  throw new Refusal(unexpected(fault, text, at, HINT), source);
+  throw new Refusal(unexpected(fault, text, at, HINT), source, text);
 }
 
 /** Signs that a text was copied with are read as the plain ones. */

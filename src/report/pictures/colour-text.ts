@@ -1,7 +1,7 @@
-import type { Style } from '../style.js';
+import type { Meaning, Style } from '../style.js';
 
 /** The signs of a text picture that have a meaning of their own, with the colour of each. */
-const SIGNS: readonly (readonly [RegExp, Exclude<keyof Style, 'strong'>])[] = [
+const SIGNS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
   [/[*†+](?= |[─━◦]|$)/gmu, 'warning'],
   [/[━┃┏┓┗┛┣┫┳┻╋╂┿╀╁╃╄╅╆╇╈╉╊]+/gu, 'hint'],
   [/[×╳]/gu, 'bad'],

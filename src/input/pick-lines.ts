@@ -1,0 +1,35 @@
+import { readableText } from './bytes.js';
+import { decode } from './encoding.js';
+import { linesOf, type TextSource } from './input.js';
+import { LineCutter, LONGEST } from './lines.js';
+import { Reading } from './reading.js';
+
+/**
+ * Reads the lines with the given numbers (counted from 1) as the user typed them. Stops after the
+ * last wanted line, after `limit` bytes, or once the picked lines exceed 16 MB, so lines may be
+ * missing from the result.
+ */
+export async function pickLines(
+  text: TextSource,
+  wanted: ReadonlySet<number>,
+  limit: number,
+): Promise<ReadonlyMap<number, string>> {
+  const picked = new Map<number, string>();
+  const last = [...wanted].reduce((a, b) => Math.max(a, b), 0);
+  const reading = new Reading();
+  let [read, kept] = [0, 0];
+  const cutter = new LineCutter((bytes, start, end, line) => {
+    if (!wanted.has(line)) return undefined;
+    const content = bytes.subarray(start, end);
+    const decoded = decode(content, { line, column: 1 }, reading);
+    const typed = decoded.kind === 'text' ? decoded.text : readableText(content);
+    picked.set(line, line === 1 ? typed.replace(/^\ufeff/, '') : typed);
+    kept += content.length;
+    return line === last || kept > LONGEST || undefined;
+  });
+  for await (const chunk of linesOf(text, reading)) {
+    read += chunk.length;
+    if (cutter.write(chunk) || read > limit) break;
+  }
+  return picked;
+}

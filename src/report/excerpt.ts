@@ -1,0 +1,68 @@
+import stringWidth from 'fast-string-width';
+import type { Position } from '../input/diagnostic.js';
+import { visible } from '../text/escape.js';
+import type { Style } from './style.js';
+
+/** Maximum width of the quoted text in terminal columns, not counting the ellipses. */
+const WIDTH = 84;
+
+/** How many columns to keep in front of the caret when a line is too wide. */
+const LEAD = 40;
+
+/** A JSON string or a word. The caret underlines the token that starts at its column. */
+const TOKEN = /^(?:"(?:[^"\\]|\\.)*"|[^\s,:;(){}[\]]+|.)/su;
+
+/**
+ * Quotes the line at `at`, and the line before it, with a caret under the column. Returns
+ * undefined if `lineAt` does not have the line. The result has no final line break.
+ */
+export function renderExcerpt(
+  at: Position,
+  lineAt: (line: number) => string | undefined,
+  style: Style,
+): string | undefined {
+  const [previous = '', line] = [lineAt(at.line - 1), lineAt(at.line)];
+  if (line === undefined) return undefined;
+  const [head, tail] = windowOf(line, at.column - 1);
+  const carets = '^'.repeat(Math.max(1, widthOf(TOKEN.exec(tail)?.[0] ?? '')));
+  const row = (label: number | '', text: string): string =>
+    `  ${style.faint(`${String(label).padStart(String(at.line).length)} │`)} ${text}`.trimEnd();
+  const hasContext = previous.trim() !== '' && line.startsWith(head);
+  return [
+    ...(hasContext ? [row(at.line - 1, shown(clipped(previous, WIDTH)))] : []),
+    row(at.line, shown(head + tail)),
+    row('', ' '.repeat(widthOf(head)) + style.bad(carets)),
+  ].join('\n');
+}
+
+/** Splits a line at an offset, and shortens both parts so that together they fit the width. */
+function windowOf(line: string, offset: number): readonly [head: string, tail: string] {
+  const [before, after] = [line.slice(0, offset), line.slice(offset).trimEnd()];
+  const room = Math.max(LEAD, WIDTH - widthOf(after.slice(0, WIDTH)));
+  const kept = fitting([...before.slice(-4 * WIDTH)].reverse(), room).reverse();
+  const head = kept.join('').length < before.length ? `…${kept.join('')}` : before;
+  return [head, clipped(after, WIDTH - widthOf(kept.join('')))];
+}
+
+function clipped(text: string, width: number): string {
+  const kept = fitting([...text.slice(0, 4 * WIDTH)], width).join('');
+  return kept.length < text.length ? `${kept}…` : text;
+}
+
+/** The longest prefix of the characters that fits the width. */
+function fitting(characters: readonly string[], width: number): string[] {
+  let used = 0;
+  return characters.filter((character) => {
+    used += widthOf(character);
+    return used <= width;
+  });
+}
+
+function widthOf(text: string): number {
+  return stringWidth(shown(text));
+}
+
+/** Tabs get a fixed width, so the caret lines up whatever the terminal's tab stops are. */
+function shown(text: string): string {
+  return visible(text.replaceAll('\t', '    '));
+}
