@@ -10,7 +10,7 @@ import { Compartment, EditorState, type Extension, type Text } from '@codemirror
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
-/** What is wrong with a text, and where: lines and columns count from 1. */
+/** An error to mark in the text. Lines and columns count from 1. */
 export interface Remark {
   readonly line: number;
   readonly column: number;
@@ -18,8 +18,8 @@ export interface Remark {
 }
 
 /**
- * A text editor. It stands in a shadow tree, so that it brings its style sheet along also where the
- * page's security policy allows no other.
+ * A text editor. It uses a shadow tree so that its styles work even if the page's content security
+ * policy blocks other style sheets.
  */
 export class Editor {
   readonly element = document.createElement('div');
@@ -29,8 +29,8 @@ export class Editor {
   #isSilent = false;
 
   /**
-   * `changed` gets each text that the user typed, but not those that code put in. `languageOf`
-   * gives the language of a file by its name.
+   * `changed` is called for the user's edits, but not for programmatic ones. `languageOf` selects
+   * the language for a file name.
    */
   constructor(
     readonly changed: (text: string) => void,
@@ -63,7 +63,7 @@ export class Editor {
     return this.#view.state.doc.toString();
   }
 
-  /** Shows another text. `name` is that of its file: its ending tells the language. */
+  /** Replaces the text. The extension of `name` selects the language. */
   open(name: string, text: string): void {
     this.#isSilent = true;
     this.#view.dispatch({
@@ -80,14 +80,14 @@ export class Editor {
     this.mark([]);
   }
 
-  /** Marks what is wrong, in place of all earlier marks. */
+  /** Replaces all error marks. */
   mark(remarks: readonly Remark[]): void {
     const { doc } = this.#view.state;
     const marks = remarks.map((it): Mark => ({ ...rangeOf(doc, it), severity: 'error', ...it }));
     this.#view.dispatch(setDiagnostics(this.#view.state, marks));
   }
 
-  /** Puts the cursor at a place, and shows it. */
+  /** Moves the cursor to a remark and scrolls it into view. */
   goTo(remark: Remark): void {
     const { from } = rangeOf(this.#view.state.doc, remark);
     this.#view.dispatch({ selection: { anchor: from }, scrollIntoView: true });
@@ -95,7 +95,7 @@ export class Editor {
   }
 }
 
-/** The word that begins at a place; at the end of a line, the character before it. */
+/** The range of the word at a position or, at the end of a line, of the preceding character. */
 function rangeOf(doc: Text, { line, column }: Remark): { from: number; to: number } {
   const { from, text } = doc.line(Math.min(Math.max(line, 1), doc.lines));
   const start = Math.min(column - 1, text.length);
@@ -111,7 +111,7 @@ const words = HighlightStyle.define([
   { tag: [tags.string, tags.number], color: 'var(--bad)' },
 ]);
 
-/** The colours are those of the page around the editor, in light and dark. */
+/** Inherits the page's colours, in both light and dark mode. */
 const theme = EditorView.theme({
   '&': { height: '100%', color: 'var(--sv-ink)', backgroundColor: 'var(--sv-paper)' },
   '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },

@@ -2,7 +2,7 @@ import { StreamLanguage } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { FAILURE_SIGN } from '../lower-bound/failures/omissions.js';
 
-/** What the words of our text formats are, tried one after the other. */
+/** The token patterns for sameview's text formats, tried in order. */
 const WORDS: readonly (readonly [RegExp, string])[] = [
   [/^#.*/, 'comment'],
   [/^"(?:[^"\\]|\\.)*"?/, 'string'],
@@ -24,7 +24,7 @@ const ours = StreamLanguage.define({
   languageData: { commentTokens: { line: '#' } },
 });
 
-/** The colours of our own formats; other texts, such as logs, have none. */
+/** Returns syntax highlighting for sameview's formats. Other files, such as logs, get none. */
 export function languageOf(name: string): Extension {
   return /\.(?:chain|proof|run|simplices|windows|json)$/.test(name) ? ours : [];
 }

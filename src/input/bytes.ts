@@ -2,7 +2,7 @@ const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
 const encoder = new TextEncoder();
 
-/** The text that bytes in UTF-8 stand for; undefined if they are not UTF-8. */
+/** Decodes UTF-8. Returns undefined if the bytes are not valid UTF-8. */
 export function textOf(bytes: Uint8Array): string | undefined {
   try {
     return strict.decode(bytes);
@@ -11,7 +11,7 @@ export function textOf(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** The same with U+FFFD in place of what is not UTF-8. */
+/** Decodes UTF-8, replacing invalid bytes with U+FFFD. */
 export function readableText(bytes: Uint8Array): string {
   return lenient.decode(bytes);
 }
@@ -30,7 +30,7 @@ export function isBlank(bytes: Uint8Array): boolean {
   return leadingSpaces(bytes) === bytes.length;
 }
 
-/** How many bytes of white space stand at the beginning. */
+/** Counts the leading white-space bytes. */
 export function leadingSpaces(bytes: Uint8Array): number {
   let at = 0;
   while (at < bytes.length && isSpace(bytes[at]!)) at++;
@@ -38,8 +38,8 @@ export function leadingSpaces(bytes: Uint8Array): number {
 }
 
 /**
- * Bytes that arrive in chunks, put together. The memory doubles when it is full, so that many small
- * chunks cost no more than a few large ones.
+ * Concatenates chunks of bytes. The capacity doubles when the buffer is full, so many small chunks
+ * cost no more than a few large ones.
  */
 export class GrowingBuffer {
   #memory = new Uint8Array(0);
@@ -66,7 +66,7 @@ export class GrowingBuffer {
     this.#length = length;
   }
 
-  /** Empties the buffer, and returns what was in it, with `tail` behind; valid until `add`. */
+  /** Empties the buffer and returns its contents followed by `tail`. Valid until the next `add`. */
   take(tail: Uint8Array): Uint8Array {
     if (this.#length === 0) return tail;
     this.add(tail);

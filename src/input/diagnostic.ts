@@ -1,8 +1,8 @@
 import type { Code } from './codes.js';
 
 /**
- * A place in an input. Line and column count from 1, and columns count characters (UTF-16 units).
- * `pointer` is a JSON pointer, where the input is JSON.
+ * A location in an input. Lines and columns count from 1, and columns are in UTF-16 code units.
+ * `pointer` is a JSON pointer, present only for JSON input.
  */
 export interface Position {
   readonly line: number;
@@ -11,8 +11,8 @@ export interface Position {
 }
 
 /**
- * What is wrong with an input, where, and how to mend it. A wrong input is such a value, never an
- * exception.
+ * Describes an error in an input: what is wrong, where, and how to fix it. Invalid input is
+ * reported with this value rather than with an exception.
  */
 export interface Diagnostic {
   readonly code: Code;
@@ -35,7 +35,7 @@ export function invalid(...parts: Parameters<typeof diagnosticOf>): Invalid {
   return refused(diagnosticOf(...parts));
 }
 
-/** A diagnostic from its parts. */
+/** Creates a diagnostic. */
 export function diagnosticOf(
   code: Code,
   at: Position | undefined,

@@ -5,7 +5,7 @@ import { type Located, locateJson, pointerOf } from './located.js';
 import { parseQuickly } from './quick-json.js';
 import { type Validate, validator } from './validate.js';
 
-/** Reads JSON documents of one format, all of each: a value that the schema allows. */
+/** Creates a reader that parses a whole JSON document and validates it against the schema. */
 export function documentReader(
   format: FormatName,
   schema: object,
@@ -24,7 +24,7 @@ export function documentReader(
 
 const START: Position = { line: 1, column: 1 };
 
-/** A value that is nested too deep for the schema is none; `locateJson` says where. */
+/** Treats a value that overflows the validator's stack as invalid. `locateJson` finds the cause. */
 function isValid(value: Located, validate: Validate): boolean {
   try {
     return validate(value) === undefined;
@@ -34,7 +34,9 @@ function isValid(value: Located, validate: Validate): boolean {
   }
 }
 
-/** Few documents need their places, and of very large ones only the JSON pointer is known. */
+/**
+ * Computes positions lazily, as they are rarely needed. Very large documents get only a pointer.
+ */
 function placesIn(bytes: Uint8Array): Located['at'] {
   const located = once(() => locateJson(bytes, START));
   return (path) => {
@@ -44,12 +46,9 @@ function placesIn(bytes: Uint8Array): Located['at'] {
   };
 }
 
-/**
- * Checks a document, or the header of a stream: first that it is in this format, in a version that
- * is known, and then that the schema allows it.
- */
+/** Validates a document or stream header: first its format and version, then its schema. */
 export function formatValidator(expected: FormatName, schema: object): Validate {
-  const validate = validator(schema, `"sameview schema ${expected}" prints the schema`);
+  const validate = validator(schema, `run "sameview schema ${expected}" to see the schema`);
   return (json) => {
     const { format, version } = (json.value ?? {}) as { format?: unknown; version?: unknown };
     const found = formatCalled(format);

@@ -1,4 +1,4 @@
-/** Rules for logs of replication and faults in them, whose codes began with "replication." */
+/** The trace codes, which used to start with "replication.". */
 const OF_TRACES =
   'servers quorum-size unknown-server ballot-kind quorums-disjoint ballot-of-another ' +
   'ballot-reused ballot-not-higher promise-before-prepare promise-not-higher promise-forgotten ' +
@@ -9,7 +9,7 @@ const OF_TRACES =
   'execution-diverges crashed-acts crashed-twice recovered-uncrashed recovered-ahead ' +
   'snapshot-unexecuted truncated';
 
-/** Faults of simplices, whose codes began with "complex." */
+/** The simplex codes, which used to start with "complex.". */
 const OF_SIMPLICES =
   'agreement model-size empty process-count process-range process-twice process-faulty ' +
   'open-face even too-large';
@@ -17,7 +17,7 @@ const OF_SIMPLICES =
 const renamed = (names: string, now: string, before: string): [string, string][] =>
   names.split(' ').map((name) => [`${now}.${name}`, `${before}.${name}`]);
 
-/** The codes that had another name in the first release, each with that name. */
+/** Maps each renamed code to its name in the first release. */
 export const EARLIER_CODES: ReadonlyMap<string, string> = new Map([
   ['model.faulty', 'model.failures'],
   ['model.failures', 'model.kind'],

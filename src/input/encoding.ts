@@ -8,8 +8,8 @@ export interface Decoded {
 }
 
 /**
- * Decodes a part of an input that begins at `at`. Refuses a NUL byte, and bytes that are no text,
- * at their place. Without a reading, or in a strict one, only UTF-8 is text.
+ * Decodes the part of an input that starts at `at`. Reports the position of a NUL byte or of
+ * undecodable bytes. Falls back to Windows-1252 only if `reading` is lenient.
  */
 export function decode(bytes: Uint8Array, at: Position, reading?: Reading): Decoded | Invalid {
   const text = textOf(bytes) ?? decodeOther(bytes, at, reading);
@@ -17,7 +17,7 @@ export function decode(bytes: Uint8Array, at: Position, reading?: Reading): Deco
     return invalid(
       'format.encoding',
       positionOfFault(bytes, at),
-      'this is not UTF-8 text',
+      'the input is not valid UTF-8',
       'save the file as UTF-8',
     );
   const nul = text.indexOf('\0');
@@ -25,8 +25,8 @@ export function decode(bytes: Uint8Array, at: Position, reading?: Reading): Deco
     return invalid(
       'format.encoding',
       positionOf(text, nul, at),
-      'there is a NUL byte in the text',
-      'this may be a binary file, or UTF-16: save it as UTF-8',
+      'the input contains a NUL byte',
+      'check that this is a text file, and save it as UTF-8',
     );
   return { kind: 'text', text };
 }
@@ -34,19 +34,19 @@ export function decode(bytes: Uint8Array, at: Position, reading?: Reading): Deco
 function decodeOther(bytes: Uint8Array, at: Position, reading?: Reading): string | undefined {
   if (reading === undefined || reading.isStrict) return undefined;
   const text = inWindows1252(bytes);
-  if (text !== undefined) reading.note(at, 'this is text in Windows-1252');
+  if (text !== undefined) reading.note(at, 'decoded the input as Windows-1252');
   return text;
 }
 
-/** Where the first bytes stand that are not UTF-8. */
+/** Finds the first bytes that are not valid UTF-8. */
 function positionOfFault(bytes: Uint8Array, start: Position): Position {
   const text = readableText(bytes);
   return positionOf(text, firstReplaced(text, bytes), start);
 }
 
 /**
- * The offset of the first U+FFFD that the decoder put in place of wrong bytes. The text may hold
- * others that were there before.
+ * Finds the first U+FFFD that the decoder substituted for invalid bytes, skipping any that were
+ * already in the input.
  */
 function firstReplaced(text: string, bytes: Uint8Array): number {
   let offset = text.indexOf('\ufffd');
@@ -67,12 +67,12 @@ export function positionOf(text: string, offset: number, start: Position): Posit
   return { ...start, line: start.line + breaks, column: before.length - before.lastIndexOf('\n') };
 }
 
-/** Not every configuration knows the name of the class as a type. */
+/** `TextDecoder` is not available as a type under every tsconfig. */
 type Decoder = InstanceType<typeof TextDecoder>;
 
 const START: Position = { line: 1, column: 1 };
 
-/** Gives bytes on in UTF-8, if they begin like a text in UTF-16. */
+/** Transcodes UTF-16 input to UTF-8, and passes other input through. */
 export async function* inUtf8(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   reading: Reading,
@@ -95,20 +95,20 @@ export async function* inUtf8(
 function decoderOf(bytes: Uint8Array, reading: Reading): Decoder | undefined {
   const encoding = utf16Of(bytes);
   if (encoding === undefined) return undefined;
-  reading.note(START, 'this is UTF-16 text');
+  reading.note(START, 'decoded the input as UTF-16');
   return new TextDecoder(encoding);
 }
 
-/** Every text that we read begins with ASCII, so that every other byte is 0 in UTF-16. */
+/** Every supported format starts with ASCII, so in UTF-16 every other byte is 0. */
 function utf16Of([a, b, c, d]: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   if ((a === 0xff && b === 0xfe) || (a && b === 0 && c && d === 0)) return 'utf-16le';
   return (a === 0xfe && b === 0xff) || (a === 0 && b && c === 0 && d) ? 'utf-16be' : undefined;
 }
 
-/** What the bytes 80 to 9F stand for; those without a meaning stay control characters. */
+/** The characters for bytes 0x80 to 0x9F. Unassigned bytes remain control characters. */
 const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-/** The text that bytes stand for in Windows-1252; undefined if that is no text either. */
+/** Decodes Windows-1252. Returns undefined if the result looks like binary data. */
 function inWindows1252(bytes: Uint8Array): string | undefined {
   const text = Array.from(bytes, (it) =>
     it >= 0x80 && it < 0xa0 ? WINDOWS_1252[it - 0x80]! : String.fromCharCode(it),

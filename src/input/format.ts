@@ -1,33 +1,33 @@
 import { quote } from '../text/json.js';
 import { type Diagnostic, diagnosticOf, type Position } from './diagnostic.js';
 
-/** A format of files: what people call it, and which commands read it. */
+/** A file format: its name in messages, and the commands that read it. */
 export interface Format {
   /** What a file in this format is, as in "this is a run". */
   readonly title: string;
-  /** The latest version; undefined for a format of others, in which files do not say their name. */
+  /** The latest version. Undefined for third-party formats, whose files do not declare a format. */
   readonly latest: number | undefined;
-  /** The command lines that read it, without the program and the file; the usual one first. */
+  /** The commands that read the format, most common first, without the program or file name. */
   readonly readBy: readonly string[];
 }
 
 /**
- * Every format that sameview reads. A text begins with the line `sameview/NAME VERSION`; JSON says
- * the same in its fields `format` and `version`. The readers live with what they read.
+ * Every format that sameview reads. Text files start with `sameview/NAME VERSION`, and JSON files
+ * have `format` and `version` fields. Each reader is in the module that owns its data.
  */
 export const FORMATS = {
   chain: { title: 'a chain', latest: 2, readBy: ['check', 'draw', 'explore'] },
   proof: { title: 'a proof', latest: 1, readBy: ['check', 'expand', 'explore'] },
   simplices: { title: 'a list of simplices for k-set agreement', latest: 1, readBy: ['check'] },
-  windows: { title: 'a proof in windows', latest: 1, readBy: ['check', 'draw', 'explore'] },
+  windows: { title: 'a Byzantine proof', latest: 1, readBy: ['check', 'draw', 'explore'] },
   run: { title: 'a run', latest: 1, readBy: ['recover', 'explore'] },
-  replication: { title: 'a story of replication', latest: 1, readBy: ['replicate', 'explore'] },
+  replication: { title: 'a replication story', latest: 1, readBy: ['replicate', 'explore'] },
   'replication-trace': {
-    title: 'a trace of replication',
+    title: 'a replication trace',
     latest: 1,
     readBy: ['replicate trace', 'explore'],
   },
-  shard: { title: 'the result of a shard', latest: 1, readBy: ['merge'] },
+  shard: { title: 'a shard result', latest: 1, readBy: ['merge'] },
   assignment: { title: 'an assignment', latest: 1, readBy: ['grade'] },
   scenario: { title: 'a scenario', latest: 1, readBy: ['scenarios'] },
   log: {
@@ -36,7 +36,7 @@ export const FORMATS = {
     readBy: ['recover --log', 'explore --log'],
   },
   spans: {
-    title: 'an export of spans',
+    title: 'a span export',
     latest: undefined,
     readBy: ['recover', 'explore', 'recover --log', 'explore --log'],
   },
@@ -44,20 +44,20 @@ export const FORMATS = {
 
 export type FormatName = keyof typeof FORMATS;
 
-/** The format that a file calls itself by, as in `sameview/chain`; undefined if it is unknown. */
+/** Looks up a format by its declared name, such as `sameview/chain`. */
 export function formatCalled(name: unknown): FormatName | undefined {
   const formats = Object.keys(FORMATS) as FormatName[];
-  // So the first release called them.
+  // The format's name in the first release.
   if (name === 'sameview/complex') return 'simplices';
   return formats.find((format) => name === `sameview/${format}`);
 }
 
-/** The first line of a text in the first version of a format. */
+/** The header line for version 1 of a format. */
 export function firstLine(format: FormatName): string {
   return `sameview/${format} 1`;
 }
 
-/** Refuses a version that this program does not read. */
+/** Returns a diagnostic if the version is not supported. */
 export function versionFault(
   format: FormatName,
   version: number | string,
@@ -68,12 +68,12 @@ export function versionFault(
   return diagnosticOf(
     'format.version',
     at,
-    `version ${quote(version)} of the ${format} format is not known`,
-    `this program reads ${latest === 1 ? 'version 1' : `versions 1 to ${latest}`}`,
+    `unsupported ${format} format version ${quote(version)}`,
+    `use ${latest === 1 ? 'version 1' : `a version from 1 to ${latest}`}, or upgrade sameview`,
   );
 }
 
-/** Refuses a file in another format than the expected one. */
+/** The diagnostic for a file that is not in the expected format. */
 export function otherFormat(found: FormatName, expected: FormatName, at: Position): Diagnostic {
   const message = `this is ${FORMATS[found].title}, not ${FORMATS[expected].title}`;
   return diagnosticOf('format.other', at, message);

@@ -2,19 +2,23 @@ import { GrowingBuffer, isSpace } from './bytes.js';
 import type { Position } from './diagnostic.js';
 import type { Reading } from './reading.js';
 
-/** What may stand around each line of a text that has no notation of ours, such as a log. */
+/** Markup that can surround pasted third-party text, such as a log. */
 const FRAMES: readonly (readonly [
   note: string,
   isThere: (text: string) => boolean,
   pattern: RegExp,
 ])[] = [
-  ['> was left out', (text) => text.startsWith('>') && !/^[^>\n]/m.test(text), /^> ?/gm],
-  ['``` was left out', (text) => /^\s*```/.test(text), /^[ \t]*```\w*[ \t]*$/gm],
+  [
+    'ignored the quote marker >',
+    (text) => text.startsWith('>') && !/^[^>\n]/m.test(text),
+    /^> ?/gm,
+  ],
+  ['ignored the code fence ```', (text) => /^\s*```/.test(text), /^[ \t]*```\w*[ \t]*$/gm],
 ];
 
 const START: Position = { line: 1, column: 1 };
 
-/** A text without its frame. Its lines keep their numbers. */
+/** Strips quoting and code fences, preserving line numbers. */
 export function withoutFrame(whole: string, reading: Reading): string {
   if (reading.isStrict) return whole;
   let text = withoutColours(whole, START, reading);
@@ -26,14 +30,14 @@ export function withoutFrame(whole: string, reading: Reading): string {
   return withoutMargin(text);
 }
 
-/** A text as a terminal shows it, without the codes for colours. */
+/** Strips ANSI colour codes. */
 export function withoutColours(text: string, at: Position, reading: Reading): string {
   if (reading.isStrict || !text.includes('\x1b[')) return text;
-  reading.note(at, 'colours of a terminal were left out');
+  reading.note(at, 'ignored terminal colour codes');
   return text.replaceAll(/\x1b\[[\d;]*[A-Za-z]/g, '');
 }
 
-/** Moves a text to the left, if all of its lines are indented. */
+/** Removes the indentation that all lines share. */
 function withoutMargin(text: string): string {
   if (!/^[ \t]/.test(text) || /^\S/m.test(text)) return text;
   const margins = Array.from(text.matchAll(/^[ \t]+(?=\S)/gm), ([blanks]) => blanks.length);
@@ -46,8 +50,8 @@ function withoutMargin(text: string): string {
 const [LINE_FEED, SPACE, BRACE, BACKTICK] = [0x0a, 0x20, 0x7b, 0x60];
 
 /**
- * Puts blanks in the place of the lines ``` around JSON, as in Markdown. Text formats read such
- * lines themselves. Every line of the text has its end.
+ * Blanks out Markdown code fences around JSON. Text formats handle fences themselves. Expects every
+ * line to end with a line feed.
  */
 export async function* withoutFence(
   chunks: AsyncIterable<Uint8Array>,
@@ -63,16 +67,16 @@ export async function* withoutFence(
     }
     head.add(chunk);
     isFenced = isFence(head.bytes);
-    if (isFenced) reading.note({ line: 1, column: 1 }, '``` was left out');
+    if (isFenced) reading.note({ line: 1, column: 1 }, 'ignored the code fence ```');
     if (isFenced !== undefined) yield isFenced ? blank(head.bytes) : head.bytes;
   }
   if (isFenced === undefined) yield head.bytes;
 }
 
-/** The most bytes above the text itself. */
+/** Maximum number of bytes before the fenced content. */
 const LONGEST = 1000;
 
-/** Whether JSON follows a line that begins with a backtick; undefined if that is not known yet. */
+/** Whether the input is a code fence followed by JSON. Undefined if more input is needed. */
 function isFence(bytes: Uint8Array): boolean | undefined {
   const first = bytes.findIndex((byte) => !isSpace(byte));
   if (first < 0) return bytes.length > LONGEST ? false : undefined;

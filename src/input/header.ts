@@ -12,17 +12,17 @@ import {
 } from './format.js';
 import { type TextLine, textLine } from './lines.js';
 
-/** The first line of a text in a format, as in `sameview/chain 1`. */
+/** The header line of a text format, such as `sameview/chain 1`. */
 export interface FirstLine {
   readonly kind: 'first line';
   readonly version: number;
-  /** What follows in the same line: there the model may stand, too. */
+  /** The rest of the line, which may contain the model. */
   readonly rest: TextLine | undefined;
 }
 
 const FIRST_LINE = /^\s*(\S+)[ \t]+(\S+)(?:[ \t]+(\S.*))?$/;
 
-/** Reads the first line of a text that should be in this format. */
+/** Parses the header line, and checks that it declares the expected format. */
 export function readFirstLine(
   line: TextLine,
   format: FormatName,
@@ -45,16 +45,18 @@ export function readFirstLine(
 }
 
 export function firstLineHint(format: FormatName): string {
-  return `${FORMATS[format].title} begins with the line "${firstLine(format)}"`;
+  return `start ${FORMATS[format].title} with the line "${firstLine(format)}"`;
 }
 
 function unknownFormat(line: TextLine, format: FormatName): Diagnostic {
   const { text, indent, number } = line;
   const at = { line: number, column: indent + 1 };
-  const comment = text.startsWith('//', indent) ? '; in JSON, delete this comment' : '';
+  const comment = text.startsWith('//', indent)
+    ? ', or delete this comment if the file is JSON'
+    : '';
   const hint = firstLineHint(format) + comment;
   if (text.startsWith('{', indent)) {
-    const message = `${FORMATS[format].title} has no form in JSON, only as text`;
+    const message = `${FORMATS[format].title} must be written as text, not JSON`;
     return invalid('format.schema', at, message, hint).diagnostic;
   }
   const message = `expected "${firstLine(format)}", found ${quote(text.slice(indent))}`;
@@ -69,26 +71,26 @@ function lookalikeFault({ text, number }: TextLine, format: FormatName): Diagnos
 
 /** How the model is written in a text format: `n=3 f=1 rounds=1`, and so on, in any order. */
 export interface ModelGrammar {
-  /** The keys that must be there. */
+  /** The required keys. */
   readonly needed: readonly string[];
-  /** The keys that may be left out. */
+  /** The optional keys. */
   readonly optional: readonly string[];
   /** The keys that only a later version of the format has. */
   readonly later?: readonly string[];
   /** The keys whose values are words, not numbers. */
   readonly words: readonly string[];
   readonly example: string;
-  /** Whether the whole line may be left out. */
+  /** Whether the whole line is optional. */
   readonly mayBeMissing?: boolean;
 }
 
-/** The values in such a line, and their places. */
+/** The values on a model line, and their positions. */
 export interface ModelLine {
   readonly kind: 'model';
-  /** What is written behind a key. */
+  /** The value of a key, as written. */
   readonly word: (key: string) => string | undefined;
   readonly number: (key: string) => number | undefined;
-  /** The place of a key, or the beginning of the line if it was left out. */
+  /** The position of a key, or the start of the line if the key is absent. */
   readonly at: (key: string) => Position;
 }
 
@@ -98,7 +100,7 @@ interface Field {
   readonly at: Position;
 }
 
-/** Reads the line with the model. Whether the values make sense is for the model to say. */
+/** Parses the model line. The caller validates the values. */
 export function readModelLine(
   { text, number: line }: TextLine,
   grammar: ModelGrammar,
@@ -108,7 +110,7 @@ export function readModelLine(
     const field = readField(word, { line, column: index + 1 }, grammar);
     if ('kind' in field) return field;
     const { key, at } = field;
-    if (found.has(key)) return invalid('format.duplicate-key', at, `${key} is given twice`);
+    if (found.has(key)) return invalid('format.duplicate-key', at, `duplicate key ${key}`);
     found.set(key, field);
   }
   const start = { line, column: 1 };
@@ -117,8 +119,8 @@ export function readModelLine(
     return invalid(
       'format.schema',
       start,
-      `the model lacks ${list(missing)}`,
-      `write it as in "${grammar.example}"`,
+      `the model is missing ${list(missing)}`,
+      `write the model like "${grammar.example}"`,
     );
   const word = (key: string): string | undefined => found.get(key)?.value;
   return {
@@ -135,17 +137,17 @@ export function readModelLine(
 function readField(word: string, at: Position, grammar: ModelGrammar): Field | Invalid {
   const { needed, optional, later = [], words, example } = grammar;
   const [, key, value = ''] = /^([^=]+)=(.+)/.exec(word) ?? [];
-  const hint = `the model is written as in "${example}"`;
+  const hint = `write the model like "${example}"`;
   if (key === undefined || (!words.includes(key) && !/^\d+$/.test(value)))
     return invalid('format.syntax', at, `expected the model, found ${quote(word)}`, hint);
   if (later.includes(key))
     return invalid(
       'format.schema',
       at,
-      `a model has no ${key} in this version of the format`,
-      'a later version has it: change the number in the first line',
+      `this format version does not support ${key}`,
+      'increase the version number on the first line',
     );
   return [...needed, ...optional].includes(key)
     ? { key, value, at }
-    : invalid('format.schema', at, `a model has no ${quote(key)}`, hint);
+    : invalid('format.schema', at, `unknown model parameter ${quote(key)}`, hint);
 }

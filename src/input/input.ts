@@ -18,7 +18,7 @@ export type TextSource =
 
 const BRACE = 0x7b;
 
-/** The byte-order marks of UTF-8 and, in both orders, of UTF-16. */
+/** The byte-order marks for UTF-8 and for both byte orders of UTF-16. */
 const UTF8_MARK = Uint8Array.of(0xef, 0xbb, 0xbf);
 const UTF16_MARKS = [Uint8Array.of(0xff, 0xfe), Uint8Array.of(0xfe, 0xff)];
 
@@ -26,16 +26,15 @@ const UTF16_MARKS = [Uint8Array.of(0xff, 0xfe), Uint8Array.of(0xfe, 0xff)];
 const RICH_TEXT_MARK = bytesOf('{\\rtf');
 
 /**
- * A text from its beginning on, of which enough has arrived to tell its format. It has no
- * byte-order mark, and every line ends with one line feed, also the last: its readers need not know
- * on which system it was written.
+ * An open input whose format has been detected. The byte-order mark is removed and every line,
+ * including the last, ends with a single line feed, so readers are platform-independent.
  */
 export class Input implements AsyncIterable<Uint8Array> {
   constructor(
-    /** What it is, if it says so, or looks so; undefined if that is unknown. */
+    /** The declared or inferred format, or undefined if it is unknown. */
     readonly format: Recognized | undefined,
     readonly isJson: boolean,
-    /** Why it cannot be in any format. */
+    /** An error that rules out every format. */
     readonly fault: Diagnostic | undefined,
     readonly head: Uint8Array,
     readonly rest: AsyncGenerator<Uint8Array>,
@@ -51,13 +50,13 @@ export class Input implements AsyncIterable<Uint8Array> {
     }
   }
 
-  /** Reads no more of it. */
+  /** Stops reading and releases the source. */
   async close(): Promise<void> {
     await this.rest.return(undefined);
   }
 }
 
-/** Reads as much of a text as it takes to tell its format. What is open already stays as it is. */
+/** Reads just enough of a source to detect its format. An open `Input` is returned unchanged. */
 export async function openInput(chunks: TextSource, reading = new Reading()): Promise<Input> {
   if (chunks instanceof Input) return chunks;
   const rest = withoutFence(linesOf(chunks, reading), reading);
@@ -78,7 +77,7 @@ export async function* linesOf(chunks: TextSource, reading: Reading): AsyncGener
 
 async function* chunksOf(source: TextSource): AsyncGenerator<Uint8Array> {
   const isWhole = typeof source === 'string' || ArrayBuffer.isView(source);
-  // A piece of a string may end between the two halves of a character.
+  // A chunk may end in the middle of a surrogate pair.
   let half = '';
   for await (const piece of isWhole ? [source] : source) {
     if (typeof piece !== 'string') yield piece;
@@ -91,7 +90,7 @@ async function* chunksOf(source: TextSource): AsyncGenerator<Uint8Array> {
   if (half !== '') yield bytesOf(half);
 }
 
-/** Reads until there are as many bytes as wanted; says whether the text has ended before. */
+/** Reads until `head` has the wanted length. Returns true if the input ends first. */
 async function fill(
   head: GrowingBuffer,
   rest: AsyncGenerator<Uint8Array>,
@@ -105,7 +104,7 @@ async function fill(
   return false;
 }
 
-/** The input that begins so; undefined if more of it is needed to tell what it is. */
+/** Creates an input from its first bytes. Returns undefined if detection needs more bytes. */
 function begun(
   start: Uint8Array,
   isWhole: boolean,
@@ -132,14 +131,14 @@ const BEGINNING = { line: 1, column: 1 } as const;
 const UTF16 = diagnosticOf(
   'format.encoding',
   BEGINNING,
-  'this is UTF-16 text',
+  'the input is UTF-16, not UTF-8',
   'save the file as UTF-8',
 );
 
 const RICH_TEXT = diagnosticOf(
   'format.syntax',
   BEGINNING,
-  'this is rich text (RTF)',
+  'the input is rich text (RTF)',
   'save the file as plain text',
 );
 

@@ -9,21 +9,21 @@ import {
 
 export const LINE_FEED = 0x0a;
 
-/** One line of text, or one value in a JSON document, may have this many bytes. */
+/** Maximum size in bytes of one line of text or one JSON value. */
 export const LONGEST = 16 * 1024 * 1024;
 
 export function tooLong(at: Position, limit = LONGEST): Diagnostic {
   return diagnosticOf(
     'format.too-long',
     at,
-    `there are more than ${limit} bytes here`,
-    'is this the right file?',
+    `the input exceeds the limit of ${limit} bytes here`,
+    'check that this is the right file',
   );
 }
 
 /**
- * Takes one line, without its end, as a part of a buffer that is valid only during the call.
- * Returns something to stop.
+ * Receives one line, without its terminator, as a slice of a buffer that is valid only during the
+ * call. Returning a result stops the reading.
  */
 export type TakeLine<Result> = (
   bytes: Uint8Array,
@@ -33,14 +33,14 @@ export type TakeLine<Result> = (
   isKnown: boolean,
 ) => Result | undefined;
 
-/** Cuts the text of an input into lines, which are numbered from `line` on. */
+/** Splits an input into lines, numbered from `line`. */
 export class LineCutter<Result> {
   #line: number;
   readonly #rest = new GrowingBuffer();
 
   /**
-   * `endOf` may know where the line ends that begins at `start`, without a search, or return −1.
-   * `take` is called next, and is told whether it did.
+   * `endOf` is a fast path that returns the end of the line at `start`, or −1 if it cannot tell.
+   * `take` is called next, and is told whether the fast path succeeded.
    */
   constructor(
     readonly take: TakeLine<Result>,
@@ -90,15 +90,14 @@ export class LineCutter<Result> {
 const RETURN = 0x0d;
 
 /**
- * Gives every line of a text the same end, one line feed, whichever system it was written on (CR LF
- * on Windows, CR on old Macs). The last line gets one too. No format of ours has a carriage return
- * inside a line, so that nothing else changes.
+ * Normalises CR LF and CR to a line feed, and terminates the last line. This is safe because no
+ * supported format allows a carriage return inside a line.
  */
 export class LineEndings {
   #last = LINE_FEED;
   #isAfterReturn = false;
 
-  /** The chunk itself, unless it has a carriage return. */
+  /** Returns the same chunk, without copying, if it has no carriage return. */
   write(chunk: Uint8Array): Uint8Array {
     const isSplit = this.#isAfterReturn && chunk[0] === LINE_FEED;
     const rest = isSplit ? chunk.subarray(1) : chunk;
@@ -108,7 +107,7 @@ export class LineEndings {
     return text;
   }
 
-  /** What is missing at the end of the text. */
+  /** Returns the final line feed if the input did not end with one. */
   end(): Uint8Array {
     return Uint8Array.from(this.#last === LINE_FEED ? [] : [LINE_FEED]);
   }
@@ -125,15 +124,15 @@ function unified(bytes: Uint8Array): Uint8Array {
   return text.subarray(0, length);
 }
 
-/** A line of text without its comment and the blanks at its end. It is not empty. */
+/** A non-empty line, without its comment or trailing white space. */
 export interface TextLine {
   readonly text: string;
-  /** How many blanks stand at its beginning. */
+  /** The number of leading white-space characters. */
   readonly indent: number;
   readonly number: number;
-  /** What stands after `#`. */
+  /** The text after `#`. */
   readonly comment?: string | undefined;
-  /** If the line was wrapped: where each of the following lines begins in `text`. */
+  /** If the line was wrapped, where each continuation line starts in `text`. */
   readonly wraps?: readonly LineWrap[] | undefined;
 }
 
@@ -150,7 +149,7 @@ export function unwrapped({ wraps = [] }: TextLine, at: Position): Position {
   return wrap ? { line: at.line + i + 1, column: at.column - wrap.start + wrap.indent } : at;
 }
 
-/** Removes the comment, from `#` on; undefined if nothing else is in the line. */
+/** Strips the `#` comment from a line. Returns undefined if nothing remains. */
 export function textLine(whole: string, number: number): TextLine | undefined {
   const hash = whole.indexOf('#');
   const text = (hash < 0 ? whole : whole.slice(0, hash)).trimEnd();

@@ -12,21 +12,17 @@ import { type Diagnostic, type Invalid, type Position, refused } from './diagnos
 import { decode, positionOf } from './encoding.js';
 
 /**
- * No format of ours is nested deeper. Deeper values are refused before a recursive parser sees
- * them.
+ * No supported format nests deeper. Deeper values are rejected before the recursive parser runs.
  */
 const MAX_DEPTH = 64;
 
-/**
- * The largest execution (1000 crashes that reach 999 processes each) has fewer values. More would
- * only fill the memory.
- */
+/** Bounds memory use. The largest execution (1000 crashes with 999 recipients each) still fits. */
 const MAX_VALUES = 1_200_000;
 
 const [QUOTE, BACKSLASH, COMMA, SPACE] = [0x22, 0x5c, 0x2c, 0x20];
 const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
 
-/** A JSON value, with the places of its parts. */
+/** A JSON value with the source positions of its parts. */
 export interface Located {
   readonly kind: 'value';
   readonly value: unknown;
@@ -34,8 +30,8 @@ export interface Located {
 }
 
 /**
- * Parses JSON, and refuses a key that is given twice. `shift` maps a line and column of `text` to
- * the file; `pointer` leads to this value there.
+ * Parses JSON and rejects duplicate keys. `shift` maps a position in `text` to a position in the
+ * file, and `pointer` locates this value in the file.
  */
 export function parseLocated(
   text: string,
@@ -61,7 +57,7 @@ export function parseLocated(
     return fail({
       code: 'format.duplicate-key',
       offset: twice.loc.start.offset,
-      message: `the key ${quote(keyOf(twice))} is given twice`,
+      message: `duplicate key ${quote(keyOf(twice))}`,
     });
   const at = (path: Path): Position => {
     const { node, found } = nodeAt(document.body, path);
@@ -70,7 +66,7 @@ export function parseLocated(
   return { kind: 'value', value: evaluate(document), at };
 }
 
-/** Decodes and parses a JSON value that begins at `start` in the file; `pointer` leads to it. */
+/** Decodes and parses the JSON value at `start` in the file, whose JSON pointer is `pointer`. */
 export function locateJson(bytes: Uint8Array, start: Position, pointer = ''): Located | Invalid {
   const decoded = decode(bytes, start);
   if (decoded.kind === 'invalid') return decoded;
@@ -81,7 +77,7 @@ export function locateJson(bytes: Uint8Array, start: Position, pointer = ''): Lo
   return parseLocated(decoded.text, shift, pointer);
 }
 
-/** Why a text is not read, and the offset in it. */
+/** A parse error and its offset. */
 interface Obstacle {
   readonly code: Diagnostic['code'];
   readonly offset: number;
@@ -90,8 +86,8 @@ interface Obstacle {
 }
 
 /**
- * Finds what momoa must not see: what would make it recurse too deep or fill the memory, and
- * control characters in strings, which it accepts.
+ * Finds input that must not reach momoa: nesting that would overflow the stack, values that would
+ * exhaust memory, and control characters in strings, which it wrongly accepts.
  */
 function obstacleIn(text: string): Obstacle | undefined {
   let [depth, values] = [0, 0];
@@ -110,22 +106,22 @@ function obstacleIn(text: string): Obstacle | undefined {
       };
     if (char === COMMA) values++;
     if (values > MAX_VALUES) {
-      const message = `more than ${MAX_VALUES} values in one piece`;
+      const message = `more than ${MAX_VALUES} values in one JSON document`;
       return { code: 'format.too-long', offset: i, message };
     }
   }
   return undefined;
 }
 
-/** How much deeper the text is after this character. */
+/** The change in nesting depth that a character causes. */
 function levels(char: number): number {
   if (char === OPEN_ARRAY || char === OPEN_OBJECT) return 1;
   return char === CLOSE_ARRAY || char === CLOSE_OBJECT ? -1 : 0;
 }
 
 /**
- * From an opening quote, the offset of the closing one, of the first control character before it,
- * or of the end of the text.
+ * Scans from an opening quote to the closing quote, a control character or the end of the text,
+ * whichever comes first.
  */
 function endOfString(text: string, start: number): number {
   for (let i = start + 1; i < text.length; i++) {
@@ -142,25 +138,25 @@ function inString(text: string, offset: number): Obstacle {
     return {
       code,
       offset,
-      message: 'not JSON: the line ends inside a string',
-      hint: 'a closing quote may be missing',
+      message: 'invalid JSON: unterminated string',
+      hint: 'add the closing quote',
     };
   return {
     code,
     offset,
-    message: `not JSON: a string has the control character ${quote(text.charAt(offset))} in it`,
-    hint: 'escape it',
+    message: `invalid JSON: control character ${quote(text.charAt(offset))} in a string`,
+    hint: 'escape the character',
   };
 }
 
-/** The JSON pointer to where a path leads. */
+/** Converts a path to a JSON pointer. */
 export function pointerOf(path: Path): string {
   return path.map((key) => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 }
 
 /**
- * An error of momoa. It has its offset, but the character may be the next one, and at the end of
- * the text the offset may be that of the last token. Blanks at the end do not count.
+ * Converts a momoa error. Its offset can be one character early, or can point at the last token
+ * when the text ends prematurely. Trailing white space is ignored.
  */
 function syntaxError(error: unknown, text: string): Obstacle {
   if (!(error instanceof Error && 'offset' in error)) throw error;
@@ -179,19 +175,18 @@ function syntaxError(error: unknown, text: string): Obstacle {
     return {
       code: 'format.syntax',
       offset: text.trimEnd().length,
-      message: 'not JSON: it ends too early',
+      message: 'invalid JSON: unexpected end of input',
     };
   const hint = hintFor(token, text.slice(0, offset));
-  const message = `not JSON: unexpected ${quote(token)}`;
+  const message = `invalid JSON: unexpected ${quote(token)}`;
   return { code: 'format.syntax', offset, message, ...(hint && { hint }) };
 }
 
-/** What to change where a text is in a dialect of JSON. */
+/** Suggests a fix for syntax from a JSON dialect, such as comments or trailing commas. */
 function hintFor(token: string, before: string): string | undefined {
-  if (/^[}\]]/.test(token) && before.trimEnd().endsWith(','))
-    return 'delete the comma before it: none may follow the last value';
-  if (/^[/#]/.test(token)) return 'JSON has no comments: delete it';
-  return /^['“”„‘’]/.test(token) ? 'JSON has only plain double quotation marks' : undefined;
+  if (/^[}\]]/.test(token) && before.trimEnd().endsWith(',')) return 'remove the trailing comma';
+  if (/^[/#]/.test(token)) return 'remove the comment, which JSON does not allow';
+  return /^['“”„‘’]/.test(token) ? 'use straight double quotes' : undefined;
 }
 
 /** Does the text end before all its brackets and braces are closed? */
@@ -205,7 +200,7 @@ function isOpen(text: string): boolean {
   return depth > 0;
 }
 
-/** In JSON every key is a string. Only its dialects have others. */
+/** JSON keys are always strings. Only JSON dialects allow identifiers. */
 function keyOf({ name }: MemberNode): string {
   return (name as StringNode).value;
 }
@@ -229,7 +224,7 @@ function first<T, R>(items: readonly T[], find: (item: T) => R | undefined): R |
   return undefined;
 }
 
-/** The node that a path leads to, or the last one on the path that exists, and the path to it. */
+/** Follows a path as far as it exists. Returns the node reached and the path to it. */
 function nodeAt(root: ValueNode, path: Path): { readonly node: ValueNode; readonly found: Path } {
   let node = root;
   for (const [depth, key] of path.entries()) {

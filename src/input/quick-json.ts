@@ -3,10 +3,9 @@ import { textOf } from './bytes.js';
 const [QUOTE, BACKSLASH, COLON] = [0x22, 0x5c, 0x3a];
 
 /**
- * Parses JSON with the engine's own parser. That is quick, but it knows no places, and accepts a
- * key that is given twice. So this returns undefined wherever something is, or may be, wrong, and
- * for more than `limit` bytes: `parseLocated` then says more. A caller that has counted the
- * `colons` outside of strings saves two passes over the bytes.
+ * Parses JSON with `JSON.parse`, which is fast but gives no positions and accepts duplicate keys.
+ * Returns undefined if the input may be invalid or exceeds `limit` bytes, so that the caller can
+ * fall back to `parseLocated`. Passing the number of `colons` outside strings saves two passes.
  */
 export function parseQuickly(bytes: Uint8Array, limit: number, colons?: number): unknown {
   const text = bytes.length > limit ? undefined : textOf(bytes);
@@ -21,14 +20,14 @@ export function parseQuickly(bytes: Uint8Array, limit: number, colons?: number):
 }
 
 /**
- * Each key has a colon behind it. If a key is given twice, the text has more colons outside of
- * strings than the value has keys.
+ * Every key is followed by a colon, so a duplicate key leaves the text with more colons outside
+ * strings than the parsed value has keys.
  */
 function hasKeyTwice(bytes: Uint8Array, keys: number): boolean {
   return colonsIn(bytes) !== keys && colonsOutsideOfStrings(bytes) !== keys;
 }
 
-/** null has none, though it is called an object. */
+/** Counts the keys in a value, including nested ones. */
 function keysIn(value: unknown): number {
   let count = 0;
   const rest = [value];
@@ -41,9 +40,7 @@ function keysIn(value: unknown): number {
   return count;
 }
 
-/**
- * Adds the fields of an object that may have keys themselves, and returns how many fields it has.
- */
+/** Queues the fields that may contain keys themselves, and returns the number of fields. */
 function takeFields(fields: Readonly<Record<string, unknown>>, rest: unknown[]): number {
   let count = 0;
   for (const key in fields) {

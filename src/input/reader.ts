@@ -4,19 +4,19 @@ import { type Input, openInput, type TextSource } from './input.js';
 import { tooLong } from './lines.js';
 
 /**
- * Reads one format from the bytes of an input as they arrive. The result is what `write` returns,
- * or else `end`.
+ * A streaming parser for one format. The result is the first value that `write` returns, or else
+ * the value of `end`.
  */
 export interface Reader<Result> {
-  /** The most bytes that it reads. */
+  /** Maximum number of bytes to read. */
   readonly limit: number;
   write(chunk: Uint8Array): Result | Invalid | undefined;
   end(): Result | Invalid;
 }
 
 /**
- * Reads an input by the reader that `readerFor` chooses. It is asked when the input has begun: only
- * JSON needs the schema validator, which takes longer to load than all the rest.
+ * Reads an input with the reader that `readerFor` selects after format detection. Selecting late
+ * avoids loading the slow schema validator for anything but JSON.
  */
 export async function read<Result>(
   chunks: TextSource,
@@ -38,7 +38,7 @@ export async function read<Result>(
   return reader.end();
 }
 
-/** Reads all of an input at once, by a function of its bytes. */
+/** Buffers the whole input, then parses it in one call. */
 export class WholeReader<Result> implements Reader<Result> {
   readonly #bytes = new GrowingBuffer();
 

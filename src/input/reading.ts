@@ -1,30 +1,30 @@
 import type { Position } from './diagnostic.js';
 
-/** What was read as something else than what is written there. */
+/** A correction that lenient parsing made to the input. */
 export interface ReadingNote {
   readonly at: Position;
   readonly message: string;
 }
 
 /**
- * How a text is read: as its writer meant it, whatever an editor, a mail program or a word
- * processor has made of it; or to the letter.
+ * The parsing mode for one input. Lenient parsing undoes changes made by editors, email clients and
+ * word processors, and records a note for each kind. Strict parsing does not.
  */
 export class Reading {
   readonly #notes = new Map<string, ReadingNote>();
 
-  /** @param first the number of the first process, until the text itself says it */
+  /** @param first the number of the first process, unless the input declares it */
   constructor(
     readonly isStrict = false,
     public first = 0,
   ) {}
 
-  /** The first of each kind, in the order in which they were met. */
+  /** The first note of each kind, in the order they were recorded. */
   get notes(): readonly ReadingNote[] {
     return [...this.#notes.values()];
   }
 
-  /** Notes what was read as what. Notes with the same message are of one kind. */
+  /** Records a correction, unless a note with the same message already exists. */
   note(at: Position, message: string): void {
     if (!this.#notes.has(message)) this.#notes.set(message, { at, message });
   }

@@ -3,20 +3,20 @@ import type { Position } from './diagnostic.js';
 import { positionOf } from './encoding.js';
 import { type FormatName, formatCalled } from './format.js';
 
-/** The format of a text, and the place that shows it. */
+/** A detected format, and the position of the evidence for it. */
 export interface Recognized {
   readonly name: FormatName;
   readonly at: Position;
-  /** Whether the text names the format itself. Otherwise it only looks like this format. */
+  /** True if the input declares its format, false if the format was inferred. */
   readonly isDeclared: boolean;
 }
 
-/** A format shows in this many bytes, or it is unknown. */
+/** Maximum number of bytes to inspect. */
 const ENOUGH = 1 << 16;
 
 /**
- * The format of a text that begins with `head`; undefined if it is unknown, and `unclear` if more
- * of the text is needed. Every line must have its end.
+ * Detects the format from the start of an input. Returns undefined if the format is unknown, and
+ * `unclear` if more input is needed. Expects every line to end with a line feed.
  */
 export function recognize(
   head: Uint8Array,
@@ -36,10 +36,10 @@ export function recognize(
   return begun === 'unclear' ? undefined : begun;
 }
 
-/** The header of a trace in an array or among other text, or an event of etcd's Raft. */
+/** Matches a trace header inside an array or other text, or an etcd Raft event. */
 const TRACE = /"format\\?": ?\\?"sameview\/replication-trace\\?"|"nid": ?"\d+",\s*"state":/;
 
-/** A string, whose end may be missing, or a sign. */
+/** Matches a possibly unterminated string, or a punctuation character. */
 const TOKEN = /"(?:[^"\\]|\\.)*(?:"|$)|[{}[\]:,]/gs;
 
 const LEVELS: ReadonlyMap<string, number> = new Map([
@@ -66,11 +66,11 @@ function inJson(text: string): Recognized | undefined | 'unclear' {
   return 'unclear';
 }
 
-/** A clock in the first object of a log in JSON, and what only an export of spans has. */
+/** Fields that identify a JSON log with vector clocks, or a span export. */
 const CLOCK_FIELD = /"(?:vector[_-]?|v)?(?:clock|c)" ?: ?\{\s*"[^"]*" ?: ?\d+\s*[,}]/i;
 const SPAN_FIELD = /"(?:resourceSpans|spanID)"\s*:/;
 
-/** What gives spans away also among other text: OTLP, Zipkin, Go, Python and Node. */
+/** Identifies spans even among other text: OTLP, Zipkin, Go, Python and Node. */
 const SPANS =
   /"(?:endTimeUnixNano|localEndpoint|SpanKind)\\?"\s*:|"SpanKind\.| {2}traceId: \S{0,9}'/;
 
@@ -97,7 +97,7 @@ function isTextExport(text: string): boolean {
   return !text.includes('sameview/') && TEXT_EXPORTERS.some(({ pattern }) => pattern.test(text));
 }
 
-/** What JSON looks like that does not say its format. */
+/** Infers the format of JSON that has no `format` field. */
 function undeclaredJson(text: string): Recognized | undefined {
   const isLog = CLOCK_FIELD.test(text);
   const isExport = SPAN_FIELD.test(text) || (!isLog && SPANS.test(text));
@@ -112,7 +112,7 @@ function declared(name: string, at: Position): Recognized | undefined {
   return format && { name: format, at, isDeclared: true };
 }
 
-/** The first line of a format, in any spelling, below a title or inside of a frame. */
+/** Finds a header line, ignoring case, below a title or inside quoted text. */
 function belowTitle(lines: readonly string[]): Recognized | undefined {
   const line = lines.findIndex((it) => /^[^\w#]*sameview\/[a-z-]+\s+\d/iu.test(it));
   const name = /sameview\/[a-z-]+/i.exec(lines[line] ?? '');
@@ -121,12 +121,10 @@ function belowTitle(lines: readonly string[]): Recognized | undefined {
     : undefined;
 }
 
-/** A vector clock in a log: how many events of each host an event knows. */
+/** Matches a vector clock in a log. */
 const CLOCK = /\{\\?"[^"\n]*" ?: ?\d+[,}]/;
 
-/**
- * Looks at the first line that is not a comment. Runs and logs need no line that names the format.
- */
+/** Detects the format from the first non-comment line. Runs and logs need no header line. */
 function inText(text: string, isStrict: boolean): Recognized | undefined | 'unclear' {
   const lines = text.split('\n').slice(0, -1);
   const index = lines.findIndex((it) => /^\s*[^\s#]/.test(it));
@@ -140,7 +138,7 @@ function inText(text: string, isStrict: boolean): Recognized | undefined | 'uncl
     return { name: 'windows', at, isDeclared: false };
   if (!text.includes('sameview/') && (SPANS.test(text) || /^\s*\[[\s[]*\{\s*"/.test(text)))
     return undeclaredJson(text) ?? 'unclear';
-  // A damaged document of ours has a model, which looks like a clock.
+  // A damaged sameview document contains a model, which looks like a clock.
   const isLog = CLOCK.test(text) && !text.includes('"sameview/');
   if (isLog) return { name: 'log', at: START, isDeclared: false };
   if (isTextExport(text)) return { name: 'spans', at: START, isDeclared: false };

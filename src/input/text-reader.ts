@@ -15,51 +15,51 @@ import type { Reader } from './reader.js';
 import { Reading } from './reading.js';
 
 /**
- * A line of notation as its writer meant it; undefined where that is what it says, and in a strict
- * reading.
+ * Normalises look-alike characters in a line. Returns undefined if nothing changes, or if parsing
+ * is strict.
  */
 export type Meant = (line: TextLine) => TextLine | undefined;
 
-/** More lines do not stand above a text. */
+/** Maximum number of title lines before the header. */
 const MOST_TITLES = 20;
 
 /** Maximum number of times that one line can be wrapped. */
 const MOST_WRAPS = 20;
 
 /**
- * What a text format has of its own. All of them share the rest: `#` begins a comment, empty lines
- * mean nothing, and the first line is `sameview/NAME VERSION`.
+ * The format-specific part of a text format. In every format, `#` starts a comment, blank lines are
+ * ignored, and the first line is `sameview/NAME VERSION`.
  */
 export interface TextGrammar<Result> {
   readonly format: FormatName;
-  /** Whether the first line may be left out. */
+  /** Whether the header line is optional. */
   readonly isFirstLineOptional?: boolean;
-  /** Whether the reader knows the model without the text: then both first lines may be missing. */
+  /** Whether the caller supplies the model, which makes the header and model lines optional. */
   readonly isModelKnown?: boolean;
-  /** How the line with the model is written, in this version; left out: there is none. */
+  /** The grammar of the model line in a version. Omitted if the format has no model line. */
   readonly modelLine?: (version: number) => ModelGrammar;
-  /** Takes the line with the model. */
+  /** Receives the model line. */
   readonly model?: (line: ModelLine) => Diagnostic | undefined;
   /**
-   * Takes one of the other lines. Returns something to stop. Instead of what it cannot read it can
-   * read what was `meant`.
+   * Receives a body line. Returning a result stops the reading. If the line does not parse, the
+   * grammar can retry with the line that `meant` returns.
    */
   line(line: TextLine, meant: Meant): Result | Invalid | undefined;
   /** Joins a wrapped line with the next one. Returns undefined if `next` does not continue it. */
   readonly join?: (line: TextLine, next: TextLine) => TextLine | undefined;
-  /** Takes the text after `#` in a line that has nothing else. */
+  /** Receives the text of a comment-only line. */
   readonly comment?: (text: string) => void;
-  /** Reads the usual lines faster than `line`, with the same result. */
+  /** Parses common lines faster than `line`, with the same result. */
   readonly fastPath?: FastPath;
-  /** Ends the reading. `end` is the place behind the last character that is not blank. */
+  /** Finishes reading. `end` is the position after the last non-blank character. */
   end(end: Position): Result | Invalid;
 }
 
 /** Reads lines straight from bytes, without making strings. */
 export interface FastPath {
-  /** Is called for each chunk, because it may reuse the memory of the previous one. */
+  /** Called for each chunk, because a chunk may reuse the previous chunk's memory. */
   forget(): void;
-  /** Returns the end of the line that begins at `start`, or −1 if it is not a usual line. */
+  /** Returns the end of the line at `start`, or −1 if the fast path cannot handle the line. */
   scan(bytes: Uint8Array, start: number): number;
   /** Takes the line that was just scanned. Returns false if the grammar needs it as text, too. */
   take(bytes: Uint8Array, end: number, line: number): boolean;
@@ -75,7 +75,7 @@ export class TextReader<Result> implements Reader<Result> {
     (bytes, start) => this.grammar.fastPath?.scan(bytes, start) ?? -1,
   );
   #hasBegun = false;
-  /** How the model is written, if its line is the next one. */
+  /** The grammar of the model line, while that line is expected next. */
   #model: ModelGrammar | undefined;
   /** The last line that is not blank. */
   #last = { text: '', number: 1 };
@@ -181,12 +181,12 @@ export class TextReader<Result> implements Reader<Result> {
     return this.#beginLate();
   }
 
-  /** Makes no notes: the line may be a title, or hold names, whose signs stay as they are. */
+  /** Records no notes, because the line may be a title or contain names that must stay intact. */
   #isFirstLine({ text }: TextLine): boolean {
     return /^\s*sameview\//i.test(this.reading.isStrict ? text : asMeant(text, () => undefined));
   }
 
-  /** Reads the lines so far as those of a text that lacks its first line, or also its model. */
+  /** Rereads the lines so far, assuming that the header (and perhaps the model) is missing. */
   #beginLate(): Result | Invalid | undefined {
     this.#hasBegun = true;
     const { format, isModelKnown, modelLine } = this.grammar;
@@ -195,7 +195,10 @@ export class TextReader<Result> implements Reader<Result> {
     const hasModel = /^\s*n *=/i.test(text) && modelLine !== undefined;
     if (this.reading.isStrict || (!hasModel && !isModelKnown))
       return this.#takeFirstLine(lines[0]!);
-    this.reading.note({ line: number, column: indent + 1 }, `"${firstLine(format)}" was missing`);
+    this.reading.note(
+      { line: number, column: indent + 1 },
+      `assumed the missing header "${firstLine(format)}"`,
+    );
     if (hasModel) this.#model = this.grammar.modelLine!(FORMATS[format].latest ?? 1);
     for (const line of lines) {
       const result = this.#take(line);
@@ -204,26 +207,26 @@ export class TextReader<Result> implements Reader<Result> {
     return undefined;
   }
 
-  /** Only a line that begins with a colour loses its colours: a name keeps all its characters. */
+  /** Strips colour codes only if the line starts with one, so that names stay intact. */
   #uncoloured(text: string, at: Position): string {
     return text[0] === '\x1b' ? withoutColours(text, at, this.reading) : text;
   }
 
-  /** A line without the signs that mail programs put before what they quote. */
+  /** Strips the `>` prefix that email clients add to quoted lines. */
   #unquoted(text: string, number: number): string {
     if (text[0] !== '>' || this.reading.isStrict) return text;
-    this.reading.note({ line: number, column: 1 }, '> was left out');
+    this.reading.note({ line: number, column: 1 }, 'ignored the quote marker >');
     return text.replace(/^[>\s]+/, ({ length }) => ' '.repeat(length));
   }
 
-  /** A line that puts a text into a frame, as in Markdown. */
+  /** Whether the line is a Markdown code fence. */
   #isFence({ text, indent, number }: TextLine): boolean {
     if (this.reading.isStrict || !/^\s*```\w*$/.test(text)) return false;
-    this.reading.note({ line: number, column: indent + 1 }, '``` was left out');
+    this.reading.note({ line: number, column: indent + 1 }, 'ignored the code fence ```');
     return true;
   }
 
-  /** Notes a line that stands above the text, until its first line comes. */
+  /** Collects a line that precedes the header. */
   #isTitle(line: TextLine): boolean {
     const { text, indent } = line;
     const isText = !this.reading.isStrict && !this.grammar.isFirstLineOptional;
@@ -253,7 +256,7 @@ export class TextReader<Result> implements Reader<Result> {
     const [title] = this.#titles;
     if (title === undefined) return;
     const at = { line: title.number, column: title.indent + 1 };
-    this.reading.note(at, 'what stands above the first line of the format was left out');
+    this.reading.note(at, 'ignored the text above the header');
   }
 
   #takeModel(line: TextLine, grammar: ModelGrammar): Result | Invalid | undefined {
@@ -266,7 +269,7 @@ export class TextReader<Result> implements Reader<Result> {
     return fault && refused(fault);
   }
 
-  /** The model, or what is wrong with it as it is written. */
+  /** Parses the model line. Errors refer to the line as it was written. */
   #readModel(line: TextLine, grammar: ModelGrammar): ModelLine | Invalid {
     const model = readModelLine(line, grammar);
     if (model.kind === 'model' || this.reading.isStrict) return model;
@@ -276,7 +279,7 @@ export class TextReader<Result> implements Reader<Result> {
   }
 }
 
-/** `N = 3, F = 1` as `n=3   f=1`: keys keep their places. */
+/** Rewrites `N = 3, F = 1` as `n=3   f=1`, keeping each key in its column. */
 function modelAsMeant(text: string): string {
   return text
     .toLowerCase()
@@ -284,7 +287,7 @@ function modelAsMeant(text: string): string {
     .replaceAll(/(\s{0,9})=(\s{0,9})([^\s=]+)/g, '=$3$1$2');
 }
 
-/** Decodes a line. Its comment is ignored, so that may be in any encoding. */
+/** Decodes a line. The comment is ignored, so it may be in any encoding. */
 function decodeLine(bytes: Uint8Array, at: Position, reading: Reading): Decoded | Invalid {
   const decoded = decode(bytes, at);
   if (decoded.kind === 'text') return decoded;

@@ -5,13 +5,10 @@ import { list } from '../text/list.js';
 import type { Diagnostic } from './diagnostic.js';
 import type { Located } from './located.js';
 
-/**
- * Finds the first place where a JSON value does not follow a schema (2020-12); undefined if there
- * is none.
- */
+/** Returns the first violation of a JSON Schema (2020-12), or undefined if the value is valid. */
 export type Validate = (json: Located) => Diagnostic | undefined;
 
-/** A validator for `schema`. `hint` tells a person where to find out more. */
+/** Creates a validator for `schema`. `hint` is added to every diagnostic. */
 export function validator(schema: object, hint: string): Validate {
   // Compiling takes longer than reading most files, and some programs validate nothing.
   let compiled: ValidateFunction | undefined;
@@ -21,10 +18,10 @@ export function validator(schema: object, hint: string): Validate {
   };
 }
 
-/** Ajv is loaded when it is needed: that takes longer than to load all else of the library. */
+/** Loads Ajv lazily, because it takes longer to load than the rest of the library. */
 function compile(schema: object): ValidateFunction {
   const ajv: typeof import('ajv/dist/2020.js') = createRequire(import.meta.url)('ajv/dist/2020.js');
-  // The schemas are ours, and a test validates them: compiling the meta-schema takes longest.
+  // Compiling the meta-schema is slow, and a test already validates our schemas.
   return new ajv.Ajv2020({ strict: true, validateSchema: false }).compile(schema);
 }
 
@@ -35,14 +32,14 @@ function explain(json: Located, error: ErrorObject, hint: string): Diagnostic {
     return {
       code: 'format.schema',
       at: json.at([...path, extra]),
-      message: `the field ${quote(extra)} is not known here`,
+      message: `unknown field ${quote(extra)}`,
       hint,
     };
   const message = `${nameOf(path)} ${wordsFor(error)}`;
   return { code: 'format.schema', at: json.at(path), message, hint };
 }
 
-/** What a schema demands, in words that need no knowledge of schemas. */
+/** Describes a violation without JSON Schema jargon. */
 function wordsFor({ keyword, params, propertyName, message }: ErrorObject): string {
   const limit = String(params['limit']);
   if (propertyName !== undefined) return `cannot have the field ${quote(propertyName)}`;
@@ -55,7 +52,7 @@ function wordsFor({ keyword, params, propertyName, message }: ErrorObject): stri
         'or',
       )}`;
     case 'required':
-      return `lacks the field ${quote(params['missingProperty'])}`;
+      return `is missing the field ${quote(params['missingProperty'])}`;
     case 'type':
       return `must be ${TYPES[String(params['type'])]}`;
     case 'minimum':
@@ -65,30 +62,31 @@ function wordsFor({ keyword, params, propertyName, message }: ErrorObject): stri
     case 'minItems':
     case 'minProperties':
     case 'minLength':
-      return limit === '1' ? 'must not be empty' : `must have at least ${limit} parts`;
+      if (limit === '1') return 'must not be empty';
+      return `must have at least ${limit} ${keyword === 'minLength' ? 'characters' : 'entries'}`;
     case 'maxItems':
-      return `must have at most ${limit} parts`;
+      return `must have at most ${limit} entries`;
     case 'pattern':
-      return 'is not written in the right form';
+      return 'has an invalid format';
     default:
       return String(message);
   }
 }
 
 const TYPES: Readonly<Record<string, string>> = {
-  integer: 'a whole number',
+  integer: 'an integer',
   number: 'a number',
-  string: 'a text in quotes',
-  array: 'a list: [ … ]',
-  object: 'an object: { … }',
+  string: 'a string',
+  array: 'an array',
+  object: 'an object',
   boolean: 'true or false',
   null: 'null',
 };
 
-/** The last key, with the indices behind it: `reaches[1]`. */
+/** The last key and any indices after it, such as `reaches[1]`. */
 function nameOf(path: readonly string[]): string {
   const key = path.findLastIndex((it) => !/^\d+$/.test(it));
-  return `${path[key] ?? 'this'}${path
+  return `${path[key] ?? 'the value'}${path
     .slice(key + 1)
     .map((index) => `[${index}]`)
     .join('')}`;

@@ -10,14 +10,14 @@ import type { ChainSink } from '../lower-bound/chain/format/result.js';
 import { ChainGrammar } from '../lower-bound/chain/format/text.js';
 import { parseExecution } from '../lower-bound/chain/notation.js';
 
-/** An execution of a chain and its place. Lines and columns count from 0, as editors do. */
+/** An execution in a chain, and its position. Lines and columns count from 0, as in LSP. */
 export interface ExecutionLine {
   readonly line: number;
   readonly execution: Execution;
   readonly columnOf: (path: Path) => number;
 }
 
-/** The witness in a line, or the empty place behind `~` where one can stand. */
+/** The witness on a line, or the empty position after `~` where a witness can be inserted. */
 export interface WitnessPlace {
   readonly line: number;
   readonly start: number;
@@ -26,7 +26,7 @@ export interface WitnessPlace {
   readonly witness: number | undefined;
 }
 
-/** Two executions one after the other, compared process by process. */
+/** Two consecutive executions, compared process by process. */
 export interface LinkInText {
   readonly before: Execution;
   readonly after: Execution;
@@ -34,12 +34,12 @@ export interface LinkInText {
   readonly witnesses: readonly number[];
 }
 
-/** A model, and the number that its first process has in the text. */
+/** A model, and the number that the document gives to the first process. */
 export interface TextModel extends Model {
   readonly first: number;
 }
 
-/** The model of a chain, which stands at its beginning; undefined if that cannot be read. */
+/** Reads the model at the top of a chain. Returns undefined if it does not parse. */
 export function modelIn(document: TextDocument): TextModel | undefined {
   let model: Model | undefined;
   const sink: ChainSink = {
@@ -55,7 +55,7 @@ export function modelIn(document: TextDocument): TextModel | undefined {
   return model && { ...model, first: grammar.reading.first };
 }
 
-/** The execution in a line, if one of this model stands there. */
+/** Returns the execution on a line, if it is valid in the model. */
 export function executionIn(
   document: TextDocument,
   model: TextModel,
@@ -82,7 +82,7 @@ export function executionAbove(
   return undefined;
 }
 
-/** Where the witness of the link stands that leads to the execution in a line. */
+/** Locates the witness of the link that ends on a line. */
 export function witnessIn(document: TextDocument, line: number): WitnessPlace | undefined {
   const [, before, name = ''] = LINK.exec(lineOf(document, line)) ?? [];
   if (before === undefined) return undefined;
@@ -93,7 +93,7 @@ export function witnessIn(document: TextDocument, line: number): WitnessPlace | 
 
 const LINK = /^(\s*~)(p\d*)?[ \t]*/;
 
-/** The link that leads to the execution in a line, if both its executions can be read. */
+/** Returns the link that ends on a line, if both of its executions parse. */
 export function linkTo(
   document: TextDocument,
   model: TextModel,
@@ -106,7 +106,7 @@ export function linkTo(
   return result.kind === 'invalid' ? undefined : { before, after, ...result };
 }
 
-/** A line without its end. */
+/** Returns a line without its terminator. */
 export function lineOf(document: TextDocument, line: number): string {
   const range = { start: { line, character: 0 }, end: { line: line + 1, character: 0 } };
   return document.getText(range).replace(/[\r\n]+$/, '');

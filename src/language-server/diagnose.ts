@@ -13,7 +13,7 @@ import { readProof } from '../lower-bound/proof/format/read.js';
 import { lineOf } from './chain-text.js';
 import { inSteps, pieces } from './in-steps.js';
 
-/** The formats that the server knows. The endings of files are called the same. */
+/** The supported formats. Each name is also the file extension. */
 const DIAGNOSES = { chain: ofChain, proof: ofProof, run: ofRun, windows: ofWindows } as const;
 
 type EditedFormat = keyof typeof DIAGNOSES;
@@ -21,8 +21,8 @@ type EditedFormat = keyof typeof DIAGNOSES;
 const FORMATS = Object.keys(DIAGNOSES) as readonly EditedFormat[];
 
 /**
- * All that is wrong with a text in this format.
- * @throws the reason of `signal`, when the answer is no longer needed
+ * Returns all diagnostics for a text in the given format.
+ * @throws the reason of `signal` if the request is cancelled
  */
 export async function diagnose(
   text: string,
@@ -47,7 +47,7 @@ async function ofChain(input: Input): Promise<readonly Diagnostic[]> {
   });
 }
 
-/** A proof for all n and f has to be read only: no model is better than another one. */
+/** A proof without a model is only parsed, because there is no obvious model to check it in. */
 async function ofProof(input: Input, signal: AbortSignal): Promise<readonly Diagnostic[]> {
   const read = await readProof(input);
   if (read.kind === 'invalid') return [read.diagnostic];
@@ -67,7 +67,7 @@ async function ofWindows(input: Input): Promise<readonly Diagnostic[]> {
   return fault ? [fault] : [];
 }
 
-/** A diagnostic as an editor marks it: from its place to the end of the word there. */
+/** Converts a diagnostic for the editor, with a range that extends to the end of the word. */
 export function marked(
   { code, at = { line: 1, column: 1 }, message, hint }: Diagnostic,
   document: TextDocument,
@@ -76,7 +76,7 @@ export function marked(
   const text = lineOf(document, line);
   const start = at.column - 1;
   const word = /^[^\s#]+/.exec(text.slice(start))?.[0] ?? '';
-  // Behind the last word there is nothing to mark, so the character before it is.
+  // At the end of a line there is nothing to mark, so mark the preceding character.
   const from = word === '' ? Math.max(0, start - 1) : start;
   return {
     range: {
@@ -90,7 +90,7 @@ export function marked(
   };
 }
 
-/** The format that a text names in its first line, else that of the file's ending. */
+/** Returns the format that the header declares, falling back to the file extension. */
 export function formatOf(document: TextDocument): EditedFormat {
   const start = document.getText({ start: START, end: { line: MOST_COMMENTS, character: 0 } });
   const [, named] = /^(?:\s*#.*\n)*\s*sameview\/(\w+)/.exec(start) ?? [];

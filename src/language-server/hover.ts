@@ -21,7 +21,7 @@ import {
 import { formatOf } from './diagnose.js';
 import { inSteps, pieces } from './in-steps.js';
 
-/** What is known about a place of a text; null if nothing is. */
+/** Returns the hover text for a position, or null if there is none. */
 export async function hover(
   document: TextDocument,
   position: Position,
@@ -40,8 +40,8 @@ const WORDS = {
 } as const;
 
 /**
- * On a process of an execution: what it sees there. On the witness of a link: which processes can
- * tell the two executions apart, and how.
+ * Hovering over a process shows its view. Hovering over a witness shows which processes can
+ * distinguish the two executions, and how.
  */
 async function chainWords(
   document: TextDocument,
@@ -75,7 +75,7 @@ async function viewWords(
   return renderProcessView(processView(model, execution, known, process), model.first);
 }
 
-/** The process whose input or failure stands in this column. */
+/** Returns the process whose input or failure is at this column. */
 function processAt(
   { execution: { inputs, crashes, omissions = [] }, columnOf }: ExecutionLine,
   column: number,
@@ -90,7 +90,7 @@ function processAt(
   return before.sort((a, b) => b.start - a.start)[0]?.process;
 }
 
-/** Where a lemma is used: what it says, with the comment above it. */
+/** Hovering over a lemma call shows the lemma's statement and its comment. */
 async function lemmaWords(
   document: TextDocument,
   { line, character }: Position,
@@ -108,7 +108,7 @@ function wordAt(text: string, column: number, words: RegExp): string | undefined
   return found.find(({ 0: word, index }) => index <= column && column <= index + word.length)?.[0];
 }
 
-/** On a double: which doubles it hears. In a window also which processes lie there. */
+/** Hovering over a double shows whom it hears and, in a window, which processes are Byzantine. */
 async function doubleWords(
   document: TextDocument,
   { line, character }: Position,
@@ -124,13 +124,13 @@ async function doubleWords(
   const hears = `${name} hears ${double.hears.map((it) => names[it]).join(' ')}`;
   const members = text.match(words)!.map((it) => names.indexOf(it));
   const isWindow = members.every((it) => it in doubles);
-  return isWindow ? `${hears}\nIn this window ${liarWords(read.proof, members)}.` : hears;
+  return isWindow ? `${hears}\nIn this window, ${liarWords(read.proof, members)}.` : hears;
 }
 
-/** More steps of a rollback are of no help. */
+/** Maximum number of rollback steps to show. */
 const MOST_STEPS = 12;
 
-/** On the line of a process in a run: how far all processes go back if it crashes in the end. */
+/** Hovering over a process in a run shows the rollback that follows if it crashes at the end. */
 async function rollbackOf(
   document: TextDocument,
   { line }: Position,

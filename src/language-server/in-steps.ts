@@ -5,10 +5,13 @@ import type { Work } from '../work.js';
 /** Milliseconds of work before other requests are answered. */
 const STRETCH = 20;
 
-/** The most bytes that are handed on at once. One line of a chain can take long to check. */
+/** Maximum chunk size in bytes. It is small because one line of a chain can be slow to check. */
 const PIECE = 1 << 12;
 
-/** Does long work, and answers other requests in between. @throws the reason of `signal` */
+/**
+ * Runs long work, pausing so that other requests can be answered.
+ * @throws the reason of `signal`
+ */
 export async function inSteps<T>(work: Work<T>, signal: AbortSignal): Promise<T> {
   const pause = pauses(signal);
   for (let step = work.next(); ; step = work.next()) {
@@ -17,7 +20,7 @@ export async function inSteps<T>(work: Work<T>, signal: AbortSignal): Promise<T>
   }
 }
 
-/** The same for a caller that reads a text as its bytes arrive. */
+/** Like `inSteps`, for a caller that consumes text as a byte stream. */
 export async function* pieces(text: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   const bytes = bytesOf(text);
   const pause = pauses(signal);
@@ -27,7 +30,7 @@ export async function* pieces(text: string, signal: AbortSignal): AsyncGenerator
   }
 }
 
-/** Gives a function that lets others work when it is time for that. */
+/** Returns a function that yields to the event loop once the time slice is used up. */
 function pauses(signal: AbortSignal): () => Promise<void> {
   let last = performance.now();
   return async () => {

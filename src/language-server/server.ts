@@ -34,8 +34,8 @@ const CAPABILITIES: InitializeResult = {
 };
 
 /**
- * Answers an editor in the Language Server Protocol until it says goodbye or goes away. Tells
- * whether it has said goodbye in good order.
+ * Serves the Language Server Protocol until the editor exits or disconnects. Resolves to whether
+ * the shutdown was orderly.
  */
 export function serve(input: Readable, output: Writable): Promise<boolean> {
   let unwatch = (): void => undefined;
@@ -81,7 +81,7 @@ function answerQuestions(connection: Connection, documents: TextDocuments<TextDo
   });
 }
 
-/** Checks a document at every change, and stops a check whose text has changed since. */
+/** Checks a document on every change, and cancels checks of outdated versions. */
 function tellDiagnostics(connection: Connection, documents: TextDocuments<TextDocument>): void {
   const checks = new Map<string, AbortController>();
   documents.onDidChangeContent(async ({ document }) => {
@@ -113,8 +113,8 @@ function signalOf(token: CancellationToken): AbortSignal {
 type Next = (message: Message) => void | Promise<void>;
 
 /**
- * Hands on what an editor says between `initialize` and `shutdown`. As the protocol demands, all
- * other requests are refused, and of the notifications only `exit` counts then.
+ * Forwards the editor's messages between `initialize` and `shutdown`. Outside that period, the
+ * protocol requires rejecting other requests and dropping all notifications except `exit`.
  */
 class EditorSession {
   #state: 'new' | 'open' | 'over' = 'new';
@@ -139,17 +139,17 @@ class EditorSession {
 }
 
 const REFUSALS = {
-  new: { code: ErrorCodes.ServerNotInitialized, message: 'the first request is "initialize"' },
-  open: { code: ErrorCodes.InvalidRequest, message: 'the server is initialized already' },
-  over: { code: ErrorCodes.InvalidRequest, message: 'the server was asked to shut down' },
+  new: { code: ErrorCodes.ServerNotInitialized, message: 'the first request must be "initialize"' },
+  open: { code: ErrorCodes.InvalidRequest, message: 'the server is already initialized' },
+  over: { code: ErrorCodes.InvalidRequest, message: 'the server is shutting down' },
 } as const;
 
-/** Milliseconds between two looks. */
+/** The polling interval in milliseconds. */
 const INTERVAL = 1000;
 
 /**
- * Calls `gone` once the editor's process has ended: another process may hold the server's input
- * open. Gives a function that stops the watch.
+ * Calls `gone` when the editor's process exits, because another process may keep the server's input
+ * open. Returns a function that stops watching.
  */
 function watchEditor(id: number | null, gone: () => void): () => void {
   if (typeof id !== 'number') return () => undefined;
@@ -163,7 +163,7 @@ function isAlive(id: number): boolean {
   try {
     return process.kill(id, 0);
   } catch (error) {
-    // It belongs to another user.
+    // The process exists but belongs to another user.
     return (error as NodeJS.ErrnoException).code === 'EPERM';
   }
 }

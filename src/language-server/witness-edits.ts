@@ -13,8 +13,8 @@ import type { TextModel } from './chain-text.js';
 import { executionAbove, linkTo, modelIn, type WitnessPlace, witnessIn } from './chain-text.js';
 
 /**
- * Behind `~`, the witnesses that hold. Where the execution is still to be written, those processes
- * that are correct in the one above.
+ * Completes the valid witnesses after `~`. If the line has no execution yet, offers the processes
+ * that are correct in the previous execution.
  */
 export function completeWitness(
   document: TextDocument,
@@ -24,7 +24,9 @@ export function completeWitness(
   const model = place && modelIn(document);
   if (!model || character < place.start || character > place.end) return [];
   const link = linkTo(document, model, line);
-  const detail = link ? 'sees the same in both executions' : 'is correct in the execution above';
+  const detail = link
+    ? 'has the same view in both executions'
+    : 'is correct in the previous execution';
   const processes = link ? link.witnesses : correctAbove(document, model, line);
   return processes
     .map((it) => it + model.first)
@@ -44,12 +46,12 @@ function correctAbove(document: TextDocument, model: TextModel, line: number): r
   return [...execution.inputs.keys()].filter((process) => !faulty.has(process));
 }
 
-/** More than these are of no help. */
+/** Maximum number of quick fixes to offer. */
 const MOST_OFFERED = 3;
 
 /**
- * Makes the link right that leads to the execution in the first line of a range: names a witness
- * that holds, where there is one, and the link names another one or none.
+ * Offers quick fixes for the link on the first line of a range, if its witness is wrong or missing
+ * and a valid one exists.
  */
 export function repairLink(document: TextDocument, { start }: Range): readonly CodeAction[] {
   const place = witnessIn(document, start.line);
@@ -67,16 +69,14 @@ function repairs(
   const isWrong = place.witness !== undefined;
   if (isWrong && witnesses.includes(place.witness)) return [];
   return witnesses.slice(0, MOST_OFFERED).map((process, i) => ({
-    title: isWrong
-      ? `Make this link right: its witness is p${process}`
-      : `Name the witness p${process}`,
+    title: isWrong ? `Use p${process} as the witness` : `Add p${process} as the witness`,
     kind: isWrong ? CodeActionKind.QuickFix : CodeActionKind.RefactorRewrite,
     isPreferred: i === 0,
     edit: { changes: { [document.uri]: [replacement(place, `p${process}`)] } },
   }));
 }
 
-/** Writes another witness into its place. */
+/** Creates the edit that replaces the witness. */
 function replacement({ line, start, end }: WitnessPlace, newText: string): TextEdit {
   return {
     range: { start: { line, character: start }, end: { line, character: end } },

@@ -5,35 +5,35 @@ import type { PictureWidth } from './pictures/width.js';
 import type { Style } from './style.js';
 
 /**
- * What a command found out or made. It knows nothing of options and terminals: whatever shows it
- * chooses a form. A form is computed when it is asked for.
+ * The result of a command, independent of options and terminals. The caller chooses an output form,
+ * and each form is computed on demand.
  */
 export interface Answer {
-  /** The exit code of a command follows from it. */
+  /** Determines the exit code. */
   readonly outcome: 'holds' | 'fails' | 'invalid' | 'incomplete';
-  /** For a person. */
+  /** The human-readable form. */
   readonly text?: (screen: Screen) => Content;
-  /** For a program. */
+  /** The machine-readable form. */
   readonly data?: object;
-  /** For tools that collect results: one for each file, algorithm or case that was judged. */
+  /** For reporters: one finding per file, algorithm or case that was checked. */
   readonly findings?: readonly Finding[];
   readonly picture?: () => Drawable;
-  /** What the command has made, already in the format that was asked for. */
+  /** The generated document, already in the requested format. */
   readonly document?: Content;
-  /** The same for a web page, which can be printed as PDF. */
+  /** A generated web page, which can also be printed as PDF. */
   readonly page?: string;
-  /** Why something is missing from the output. It is kept apart, on standard error. */
+  /** Explains missing output. It is written to standard error. */
   readonly error?: (screen: Screen) => Content;
-  /** What it can also be written as, by the names of formats. */
+  /** Alternative documents, by format name. */
   readonly documents?: Readonly<Record<string, () => Content>>;
 }
 
-/** A text, or one that is written while it is made, because it can be longer than memory. */
+/** A string, or text that is streamed because it may not fit in memory. */
 export type Content = string | Pieces;
 
 /**
- * The pieces of a long text. Bytes are written before the next piece but one is made. `done` counts
- * in the unit of the task; by default it is the number of pieces.
+ * Streamed text. A byte chunk is written before the next chunk but one is produced. `done` reports
+ * progress in the task's unit, and defaults to the number of chunks.
  */
 export interface Pieces {
   readonly task: TaskDescription;
@@ -41,29 +41,29 @@ export interface Pieces {
   readonly done?: () => number;
 }
 
-/** What a person reads an answer on; `width` is left out where lines can have any length. */
+/** The display that text is rendered for. `width` is omitted if lines can be any length. */
 export interface Screen {
   readonly style: Style;
   readonly width?: PictureWidth;
 }
 
 /**
- * `source` is the file or argument that was judged: either it holds, or this is wrong with it.
- * `verdict` is the conclusion in a word or two; left out: accepted.
+ * The result for one file or argument (`source`): either a conclusion or a diagnostic. `verdict`
+ * summarises the conclusion in a word or two, and defaults to "accepted".
  */
 export type Finding =
   | { readonly source: string; readonly conclusion: string; readonly verdict?: string }
   | { readonly source: string; readonly diagnostic: Diagnostic };
 
-/** What tools that collect results are told of an answer. */
+/** The part of an answer that reporters receive. */
 export interface Report {
-  /** As in "recover line". */
+  /** The command's name, such as "recover line". */
   readonly command: string;
   readonly data: object;
   readonly findings: readonly Finding[];
 }
 
-/** The answers about several files, as one. The worst outcome counts. */
+/** Combines the answers for several files. The worst outcome wins. */
 export function answerToAll(answers: readonly [Answer, ...Answer[]]): Answer {
   const [first, ...others] = answers;
   if (others.length === 0) return first;

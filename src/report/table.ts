@@ -1,10 +1,10 @@
 import stringWidth from 'fast-string-width';
 import { type Meaning, PLAIN, type Style } from './style.js';
 
-/** The words of a cell, with their meaning where it is to be marked. */
+/** The text of a cell, optionally with a meaning for the style to mark. */
 export type Cell = string | { readonly words: string; readonly meaning: Meaning };
 
-/** Rows of cells in aligned columns, indented by two. */
+/** Formats rows as aligned columns, indented by two spaces. */
 export function columns(rows: readonly (readonly Cell[])[], style: Style = PLAIN): string {
   const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => widthOf(row[i]))));
   const line = (row: readonly Cell[]): string =>

@@ -1,4 +1,4 @@
-/** The word that was probably meant, if one differs by few letters. */
+/** Returns the most similar word, or undefined if none is close enough. */
 export function closest(meant: string, words: Iterable<string>): string | undefined {
   let [best, least]: [string | undefined, number] = [undefined, 1 + Math.ceil(meant.length / 4)];
   for (const word of words) {
@@ -8,7 +8,7 @@ export function closest(meant: string, words: Iterable<string>): string | undefi
   return best;
 }
 
-/** How many letters must be added, left out or replaced: row by row, after Wagner and Fischer. */
+/** Computes the edit distance with the Wagner–Fischer algorithm. */
 function lettersBetween(one: string, other: string): number {
   let row = Array.from({ length: other.length + 1 }, (_, i) => i);
   for (const letter of one.slice(0, 100)) {

@@ -1,4 +1,4 @@
-/** The word that goes with a number: `one` or `many`, as in `is` or `are`. */
+/** Chooses the singular or plural form for a number, such as `is` or `are`. */
 export function plural(n: number | bigint, one: string, many = pluralOf(one)): string {
   return n === 1 || n === 1n ? one : many;
 }
@@ -8,7 +8,7 @@ export function count(n: number | bigint, one: string, many?: string): string {
   return `${n} ${plural(n, one, many)}`;
 }
 
-/** The same for large numbers: `26,166 links`, `4.38 · 10^191 links`. */
+/** Like `count`, for large numbers: `26,166 links`, `4.38 · 10^191 links`. */
 export function groupedCount(n: number | bigint, one: string, many?: string): string {
   return `${abbreviated(BigInt(n))} ${plural(n, one, many)}`;
 }
@@ -18,14 +18,14 @@ function pluralOf(noun: string): string {
 }
 
 /**
- * A whole number as people read it: 1,234,567. Without the language tables of `toLocaleString`,
- * whose first use costs more than some answers.
+ * Formats an integer with thousands separators. Avoids `toLocaleString`, whose first call takes
+ * longer than some commands do.
  */
 export function grouped(number: bigint | number): string {
   return String(number).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** The same; of a number with more than 30 digits only the first three and how many there are. */
+/** Like `grouped`, but uses scientific notation for numbers with more than 30 digits. */
 export function abbreviated(number: bigint): string {
   const digits = String(number);
   if (digits.length <= 30) return grouped(number);
@@ -35,7 +35,7 @@ export function abbreviated(number: bigint): string {
 const WORDS: readonly string[] = ['first', 'second', 'third'];
 const SUFFIXES: readonly string[] = ['th', 'st', 'nd', 'rd'];
 
-/** The place of a thing in a list: `first`, `second`, `third`, `4th`, `21st`. */
+/** Formats an ordinal: `first`, `second`, `third`, `4th`, `21st`. */
 export function ordinal(place: number): string {
   const isTeen = Math.floor(place / 10) % 10 === 1;
   const suffix = (isTeen ? undefined : SUFFIXES[place % 10]) ?? 'th';
@@ -45,8 +45,8 @@ export function ordinal(place: number): string {
 const PREFIX = { process: 'p', server: 'p', round: '' };
 
 /**
- * All that there are, by their numbers: `the processes are p0 to p3`, `the rounds are 1 and 2`,
- * `the only round is 1`, `there are no rounds`.
+ * Describes a valid range: `the processes are p0 to p3`, `the rounds are 1 and 2`, `the only round
+ * is 1`, `there are no rounds`.
  */
 export function range(thing: keyof typeof PREFIX, first: number, last: number): string {
   const [from, to] = [PREFIX[thing] + first, PREFIX[thing] + last];

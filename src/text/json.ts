@@ -7,7 +7,7 @@ export function jsonDocument(data: object): string {
   return `${visibleJson(text)}\n`;
 }
 
-/** Data as JSON that does not depend on the order in which an object has its fields. */
+/** Serialises data with sorted keys, so that the result does not depend on field order. */
 export function sortedJson(data: unknown): string {
   return JSON.stringify(data, (_, it: unknown) =>
     typeof it === 'object' && it !== null && !Array.isArray(it)
@@ -17,8 +17,8 @@ export function sortedJson(data: unknown): string {
 }
 
 /**
- * JSON, with escapes for characters that are not visible but may stand in a string, and
- * for `##vso[`, which a CI service obeys wherever it stands.
+ * Escapes invisible characters in JSON, and also `##vso[`, which a CI service treats as a command
+ * wherever it appears.
  */
 function visibleJson(json: string): string {
   return json.replace(INVISIBLE, escaped);
@@ -26,7 +26,7 @@ function visibleJson(json: string): string {
 
 const INVISIBLE = /[\u007f-\u009f\u2028\u2029\p{Cf}]|(?<=#)#(?=\w*\[)/gu;
 
-/** Beyond the first 65,536 characters JSON writes two numbers for one. */
+/** JSON escapes a character outside the Basic Multilingual Plane as a surrogate pair. */
 function escaped(character: string): string {
   return Array.from(
     { length: character.length },
@@ -35,8 +35,8 @@ function escaped(character: string): string {
 }
 
 /**
- * The same document in pieces, for data of which one list does not fit into memory: `items` become
- * the last member, `key`.
+ * Like `jsonDocument`, but streams a list that may not fit in memory. `items` become the last
+ * member, named `key`.
  */
 export function* jsonPieces(data: object, key: string, items: Iterable<object>): Generator<string> {
   yield `${jsonDocument(data).slice(0, -'\n}\n'.length)},\n  "${key}": [`;
@@ -48,10 +48,7 @@ export function* jsonPieces(data: object, key: string, items: Iterable<object>):
   yield '\n  ]\n}\n';
 }
 
-/**
- * A whole number as JSON carries it without loss: as a number while every reader keeps it exact,
- * beyond that as a string.
- */
+/** Represents an integer losslessly: as a number if it is a safe integer, otherwise as a string. */
 export function exactNumber(count: number | bigint): number | string {
   return count <= Number.MAX_SAFE_INTEGER ? Number(count) : String(count);
 }

@@ -1,4 +1,4 @@
-/** `p1`, `p1 and p2`, `p1, p2 and p3`; or with another word than "and". */
+/** Joins names: `p1`, `p1 and p2`, `p1, p2 and p3`. The conjunction can be changed. */
 export function list(names: readonly string[], last: 'and' | 'or' = 'and'): string {
   const [final = '', ...others] = names.toReversed();
   return others.length === 0 ? final : `${others.toReversed().join(', ')} ${last} ${final}`;

@@ -1,4 +1,4 @@
-/** Characters that word processors put in the place of others, and what to write instead. */
+/** Characters that word processors substitute, with their names and plain equivalents. */
 const LOOKALIKES: Readonly<Record<string, readonly [name: string, write: string]>> = {
   '\u223c': ['a tilde operator', '~'],
   '\u02dc': ['a small tilde', '~'],
@@ -27,26 +27,29 @@ const LOOKALIKES: Readonly<Record<string, readonly [name: string, write: string]
   '\u00d7': ['a multiplication sign', 'x'],
 };
 
-/** A character that looks like another one: where it is, and what to do about it. */
+/** The offset of a look-alike character, and a message that says how to fix it. */
 export interface Lookalike {
   readonly offset: number;
   readonly message: string;
 }
 
-/** The first such character in a text, from an offset on. */
+/** Finds the first look-alike character at or after an offset. */
 export function lookalikeIn(text: string, from = 0): Lookalike | undefined {
   for (const { 0: character, index } of text.slice(from).matchAll(/[^\0-\x7f]/gu)) {
     const [name, write] = LOOKALIKES[character] ?? compatible(character) ?? [];
     if (name === undefined) continue;
     const code = (character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
     const isVisible = !/[\s\p{Cf}]/u.test(character);
-    const what = `${isVisible ? `${character} is` : 'here is'} ${name} (U+${code})`;
-    return { offset: from + index, message: `${what}: ${write ? `write ${write}` : 'delete it'}` };
+    const what = `${isVisible ? `${character} is` : 'found'} ${name} (U+${code})`;
+    return {
+      offset: from + index,
+      message: `${what}; ${write ? `replace it with ${write}` : 'delete it'}`,
+    };
   }
   return undefined;
 }
 
-/** A text with the characters that were meant. */
+/** Replaces look-alike characters with their plain equivalents. */
 export function withoutLookalikes(text: string): string {
   return text.replace(/[^\0-\x7f]/gu, (character) => {
     const [, write] = LOOKALIKES[character] ?? compatible(character) ?? [character, character];
@@ -54,17 +57,19 @@ export function withoutLookalikes(text: string): string {
   });
 }
 
-/** Quotation marks, which mean nothing in a notation, and capitals in names of processes. */
+/**
+ * Matches quotation marks, which the notation ignores, and everything that `asMeant` may change.
+ */
 const [QUOTATION, MEANT] = [/["'`“”„‟‘’‚‛«»‹›]/, /[^\0-\x7f]|["'`]|P(?=\d)/gu];
 
-/** Whether something in a text may be meant as something else. */
+/** Whether `asMeant` might change the text. */
 export function hasOtherSigns(text: string): boolean {
   return text.search(MEANT) >= 0;
 }
 
 /**
- * The same for a whole line of notation; `note` is told what was read as what. Visible characters
- * keep their places.
+ * Normalises a line of notation, and calls `note` for each change. Visible characters keep their
+ * positions.
  */
 export function asMeant(text: string, note: (offset: number, message: string) => void): string {
   return text.replace(MEANT, (found, offset: number) => {
@@ -72,13 +77,13 @@ export function asMeant(text: string, note: (offset: number, message: string) =>
     if (plain !== found) {
       const code = (found.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
       const shown = /[\s\p{Cf}]/u.test(found) ? `U+${code}` : found;
-      note(offset, plain.trim() === '' ? `${shown} was left out` : `${shown} was read as ${plain}`);
+      note(offset, plain.trim() === '' ? `ignored ${shown}` : `read ${shown} as ${plain}`);
     }
     return plain;
   });
 }
 
-/** Unicode itself knows the plain form of subscripts, superscripts and wide characters. */
+/** Uses Unicode normalisation for subscripts, superscripts and full-width characters. */
 function compatible(character: string): readonly [name: string, write: string] | undefined {
   const plain = character.normalize('NFKC');
   if (!/^[!-~]$/.test(plain)) return undefined;

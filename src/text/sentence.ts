@@ -1,4 +1,4 @@
-/** Words that begin as a sentence does. */
+/** Capitalises the first letter. */
 export function sentence(words: string): string {
   return `${words.charAt(0).toUpperCase()}${words.slice(1)}`;
 }

@@ -1,15 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { CODES } from '../../src/input/codes.js';
 import { isOfTraces, refresh } from './refresh.js';
 
 const FOLDER = new URL('../../docs/reference/diagnostics/', import.meta.url);
 const PAGES = readdirSync(FOLDER).filter((file) => file !== 'README.md');
-const FILE = /^```(?:text|ts|json) \S+\n[\s\S]*?^```$/gm;
-const EXAMPLE = /^```console\n([\s\S]*?)^```$/m;
-const COMMANDS = /^```sh\n([\s\S]*?)^```$/m;
+const FILE = /^```(text|ts|json|diff) (\S+)\n([\s\S]*?)^```$/gm;
+const COMMANDS = /^```sh\n([\s\S]*?)^```$/gm;
 
-/** What a page says of a code: its meaning, an input that triggers it, and how to mend that. */
+/** A code's entry: its meaning, an example that triggers it, and the fix. */
 interface Section {
   readonly code: string;
   readonly text: string;
@@ -22,7 +21,7 @@ function sectionsOf(page: string): readonly Section[] {
 
 const SECTIONS = PAGES.flatMap(sectionsOf);
 
-/** These take too long, or cannot be triggered by what a person writes. */
+/** These codes take too long to trigger, or cannot be triggered by hand-written input. */
 const WITHOUT_EXAMPLE: readonly string[] = [
   'algorithm.built-in-changed',
   'algorithm.not-comparable',
@@ -56,29 +55,54 @@ test('every code has a section, which begins with its meaning', () => {
   expect(meanings).toHaveLength(expected.length);
 });
 
-test('every section has an example, which triggers its code', () => {
-  const without = SECTIONS.filter(({ code, text }) => {
-    const example = EXAMPLE.exec(text)?.[1] ?? '';
-    return !example.replace(/\s+/g, ' ').includes(code);
-  });
+test('every section has an example, apart from the listed exceptions', () => {
+  const without = SECTIONS.filter(({ text }) => commandsOf(text).length === 0);
   expect(without.map(({ code }) => code).sort()).toEqual([...WITHOUT_EXAMPLE].sort());
 });
 
-test.each(PAGES)('the mended examples of %s have no fault', async (page) => {
-  const fresh = await refresh(sectionsOf(page).map(mended).join('\n'));
-  const found = fresh.split(/^## /m).flatMap((section) => {
-    const output = EXAMPLE.exec(section)?.[1] ?? '';
-    return Object.keys(CODES).some((code) => output.includes(`${code}:`)) ? [output] : [];
+describe.each(PAGES)('%s', (page) => {
+  const sections = sectionsOf(page).filter(({ code }) => !WITHOUT_EXAMPLE.includes(code));
+
+  test('every example triggers its code', async () => {
+    const outputs = await outputsOf(sections, '-', (text) => commandsOf(text)[0]);
+    expect(outputs.filter(({ code, text }) => !text.includes(code))).toEqual([]);
   });
-  expect(found).toEqual([]);
+
+  test('no fixed example triggers any code', async () => {
+    const outputs = await outputsOf(sections, '+', (text) => {
+      const [example, fixed] = commandsOf(text);
+      return fixed ?? (text.includes('```diff') ? example : undefined);
+    });
+    const hasCode = ({ text }: Section) => Object.keys(CODES).some((it) => text.includes(`${it}:`));
+    expect(outputs.filter(hasCode)).toEqual([]);
+  });
 });
 
-/** The section with its files as they are in the end, and then the commands that read them. */
-function mended({ code, text }: Section): string {
-  const [before = '', example, after = ''] = text.split(EXAMPLE);
-  const files = [...before.matchAll(FILE), ...after.matchAll(FILE)].join('\n');
-  const isMended = after.search(FILE) >= 0;
-  const commands = COMMANDS.exec(after)?.[1]?.replace(/^(?=.)/gm, '$ ');
-  const shown = commands ?? (isMended ? example : undefined);
-  return `## \`${code}\`\n\n${files}\n${shown ? `\`\`\`console\n${shown}\`\`\`\n` : ''}`;
+/** The commands of a section: first the example, then the fixed command if there is one. */
+function commandsOf(text: string): readonly string[] {
+  return Array.from(text.matchAll(COMMANDS), ([, commands]) => commands!);
+}
+
+/** Runs the sections in one folder, with one side of each diff, and returns what each prints. */
+async function outputsOf(
+  sections: readonly Section[],
+  side: '-' | '+',
+  commandsIn: (text: string) => string | undefined,
+): Promise<readonly Section[]> {
+  const runnable = sections.map(({ text }) => {
+    const files = Array.from(text.matchAll(FILE), ([, kind, name, body = '']) => {
+      const content = kind === 'diff' ? sideOf(body, side) : body;
+      return content === '' ? '' : `\`\`\`text ${name}\n${content}\`\`\`\n`;
+    });
+    const commands = (commandsIn(text) ?? '').replace(/^.+$/gm, (line) =>
+      line.startsWith('sameview') ? `$ ${line}` : `$ ${line} || true`,
+    );
+    return `${files.join('')}\`\`\`console\n${commands}\`\`\`\n`;
+  });
+  const outputs = [...(await refresh(runnable.join(''))).matchAll(/^```console\n(.*?)^```$/gms)];
+  return sections.map(({ code }, i) => ({ code, text: outputs[i]![1]!.replace(/^\$ .*\n/gm, '') }));
+}
+
+function sideOf(diff: string, side: '-' | '+'): string {
+  return diff.replace(side === '-' ? /^\+.*\n/gm : /^-.*\n/gm, '').replace(/^./gm, '');
 }

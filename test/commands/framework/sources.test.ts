@@ -42,10 +42,12 @@ test('keeps only whole lines from the beginning of a long stream', async () => {
 const CHAIN = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1-p2 # why?\n';
 
 test('quotes standard input, but not in a machine-readable report', async () => {
-  const { stdout } = await sameview(['check', '-'], CHAIN);
+  const { stdout } = await sameview(['check', '-'], { stdin: CHAIN });
   expect(stdout).toContain('\n\n  3 │ 000\n  4 │ ~p2 000 p0@1-p2 # why?\n    │  ^^\n');
   for (const reporter of ['json', 'sarif', 'junit'])
-    expect((await sameview(['check', '-', '--reporter', reporter], CHAIN)).stdout).not.toMatch('│');
+    expect(
+      (await sameview(['check', '-', '--reporter', reporter], { stdin: CHAIN })).stdout,
+    ).not.toMatch('│');
 });
 
 test('quotes an argument', async () => {
