@@ -35,8 +35,8 @@ export function readFirstLine(
   const found = isPlain ? formatCalled(name.toLowerCase()) : undefined;
   if (found !== undefined && found !== format) return refused(otherFormat(found, format, at));
   const fault = found === undefined ? unknownFormat(line, format) : lookalikeFault(line, format);
-  const refusal = fault ?? versionFault(format, version, at);
-  if (refusal) return refused(refusal);
+  const problem = fault ?? versionFault(format, version, at);
+  if (problem) return refused(problem);
   return {
     kind: 'first line',
     version: Number(version),

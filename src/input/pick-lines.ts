@@ -1,5 +1,6 @@
 import { readableText } from './bytes.js';
 import { decode } from './encoding.js';
+import { withoutColours } from './frame.js';
 import { linesOf, type TextSource } from './input.js';
 import { LineCutter, LONGEST } from './lines.js';
 import { Reading } from './reading.js';
@@ -21,9 +22,12 @@ export async function pickLines(
   const cutter = new LineCutter((bytes, start, end, line) => {
     if (!wanted.has(line)) return undefined;
     const content = bytes.subarray(start, end);
-    const decoded = decode(content, { line, column: 1 }, reading);
+    const at = { line, column: 1 };
+    const decoded = decode(content, at, reading);
     const typed = decoded.kind === 'text' ? decoded.text : readableText(content);
-    picked.set(line, line === 1 ? typed.replace(/^\ufeff/, '') : typed);
+    // The readers do not count a byte-order mark or the codes of a coloured line as columns.
+    const bare = line === 1 ? typed.replace(/^\ufeff/, '') : typed;
+    picked.set(line, bare[0] === '\x1b' ? withoutColours(bare, at, reading) : bare);
     kept += content.length;
     return line === last || kept > LONGEST || undefined;
   });

@@ -44,7 +44,7 @@ function fromMarkdown(markdown: string, style: Style): string {
     });
     const title =
       file === '' ? [] : [style.faint(`${file}${isDiff ? ' (- wrong, + fixed)' : ''}:`)];
-    return [...title, ...lines.map((line) => `    ${line}`)].join('\n');
+    return [...title, ...lines.map((line) => `    ${line}`.trimEnd())].join('\n');
   };
   return markdown
     .replace(/\[([^[\]]+)\]\(\.[^)]*\)/g, '$1')

@@ -38,7 +38,13 @@ const CHANGES: Readonly<Record<string, (text: string) => string | Buffer>> = {
   'with capitals in its first line': (text) => text.replace('sameview/chain', 'Sameview/Chain'),
 };
 
-const { exit: EXIT, stdout: VERDICT } = await sameview('check -', { stdin: CHAIN });
+/** Checks a chain. Drops the excerpt from the output, because it shows the text as typed. */
+async function check(stdin: string | Uint8Array, options = ''): ReturnType<typeof sameview> {
+  const result = await sameview(`check -${options}`, { stdin });
+  return { ...result, stdout: result.stdout.replace(/^ +\d* │.*\n/gm, '') };
+}
+
+const { exit: EXIT, stdout: VERDICT } = await check(CHAIN);
 
 test('the chain is read, and its last link is wrong', () => {
   expect([EXIT, VERDICT.split('\n')[0]]).toEqual([
@@ -47,10 +53,13 @@ test('the chain is read, and its last link is wrong', () => {
   ]);
 });
 
-test.each(Object.keys(CHANGES))('a chain %s is judged as it was meant', async (name) => {
-  const stdin = CHANGES[name]!(CHAIN);
-  expect(await sameview('check -', { stdin })).toMatchObject({ exit: EXIT, stdout: VERDICT });
-});
+test.each(Object.keys(CHANGES))(
+  'a chain %s gets the same verdict as the plain chain',
+  async (name) => {
+    const stdin = CHANGES[name]!(CHAIN);
+    expect(await check(stdin)).toMatchObject({ exit: EXIT, stdout: VERDICT });
+  },
+);
 
 test.each(Object.keys(CHANGES).slice(2))('to the letter, a chain %s is refused', async (name) => {
   // Comments may be in any encoding.
@@ -68,8 +77,8 @@ test.each([
   ['with quotation marks', CHAIN.replace('1000 p0@1\n', '“1000 p0@1”\n')],
   ['with its model in the first line', CHAIN.replace('1\nn=4', '1 n=4')],
   ['without its first line', CHAIN.replace('sameview/chain 1\n', '')],
-])('a chain %s is judged as it was meant, and a note says so', async (_, stdin) => {
-  const { exit, stdout, stderr } = await sameview('check -', { stdin });
+])('a chain %s gets the same verdict as the plain chain, with a note', async (_, stdin) => {
+  const { exit, stdout, stderr } = await check(stdin);
   expect([exit, placeless(stdout)]).toEqual([EXIT, placeless(VERDICT)]);
   if (!stdin.includes('1 n=4')) expect(stderr).toMatch(/^<stdin>:\d+:\d+: note: \S/);
 });
@@ -81,18 +90,18 @@ function placeless(text: string): string {
 test('where the model is asked for, a chain may lack it', async () => {
   const stdin = CHAIN.split('\n').slice(3).join('\n');
   expect((await sameview('check - -n 4 -f 1 -r 1', { stdin })).exit).toBe(EXIT);
-  expect((await sameview('check -', { stdin })).exit).toBe(2);
+  expect((await check(stdin)).exit).toBe(2);
 });
 
-test('what was read as what is noted once for each kind, for programs, too', async () => {
+test('each kind of correction is noted once, in JSON too', async () => {
   const stdin = CHAIN.replaceAll('-p', '–p').replaceAll('~', '∼');
   const { stdout, stderr } = await sameview('check - --reporter json', { stdin });
   const notes = [
-    { source: '<stdin>', at: { line: 5, column: 1 }, message: '∼ was read as ~' },
-    { source: '<stdin>', at: { line: 6, column: 14 }, message: '– was read as -' },
+    { source: '<stdin>', at: { line: 5, column: 1 }, message: 'read ∼ as ~' },
+    { source: '<stdin>', at: { line: 6, column: 14 }, message: 'read – as -' },
   ];
   expect(JSON.parse(stdout).notes).toEqual(notes);
-  expect(stderr).toBe('<stdin>:5:1: note: ∼ was read as ~\n<stdin>:6:14: note: – was read as -\n');
+  expect(stderr).toBe('<stdin>:5:1: note: read ∼ as ~\n<stdin>:6:14: note: read – as -\n');
 });
 
 const PROOF = `sameview/proof 1
@@ -103,10 +112,10 @@ theorem:
 
 test.each([
   ['is indented as a whole', PROOF.replaceAll(/^/gm, '    ')],
-  ['stands in a quoted mail', PROOF.replaceAll(/^(?=.)/gm, '>> ')],
+  ['is quoted in an email', PROOF.replaceAll(/^(?=.)/gm, '>> ')],
 ])('a proof that %s is read', async (_, stdin) => {
-  const { exit, stdout } = await sameview('check - -n 3 -f 1 -r 0', { stdin });
-  const meant = await sameview('check - -n 3 -f 1 -r 0', { stdin: PROOF });
+  const { exit, stdout } = await check(stdin, ' -n 3 -f 1 -r 0');
+  const meant = await check(PROOF, ' -n 3 -f 1 -r 0');
   expect([exit, placeless(stdout)]).toEqual([meant.exit, placeless(meant.stdout)]);
   expect(meant.exit).toBeLessThan(2);
 });
@@ -120,7 +129,7 @@ test.each([
   ['with full-width signs', RUN.replaceAll(':', '：').replaceAll('!', '！')],
   ['with a sign for times', RUN.replace('x', '×')],
   ['in a quoted mail', RUN.replaceAll(/^(?=.)/gm, '> ')],
-])('a run %s is read as it was meant, and a note says so', async (_, stdin) => {
+])('a run %s is parsed leniently, with a note', async (_, stdin) => {
   const meant = await sameview('recover -', { stdin: RUN });
   const { exit, stdout, stderr } = await sameview('recover -', { stdin });
   expect([exit, stdout]).toEqual([meant.exit, meant.stdout]);
@@ -158,7 +167,7 @@ test.each([
   ['in a frame', `\`\`\`\n${LOG}\`\`\`\n`],
   ['that is indented', LOG.replaceAll(/^(?=.)/gm, '    ')],
   ['with typographic quotation marks', LOG.replaceAll(/"(\w+)"/g, '“$1”')],
-])('a log %s is read as it was meant', async (_, stdin) => {
+])('a log %s is parsed leniently', async (_, stdin) => {
   const command = 'recover - --log --crash bank --format json';
   const { exit, stdout } = await sameview(command, { stdin });
   const meant = await sameview(command, { stdin: LOG });
@@ -170,14 +179,14 @@ function linesOf(json: string): unknown {
   return JSON.parse(json).line;
 }
 
-test('a document in JSON may stand in a frame', async () => {
+test('a JSON document may be inside a code fence', async () => {
   const { stdout: json } = await sameview('generate -n 3 -f 1 --format json');
   const stdin = `\n\`\`\`json\n${json}\`\`\`\n`;
   const [{ exit, stderr }, strict] = await Promise.all([
-    sameview('check -', { stdin }),
+    check(stdin),
     sameview('check - --strict', { stdin }),
   ]);
-  expect([exit, stderr]).toEqual([0, '<stdin>:1:1: note: ``` was left out\n']);
+  expect([exit, stderr]).toEqual([0, '<stdin>:1:1: note: ignored the code fence ```\n']);
   expect(strict.exit).toBe(2);
 });
 
@@ -189,9 +198,9 @@ test('an execution on the command line is read in the same way', async () => {
 });
 
 law([fc.shuffledSubarray(Object.keys(CHANGES).slice(7), { minLength: 2 })], { numRuns: 60 })(
-  'several changes at once are read as one is',
+  'combined changes are read like single ones',
   async (names) => {
     const stdin = names.reduce((text, name) => String(CHANGES[name]!(text)), CHAIN);
-    expect(await sameview('check -', { stdin })).toMatchObject({ exit: EXIT, stdout: VERDICT });
+    expect(await check(stdin)).toMatchObject({ exit: EXIT, stdout: VERDICT });
   },
 );

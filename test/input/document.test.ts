@@ -106,11 +106,11 @@ test('a document that follows its schema is its value, with places', () => {
 });
 
 test.each([
-  ['which command prints the schema', '[]', '"sameview schema run" prints the schema'],
+  ['which command prints the schema', '[]', 'run "sameview schema run" to see the schema'],
   [
     'which version there is',
     '{"format":"sameview/run","version":2}',
-    'this program reads version 1',
+    'use version 1, or upgrade sameview',
   ],
 ])('a hint says %s', (_, text, hint) => {
   const readRun = documentReader('run', { type: 'object' });

@@ -130,17 +130,17 @@ law(
 
 describe('a broken text is shown where it is broken', () => {
   test.each([
-    ['', '1:1', 'it ends too early'],
-    ['[1,\n', '1:4', 'it ends too early'],
-    ['{', '1:2', 'it ends too early'],
-    ['{"a"', '1:5', 'it ends too early'],
-    ['{"a":', '1:6', 'it ends too early'],
-    ['{"a":1,', '1:8', 'it ends too early'],
-    ['{"a":tru', '1:9', 'it ends too early'],
-    ['"abc', '1:5', 'it ends too early'],
-    ['"abc\\', '1:6', 'it ends too early'],
-    ['1.', '1:3', 'it ends too early'],
-    ['-', '1:2', 'it ends too early'],
+    ['', '1:1', 'unexpected end of input'],
+    ['[1,\n', '1:4', 'unexpected end of input'],
+    ['{', '1:2', 'unexpected end of input'],
+    ['{"a"', '1:5', 'unexpected end of input'],
+    ['{"a":', '1:6', 'unexpected end of input'],
+    ['{"a":1,', '1:8', 'unexpected end of input'],
+    ['{"a":tru', '1:9', 'unexpected end of input'],
+    ['"abc', '1:5', 'unexpected end of input'],
+    ['"abc\\', '1:6', 'unexpected end of input'],
+    ['1.', '1:3', 'unexpected end of input'],
+    ['-', '1:2', 'unexpected end of input'],
     ['01', '1:2', 'unexpected "1"'],
     ['-00', '1:3', 'unexpected "0"'],
     ['--1', '1:2', 'unexpected "-1"'],
@@ -156,23 +156,21 @@ describe('a broken text is shown where it is broken', () => {
     ['"\\u12"', '1:6', 'unexpected "\\""'],
     ['t\\1', '1:3', 'unexpected "1"'],
     ['\\\\', '1:1', 'unexpected "\\\\"'],
-    ['{"}":tru', '1:9', 'it ends too early'],
+    ['{"}":tru', '1:9', 'unexpected end of input'],
     ['["😀" x]', '1:7', 'unexpected "x"'],
     ['{"a":[1 2],', '1:9', 'unexpected "2"'],
     ['[1 "ab"]', '1:4', 'unexpected "\\"ab\\""'],
     [`[1 "${'a'.repeat(50)}"]`, '1:4', `unexpected "\\"${'a'.repeat(39)}…"`],
-    ['["a\nb"]', '1:4', 'the line ends inside a string'],
-    ['["a\tb",\n1]', '1:4', 'a string has the control character "\\t" in it'],
+    ['["a\nb"]', '1:4', 'unterminated string'],
+    ['["a\tb",\n1]', '1:4', 'control character "\\t" in a string'],
   ])('%j at %s: %s', (text, at, words) => {
-    expect(wrong(text)).toBe(`format.syntax ${at} not JSON: ${words}`);
+    expect(wrong(text)).toBe(`format.syntax ${at} invalid JSON: ${words}`);
   });
 
   test('a key that comes twice is shown where it comes again, however it is spelled', () => {
-    expect(wrong('{"a":1,\n "\\u0061":2}')).toBe(
-      'format.duplicate-key 2:2 the key "a" is given twice',
-    );
+    expect(wrong('{"a":1,\n "\\u0061":2}')).toBe('format.duplicate-key 2:2 duplicate key "a"');
     expect(wrong('[0,{"x":[{"b":1,"c":2,"b":1}]}]')).toBe(
-      'format.duplicate-key 1:23 the key "b" is given twice',
+      'format.duplicate-key 1:23 duplicate key "b"',
     );
     expect(located('[{"a":1},{"a":2}]').value).toEqual([{ a: 1 }, { a: 2 }]);
   });

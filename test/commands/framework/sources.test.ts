@@ -18,6 +18,7 @@ function lineOf(sources: Sources, line: number): Promise<string | undefined> {
 test.each([
   ['UTF-8 with a byte-order mark', bytesOf('\ufeffé\nP1 – x')],
   ['CR LF', bytesOf('é\r\nP1 – x\r\n')],
+  ['colour', bytesOf('é\n\x1b[32mP1 – x\x1b[0m')],
   ['UTF-16', Buffer.from('\ufeffé\nP1 – x', 'utf16le')],
   ['Windows-1252', Buffer.from('é\nP1 \x96 x', 'latin1')],
 ])('quotes a file in %s as it was typed', async (_, bytes) => {
