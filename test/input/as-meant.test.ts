@@ -61,7 +61,7 @@ test.each(Object.keys(CHANGES))(
   },
 );
 
-test.each(Object.keys(CHANGES).slice(2))('to the letter, a chain %s is refused', async (name) => {
+test.each(Object.keys(CHANGES).slice(2))('--strict rejects a chain %s', async (name) => {
   // Comments may be in any encoding.
   const text = CHAIN.replace(':p1', ':p1 ü');
   const isInComment = name === 'in Windows-1252';
@@ -148,7 +148,7 @@ test.each([
   ['a list without a header', 'replicate trace -', '[\n  {}\n]', 'a trace begins with'],
   ['a log without a header', 'replicate trace -', '{"a":1}\n', '; --header takes it from'],
   ['plain text as a log', 'replicate trace -', 'started\n', '; --header takes it from'],
-])('%s is refused with its cause', async (_, command, stdin, cause) => {
+])('%s is rejected with the real cause', async (_, command, stdin, cause) => {
   const stdout = expect.stringContaining(cause);
   expect(await sameview(command, { stdin })).toEqual({ exit: 2, stdout, stderr: '' });
 });

@@ -11,7 +11,7 @@ function isJson(text: string): boolean {
   }
 }
 
-test('a blank is what may stand before a value in JSON', () => {
+test('white space is what JSON allows before a value', () => {
   for (let byte = 0; byte < 128; byte++)
     expect(isSpace(byte)).toBe(isJson(`${String.fromCharCode(byte)}1`));
 });

@@ -36,7 +36,7 @@ const judge = async (text: string) => {
 
 const HEAD = '{"format":"sameview/chain","version":1';
 
-/** The demand that a field does not meet, which begins at column 1 of the second line. */
+/** The schema violation of a field that starts at column 1 of the second line. */
 const FIELDS: readonly (readonly [title: string, field: string, at: string])[] = [
   ['an unknown field', '"new":1', '2:7 #/new'],
   ['an unknown word', '"colour":"blue"', '2:10 #/colour'],

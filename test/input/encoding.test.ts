@@ -42,7 +42,7 @@ const NO_UTF8 = [
 ];
 
 law([text, fc.constantFrom(...NO_UTF8), text], { numRuns: 500 })(
-  'bytes that are no UTF-8 are refused where they stand',
+  'invalid UTF-8 is reported at its position',
   (before, bytes, behind) => {
     const whole = Buffer.concat([Buffer.from(before), Buffer.from(bytes), Buffer.from(behind)]);
     expect(decode(whole, at)).toMatchObject({
@@ -52,7 +52,7 @@ law([text, fc.constantFrom(...NO_UTF8), text], { numRuns: 500 })(
   },
 );
 
-law([text, text])('a NUL byte is refused where it stands', (before, behind) => {
+law([text, text])('a NUL byte is reported at its position', (before, behind) => {
   expect(decode(Buffer.from(`${before}\0${behind}\0`), at)).toMatchObject({
     kind: 'invalid',
     diagnostic: { code: 'format.encoding', at: after(before) },

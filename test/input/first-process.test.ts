@@ -50,7 +50,7 @@ test.each([
   expect(await printed('check -', HEAD + rest)).toContain(words);
 });
 
-test('a class is graded in the numbers of its sheet, and on request to the letter', async () => {
+test('grading uses the numbering of the worksheet, and can be strict', async () => {
   const parts = [{ name: 'a', model: { n: 3, f: 1, rounds: 1 } }];
   const files = {
     'sheet.json': JSON.stringify({ format: 'sameview/assignment', version: 1, title: 't', parts }),

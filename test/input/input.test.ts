@@ -127,7 +127,7 @@ test('JSON is JSON behind whatever many blanks', async () => {
 test.each([
   ['the one order', [0xff, 0xfe, 0x61, 0x00]],
   ['the other order', [0xfe, 0xff, 0x00, 0x61]],
-])('UTF-16 in %s is refused in a strict reading', async (_, bytes) => {
+])('UTF-16 in %s is rejected by strict parsing', async (_, bytes) => {
   const input = await openInput([Uint8Array.from(bytes)], new Reading(true));
   expect(input).toMatchObject({
     format: undefined,

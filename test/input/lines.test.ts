@@ -26,7 +26,7 @@ const chunks = fc
 const linesOf = (all: readonly Buffer[]) => Buffer.concat(all).toString().split('\n').slice(0, -1);
 
 law([chunks, fc.nat(9)])(
-  'lines are what stands between line feeds, numbered, in whatever chunks they arrive',
+  'input is split into numbered lines, regardless of chunk boundaries',
   (all, first) => {
     const lines = linesOf(all).map((text, i) => [first + i, text]);
     expect(cut(all, { first })).toEqual({ lines, result: undefined });

@@ -210,7 +210,7 @@ describe('a place', () => {
     });
   });
 
-  test('is moved to where the text stands in its file', () => {
+  test('is shifted to the position of the text in its file', () => {
     const result = parseLocated('[\n x]', (line, column) => ({
       line: line + 10,
       column: column + 100,

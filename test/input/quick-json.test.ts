@@ -54,7 +54,7 @@ test.each([
   ['a key is given twice further in', '{"a":[{"b":1,"b":2}]}'],
   ['it is cut off', '{'],
   ['it is empty', ''],
-  ['a mark stands before it', '\ufeff{}'],
+  ['it starts with a byte-order mark', '\ufeff{}'],
   ['it is longer than the limit', `${' '.repeat(LIMIT)}1`],
 ])('there is no value where %s', (_, text) => {
   expect(quickly(text)).toBeUndefined();

@@ -25,7 +25,7 @@ interface Told {
 /** How the model is written in a version. */
 const modelLine = (version: number) => (version === 1 ? MODEL : { ...MODEL, needed: ['n'] });
 
-/** Reads chains to the letter, or what `different` makes of them. Only chains have a model. */
+/** Parses chains strictly, with the overrides in `different`. Only chains have a model. */
 function read(text: string | Buffer, different: Partial<TextGrammar<Told>> = {}) {
   let model: ModelLine | undefined;
   const lines: TextLine[] = [];
@@ -148,7 +148,7 @@ test.each([
   expect(result.lines.map((line) => line.text)).toEqual(lines);
 });
 
-test('a comment may be in any encoding, but what stands before it may not', () => {
+test('a comment may be in any encoding, but the text before it may not', () => {
   const latin = (text: string) => Buffer.from(`${FIRST}n=3 f=1\n${text}\n`, 'latin1');
   expect(told(latin('# für\na # für')).lines.map((line) => line.text)).toEqual(['a']);
   for (const text of ['fü', 'für', 'für # für'])

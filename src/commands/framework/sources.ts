@@ -7,7 +7,7 @@ import type { Files } from './files.js';
 const STREAM_LIMIT = 8 << 20;
 
 /** How far into a file to look for a line. This bounds the delay before an error is printed. */
-const FILE_LIMIT = 128 << 20;
+const FILE_LIMIT = 1 << 30;
 
 /**
  * Gives diagnostics access to the lines that they point at. A file is read a second time, and only
