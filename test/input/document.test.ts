@@ -36,7 +36,7 @@ const judge = async (text: string) => {
 
 const HEAD = '{"format":"sameview/chain","version":1';
 
-/** The demand that a field does not meet, which begins at column 1 of the second line. */
+/** The schema violation of a field that starts at column 1 of the second line. */
 const FIELDS: readonly (readonly [title: string, field: string, at: string])[] = [
   ['an unknown field', '"new":1', '2:7 #/new'],
   ['an unknown word', '"colour":"blue"', '2:10 #/colour'],
@@ -106,11 +106,11 @@ test('a document that follows its schema is its value, with places', () => {
 });
 
 test.each([
-  ['which command prints the schema', '[]', '"sameview schema run" prints the schema'],
+  ['which command prints the schema', '[]', 'run "sameview schema run" to see the schema'],
   [
     'which version there is',
     '{"format":"sameview/run","version":2}',
-    'this program reads version 1',
+    'use version 1, or upgrade sameview',
   ],
 ])('a hint says %s', (_, text, hint) => {
   const readRun = documentReader('run', { type: 'object' });
