@@ -1,14 +1,14 @@
 name: Grade chains of executions
-description: Holds the answers in a repository against an assignment, and marks what is wrong.
+description: Grades the answers in a repository against an assignment and annotates mistakes.
 inputs:
   assignment:
-    description: The assignment, as "sameview schema assignment" describes it
+    description: The assignment file (see "sameview schema assignment")
     default: homework.json
   answers:
-    description: The folder with the answers
+    description: The folder that contains the answers
     default: .
   hints:
-    description: "What students are told: all, few or none (default: as the assignment says)"
+    description: "Feedback detail: all, few or none (default: the assignment's setting)"
     default: ""
 runs:
   using: composite

@@ -14,6 +14,7 @@ import { Reading } from '../input/reading.js';
 import { visible } from '../text/escape.js';
 import { shellWord } from '../text/shell.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { exists, type Files } from './framework/files.js';
 import { perform } from './framework/perform.js';
 import type { Declare, Reply } from './framework/question.js';
@@ -34,49 +35,59 @@ import { type Reporter, reporterOption } from './reporters/report.js';
 const FORMATS = ['csv', 'json', 'excel'] as const;
 
 const HELP = `
-The sheet is an assignment that you wrote ("sameview schema assignment" describes it), or the
-number of a worksheet, with the options that it was made with. Each student has a folder with
-files that are called like the parts, as in ada/answer1.chain; or the files are called
-ada-answer1.chain. One text with all answers is read, too. With -o, the table of all grades is kept;
-"excel" is CSV for a spreadsheet, and takes the place of csv with --overrides or --language.
+<sheet> is an assignment file (see "sameview schema assignment") or a worksheet's seed. With a seed,
+repeat the options that you used to create the worksheet.
 
-Example:
-  sameview generate -n 4 -f 1 -o ada-answer1.chain && sameview grade 7 . -n 4 -f 1
+Name submissions ada/answer1.chain or ada-answer1.chain. One file with all answers also works.
+
+The "excel" format is CSV for spreadsheets. It replaces csv as the default when you use --overrides
+or --language.
 `;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Grade the worksheet with seed 7', 'grade 7 submissions -n 4 -f 1'],
+  [
+    'Grade your own assignment and write feedback',
+    'grade homework.json submissions --feedback feedback',
+  ],
+  [
+    'Save the grades, keeping manual edits',
+    'grade homework.json submissions --overrides grades.csv -o grades.csv',
+  ],
+];
 
 export const declare: Declare = (command, context, answering) => {
   for (const option of [...sheetOptions(), firstProcessOption() as Option])
     command.addOption(option);
-  command
+  withExamples(command, EXAMPLES)
     .description(
-      'Grades what a class has handed in. What cannot be read is listed with the reason, for a ' +
-        'person to look at.',
+      'Grades student submissions. Answers that cannot be read are listed for manual review.',
     )
-    .argument('<sheet>', 'an assignment, or the number of a worksheet')
+    .argument('<sheet>', 'an assignment file or a worksheet seed')
     .argument('[submissions]', 'a folder or a zip archive')
     .addOption(processesOption('number of processes on the worksheet'))
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(strategyOption())
     .addOption(firstOption())
-    .option('--strict', 'read answers to the letter, not as their writers meant them')
+    .option('--strict', 'disable lenient parsing')
     .addOption(reporterOption())
-    .option('-o, --output <file>', 'keep the grades in this file')
+    .option('-o, --output <file>', 'write the grade table to this file')
     .addOption(
       new Option(
         '--format <format>',
-        'how to write the grades (default: the ending of the file, or csv); without -o they are ' +
-          'written instead of the report',
+        'grade table format (default: from the file extension, or csv); without -o, the table ' +
+          'replaces the report',
       ).choices(FORMATS),
     )
-    .option('--feedback <folder>', 'write a file for each student into this folder, or NAME.zip')
-    .option('--overrides <file>', 'keep what a person has changed in this table of grades')
+    .option('--feedback <folder>', 'write one feedback file per student to a folder or NAME.zip')
+    .option('--overrides <file>', 'keep the manual edits in this grade table')
     .option('--gradebook <file>', 'fill in this Moodle or Canvas export, as FILE-filled.csv')
     .addOption(
       new Option(
         '--hints <amount>',
-        'what students are told: why a link is wrong, which one, or only that there is one ' +
-          '(default: as the assignment says, or few)',
+        'feedback detail: why a link is invalid, which link, or only that one is (default: ' +
+          "the assignment's setting, or few)",
       ).choices(FEEDBACK_HINTS),
     )
     .addHelpText('after', HELP)
@@ -117,7 +128,7 @@ async function grade(
     if (copy !== undefined)
       book = warned(
         book,
-        `${output} had other entries, which are saved in ${copy}. If you made them by hand, ` +
+        `${output} had different entries and was backed up to ${copy}. To keep manual edits, ` +
           `grade again with --overrides ${shellWord(copy, context.shell)}`,
       );
   }
@@ -139,7 +150,7 @@ async function graded(
   const { files } = context;
   const roster = await rosterFor(files, options);
   const assignment = await assignmentFor(context, sheet, options, roster);
-  if (path === undefined) throw usageError('nothing to grade: name a folder or a zip archive');
+  if (path === undefined) throw usageError('nothing to grade', 'specify a folder or a zip archive');
   const { hints = assignment.hints, strict, first } = options;
   const own = [sheet, options.roster, options.output, options.overrides, options.feedback];
   const handedIn = {

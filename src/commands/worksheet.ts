@@ -11,6 +11,7 @@ import {
 } from '../exercises/worksheet.js';
 import { list } from '../text/list.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare, Reply } from './framework/question.js';
 import { usageError } from './framework/refusal.js';
 import { pathsIn } from './grade/student-files.js';
@@ -30,22 +31,23 @@ import { documentOf, ENDINGS, FORMATS, type SheetFormat } from './worksheet/docu
 import { recordedRoster, recordOf } from './worksheet/record.js';
 
 const HELP = `
-The exercises: ${[...groupBy(EXERCISE_NAMES, (it) => EXERCISES[it].subject)]
+Exercise types by subject:${[...groupBy(EXERCISE_NAMES, (it) => EXERCISES[it].subject)]
   .map(([subject, names]) => `\n  ${subject.padEnd(9)} ${names.join(', ')}`)
   .join('')}
-The pictures of a Markdown file stand in SVG files beside it. PDF needs Chromium. The format "form"
-is one text in which students fill in all answers.
-
-Examples:
-  sameview worksheet -n 4 -f 1 --seed 7
-  sameview worksheet -n 4 -f 1 --seed 7 --solution --format latex
-  sameview worksheet --exercises recovery,paxos --difficulty hard --format html
+Markdown output writes its diagrams to SVG files next to it. PDF output requires Chromium.
+The "form" format is a single text file in which students fill in all their answers.
 `;
 
+const EXAMPLES: readonly HelpExample[] = [
+  ['Create a printable worksheet', 'worksheet -n 4 -f 1 --seed 7 -o sheet.html'],
+  ['Write its solution as LaTeX', 'worksheet -n 4 -f 1 --seed 7 --solution -o solution.tex'],
+  ['Choose other subjects', 'worksheet --exercises recovery,paxos --difficulty hard'],
+];
+
 export const declare: Declare = (command, context, answering) => {
-  command.description(
-    'Writes exercises, or their solution: about the generated chain, about views, about ' +
-      'rollback-recovery and about Multi-Paxos. "sameview grade" grades the answers.',
+  withExamples(command, EXAMPLES).description(
+    'Creates a worksheet or its solution, with exercises on chains, views, rollback-recovery ' +
+      'and Multi-Paxos. Use "sameview grade" to grade the answers.',
   );
   for (const option of OPTIONS()) command.addOption(option);
   command
@@ -92,12 +94,12 @@ function notesOn(
   const mayBeOld = options.solution && options.seed !== undefined && !options.edition && !variant;
   return [
     shared.length > 0 &&
-      `Some sheets share an exercise: there are too few of ${list(shared)}. A larger -n or ` +
-        '--difficulty has more.',
+      `Some worksheets share an exercise because there are too few distinct ones for ` +
+        `${list(shared)}. Increase -n or --difficulty to get more.`,
     mayBeOld &&
       revised.length > 0 &&
-      'If the sheet that you handed out does not end with "Edition 2", add --edition 1: it has ' +
-        `other exercises for ${list(revised)}.`,
+      `If the worksheet you handed out does not end with "Edition 2", add --edition 1. The ` +
+        `editions have different exercises for ${list(revised)}.`,
     options.seed === undefined && (options.hideSeed || variant) && `The seed is ${seed}.`,
   ].filter((it) => typeof it === 'string');
 }
@@ -110,13 +112,13 @@ const OPTIONS = (): readonly Option[] =>
     roundsOption(),
     strategyOption(),
     ...sheetOptions(),
-    seedOption('the same seed gives the same exercises; it stands on the sheet'),
-    new Option('--course <text>', 'the course, for the head of the sheet'),
-    new Option('--date <text>', 'the date, for the head of the sheet'),
-    new Option('--split <folder>', 'write the sheet of each student or variant into this folder'),
+    seedOption('random seed, printed on the worksheet; the same seed gives the same exercises'),
+    new Option('--course <text>', 'course name for the worksheet header'),
+    new Option('--date <text>', 'date for the worksheet header'),
+    new Option('--split <folder>', 'write one file per student or variant to this folder'),
     new Option('--hide-seed', 'do not print the seed'),
-    new Option('--solution', 'write the answers too'),
-    new Option('--paper <size>', 'the size of a page').choices(['a4', 'letter']).default('a4'),
+    new Option('--solution', 'include the answers'),
+    new Option('--paper <size>', 'paper size').choices(['a4', 'letter']).default('a4'),
     processNamesOption(),
     firstProcessOption(),
     valueNamesOption(),
@@ -150,7 +152,7 @@ function assertFitsPaper(options: WorksheetOptions): void {
   const model = modelOf(options);
   if (model.n > MOST_PROCESSES || model.rounds > MOST_ROUNDS)
     throw usageError(
-      'these executions are too large for a sheet of paper',
-      `take -n ${MOST_PROCESSES} and -r ${MOST_ROUNDS}, or less`,
+      'these executions are too large to print',
+      `use at most -n ${MOST_PROCESSES} and -r ${MOST_ROUNDS}`,
     );
 }

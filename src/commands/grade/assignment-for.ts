@@ -25,11 +25,11 @@ export async function assignmentFor(
   if (/^\d{1,15}$/.test(sheet) && !(await exists(context.files, sheet)))
     return ofWorksheet(context, Number(sheet), options, roster);
   if ((options.processes ?? options.faulty ?? options.rounds ?? options.strategy) !== undefined)
-    throw usageError('-n, -f, -r and --strategy are for the number of a worksheet');
+    throw usageError('-n, -f, -r and --strategy require a worksheet seed');
   if ((options.points ?? options.partial ?? options.variants ?? options.edition) !== undefined)
     throw usageError(
-      '--points, --partial, --variants and --edition are for the number of a worksheet',
-      'the parts of an assignment have the fields "points" and "partial"',
+      '--points, --partial, --variants and --edition require a worksheet seed',
+      'in an assignment file, set "points" and "partial" on each part',
     );
   const { name, input } = await openFor(context, sheet, 'grade');
   const assignment = unlessInvalid(await readAssignment(input), name);
@@ -45,9 +45,12 @@ async function ofWorksheet(
 ): Promise<Assignment> {
   const { processes, faulty, exercises = USUAL, variants = 1, edition } = options;
   if ((processes === undefined || faulty === undefined) && isAbout(exercises, 'chain', 'views'))
-    throw usageError('the number of a worksheet needs the -n and -f that the sheet was made with');
+    throw usageError(
+      'a worksheet seed requires -n and -f',
+      'use the values that created the worksheet',
+    );
   if (variants > 1 && roster === undefined)
-    throw usageError('--variants needs a --roster, which says who had which sheet');
+    throw usageError('--variants requires --roster', 'use the roster that "worksheet" wrote');
   const { sheets } = await sheetsFor(context, seed, options, roster);
   const assignment = sheetAssignment(...sheets);
   if (edition === 1) return onlyChains(assignment);

@@ -14,7 +14,6 @@ export async function pathsIn(
   });
   const links = new Set(entries.filter((it) => it.kind === 'link').map((it) => folded(it.name)));
   const link = names.find((it) => links.has(folded(it)));
-  if (link !== undefined)
-    throw unwritable(join(folder, link), 'a symbolic link with this name leads elsewhere');
+  if (link !== undefined) throw unwritable(join(folder, link), 'it is a symbolic link');
   return names.map((it) => join(folder, it));
 }

@@ -62,7 +62,7 @@ function notAFile(entry: FolderEntry): Invalid {
 }
 
 function denied(error: unknown): Invalid {
-  return invalid('file.unreadable', undefined, `it cannot be read: ${reasonOf(error)}`);
+  return invalid('file.unreadable', undefined, `cannot read the file: ${reasonOf(error)}`);
 }
 
 /** Larger archives do not fit into memory everywhere. */
@@ -96,7 +96,7 @@ function entriesIn(path: string, { buffer, byteOffset, length }: Uint8Array): re
   try {
     return zipEntries(Buffer.from(buffer, byteOffset, length));
   } catch {
-    throw unreadable(path, 'it is not a zip archive, or it is damaged');
+    throw unreadable(path, 'it is not a valid zip archive');
   }
 }
 
@@ -105,7 +105,7 @@ function unpacked({ size, unpack }: ZipEntry): SubmittedBytes {
     return tooLarge(size) ?? { kind: 'bytes', bytes: unpack() };
   } catch {
     const message =
-      'it cannot be unpacked because it is damaged, encrypted or in an unsupported format';
+      'cannot extract the file because it is damaged, encrypted or in an unsupported format';
     return invalid('file.unreadable', undefined, message);
   }
 }
@@ -115,8 +115,8 @@ const MOST_BYTES = 4 * 1024 * 1024;
 
 function tooLarge(size: number): Invalid | undefined {
   if (size <= MOST_BYTES) return undefined;
-  const limit = `no answer has more than ${grouped(MOST_BYTES)}`;
-  return invalid('format.too-long', undefined, `the file has ${grouped(size)} bytes: ${limit}`);
+  const limit = `the limit is ${grouped(MOST_BYTES)}`;
+  return invalid('format.too-long', undefined, `the file has ${grouped(size)} bytes, but ${limit}`);
 }
 
 /** What systems and editors leave beside the files of people. */

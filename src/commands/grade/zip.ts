@@ -65,7 +65,7 @@ function entryAt(archive: Buffer, at: number, extra: number, extraLength: number
       const data =
         offset + 30 + archive.readUInt16LE(offset + 26) + archive.readUInt16LE(offset + 28);
       const content = archive.subarray(data, data + packed);
-      if (method !== 0 && method !== 8) throw new Error('the file is packed in an unusual way');
+      if (method !== 0 && method !== 8) throw new Error('unsupported compression method');
       const bytes =
         method === 0 ? content : inflateRawSync(content, { maxOutputLength: Math.max(1, size) });
       if (bytes.length !== size || crc32(bytes) !== archive.readUInt32LE(at + 16))

@@ -20,7 +20,7 @@ function eventExpression(text: string): RegExp {
   const missing = ['event', 'host', 'clock'].filter((group) => !text.includes(`(?<${group}>`));
   if (missing.length > 0)
     throw new InvalidArgumentError(
-      `It lacks the group ${missing.map((group) => `(?<${group}>…)`).join(' and ')}.`,
+      `It must contain the group ${missing.map((group) => `(?<${group}>…)`).join(' and ')}.`,
     );
   return regularExpression(text);
 }
@@ -41,33 +41,32 @@ export type LogFileOptions = {
 };
 
 const OPTIONS: readonly Option[] = [
-  new Option('--log', 'the file is a log with vector clocks, as ShiViz and GoVector write it'),
+  new Option('--log', 'read the file as a vector-clock log (ShiViz, GoVector and others)'),
   new Option(
     '--parser <regex>',
-    'of a log: how an event is written, with the groups event, host and clock (default: the ' +
-      'expression in its first line, or the known layout that fits best)',
+    "pattern for a log event, with the groups event, host and clock (default: the log's first " +
+      'line, or the best-matching known layout)',
   ).argParser(eventExpression),
   new Option(
     '--separator <regex>',
-    'of a log: the line between two executions; its group trace is the name of the next one',
+    'pattern for the line between two executions in a log; the group trace names the next one',
   ).argParser(regularExpression),
-  new Option('--execution <name>', 'of a log: which execution, by its name or number (from 1)'),
+  new Option('--execution <name>', 'execution to read from the log, by name or number (from 1)'),
   new Option(
     '--checkpoint-event <regex>',
-    'of a log: which events are checkpoints (default: those with the word "checkpoint")',
+    'pattern for checkpoint events in a log (default: the word "checkpoint")',
   ).argParser(regularExpression),
   new Option(
     '--crash-event <regex>',
-    'of a log: which events are crashes (default: none)',
+    'pattern for crash events in a log (default: none)',
   ).argParser(regularExpression),
   new Option(
     '--send-first',
-    'of a log: an event that is a checkpoint and sends a message sends it first (default: the ' +
-      'checkpoint comes first)',
+    'if a log event both sends and checkpoints, put the send first (default: checkpoint first)',
   ),
   new Option(
     '--incomplete',
-    'the log lacks events; messages of hosts without any event come from outside',
+    'allow missing log events; messages from hosts with no events are treated as external',
   ),
 ];
 

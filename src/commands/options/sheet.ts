@@ -48,35 +48,39 @@ export function sheetOptions(): readonly Option[] {
     offering(
       new Option(
         '--exercises <names>',
-        'which exercises, or all of a subject (default: witness,missing,mistake,next)',
+        'exercise types or subjects, separated by commas (default: witness,missing,mistake,next)',
       ).argParser(exerciseNames) as Option,
       [...Object.keys(SUBJECTS), ...Object.keys(EXERCISES)],
     ),
     new Option(
       '--count <exercises>',
-      'this many exercises; they begin again if there are fewer',
+      'number of exercises; exercise types repeat as needed',
     ).argParser(numberBetween(1, 50)) as Option,
-    new Option('--difficulty <level>', 'how large the exercises are (default: medium)').choices(
+    new Option('--difficulty <level>', 'exercise difficulty (default: medium)').choices(
       DIFFICULTIES,
     ) as Option,
-    new Option('--salt <secret>', 'without this secret, the seed does not give the solution'),
+    new Option(
+      '--salt <secret>',
+      'secret that keeps students from deriving the solution from the seed',
+    ),
     new Option(
       '--points <numbers>',
-      'for each exercise, as in 3,2,2.5, or for all (default: 1)',
+      'points per exercise, such as 3,2,2.5, or one number for all (default: 1)',
     ).argParser(pointsOf) as Option,
-    new Option('--partial', 'each right link or line earns its share of the points'),
-    new Option('--roster <file>', 'the students, as CSV; each has a sheet of their own'),
+    new Option('--partial', 'give partial credit for each correct link or line'),
+    new Option('--roster <file>', 'class roster (CSV); each student gets a different worksheet'),
     new Option(
       '--variants <count>',
-      'only this many different sheets, given out in turn',
+      'number of different worksheets, assigned in rotation',
     ).argParser(numberBetween(1, MOST_STUDENTS)) as Option,
-    new Option('--title <text>', 'the title of the sheet and of the feedback'),
-    new Option('--language <code>', 'the language for students (default: en)').choices(
-      Object.keys(LANGUAGES),
-    ) as Option,
+    new Option('--title <text>', 'title of the worksheet and the feedback'),
+    new Option(
+      '--language <code>',
+      'language of the worksheet and the feedback (default: en)',
+    ).choices(Object.keys(LANGUAGES)) as Option,
     new Option(
       '--edition <number>',
-      '1 for a sheet that has no forms for its short answers',
+      'worksheet edition; use 1 for older worksheets without short-answer forms',
     ).argParser(numberBetween(1, EDITION)) as Option,
   ];
 }
@@ -86,7 +90,7 @@ function exerciseNames(listed: string): readonly ExerciseName[] {
   return listed.split(',').flatMap((name) => {
     const found = Object.keys(EXERCISES).filter((it) => it === name) as ExerciseName[];
     const all = Object.hasOwn(SUBJECTS, name) ? SUBJECTS[name]! : found;
-    if (all.length === 0) throw new InvalidArgumentError(`There is no exercise ${name}.`);
+    if (all.length === 0) throw new InvalidArgumentError(`Unknown exercise ${name}.`);
     return all;
   });
 }
@@ -94,7 +98,7 @@ function exerciseNames(listed: string): readonly ExerciseName[] {
 function pointsOf(listed: string): readonly number[] {
   const all = listed.split(',');
   if (all.every((it) => /^\d{1,4}(?:\.\d\d?)?$/.test(it))) return all.map(Number);
-  throw new InvalidArgumentError('It must be numbers below 10000, as in 3,2,2.5.');
+  throw new InvalidArgumentError('Expected numbers below 10000, such as 3,2,2.5.');
 }
 
 /** The most exercises on all sheets of a class together. */
@@ -113,8 +117,8 @@ export function sheetsFor(
   if (total > 1 && options.edition === 1)
     throw usageError('edition 1 has no variants', 'add --variants 1');
   if (Math.max(total, roster?.students.length ?? 0) * first.names.length > MOST_EXERCISES)
-    throw usageError(`a class has at most ${MOST_EXERCISES} exercises on all of its sheets`);
-  const task = { doing: 'made', unit: 'sheets', total };
+    throw usageError(`a class is limited to ${MOST_EXERCISES} exercises across all worksheets`);
+  const task = { doing: 'made', unit: 'worksheets', total };
   return perform(context, task, variantsOf(chain, first, total, options));
 }
 
@@ -130,7 +134,7 @@ function chainOf({
   if (model.rounds === 0 || links < FEWEST_LINKS)
     throw usageError(
       `a chain of ${links} links in ${model.rounds} rounds is too short for exercises`,
-      'take -n 3 -f 1, or more',
+      'use at least -n 3 -f 1',
     );
   return chain;
 }

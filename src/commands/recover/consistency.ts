@@ -2,6 +2,7 @@ import { cutAnswer, zigzagAnswer } from '../../report/rollback-recovery/consiste
 import { type Checkpoint, patternOf } from '../../rollback-recovery/pattern.js';
 import { findZigzagPaths } from '../../rollback-recovery/zigzag.js';
 import { quote } from '../../text/json.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
@@ -15,19 +16,21 @@ import { readRunFile, runCommand } from './run-file.js';
 const FORMATS = ['text', 'json'] as const;
 
 const CUT_HELP = `
-Example:
-  printf 'p0: [] a! b?\\np1: a? [] b!\\n' | sameview recover cut - p0.1 p1.1
+Exit codes: 0 if the cut is consistent, 1 if not, 2 for invalid input or usage.`;
 
-Exit codes: 0 the cut is consistent, 1 it is not, 2 bad input or usage.`;
+const CUT_EXAMPLES: readonly HelpExample[] = [
+  ['Check whether two checkpoints are consistent', 'recover cut domino.run p0.1 p1.1'],
+  ['List orphans and in-transit messages as JSON', 'recover cut domino.run p0.1 --format json'],
+];
 
 export const declareCut: Declare = (recover, context, answering) => {
-  runCommand(recover, 'cut')
-    .summary('say whether a cut is consistent')
+  withExamples(runCommand(recover, 'cut'), CUT_EXAMPLES)
+    .summary('check whether a cut is consistent')
     .description(
-      'Says whether a cut is consistent, and which messages are orphans or in transit. The cut ' +
-        'goes through the given checkpoints, and through the present state of all other processes.',
+      'Checks whether a cut is consistent, and lists orphan and in-transit messages. The cut ' +
+        'consists of the given checkpoints and the current state of every other process.',
     )
-    .argument('<checkpoints...>', 'as in p0.2 p1.0; p0.2 is the second checkpoint of p0')
+    .argument('<checkpoints...>', "checkpoints such as p0.2 p1.0 (p0.2 is p0's second checkpoint)")
     .addOption(formatOption(FORMATS))
     .addOption(reporterOption().conflicts('format'))
     .addOption(outputOption())
@@ -49,7 +52,7 @@ function assertOnePerProcess(through: readonly Checkpoint[], words: readonly str
     if (through[last]!.checkpoint !== checkpoint)
       throw usageError(
         `${quote(words[i]!)} and ${quote(words[last]!)} are checkpoints of the same process`,
-        'a cut goes through one state of each process',
+        'give at most one checkpoint per process',
       );
   }
 }
@@ -58,22 +61,24 @@ function assertOnePerProcess(through: readonly Checkpoint[], words: readonly str
 const MOST = 100_000;
 
 const ZIGZAG_HELP = `
-Example:
-  printf 'p0: b? [] a!\\np1: b! a?\\n' | sameview recover zigzag - p0.1
+Exit codes: 0 if there is no such path, 1 if there is one, 2 for invalid input or usage.`;
 
-Exit codes: 0 there is no such path, 1 there is one, 2 bad input or usage.`;
+const ZIGZAG_EXAMPLES: readonly HelpExample[] = [
+  ['Check whether a checkpoint is useless', 'recover zigzag domino.run p0.1'],
+  ['List the paths between two checkpoints', 'recover zigzag domino.run p0.1 p1.2'],
+];
 
 export const declareZigzag: Declare = (recover, context, answering) => {
-  runCommand(recover, 'zigzag')
+  withExamples(runCommand(recover, 'zigzag'), ZIGZAG_EXAMPLES)
     .summary('list the zigzag paths between two checkpoints')
     .description(
       'Lists the zigzag paths from one checkpoint to another, or from a checkpoint back to ' +
         'itself. No consistent cut contains two checkpoints with a zigzag path between them, or ' +
-        'one that is on a zigzag cycle.',
+        'a checkpoint on a zigzag cycle.',
     )
-    .argument('<from>', 'a checkpoint, as in p0.2, the second one of p0')
+    .argument('<from>', "a checkpoint, such as p0.2 (p0's second checkpoint)")
     .argument('[to]', 'another checkpoint (default: the same one)')
-    .option('--limit <paths>', 'list no more paths than this', numberBetween(1, MOST), 100)
+    .option('--limit <paths>', 'maximum number of paths to list', numberBetween(1, MOST), 100)
     .addOption(formatOption(FORMATS))
     .addOption(reporterOption().conflicts('format'))
     .addOption(outputOption())

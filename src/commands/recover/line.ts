@@ -15,6 +15,7 @@ import { garbage, uselessCheckpoints } from '../../rollback-recovery/garbage.js'
 import { patternOf } from '../../rollback-recovery/pattern.js';
 import { recover } from '../../rollback-recovery/recovery.js';
 import { assertDrawable } from '../framework/drawable.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
 import type { Declare, Form } from '../framework/question.js';
 import { namingOf } from '../options/naming.js';
@@ -27,22 +28,24 @@ import { readRunFile, runCommand } from './run-file.js';
 const FORMATS = ['text', ...FIGURE_FORMATS, 'json', 'dot', 'run'] as const;
 
 const HELP = `
-Example:
-  printf 'p0: [] a! b? x\\np1: a? [] b!\\n' | sameview recover line -
+Exit codes: 0 if there is no domino effect, 1 if there is one, 2 for invalid input or usage.
+Writing a diagram, a graph or a run exits with 0 either way.`;
 
-Exit codes: 0 no domino effect, 1 domino effect, 2 bad input or usage. If the output is a picture,
-a graph or a run: 0 once it is written.`;
+const EXAMPLES: readonly HelpExample[] = [
+  ['Find the recovery line', 'recover line domino.run'],
+  ['Crash p0 instead, with the message c logged', 'recover line domino.run --crash p0 --logged c'],
+  ['Draw each rollback step', 'recover line domino.run --steps -o steps.svg'],
+];
 
 export const declareLine: Declare = (recoverCommand, context, answering) => {
-  const ofRun = runCommand(recoverCommand, 'line', true)
+  const ofRun = withExamples(runCommand(recoverCommand, 'line', true), EXAMPLES)
     .summary('find the recovery line after a crash')
     .description(
-      'Says which processes must go back after a crash, how far and why: the recovery line, ' +
-        'domino by domino.',
+      'Finds the recovery line: which processes must roll back after a crash, how far, and why.',
     )
-    .option('--crash <processes>', 'crash these at the end, as in p1,p2, and no others')
-    .option('--logged <messages>', 'the receivers have logged these messages, as in m3,m5')
-    .option('--steps', 'draw one picture per domino');
+    .option('--crash <processes>', 'crash exactly these processes at the end, such as p1,p2')
+    .option('--logged <messages>', 'messages logged by their receivers, such as m3,m5')
+    .option('--steps', 'draw one diagram per rollback step');
   withPicture(ofRun, FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)

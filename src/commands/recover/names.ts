@@ -29,7 +29,7 @@ export function checkpointNamed(named: NamedRun, word: string): Checkpoint {
   if (name === undefined)
     throw usageError(
       `${quote(word)} is not a checkpoint`,
-      'p0.2 is the second checkpoint of p0, p0.0 its initial state',
+      "write p0.2 for p0's second checkpoint, or p0.0 for its initial state",
     );
   const process = processNamed(named, name);
   const all = named.run.events[process]!.filter((it) => it.kind === 'checkpoint').length;

@@ -14,7 +14,7 @@ export function runCommand(recover: Command, name: string, isDefault = false) {
   return withLogOptions(
     recover
       .command(name, { isDefault })
-      .argument('<file>', 'a run: text as in "p0: [] a! b? x", or JSON; - is standard input'),
+      .argument('<file>', 'a run as text ("p0: [] a! b? x") or JSON; - for standard input'),
   );
 }
 
@@ -43,17 +43,17 @@ export async function readNamedRun(
 
 /** The options that help with a log that is refused. */
 const HELP: Partial<Record<Code, string>> = {
-  'log.layout': '--parser says how an event is written',
-  'log.no-event': '--parser says how an event is written',
-  'log.execution': '--execution chooses one, --separator says what stands between them',
+  'log.layout': 'describe the event format with --parser',
+  'log.no-event': 'describe the event format with --parser',
+  'log.execution': 'select one with --execution, or set the dividing line with --separator',
   'log.clock-gap':
-    '--incomplete reads a log that lacks events, --separator one of several executions',
-  'log.unknown-event': '--incomplete reads a log that lacks events',
+    'use --incomplete if events are missing, or --separator if the log has several executions',
+  'log.unknown-event': 'use --incomplete if events are missing',
 };
 
 function withOption(fault: Diagnostic, mayBeLog: boolean): Diagnostic {
   if (mayBeLog && fault.hint !== undefined && fault.code !== 'format.encoding')
-    return { ...fault, hint: `${fault.hint}; --log reads a log with vector clocks` };
+    return { ...fault, hint: `${fault.hint}; use --log for a vector-clock log` };
   const help = HELP[fault.code];
   return help === undefined ? fault : { ...fault, hint: help };
 }

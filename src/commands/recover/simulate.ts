@@ -11,6 +11,7 @@ import { type ComparisonOptions, compare } from '../../rollback-recovery/compare
 import { POLICIES, type PolicyName, simulate } from '../../rollback-recovery/simulate.js';
 import { workload } from '../../rollback-recovery/workload.js';
 import type { Context } from '../framework/context.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
 import { usageError } from '../framework/refusal.js';
@@ -27,35 +28,41 @@ const ALL = Object.keys(POLICIES) as PolicyName[];
 const [MAX_PROCESSES, MAX_MESSAGES, MAX_CRASHES] = [1000, 1_000_000, 100_000];
 
 const HELP = `
-Example:
-  sameview recover simulate --processes 4 --messages 200 --seed 7
+Exit codes: 0 for any result, 2 for invalid usage.`;
 
-Exit codes: 0 whatever the result, 2 bad usage.`;
+const EXAMPLES: readonly HelpExample[] = [
+  ['Compare all policies', 'recover simulate --processes 4 --messages 200 --seed 7'],
+  ['Plot the work lost in each crash', 'recover simulate -o policies.svg'],
+];
 
 export const declareSimulate: Declare = (recover, context, answering) => {
-  recover
-    .command('simulate')
+  withExamples(recover.command('simulate'), EXAMPLES)
     .summary('compare checkpointing policies on a random workload')
     .description(
       'Runs the same random workload under several checkpointing policies, crashes each run many ' +
-        'times, and compares how far the processes go back and how much work is lost.',
+        'times, and compares how far the processes roll back and how much work is lost.',
     )
     .addOption(policyOption())
-    .option('--processes <count>', 'processes', numberBetween(1, MAX_PROCESSES), 8)
+    .option('--processes <count>', 'number of processes', numberBetween(1, MAX_PROCESSES), 8)
     .option(
       '--messages <count>',
-      'messages of the application',
+      'number of application messages',
       numberBetween(0, MAX_MESSAGES),
       1000,
     )
     .option(
       '--interval <events>',
-      'events of a process between two checkpoints that it takes by itself, on average',
+      "average number of events between a process's scheduled checkpoints",
       numberBetween(1, MAX_MESSAGES),
       20,
     )
-    .option('--crashes <count>', 'crashes to try', numberBetween(0, MAX_CRASHES), 100)
-    .option('--seed <number>', 'seed of the random numbers', wholeNumber, 1)
+    .option(
+      '--crashes <count>',
+      'number of crashes to simulate',
+      numberBetween(0, MAX_CRASHES),
+      100,
+    )
+    .option('--seed <number>', 'random seed', wholeNumber, 1)
     .addOption(formatOption(FORMATS))
     .addOption(themeOption())
     .addOption(outputOption())
@@ -71,7 +78,7 @@ export const declareSimulate: Declare = (recover, context, answering) => {
 };
 
 function policyOption() {
-  const option = new Option('--policy <names>', `compare only these, of ${ALL.join(', ')}`);
+  const option = new Option('--policy <names>', `policies to compare: ${ALL.join(', ')}`);
   return offering(option.argParser(policies).default(ALL, 'all'), ALL);
 }
 
@@ -79,7 +86,7 @@ function policyOption() {
 function policies(listed: string): PolicyName[] {
   return listed.split(',').map((name) => {
     const policy = ALL.find((it) => it === name);
-    if (policy === undefined) throw new InvalidArgumentError(`There is no policy ${name}.`);
+    if (policy === undefined) throw new InvalidArgumentError(`Unknown policy ${name}.`);
     return policy;
   });
 }
@@ -104,6 +111,6 @@ async function compared(
 
 function runOfOne({ policies: [policy, ...others], ...options }: ComparisonOptions): string {
   if (policy === undefined || others.length > 0)
-    throw usageError('--format run writes the run of one policy: choose it with --policy');
+    throw usageError('--format run requires a single policy', 'choose one with --policy');
   return formatRun(simulate(workload(options), policy).run);
 }

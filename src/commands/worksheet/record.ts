@@ -59,7 +59,7 @@ export async function recordOf(
   await files.assertWritable(path);
   const copy = await backUp(files, path, document);
   const notes = [
-    `${path} says who has which sheet: take it as --roster from now on.`,
+    `${path} records each student's variant. Use it as --roster from now on.`,
     isContinued && 'Students who were already in it keep their variants. Delete it to start over.',
     copy && `The previous file is saved as ${copy}.`,
   ];

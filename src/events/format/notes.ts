@@ -6,7 +6,7 @@ export const CHECKPOINT = /(?<![\w-])checkpoint(?:ed)?(?!\w|-[a-z])/i;
 
 /** Which events are checkpoints: how many, and their texts, each once. */
 export function checkpointNote(texts: readonly string[]): string {
-  if (texts.length === 0) return 'no event is a checkpoint';
+  if (texts.length === 0) return 'no checkpoint events found';
   const are = plural(texts.length, 'is a checkpoint', 'are checkpoints');
   const different = new Set(texts.map((text) => quote(text.trim())));
   return `${count(texts.length, 'event')} ${are}: ${firstOf([...different])}`;

@@ -38,44 +38,44 @@ export function blamedEvent<T>(fault: RunFault, events: readonly (readonly T[])[
   return events[fault.at.process]?.[fault.at.index];
 }
 
-const OWN_NAME = 'give every message a name of its own';
+const OWN_NAME = 'give each message a unique name';
 
 function explain(fault: RunFault, run: Run, first: number): [message: string, hint?: string] {
   if (fault.code === 'run.empty')
-    return ['there is no process', 'a run has one line per process, as in "p0: [] a! x"'];
+    return ['the run has no processes', 'write one line per process, as in "p0: [] a! x"'];
   const { messages, events } = run;
   const p = (process: number) => `p${process + first}`;
   const who = p(fault.at === 'message' ? messages[fault.message]!.from : fault.at.process);
   const name = 'message' in fault ? nameOf(run, fault.message) : '';
   switch (fault.code) {
     case 'run.initial-state':
-      return [`the initial state of ${who} comes after an event`, 'it stands before all events'];
+      return [`the initial state of ${who} comes after an event`, 'move it before all events'];
     case 'run.after-crash':
-      return [`${who} goes on after its crash`, 'a crash is the last event of its process'];
+      return [`${who} has events after its crash`, 'make the crash the last event of its process'];
     case 'run.message-range': {
       const all = `there ${plural(messages.length, 'is', 'are')} ${messages.length}`;
       return [`there is no message ${fault.message}`, `messages are numbered from 0; ${all}`];
     }
     case 'run.process-range': {
       const all = range('process', first, events.length - 1 + first);
-      return [`${name} goes to or comes from a process that does not exist: ${all}`];
+      return [`${name} has a sender or receiver that does not exist: ${all}`];
     }
     case 'run.to-itself':
-      return [`${who} sends ${name} to itself`, 'a message goes to another process'];
+      return [`${who} sends ${name} to itself`, 'send it to another process'];
     case 'run.never-sent':
       return [`${name} is never sent`];
     case 'run.received-unsent':
       return [`${who} receives ${name}, which no process sends`];
     case 'run.wrong-sender':
-      return [`${who} sends ${name}, which comes from ${p(messages[fault.message]!.from)}`];
+      return [`${who} sends ${name}, but its sender is ${p(messages[fault.message]!.from)}`];
     case 'run.wrong-receiver':
-      return [`${who} receives ${name}, which goes to ${p(messages[fault.message]!.to)}`];
+      return [`${who} receives ${name}, but its receiver is ${p(messages[fault.message]!.to)}`];
     case 'run.received-though-lost':
       return [`${who} receives ${name}, which is lost`];
     case 'run.sent-twice':
-      return [`${name} is sent twice: first by ${p(fault.first.process)}`, OWN_NAME];
+      return [`${name} is sent twice, first by ${p(fault.first.process)}`, OWN_NAME];
     case 'run.received-twice':
-      return [`${name} is received twice: first by ${p(fault.first.process)}`, OWN_NAME];
+      return [`${name} is received twice, first by ${p(fault.first.process)}`, OWN_NAME];
     case 'run.cycle':
       return [`${who} cannot receive ${name} yet: ${circle(fault.cycle.map(p))}`];
   }

@@ -5,12 +5,12 @@
 const round = {
   type: 'integer',
   minimum: 1,
-  description: 'From 1, if the run has rounds.',
+  description: 'The round, counting from 1, if the run has rounds.',
 } as const;
 
 const message = {
   type: 'object',
-  description: 'Events name a message by its place in the list, from 0.',
+  description: 'Events refer to a message by its zero-based index in the list.',
   properties: {
     from: { type: 'integer', minimum: 0 },
     to: { type: 'integer', minimum: 0 },
@@ -20,13 +20,14 @@ const message = {
     },
     label: {
       type: 'string',
-      description: 'Its name or content. The default is m1, m2 …',
+      description: 'The message name or content. The default is m1, m2 …',
     },
     round,
     control: {
       type: 'boolean',
       description:
-        'Of the protocol, such as a marker: no later state depends on it; false where left out.',
+        'Whether this is a control message, such as a marker, on which no later state ' +
+        'depends. The default is false.',
     },
   },
   required: ['from', 'to'],
@@ -66,8 +67,8 @@ export const runSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'sameview/run 1',
   description:
-    'What happened: per process, p0 first, its events in order, and the messages that ' +
-    'they send and receive.',
+    'The events of each process in order, starting with p0, and the messages they send and ' +
+    'receive.',
   type: 'object',
   properties: {
     format: { const: 'sameview/run' },

@@ -59,10 +59,10 @@ export class RunGrammar implements TextGrammar<RunResult> {
       return invalid(
         'run.process-twice',
         at,
-        `p${process} has a line already: line ${this.#lines[process].line}`,
+        `p${process} is already defined on line ${this.#lines[process].line}`,
       );
     if (this.#taken.has(name))
-      return invalid('run.name-twice', at, `another process is called ${quote(name)}, too`);
+      return invalid('run.name-twice', at, `another process is already named ${quote(name)}`);
     this.#taken.add(name);
     this.#names[process] = name;
     this.#lines[process] = { text, line, start: head.length };
@@ -78,15 +78,17 @@ export class RunGrammar implements TextGrammar<RunResult> {
       return invalid(
         'run.process-range',
         { line, column: text.indexOf('p') + 1 },
-        `there is no process p${last}: p${missing} has no line, and processes are numbered ` +
-          'from 0 or 1 without gaps',
+        `p${last} is defined but p${missing} is not; number processes from 0 or 1 without gaps`,
       );
     }
     if (first === 1) this.#countFromZero();
     const run: Run = { events: this.#events, messages: this.#messages };
     const refusal = refuseRun(run, (it) => this.#place(it) ?? end, first) ?? this.#unaddressed();
     const placeOf = (event: EventPosition): Position => this.#placeOf(event);
-    const counting = first === 1 && { first, notes: ['there is no p0: processes count from 1'] };
+    const counting = first === 1 && {
+      first,
+      notes: ['there is no p0, so processes are numbered from 1'],
+    };
     return refusal ?? { ...complete(run, this.#names), placeOf, ...counting };
   }
 
@@ -106,7 +108,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     for (const { token, column } of tokens(text, start)) {
       if (token === undefined) return notAnEvent(text.slice(column - 1), { line, column });
       if ('round' in token && token.round === 0)
-        return invalid('format.syntax', { line, column }, 'rounds count from 1');
+        return invalid('format.syntax', { line, column }, 'rounds are numbered from 1');
       log.push(
         'name' in token ? { kind: token.kind, message: this.#message(token, process) } : token,
       );
@@ -152,7 +154,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
       'run.no-receiver',
       this.#placeOfMessage(number),
       `no process receives ${name}`,
-      `write where it goes: ${name}!p1, or ${name}!-p1 if it is lost`,
+      `name the receiver: ${name}!p1, or ${name}!-p1 if it is lost`,
     );
   }
 
@@ -210,7 +212,7 @@ function isReadable(text: string): boolean {
 }
 
 function notAProcess(text: string, at: Position): Invalid {
-  const hint = 'a line is written as in "p0: [] a! b? x" or "p0 bank: [] a! b? x"';
+  const hint = 'write a line such as "p0: [] a! b? x" or "p0 bank: [] a! b? x"';
   return invalid(
     'format.syntax',
     at,
@@ -226,7 +228,7 @@ function notAnEvent(text: string, at: Position): Invalid {
   return invalid(
     'format.syntax',
     at,
-    `expected ${/^\s/.test(text) ? 'an event' : 'a blank or an event'}, ` + `found ${quote(text)}`,
+    `expected ${/^\s/.test(text) ? 'an event' : 'a space or an event'}, ` + `found ${quote(text)}`,
     hint,
   );
 }

@@ -5,7 +5,7 @@ import { type Invalid, invalid, type Position } from '../../input/diagnostic.js'
 /** A user's regular expression did not finish its search from `offset` on. */
 class ExpressionHangs extends Error {
   constructor(readonly offset: number) {
-    super('a regular expression takes too long');
+    super('a regular expression timed out');
   }
 }
 
@@ -21,8 +21,8 @@ export function unlessHanging<T>(
     return invalid(
       'log.expression',
       placeOf(error.offset),
-      'a regular expression takes too long on the text from here on',
-      'begin it with ^, and avoid a repetition inside another one, as in (a+)+',
+      'a regular expression timed out on the text starting here',
+      'anchor it with ^, and avoid nested repetition such as (a+)+',
     );
   }
 }

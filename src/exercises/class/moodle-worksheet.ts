@@ -24,12 +24,12 @@ export interface MoodleWorksheet {
  */
 export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
   const [head, ...rows] = table.rows;
-  const hint = 'take the file of "Download grading worksheet" in the assignment';
+  const hint = 'use the file from "Download grading worksheet" in Moodle';
   const other = rows.find((it) => participantIn(cellOf(it, 0)) === undefined);
   if (head === undefined || rows.length === 0 || other)
-    return rowFault(other, 'expected a row that begins with a participant of Moodle', hint);
+    return rowFault(other, 'expected a row that begins with a Moodle participant ID', hint);
   const uneven = rows.find((it) => it.cells.length !== head.cells.length);
-  if (uneven) return rowFault(uneven, `expected ${head.cells.length} cells, as in the head`);
+  if (uneven) return rowFault(uneven, `expected ${head.cells.length} cells, as in the header`);
   const columns = head.cells.map((_, i) => rows.map((it) => cellOf(it, i)));
   const gradeColumn = columns.findLastIndex(
     (cells, i) =>
@@ -40,8 +40,8 @@ export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
   if (gradeColumn < 0)
     return rowFault(
       head,
-      'there are no columns for a grade, its maximum and its time',
-      `${hint}; its type of grade must be points, not a scale`,
+      'the grade, maximum grade and last modified columns are missing',
+      `${hint}; the grade type must be points, not a scale`,
     );
   const feedback = columns.findLastIndex((cells) => cells.every(isTime)) + 1;
   // A deadline override adds three date columns before the grade.

@@ -52,8 +52,8 @@ export function rosterOf(
   if (head === undefined)
     return rowFault(
       table.rows[0],
-      'no column is called "name"',
-      'write the heads of the columns above the students, as in "name,number"',
+      'the roster has no "name" column',
+      'add a header row, such as "name,number"',
     );
   const layout = layoutOf(table.rows.slice(start));
   const rows = table.rows.slice(start + 1).filter((it) => isStudent(it, head));
@@ -66,7 +66,7 @@ export function rosterOf(
   const isEnrolled = (it: Student): boolean =>
     it.number !== undefined || !layout?.otherRows?.test(it.name);
   const entries = all.filter(isEnrolled);
-  if (entries.length === 0) return rowFault(head, 'there is no student below this head');
+  if (entries.length === 0) return rowFault(head, 'there are no students below this header');
   const fault = firstFault(entries, fields.length);
   if (fault) return fault;
   const findEarlier = finderOf(earlier?.students ?? []);
@@ -181,8 +181,8 @@ function firstFault(
     if (row.cells.slice(width).some((it) => it.trim() !== ''))
       return rowFault(
         row,
-        'this row has more cells than the head',
-        'put a name with a comma in quotes',
+        'this row has more cells than the header',
+        'quote names that contain a comma',
       );
     if (name === '' || name.length > 200)
       return rowFault(row, 'expected a name of 1 to 200 characters');
@@ -198,8 +198,8 @@ function firstFault(
     if (lines.has(key))
       return rowFault(
         row,
-        `${quote(name)} is also in line ${lines.get(key)}`,
-        'two students with one name need different cells in a column "number"',
+        `${quote(name)} also appears on line ${lines.get(key)}`,
+        'add a "number" column to distinguish students with the same name',
       );
     lines.set(key, row.line);
   }

@@ -8,7 +8,7 @@ const START = { line: 1, column: 1 };
 
 /** How files begin that people take for text. */
 const KINDS: readonly (readonly [start: RegExp, what: string])[] = [
-  [/^(?:\x89PNG|\xff\xd8\xff|GIF8|RIFF.{4}WEBP|.{4}ftyp)/s, 'a picture'],
+  [/^(?:\x89PNG|\xff\xd8\xff|GIF8|RIFF.{4}WEBP|.{4}ftyp)/s, 'an image'],
   [/^%PDF-/, 'a PDF'],
   [/^(?:PK\x03\x04|\xd0\xcf\x11\xe0)/, 'an office document or an archive'],
 ];

@@ -53,7 +53,7 @@ export async function readTable(bytes: Uint8Array): Promise<SavedTable | Invalid
     return invalid('format.syntax', next(), 'a quotation mark in this row is never closed');
   }
   return rows.length > MOST_STUDENTS + 1 || count === MOST_ROWS
-    ? invalid('format.too-long', next(), `a table has at most ${MOST_STUDENTS} students`)
+    ? invalid('format.too-long', next(), `a table is limited to ${MOST_STUDENTS} students`)
     : { kind: 'table', separator, rows };
 }
 

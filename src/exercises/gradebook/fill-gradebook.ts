@@ -37,7 +37,7 @@ export function fillGradebook(sheet: PlatformGradebook, { assignment, students }
   const report = [
     `${filled} of ${count(listed.length, 'row')} filled in, scaled to ${maximum}.`,
     ...(note ? [note] : []),
-    ...(others.length > 0 ? [`No row of their own was found for ${list(others)}.`] : []),
+    ...(others.length > 0 ? [`No unique row was found for ${list(others)}.`] : []),
   ];
   return { rows, report: report.join(' ') };
 }

@@ -103,8 +103,8 @@ export function withOverrides(
   if (!heads.includes(HEADS.name) || !heads.some((it) => changeable.includes(it)))
     return rowFault(
       head,
-      `expected the columns "${HEADS.name}", and "${HEADS.total}" or a part`,
-      'take the table that -o has written',
+      `expected a "${HEADS.name}" column, and a column for "${HEADS.total}" or a part`,
+      'use the table written by -o',
     );
   const known = [...Object.values(HEADS), COMPUTED, ...changeable];
   const own = heads.flatMap((it, i) => (known.includes(it) ? [] : [i]));
@@ -125,10 +125,10 @@ export function withOverrides(
     if (student === undefined)
       return rowFault(
         row,
-        `${name} is not exactly one student of this class`,
-        'mend the name, or put the student on a --roster',
+        `${name} does not match exactly one student`,
+        'fix the name, or add the student to the --roster file',
       );
-    if (changed.has(student)) return rowFault(row, `this is a second row for ${name}`);
+    if (changed.has(student)) return rowFault(row, `duplicate row for ${name}`);
     const grades = student.grades.map((it, i) => ({ ...it, override: parts[i] }));
     changed.set(student, { ...student, grades, override });
   }
@@ -166,7 +166,7 @@ function cellFault(row: SavedRow, cells: Cells, assignment: Assignment): Invalid
     return rowFault(
       row,
       `${quote(computed)} was not computed for these parts`,
-      'take the table of this assignment, or delete that column',
+      'use the table for this assignment, or delete that column',
     );
   for (const { name, points } of [
     ...parts,

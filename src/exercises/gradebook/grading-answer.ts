@@ -48,10 +48,10 @@ function reportOf(book: Gradebook, style: Style): string {
   const names = (all: readonly StudentGrades[]) => all.map((it) => [it.student.name]);
   const sections: Readonly<Record<string, Rows>> = {
     ...(present.length > 1 && summaryRows(book)),
-    'Set by a person': students.flatMap((it) => overrideRows(it, mostPoints(assignment))),
-    'Handed in nothing': names(students.filter((it) => it.isAbsent && openGrades(it).length === 0)),
+    'Manual overrides': students.flatMap((it) => overrideRows(it, mostPoints(assignment))),
+    'No submission': names(students.filter((it) => it.isAbsent && openGrades(it).length === 0)),
     'Not on the roster': students.filter((it) => it.isUnlisted).map(unlistedRow),
-    'To look at': students.flatMap((it) =>
+    'Needs review': students.flatMap((it) =>
       openGrades(it).map((grade) => openRow(it.student, grade)),
     ),
   };
@@ -81,9 +81,9 @@ function verdictOf(everyone: readonly StudentGrades[]): string {
   const grades = students.flatMap((it) => it.grades);
   const right = grades.filter((it) => it.status === 'right').length;
   const open = everyone.flatMap(openGrades).length;
-  const all = `${count(grades.length, 'submission')} of ${count(students.length, 'student')}`;
-  const left = open > 0 ? ` ${count(open, 'is', 'are')} to look at.` : '';
-  return `${right} of ${all} ${plural(right, 'is', 'are')} right.${left}`;
+  const all = `${count(grades.length, 'submission')} from ${count(students.length, 'student')}`;
+  const left = open > 0 ? ` ${count(open, 'needs', 'need')} review.` : '';
+  return `${right} of ${all} ${plural(right, 'is', 'are')} correct.${left}`;
 }
 
 function row(student: Student, grade: Grade): readonly Cell[] {
@@ -124,7 +124,7 @@ function overrideRows({ student, grades, override }: StudentGrades, most: number
     ...grades
       .filter((it) => it.override !== undefined)
       .map((it) => `${it.part?.name} ${it.override} instead of ${computedPoints(it) ?? '?'}`),
-    ...(override?.total === undefined ? [] : [`in all ${override.total} of ${most}`]),
+    ...(override?.total === undefined ? [] : [`total ${override.total} of ${most}`]),
     ...(override?.comment === undefined ? [] : ['a comment']),
   ];
   return changes.length > 0 ? [[shortened(student.name), changes.join(', ')]] : [];
@@ -136,13 +136,13 @@ function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
     'Points per exercise': parts.map((it) => [
       it.part,
       `mean ${it.mean ?? '?'} of ${it.of}`,
-      `${it.right} of ${it.graded} right`,
-      count(it.different, 'different answer'),
+      `${it.right} of ${it.graded} correct`,
+      count(it.different, 'distinct answer'),
     ]),
     'Most frequent mistakes': mistakes
       .slice(0, MOST_MISTAKES)
       .map((it) => [`${it.students}×`, it.part, it.mistake]),
-    'Equal wrong answers': equalWrongAnswers.map((it) => [it.part, list(it.students)]),
+    'Identical wrong answers': equalWrongAnswers.map((it) => [it.part, list(it.students)]),
   };
 }
 
@@ -154,10 +154,10 @@ function shortened(name: string): string {
 
 /** Students may read what tools show, so that tells no more than their feedback. */
 function findingOf(student: Student, grade: Grade, folder: string, hints: FeedbackHints): Finding {
-  const { part, file, proven = ['Every line is right.'], override } = grade;
+  const { part, file, proven = ['Every line is correct.'], override } = grade;
   const source = join(folder, file ?? `${student.name}/${part?.name}`);
   if (part && override === part.points)
-    return { source, verdict: 'set', conclusion: 'A person has given all points.' };
+    return { source, verdict: 'set', conclusion: 'The instructor awarded full points.' };
   const [diagnostic] = diagnosticsFor(grade, hints);
   return diagnostic ? { source, diagnostic } : { source, conclusion: proven.join(' ') };
 }

@@ -33,7 +33,7 @@ export function platformGradebook(table: SavedTable, title: string): PlatformGra
   return {
     ...{ rows: table.rows, students: [undefined, ...sheet.students] },
     ...{ maximum, idColumn: 0, gradeColumn, feedbackColumn },
-    note: feedbackColumn ? undefined : 'It has no column for feedback comments.',
+    note: feedbackColumn ? undefined : 'The file has no column for feedback comments.',
     format: (rows) => tableFile(rows, table.separator),
   };
 }

@@ -3,15 +3,19 @@ import { FEEDBACK_HINTS } from './assignment.js';
 
 const part = {
   type: 'object',
-  description: 'A chain to hand in, and what is demanded of it besides links that hold.',
+  description: 'A chain to submit, and its requirements beyond valid links.',
   properties: {
     name: {
       type: 'string',
       pattern: '^[A-Za-z0-9][A-Za-z0-9_-]*$',
-      description: 'Files are called by it: the part "answer1" is handed in as answer1.chain.',
+      description: 'The file name: the part "answer1" is submitted as answer1.chain.',
     },
-    points: { type: 'number', minimum: 0, description: 'For a right answer. The default is 1.' },
-    partial: { type: 'boolean', description: 'Whether each right link earns a share of them.' },
+    points: {
+      type: 'number',
+      minimum: 0,
+      description: 'Points for a correct answer. The default is 1.',
+    },
+    partial: { type: 'boolean', description: 'Whether each correct link earns partial credit.' },
     model: modelSchema,
     claim: { enum: ['bound', 'similar'], description: 'What the chain must prove.' },
     from: { type: 'string', description: 'The first execution, as in "0000 p0@1-p3".' },
@@ -20,7 +24,7 @@ const part = {
     links: {
       type: 'integer',
       minimum: 0,
-      description: 'The fewest links, without those between equal executions.',
+      description: 'The minimum number of links, not counting links between equal executions.',
     },
   },
   required: ['name', 'model'],
@@ -31,7 +35,7 @@ const part = {
 export const assignmentSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'sameview/assignment 1',
-  description: 'What students are to hand in, and how it is graded.',
+  description: 'What students must submit, and how it is graded.',
   type: 'object',
   properties: {
     format: { const: 'sameview/assignment' },
@@ -40,8 +44,8 @@ export const assignmentSchema = {
     hints: {
       enum: FEEDBACK_HINTS,
       description:
-        'What students are told about a wrong chain: why (all), only where (few, the default), ' +
-        'or only that it is wrong (none).',
+        'Feedback on an invalid chain: the reason (all), only the location (few, the ' +
+        'default), or only the verdict (none).',
     },
     parts: { type: 'array', items: part, minItems: 1 },
   },

@@ -52,7 +52,8 @@ export async function* gradeClass(
 }
 
 const UNMATCHED =
-  'Some submissions match no single student on the roster. Rename each one to the student ' +
+  'Some submissions could not be matched to a student on the roster. Rename each one to the ' +
+'student ' +
   'number, or add the student or the login to the roster, and grade again.';
 
 /** A missing answer stays open while it may be in a submission that was credited to no one. */
@@ -60,12 +61,12 @@ function unlessUnmatched(grade: Grade, mayHaveMore: boolean): Grade {
   if (!mayHaveMore || grade.status !== 'wrong' || !hasFault(grade, 'submission.missing'))
     return grade;
   // Students read this message, so it does not name the other submission.
-  const message = `${grade.part?.name} may be in a submission that matches no single student`;
+  const message = `${grade.part?.name} may be in a submission that could not be matched to a student`;
   return { part: grade.part, ...marked('open', 'submission.missing', message) };
 }
 
 function unknownSheet(part: Part): Grade {
-  const message = 'the roster does not say which sheet this student had';
+  const message = 'the roster does not say which variant this student received';
   return { part, ...marked('open', 'submission.other-sheet', message) };
 }
 
@@ -96,10 +97,10 @@ function withOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
     return isDoubtful && it.status === 'wrong' && it.file ? { ...it, status: 'open' } : it;
   };
   const warning =
-    `Most answers to ${list(parts)} are for another sheet: the salt or the seed is probably ` +
-    'wrong. Give the number, --salt, -n, -f, --exercises, --difficulty, --first-process, ' +
-    '--roster and --variants as you did for the worksheet.';
-  const advice = hasVariants ? ' If all had the same sheet, add --variants 1.' : '';
+    `Most answers to ${list(parts)} are for a different worksheet, so the salt or the seed is ` +
+`probably wrong. Use the same seed, --salt, -n, -f, --exercises, --difficulty, ` +
+`--first-process, --roster and --variants as for the worksheet.`,
+  const advice = hasVariants ? ' If everyone had the same worksheet, add --variants 1.' : '';
   return {
     ...book,
     students: book.students.map((it) => ({ ...it, grades: it.grades.map(opened) })),

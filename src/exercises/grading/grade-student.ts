@@ -166,7 +166,7 @@ function unlessSkipped(
     'answer.unclear',
     { line: line.number, column: 1 },
     `${quote(line.text)} could not be read, and may be part of the answer`,
-    'write it in the notation of the form, or start the line with # if it is a remark',
+    'write it in the notation of the form, or start the line with # if it is a comment',
   );
   return { ...marking, status: 'open', faults: always([unread]), content: undefined };
 }
@@ -220,7 +220,9 @@ function fileNotes(attempt: Attempt, all: readonly Attempt[], part: Part): reado
     return name.replace(/\.\w+$/, '') === part.name
       ? []
       : [`${part.name} was read from ${quote(name)}`];
-  const why = others.every((it) => isNewer(attempt, it)) ? 'is the newest and counts' : 'counts';
+  const why = others.every((it) => isNewer(attempt, it))
+    ? 'is the newest and was graded'
+    : 'was graded';
   return [`${namesOf([attempt], all)} ${why}, not ${namesOf(others, all)}`];
 }
 
@@ -229,25 +231,29 @@ function unreadable(part: Part, { file, fault }: Attempt): Grade {
 }
 
 function twice(part: Part, attempts: readonly Attempt[]): Grade {
-  const message = `${part.name} was handed in ${attempts.length} times: ${namesOf(attempts)}`;
-  return { part, ...marked('open', 'submission.twice', message, 'hand in one of them') };
+  const message = `${part.name} was submitted ${attempts.length} times: ${namesOf(attempts)}`;
+  return { part, ...marked('open', 'submission.twice', message, 'submit only one file per part') };
 }
 
 /** What was not found may be in a file that was not understood, or a folder that is closed. */
 function missing(part: Part, loose: readonly Attempt[]): Grade {
   const closed = loose.find((it) => it.file.path.endsWith('/'));
   if (closed) return unreadable(part, closed);
-  const message = `${part.name} was not handed in`;
+  const message = `${part.name} was not submitted`;
   if (loose.length === 0) return { part, ...marked('wrong', 'submission.missing', message) };
   const reason = loose.length === 1 && loose[0]!.fault ? `: ${loose[0]!.fault.message}` : '';
   return {
     part,
-    ...marked('open', 'submission.missing', `${message}, unless in ${namesOf(loose)}${reason}`),
+    ...marked(
+      'open',
+      'submission.missing',
+      `${message}, unless it is in ${namesOf(loose)}${reason}`,
+    ),
   };
 }
 
 function stray({ name, path }: NamedFile, parts: readonly Part[]): Grade {
-  const message = `the name ${quote(name)} does not say which part this is`;
+  const message = `the name ${quote(name)} does not match any part`;
   const hint = `the parts are ${list(parts.map((it) => it.name))}`;
   return { part: undefined, file: path, ...marked('wrong', 'submission.part', message, hint) };
 }

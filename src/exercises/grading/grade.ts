@@ -68,9 +68,7 @@ export function diagnosticsFor({ faults }: Grade, hints: FeedbackHints): readonl
   const code = all.find(isSecret)?.code;
   if (hints !== 'none' || code === undefined) return all;
   const message =
-    code === 'answer.wrong'
-      ? 'there is a line that is not right'
-      : 'there is a link that does not hold';
+    code === 'answer.wrong' ? 'at least one line is wrong' : 'at least one link is invalid';
   return [...all.filter((it) => !isSecret(it)), diagnosticOf(code, undefined, message)];
 }
 

@@ -22,10 +22,10 @@ interface Entry {
 export function markForm(text: string, part: FormTask, reading: Reading): Marking {
   const { number, code, questions } = part;
   if (text.length > LONGEST_TEXT)
-    return marked('open', 'format.too-long', `a form has at most ${LONGEST_TEXT} characters`);
+    return marked('open', 'format.too-long', `a form is limited to ${LONGEST_TEXT} characters`);
   const entries = entriesIn(text, number, reading);
   if (entries.size === 0)
-    return marked('open', 'answer.unclear', `there is no line such as "${number}a: …"`);
+    return marked('open', 'answer.unclear', `expected a line such as "${number}a: …"`);
   const other = entries.get(`${number}code`)?.find((it) => it.written !== code);
   const isMixed = once(() => hasProse(text));
   const lines = questions.map((question, i) => {
@@ -35,7 +35,7 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   const wrong = lines.filter(({ question, named }) => !named || !isRight(question, named));
   const tally = { unit: 'lines', right: lines.length - wrong.length, of: lines.length } as const;
   if (other) {
-    const message = `the form has the code ${quote(other.written)}, but this sheet has ${code}`;
+    const message = `the form has the code ${quote(other.written)}, but this worksheet has ${code}`;
     return { ...marked('open', 'submission.other-sheet', message), tally };
   }
   return {
@@ -43,7 +43,7 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
     faults: (hints) => wrong.map((it) => faultOf(it, part, hints)),
     mistakes: wrong.map(({ label, question }) => {
       const [right = ''] = question.answers;
-      return right in part.texts.words ? `a line needs "${right}"` : `line ${label} is not right`;
+      return right in part.texts.words ? `missed the answer "${right}"` : `line ${label} is wrong`;
     }),
     tally,
     share: tally.right / tally.of,
@@ -91,13 +91,21 @@ function lineOf(
 ): Line {
   const filled = entries.filter((it) => it.written !== '');
   if (filled.length === 0) {
-    const hasRemark = entries.some((it) => !question.text.includes(it.comment.trim()));
+    const hasRemark = entries.some((it) => !isPrinted(it.comment.trim(), question));
     return { entry: entries[0], named: mayBeElsewhere() || hasRemark ? undefined : [] };
   }
   const [named, ...others] = filled.map((it) => choicesIn(it.written, question, first));
   const isSame = others.every((it) => it?.join() === named?.join());
   const written = filled.map((it) => it.written).join(' / ');
   return { entry: { ...filled[0]!, written }, named: isSame ? named : undefined };
+}
+
+/** True if a comment is the form's own question, in its current or an earlier wording. */
+function isPrinted(comment: string, { text }: Question): boolean {
+  const earlier = text
+    .replace(/^Who (does \S+ hear) from/, 'Whom $1')
+    .replace('restarts from', 'goes on from');
+  return text.includes(comment) || earlier.includes(comment);
 }
 
 function faultOf(

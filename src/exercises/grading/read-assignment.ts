@@ -54,7 +54,7 @@ function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
       return invalid(
         'format.duplicate-key',
         json.at([...path, 'name']),
-        `two parts are called ${it.name}`,
+        `two parts are named ${it.name}`,
       );
     const part = partOf(it, json, path);
     if ('kind' in part) return part;

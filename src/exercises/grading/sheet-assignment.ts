@@ -37,7 +37,7 @@ export function onlyChains(assignment: Assignment): Assignment {
   const parts = assignment.parts.filter((it) => 'demands' in it);
   const others = assignment.parts.filter((it) => 'questions' in it).map((it) => it.name);
   const warning =
-    `Not graded: ${list(others)}. There are no answer forms, so short answers are taken as ` +
-    'solved on paper. With --edition 2 they count.';
+    `Not graded: ${list(others)}. No answer forms were submitted, so short answers are ` +
+`assumed to be on paper. Use --edition 2 to grade them.`,
   return { ...assignment, parts, variants: [parts], warnings: others.length > 0 ? [warning] : [] };
 }

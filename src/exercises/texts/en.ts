@@ -6,7 +6,7 @@ import { explainStanding, standingWords } from '../../lower-bound/chain/explain-
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
-/** All that students read, in one language. */
+/** All student-facing text in one language. */
 export type SheetTexts = typeof en;
 
 export const en = {
@@ -38,7 +38,7 @@ export const en = {
     variant: ['variant'],
   },
   subjects: {
-    chain: 'Look-alike executions',
+    chain: 'Indistinguishable executions',
     views: 'Views',
     recovery: 'Rollback-recovery',
     paxos: 'Multi-Paxos',
@@ -48,207 +48,208 @@ export const en = {
     solutions: (title: string) => `${title}: solutions`,
     name: 'Name',
     number: 'Student number',
-    sheet: (seed: number) => `Sheet ${seed}`,
+    // Also the default assignment title, which selects the column in a Canvas gradebook. sheet:
+    // (seed: number) => `Sheet ${seed}`,
     variant: (variant: number) => `Variant ${variant}`,
     edition: (edition: number) => `Edition ${edition}.`,
   },
   preface: {
     model: ({ n, f, rounds }: Model) =>
-      `There are n=${n} processes, at most ${f === 1 ? 'one' : f} of them ` +
-      `${plural(f, 'crashes', 'crash')}, and there ${plural(rounds, 'is', 'are')} ` +
-      `${count(rounds, 'round')}. In a round every process sends a message to every other one. ` +
-      'A process that crashes in a round may send only some of its messages in that round, and ' +
-      'sends none afterwards.',
+      `The system has n=${n} processes and runs for ${count(rounds, 'round')}, with up to ` +
+      `${count(f, 'crash', 'crashes')}. In each round, every process sends a message to every ` +
+      `other process. A process that crashes may send only some of its messages in that ` +
+      `round, and sends none afterwards.`,
     similar:
-      'Two executions are similar for p1, α ~p1 β, if p1 is correct in both and sees the same ' +
-      'in both: it has the same input, hears the same processes in each round, and all that ' +
-      'they tell it is the same. Then p1 is a witness of this link. Likewise for every other ' +
-      'process.',
+      'Two executions are similar for p1, written α ~p1 β, if p1 is correct in both and has ' +
+      'the same view in both: it has the same input and receives the same messages in every ' +
+      'round. We then call p1 a witness of the link. The same applies to every other process.',
     notation: (n: number) =>
-      `In a file, ${'1'.padEnd(n, '0')} p0@1-p2 is the execution with these inputs in which p0 ` +
-      'crashes in round 1, and reaches all but p2. With p0@1:p2 it reaches only p2, and with ' +
-      'p0@1 no process.',
+      `In files, ${'1'.padEnd(n, '0')} p0@1-p2 denotes the execution with these inputs in ` +
+      `which p0 crashes in round 1 and its message reaches everyone except p2. With p0@1:p2 ` +
+      `the message reaches only p2, and with p0@1 it reaches no one.`,
   },
   round: 'round',
-  /** Other words for the legends of pictures, which are English by themselves. */
+  /** Overrides for diagram legends, which default to English. */
   signs: { cut: 'cut' } as LegendWords,
   handIn: {
     chain: (file: string) =>
-      `To hand in your answer, copy this into a file ${file} and fill it in. To check its ` +
-      `links: sameview check --claim similar --hints few ${file}`,
+      `To submit your answer, copy this form into ${file} and fill it in. To check your ` +
+      `links, run: sameview check --claim similar --hints few ${file}`,
     lines: (file: string) =>
-      `To hand in your answer, copy this into a file ${file} and replace the ? after each colon.`,
+      `To submit your answer, copy this form into ${file} and replace the ? after each colon.`,
     names: (names: readonly string[]) =>
       `In the file, ${names.map((name, p) => `${name} is p${p}`).join(', ')}.`,
-    eachLink: 'Each right link earns its share of the points.',
-    eachLine: 'Each right line earns its share of the points.',
+    eachLink: 'Each correct link earns partial credit.',
+    eachLine: 'Each correct line earns partial credit.',
   },
-  example: 'For instance this one.',
-  undrawn: 'What is given stands only in the file below: draw that first.',
+  example: 'One possible answer:',
+  undrawn: 'Start by drawing what the form below gives you.',
   noWitness: (p: number, all: readonly ProcessComparison[]) =>
     `p${p} ${all[p]!.faulty ? standingWords(all[p]!) : explainStanding(p, all)}.`,
   witness: {
-    title: 'Who cannot tell?',
+    title: 'Name the witnesses',
     task:
-      'Two neighbours always look the same to some process that is correct in both. Name one ' +
-      'such process for each link.',
+      'For each link, name a process that is correct in both executions and cannot ' +
+      'distinguish them.',
     link: (link: number) => `Link ${link}, from γ_${link} to γ_${link + 1}:`,
   },
   missing: {
-    title: 'What is missing?',
+    title: 'Find the missing execution',
     task:
-      'No process that is correct in both sees the same in the first execution and in the ' +
-      'last. Find one in between that is similar to both, and name the witnesses.',
+      'No process is correct in both the first and the last execution and has the same ' +
+      'view in both. Find an execution that is similar to each of them, and name the witnesses.',
     help: (first: string, second: string) =>
       `Hint: try ${first} for the first link, and ${second} for the second.`,
-    answer: (execution: string) => `For instance ${execution}.`,
+    answer: (execution: string) => `One possible answer is ${execution}.`,
   },
   mistake: {
-    title: 'Where is the mistake?',
+    title: 'Find the mistake',
     task: (keepsLength: boolean) =>
-      'One link does not hold. Which one, and how does its witness find out? Then repair the ' +
-      `chain${keepsLength ? ' without making it shorter' : ''}: its ends are right.`,
-    quizTask: 'One link does not hold. Which one?',
-    question: 'The number of the wrong link, from 1:',
+      'One link is invalid. Which one, and how can its witness distinguish the two executions? ' +
+      `Then repair the chain${keepsLength ? ' without making it shorter' : ''}. Keep its ` +
+      `first and last executions.`,
+    quizTask: 'One link is invalid. Which one?',
+    question: 'Number of the invalid link (counting from 1):',
     answer: (link: number) => `The mistake is link ${link}, from γ_${link} to γ_${link + 1}:`,
   },
   next: {
     title: 'What comes next?',
     change: (changes: readonly string[]) =>
-      `In the next execution of the chain, ${list(changes)}. The other inputs stay as they ` +
-      'are, and no other message is lost or regained.',
-    proposes: (process: string, input: number) => `${process} proposes ${input}`,
+      `In the next execution of the chain, ${list(changes)}. All other inputs and message ` +
+      `deliveries stay the same.`,
+    proposes: (process: string, input: number) => `${process} has input ${input}`,
     message: (from: string, to: string, round: number) =>
-      `the message from ${from} to ${to} in round ${round}`,
+      `${from}'s round-${round} message to ${to}`,
     lost: (message: string) => `${message} is lost`,
     regained: (message: string) => `${message} is no longer lost`,
-    write: 'Write it down, and name a witness.',
-    draw: 'Draw it, and name a witness.',
-    question: 'A process that cannot tell the two apart:',
+    write: 'Write down this execution and name a witness.',
+    draw: 'Draw this execution and name a witness.',
+    question: 'A process that cannot distinguish the two executions:',
   },
   tooBig: {
-    title: 'Why is this step too big?',
+    title: 'Why is there no witness?',
     task:
-      'These two executions are not similar: no process is a witness. Give the reason for each ' +
-      'process below. Answer “crash” if it crashes in at least one of the two. Otherwise ' +
-      'answer “input” if its own input differs. Otherwise name a process whose message to it ' +
-      'arrives in only one of the two, or tells something different.',
+      'These two executions are not similar, because no process is a witness. Give the ' +
+      'reason for each process below. Answer “crash” if it crashes in either execution. ' +
+      'Otherwise, answer “input” if its own input differs. Otherwise, name a process whose ' +
+      'message to it arrives in only one execution or has different contents.',
     question: (process: string) => `Why is ${process} not a witness?`,
   },
   continue: {
     title: (end: string) => `Continue to ${end}`,
     task: (end: string, links?: number) =>
       `Continue the chain from γ_1 to ${end}, in which no process crashes` +
-      `${links ? `, with ${links} links or more` : ''}. ` +
+      `${links ? `, using at least ${links} links` : ''}. ` +
       'Find the executions in between, and name the witnesses.',
   },
   shorter: {
-    title: 'Find a shorter one',
+    title: 'Find a shorter chain',
     task: (links: number, most: number) =>
-      `This chain has ${links} links. Find one with the same ends and at most ` +
+      `This chain has ${links} links. Find one with the same endpoints and at most ` +
       `${count(most, 'link')}. Write it down, with a witness for each link.`,
   },
   view: {
-    title: 'What do they see?',
+    title: 'Determine the views',
     task:
-      'The view of a process is its input, and what it hears from the others in each round. It ' +
-      'does not see which of its own messages arrive.',
-    question: (process: string, round: number) => `Whom does ${process} hear in round ${round}?`,
+      'The view of a process consists of its input and the messages it receives in each ' +
+      'round. A process does not know which of its own messages arrive.',
+    question: (process: string, round: number) =>
+      `Who does ${process} hear from in round ${round}?`,
   },
   orphans: {
     title: 'Which messages are orphans?',
     task:
-      'Every process goes back to its last checkpoint, which is the dashed line. An orphan is ' +
-      'a message that is received before the line, but sent after it.',
+      'Every process rolls back to its last checkpoint, marked by the dashed line. An ' +
+      'orphan is a message that is received before the line but sent after it.',
     question: 'The orphans:',
   },
   recovery: {
     crash: (process: string) =>
-      `${process} crashes at the end, and goes back to its last checkpoint. No process may ` +
-      'have received a message that was not sent, so others may have to go back, too.',
+      `${process} crashes at the end and rolls back to its last checkpoint. No process may ` +
+      `keep a message whose send has been undone, so other processes may have to roll back too.`,
     restart:
-      'From which checkpoint does each process go on in the end? Give its number (0: the ' +
-      'initial state; -: the process does not go back).',
-    question: (process: string) => `${process} goes on from:`,
+      'Which checkpoint does each process restart from? Give its number, 0 for the initial ' +
+      'state, or - if the process does not roll back.',
+    question: (process: string) => `${process} restarts from:`,
     step: (process: string, checkpoint: number, orphan: string | undefined) =>
-      `${process} goes back to ${checkpoint} because of ${orphan ?? 'its crash'}.`,
+      `${process} rolls back to checkpoint ${checkpoint} because of ${orphan ?? 'its crash'}.`,
   },
   line: { title: 'Find the recovery line', task: 'Draw the recovery line.' },
   dominoes: {
-    title: 'Dominoes by hand',
+    title: 'Trace the domino effect',
     task:
-      'Note one domino after the other: who goes back, to which checkpoint, and because of ' +
-      'which message.',
+      'List the rollbacks in order: which process rolls back, to which checkpoint, and ' +
+      'because of which message.',
   },
   useless: {
     title: 'Which checkpoints are useless?',
     task:
-      'A checkpoint is useless if it is in no consistent set of checkpoints. Such a set has ' +
-      'one checkpoint of each process, and no message is received before it but sent after it. ' +
-      'The initial state of a process and its state at the end count as checkpoints, too. p1.2 ' +
-      'is the second checkpoint of p1.',
+      'A checkpoint is useless if it belongs to no consistent set of checkpoints. A ' +
+      'consistent set has one checkpoint per process, and no message is received before the ' +
+      'set but sent after it. Initial and final states also count as checkpoints. p1.2 ' +
+      "denotes p1's second checkpoint.",
     question: 'The useless checkpoints:',
   },
   votes: { slot: 'slot', vote: (value: string, ballot: number) => `${value}, ballot ${ballot}` },
   proposals: {
     title: 'What does λ propose?',
     task:
-      'λ is a new leader of five servers. It has promises of two others, which with its own ' +
-      'are a quorum. The table has the value that each has accepted for a slot, with its ' +
-      'ballot. No client has asked for anything new. What does λ propose in each slot: a ' +
-      'value, “no-op” to fill a gap, or “nothing”?',
+      'λ is the new leader in a cluster of five servers. It has promises from two other ' +
+      'servers, which form a quorum together with its own. The table shows the value and ' +
+      'ballot that each server has accepted for each slot. There are no new client requests. ' +
+      'What does λ propose in each slot: a value, “no-op” to fill a gap, or “nothing”?',
     question: (slot: number) => `Slot ${slot}:`,
   },
   chosen: {
-    title: 'May this value be chosen?',
+    title: 'Could this value have been chosen?',
     task:
-      'There are five servers. Three have promised a new ballot to λ and say what they have ' +
-      'accepted; the other two are silent. May the value have been chosen before? Answer yes ' +
-      'or no.',
+      'There are five servers. Three have promised λ a new ballot and reported what they ' +
+      'have accepted. The other two have not replied. Could the value already have been ' +
+      'chosen? Answer yes or no.',
     question: (slot: number, value = 'any value') => `Slot ${slot}, ${value}:`,
     reason:
-      'Only the value with the highest ballot may have been chosen: its leader would have ' +
-      'proposed an earlier one again. Three servers must have accepted it, so at least one of ' +
-      'those that answered.',
+      'Only the value with the highest ballot can have been chosen, because its leader would ' +
+      'have re-proposed any value chosen earlier. A chosen value was accepted by three ' +
+      'servers, so at least one of the servers that replied must have accepted it.',
   },
   rule: {
     title: 'Which rule is broken?',
     task:
-      'In this run of Multi-Paxos, servers take different values as chosen for one slot. They ' +
-      'have broken one rule. Which one?',
+      'In this Multi-Paxos execution, servers learn different values for the same slot ' +
+      'because they break one rule. Which one?',
     question: 'The letter of the broken rule:',
     head: 'what the servers do',
     legend:
-      '1a, 1b: phase 1 and its answer; @2: ballot 2; 2a: phase 2, with slot and value; a box: ' +
-      'the server knows that it is chosen',
+      '1a, 1b: phase 1 request and reply; @2: ballot 2; 2a: phase 2 request, with slot and ' +
+      'value; box: the server learns that the value is chosen',
     mistakes: {
       'own-value': 'a leader proposes its own value in phase 2, whatever the promises report',
       'lowest-ballot': 'a leader proposes the value with the lowest ballot, not the highest',
-      'skip-phase-1': 'a new leader proposes at once, without asking what may have been chosen',
+      'skip-phase-1': 'a new leader proposes immediately, without asking what may have been chosen',
       'accept-any-ballot': 'an acceptor accepts without comparing the ballot with its promise',
-      'small-quorums': 'half of the servers, rounded down, are a quorum',
-      'unanswered-is-empty': 'a leader takes slots as empty before a quorum has answered',
+      'small-quorums': 'half of the servers, rounded down, count as a quorum',
+      'unanswered-is-empty': 'a leader treats slots as empty before a quorum has replied',
     },
   },
   feedback: {
     earned: (points: number | undefined, most: number) =>
       `${points ?? '?'} of ${count(most, 'point')}`,
     /** `proven` is what the checker concludes, in English. */
-    right: (proven: string | undefined): string => (proven ? `Right: ${proven}` : 'Right.'),
+    right: (proven: string | undefined): string => (proven ? `Correct: ${proven}` : 'Correct.'),
     links: (right: number, all: number) =>
-      `${right} of ${count(all, 'link')} ${plural(right, 'is', 'are')} right.`,
+      `${right} of ${count(all, 'link')} ${plural(right, 'is', 'are')} correct.`,
     lines: (right: number, all: number) =>
-      `${right} of ${count(all, 'line')} ${plural(right, 'is', 'are')} right.`,
+      `${right} of ${count(all, 'line')} ${plural(right, 'is', 'are')} correct.`,
     line: 'line',
     place: (line: number, column: number) => `Line ${line}, column ${column}`,
     more: (more: number) => `… and ${more} more`,
     note: 'Note',
-    open: 'A person will look at this.',
-    changed: 'A person has set these points.',
+    open: 'Your instructor will review this answer.',
+    changed: 'Your instructor set these points manually.',
     wrong: (label: string, written: string) => `${label}: ${written} is wrong`,
     blank: (label: string) => `${label} is not answered`,
-    elsewhere: (label: string) => `${label} is not answered in its place, but there is other text`,
-    unclear: (label: string, written: string) => `${label}: ${written} is not understood`,
+    elsewhere: (label: string) => `${label} is blank, but the answer may be elsewhere in the file`,
+    unclear: (label: string, written: string) => `${label}: ${written} could not be interpreted`,
     solution: (answer: string) => `the answer is ${answer}`,
     /** The checker explains in English. Another language says first what kind of fault it is. */
     faults: {} as Readonly<Partial<Record<Code, string>>>,

@@ -49,24 +49,24 @@ export function comparisonText(measured: readonly PolicyResult[], crashes: numbe
     useless: it.useless,
     control: it.controls,
     dominoes: it.dominoes,
-    'others go back': `${others.mean.toFixed(1)} (${others.max})`,
-    past: `${past.mean.toFixed(1)} (${past.max})`,
+    'others rolled back': `${others.mean.toFixed(1)} (${others.max})`,
+    skipped: `${past.mean.toFixed(1)} (${past.max})`,
     'lost work': `${percent(lost.mean)} (${percent(lost.max)})`,
   }));
   const table = [Object.keys(rows[0]!), ...rows.map((it) => Object.values(it).map(String))];
   const legend = [
-    `Means over ${crashes} crashes of one process each, the same under every policy; in brackets ` +
-      'the worst crash.',
-    'forced: checkpoints that a policy adds to those of the timers; control: control messages; ' +
-      'dominoes: crashes that drive',
-    'another process back to its initial state; past: the most checkpoints that a process goes ' +
-      'back past; lost work: of all work so far.',
+    `Means over the same ${crashes} single-process crashes; the worst case is in parentheses.`,
+    'forced: checkpoints that the policy adds to the scheduled ones',
+    'control: control messages',
+    'dominoes: crashes that roll another process back to its initial state',
+    'skipped: maximum number of checkpoints that a process rolls back past',
+    'lost work: share of all work done before the crash',
   ];
   return `${columns(table)}\n${legend.join('\n')}\n`;
 }
 
 function percent(share: number): string {
-  return `${(100 * share).toFixed(1)} %`;
+  return `${(100 * share).toFixed(1)}%`;
 }
 
 const [WIDTH, LEFT, RIGHT, TOP, ROW, BOTTOM] = [720, 136, 24, 44, 54, 74];
@@ -80,11 +80,11 @@ export function comparisonPlot(measured: readonly PolicyResult[], crashes: numbe
   const height = TOP + measured.length * ROW + BOTTOM;
   const means = measured.map((it) => `${it.policy} ${wholePercent(summaryOf(it).lost.mean)}`);
   const legend =
-    `A mark is one of ${crashes} crashes, the same under every policy; a cross is a domino ` +
-    'effect; a bar is the mean.';
+    `Each mark is one of the same ${crashes} crashes. Crosses are domino effects, and the bar ` +
+`is the mean.`,
   return {
     title: 'Work lost in a crash',
-    description: `Of all work done so far, a crash undoes on average: ${means.join(', ')}.`,
+    description: `Average share of work lost in a crash: ${means.join(', ')}.`,
     stroke: 1,
     width: WIDTH,
     height,
@@ -131,5 +131,5 @@ function mark(outcome: CrashCost, i: number, y: number): Item {
 }
 
 function wholePercent(share: number): string {
-  return `${Math.round(100 * share)} %`;
+  return `${Math.round(100 * share)}%`;
 }

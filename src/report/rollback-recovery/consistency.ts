@@ -28,7 +28,7 @@ export function cutAnswer(source: string, named: NamedRun, through: readonly Che
     outcome: holds ? 'holds' : 'fails',
     text: ({ style }) => {
       const states = cut.map(
-        (state, p) => `${names[p]} in ${stateWords(named, pattern, p, state)}`,
+        (state, p) => `${names[p]} at ${stateWords(named, pattern, p, state)}`,
       );
       return [
         `${(holds ? style.good : style.bad)(verdict)}: ${shortList(states)}\n`,
@@ -69,7 +69,7 @@ function zigzagWords(named: NamedRun, found: ZigzagPaths, style: Style): string 
   const isCycle = from.process === to.process && from.checkpoint === to.checkpoint;
   const [start, end] = [from, to].map((it) => `${named.names[it.process]}.${it.checkpoint}`);
   const noun = isCycle ? 'zigzag cycle' : 'zigzag path';
-  const between = isCycle ? `of ${start}` : `from ${start} to ${end}`;
+  const between = isCycle ? `through ${start}` : `from ${start} to ${end}`;
   if (paths.length === 0)
     return (
       `${style.good(`no ${noun}`)} ${between}` +

@@ -54,7 +54,7 @@ function stepsText(subject: NamedRun, { steps, pattern }: Recovery): string {
 function lineText(subject: NamedRun, { line, pattern, losses }: Recovery): string {
   const rows = line.slice(0, MANY).map((state, p) => {
     const { events = 0, of = 0, checkpoints = 0 } = losses[p] ?? {};
-    const past = checkpoints === 0 ? '' : `goes back past ${count(checkpoints, 'checkpoint')}`;
+    const past = checkpoints === 0 ? '' : `skips ${count(checkpoints, 'checkpoint')}`;
     const undone = events === 0 ? 'undoes nothing' : `undoes ${events} of ${count(of, 'event')}`;
     return [subject.names[p] ?? '', stateWords(subject, pattern, p, state), undone, past];
   });
@@ -75,17 +75,17 @@ function remarks({ subject, recovery, useless, garbage }: Findings): string {
   const entries: readonly (readonly [readonly unknown[], string])[] = [
     [
       lost,
-      `Lost: ${names(lost)}. The receipt is undone, but not the send, and no process logged ` +
-        `the ${plural(lost.length, 'message')}.`,
+      `Lost in transit: ${names(lost)} (sent before the recovery line, received after it, and ` +
+        `not logged).`,
     ],
-    [replayed, `Received again from the log: ${names(replayed)}.`],
-    [underway, `Still underway: ${names(underway)}.`],
-    [useless, `Useless checkpoints, which no consistent cut contains: ${checkpoints(useless)}.`],
+    [replayed, `Replayed from the log: ${names(replayed)}.`],
+    [underway, `Still in transit: ${names(underway)}.`],
+    [useless, `Useless checkpoints (in no consistent cut): ${checkpoints(useless)}.`],
     [
       garbage.checkpoints,
-      `Checkpoints that no later crash can need: ${checkpoints(garbage.checkpoints)}.`,
+      `Checkpoints that can be discarded: ${checkpoints(garbage.checkpoints)}.`,
     ],
-    [garbage.messages, `Logged messages that no later crash can need: ${names(garbage.messages)}.`],
+    [garbage.messages, `Logged messages that can be discarded: ${names(garbage.messages)}.`],
   ];
   return entries.flatMap(([found, words]) => (found.length > 0 ? [`${words}\n`] : [])).join('');
 }

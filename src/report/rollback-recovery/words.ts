@@ -25,13 +25,13 @@ export function stateWords(
   const stored =
     checkpoint === 0
       ? 'its initial state'
-      : `its checkpoint ${checkpoint}${labelOf(subject, process, checkpoint)}`;
-  if (kind === 'present') return 'its present state';
+      : `checkpoint ${checkpoint}${labelOf(subject, process, checkpoint)}`;
+  if (kind === 'present') return 'its current state';
   if (kind !== 'replayed') return stored;
   const next = subject.run.events[process]?.[kept];
   return next?.kind === 'receive'
-    ? `${stored} and replays until it would receive ${nameOf(subject.run, next.message)}`
-    : `${stored} and replays all it did`;
+    ? `${stored} and replays up to the receipt of ${nameOf(subject.run, next.message)}`
+    : `${stored} and replays all later events`;
 }
 
 function labelOf({ run }: NamedRun, process: number, checkpoint: number): string {
@@ -47,8 +47,8 @@ export function rollbackWords(
   { process, to, reason }: Rollback,
 ): string {
   const state = stateWords(subject, pattern, process, to);
-  const back = `${subject.names[process]} goes back to ${state}`;
-  if (reason.kind === 'crash') return `${back}: it has crashed`;
+  const back = `${subject.names[process]} rolls back to ${state}`;
+  if (reason.kind === 'crash') return `${back} because it crashed`;
   const name = nameOf(subject.run, reason.message);
   const { kind, kept } = pattern.states[process]![to]!;
   const next = subject.run.events[process]?.[kept];
@@ -56,32 +56,32 @@ export function rollbackWords(
   const isNamed =
     kind === 'replayed' && next?.kind === 'receive' && nameOf(subject.run, next.message) === name;
   const before = isNamed ? '' : `, before receiving ${name}`;
-  return `${back}${before}: ${subject.names[reason.sender]} has undone its send`;
+  return `${back}${before}, because ${subject.names[reason.sender]} undid the send`;
 }
 
 /** How far the rollback spreads, and how much is undone. */
 export function verdictWords(subject: NamedRun, recovery: Recovery): string {
   const { extent, line, pattern, steps } = recovery;
-  if (extent === 'none') return 'no process crashes, so none goes back.';
+  if (extent === 'none') return 'no process crashes, so nothing is rolled back.';
   const { processes: goBack, lost: undone, of: all } = totalLoss(recovery);
   const sum =
     `${goBack.length} of ${count(line.length, 'process')} ` +
-    `${plural(goBack.length, 'goes', 'go')} back; ${undone} of ${count(all, 'event')} of ` +
-    `the application ${plural(undone, 'is', 'are')} undone.`;
+    `${plural(goBack.length, 'rolls', 'roll')} back, undoing ${undone} of ` +
+    `${count(all, 'application event')}.`;
   const others = [
     ...new Set(steps.filter((step) => step.reason.kind === 'orphan').map((step) => step.process)),
   ];
   const names = (processes: readonly number[]) =>
     shortList([...processes].sort((a, b) => a - b).map((p) => subject.names[p] ?? ''));
-  if (extent === 'contained') return `no other process has to go back. ${sum}`;
+  if (extent === 'contained') return `no other process has to roll back. ${sum}`;
   if (extent === 'propagated')
     return (
-      `the rollback spreads to ${names(others)}, but drives no process back to an initial ` +
-      `state. ${sum}`
+      `the rollback spreads to ${names(others)}, but forces no process back to its ` +
+      `initial state. ${sum}`
     );
   const driven = others.filter((p) => pattern.states[p]![line[p]!]!.kind === 'initial');
   return (
-    `the rollback of others drives ${names(driven)} back to ` +
+    `cascading rollbacks force ${names(driven)} back to ` +
     `${plural(driven.length, 'its initial state', 'their initial states')}. ${sum}`
   );
 }

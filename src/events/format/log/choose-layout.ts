@@ -23,8 +23,8 @@ export function chooseLayout(whole: string, span: Span): Layout | Invalid {
   return invalid(
     'log.layout',
     placeIn(whole, span.start),
-    `two layouts explain the log equally well: ${layout.title}; or ${other.title}`,
-    'say how an event is written',
+    `two layouts match the log equally well: ${layout.title}; or ${other.title}`,
+    'specify the event format',
   );
 }
 
@@ -52,8 +52,8 @@ export function noEvent(whole: string, { start }: Span): Invalid {
   return invalid(
     'log.no-event',
     placeIn(whole, start),
-    'from here on, there is no event with a host and a vector clock',
-    'a regular expression with the groups event, host and clock can say what an event looks like',
+    'found no event with a host and a vector clock',
+    'describe an event with a regular expression that has the groups event, host and clock',
   );
 }
 
@@ -93,7 +93,8 @@ export function uploadForm(whole: string): UploadForm | Invalid | undefined {
   const [first = '', second = ''] = whole.split('\n', 2);
   if (!/\(\?<(?:host|clock|event)>/.test(first)) return undefined;
   const missing = ['event', 'host', 'clock'].find((group) => !first.includes(`(?<${group}>`));
-  if (missing !== undefined) return wrong(1, `the expression lacks the group (?<${missing}>…)`);
+  if (missing !== undefined)
+    return wrong(1, `the expression is missing the group (?<${missing}>…)`);
   const parser = wholeLines(first);
   if (parser === undefined) return wrong(1, `${quote(first)} is not a regular expression`);
   const layout = layoutOf(parser, 'the expression in the first line');
@@ -124,7 +125,7 @@ function wrong(line: number, message: string): Invalid {
     'log.expression',
     { line, column: 1 },
     message,
-    'the first line says how an event is written, the second one what separates two executions',
+    'put the event pattern on line 1 and the execution separator on line 2',
   );
 }
 
@@ -138,8 +139,8 @@ function chooseSide(log: string, above: Layout, below: Layout): Layout {
   const lead = ofAbove.agreement - ofBelow.agreement;
   const isAbove = lead === 0 ? ofAbove.start < ofBelow.start && !BANNER.test(log) : lead > 0;
   const [taken, other] = isAbove ? ['above', 'below'] : ['below', 'above'];
-  const why = lead === 0 ? 'going by the first line' : 'going by their words';
-  const doubt = `the texts could also stand ${other} their clocks: ${taken} is assumed, ${why}`;
+  const why = lead === 0 ? 'based on the first line' : 'based on its wording';
+  const doubt = `assuming that event text is ${taken} its clock rather than ${other} it, ${why}`;
   return { ...(isAbove ? above : below), doubt };
 }
 

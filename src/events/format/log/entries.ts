@@ -97,10 +97,10 @@ function parseEntry(
   const clock = parseClock(written);
   const refuse = (message: string) => invalid('log.clock', placeIn(whole, start), message);
   if (clock === undefined)
-    return refuse(`expected a vector clock, as in {"a":1,"b":2}, found ${quote(written)}`);
+    return refuse(`expected a vector clock such as {"a":1,"b":2}, found ${quote(written)}`);
   const host = hostIn(clock, name);
   if (clock instanceof Map && !clock.has(host))
-    return refuse(`the clock of an event of ${host} has no entry for ${host}`);
+    return refuse(`${host}'s clock has no entry for ${host}`);
   return { host, clock, text, start };
 }
 
@@ -124,26 +124,25 @@ function inOrder(hosts: Named, whole: string, isIncomplete: boolean): Invalid | 
 }
 
 const HINT =
-  'each host counts its own events 1, 2, 3 …, and no clock goes back; the log may lack events, ' +
-  'or have several executions';
+  'each host must number its events 1, 2, 3 … and clocks must never decrease; check for ' +
+  'missing events or multiple executions';
 
 function skipped(entry: Entry, count: number): string | undefined {
   return countOf(entry) === count
     ? undefined
-    : `event ${count} of ${entry.host} has the count ${countOf(entry)}`;
+    : `event ${count} of ${entry.host} has clock value ${countOf(entry)}`;
 }
 
 function repeated(entry: Entry, before: Entry | undefined): string | undefined {
   return before === undefined || countOf(before) < countOf(entry)
     ? undefined
-    : `two events of ${entry.host} have the count ${countOf(entry)}`;
+    : `two events of ${entry.host} have clock value ${countOf(entry)}`;
 }
 
 function forgotten({ host, clock }: Entry, before: Entry | undefined): string | undefined {
   for (const [other, had] of before?.clock ?? []) {
     const now = clock.get(other) ?? 0;
-    if (now < had)
-      return `the clock of ${host} knew ${count(had, 'event')} of ${other} before, and now ${now}`;
+    if (now < had) return `${host}'s clock entry for ${other} decreases from ${had} to ${now}`;
   }
   return undefined;
 }
@@ -163,7 +162,7 @@ function namePlaces(written: Written, whole: string): Named | Invalid {
   if (placed === undefined) return written as Named;
   const at = placeIn(whole, placed.start);
   if (named !== undefined)
-    return invalid('log.clock', at, 'this clock has no names, but other clocks have them');
+    return invalid('log.clock', at, 'this clock has no host names, but other clocks do');
   const places = placesOf(written as Placed);
   const all = [...places.values()].flat();
   const isClear = (found: readonly number[]) =>
@@ -173,8 +172,8 @@ function namePlaces(written: Written, whole: string): Named | Invalid {
     return invalid(
       'log.clock',
       at,
-      `the clocks do not show which of their numbers counts the events of ${list(unclear, 'or')}`,
-      'write the clocks with names, as in {"a":1,"b":2}',
+      `cannot determine which clock entry belongs to ${list(unclear, 'or')}`,
+      'include host names in the clocks, as in {"a":1,"b":2}',
     );
   return withNames(written as Placed, places);
 }

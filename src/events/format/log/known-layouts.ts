@@ -24,8 +24,8 @@ const TIME =
   String.raw`\d\d?:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z| ?[+-]\d\d:?\d\d| UTC)?\]?${BLANKS}` +
   String.raw`(?:\[?(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|debug|info)\]?:?${BLANKS})?`;
 
-export const TEXT_ABOVE = 'the text on one line, host and clock on the next';
-export const TEXT_BELOW = 'host and clock on one line, the text on the next';
+export const TEXT_ABOVE = 'text on one line, host and clock on the next';
+export const TEXT_BELOW = 'host and clock on one line, text on the next';
 
 /**
  * The layouts that logs with vector clocks have in practice: those of ShiViz, GoVector, Akka, TLC,
@@ -34,7 +34,7 @@ export const TEXT_BELOW = 'host and clock on one line, the text on the next';
 export const LAYOUTS: readonly Layout[] = [
   ...CLOCKS.flatMap((it) => layoutsWith(it)),
   jsonLines,
-  { title: 'states of TLC, with Host and Clock', events: statesOfTlc },
+  { title: 'TLC states with Host and Clock', events: statesOfTlc },
 ];
 
 /** The same as people print them. More of what is no event looks like these. */
@@ -58,10 +58,7 @@ function layoutsWith(clock: string, time = ''): readonly Layout[] {
       'clock, host and text on one line',
       String.raw`(?:\w+:${BLANKS})?${named}${BLANKS}${host}${BLANKS}${text}`,
     ],
-    [
-      'a path that ends in the host, clock and text on one line',
-      path + BLANKS + named + BLANKS + text,
-    ],
+    ['host path, clock and text on one line', path + BLANKS + named + BLANKS + text],
   ];
   return written.map(([title, source]) => layoutOf(new RegExp(`^${source}$`), title, true));
 }

@@ -35,7 +35,7 @@ export function messagesOf(
         'log.unknown-event',
         placeIn(whole, entry.start),
         `${entry.host} has seen event ${missing.count} of ${missing.host}, which is not in the log`,
-        'the log may have been cut off, or a host may be missing',
+        'check whether the log is truncated or a host is missing',
       );
     for (const source of direct(learnt, (it) => entryOf(hosts, it)?.clock)) {
       const from = processes.get(source.host) ?? hosts.size;

@@ -14,7 +14,9 @@ export function layoutNotes(hosts: Hosts, { title, doubt }: Layout): readonly st
   return [
     `layout: ${title} (${count(entries.length + followers, 'event')})`,
     ...(doubt === undefined ? [] : [doubt]),
-    ...(followers === 0 ? [] : [`${repeat} a clock: only the first with it sends or receives`]),
+    ...(followers === 0
+      ? []
+      : [`${repeat} a clock: only the first event with that clock sends or receives`]),
   ];
 }
 
@@ -44,17 +46,17 @@ export function recoveryNotes(hosts: Hosts, { isCrash }: EventKinds): readonly s
   );
   return recovered.length === 0
     ? []
-    : [`events follow a crash of ${list(recovered.map(([host]) => host))}: it has recovered`];
+    : [`${list(recovered.map(([host]) => host))} logged events after a crash: assuming recovery`];
 }
 
 /** What is missing in a log, as far as its clocks tell. */
 export function missingNotes(hosts: Hosts, { fromOutside }: LogMessages): readonly string[] {
-  const missing = [...missingOf(hosts)].map(([host, events]) => `${events} of ${host}`);
+  const missing = [...missingOf(hosts)].map(([host, events]) => `${events} from ${host}`);
   const come = plural(fromOutside.length, 'comes', 'come');
   const messages = `${count(fromOutside.length, 'message')} ${come} from outside`;
   return [
-    ...(missing.length === 0 ? [] : [`events are missing: ${list(missing)}`]),
-    ...(fromOutside.length === 0 ? [] : [`${messages}: the log has no event of the sender`]),
+    ...(missing.length === 0 ? [] : [`missing events: ${list(missing)}`]),
+    ...(fromOutside.length === 0 ? [] : [`${messages} the log (the sender logged no events)`]),
   ];
 }
 
@@ -75,10 +77,7 @@ export function ignoredNotes(
         `line ${inFile(placeIn(whole, start)).line} ${quote(whole.slice(start, end))}`,
     );
   const more = lines.length - texts.length;
-  return [
-    `${count(lines.length, 'line')} ${plural(lines.length, 'belongs', 'belong')} to no event ` +
-      `and ${plural(lines.length, 'was', 'were')} ignored: ${firstOf(texts, more)}`,
-  ];
+  return [`ignored ${count(lines.length, 'line')} outside any event: ${firstOf(texts, more)}`];
 }
 
 /** The lines with text in a part of a log, without the blanks around them. */

@@ -63,7 +63,7 @@ export function readLog(whole: string, options: LogOptions, reading?: Reading): 
     !reading?.isStrict && unlessHanging(placesIn(''), () => hasPrefixes(whole, options.parser));
   if (typeof isPrefixed !== 'boolean') return isPrefixed;
   if (isPrefixed)
-    reading?.note({ line: 1, column: 1 }, 'what containers or terminals add to lines was left out');
+    reading?.note({ line: 1, column: 1 }, 'container prefixes and terminal codes were ignored');
   const log: LogText = isPrefixed
     ? withoutPrefixes(whole, options.separator === undefined)
     : { text: whole, inFile: (at) => at };
@@ -171,7 +171,7 @@ function chooseExecution(
     );
   if (all.length === 0) return invalid('log.execution', at, 'the log has no execution');
   const found = all.find((part) => part.name === execution) ?? all[Number(execution ?? 1) - 1];
-  const message = `the log has no execution ${execution}; its executions: ${listed}`;
+  const message = `the log has no execution ${execution}; available executions: ${listed}`;
   return found ?? invalid('log.execution', at, message);
 }
 

@@ -102,20 +102,20 @@ export function* exportsIn(value: unknown, path: Exported['path'] = []): Generat
 
 /** Fields that give away a program whose traces are not read. */
 const OTHERS: readonly (readonly [RegExp, string])[] = [
-  [/"binaryAnnotations"|"value":\s*"(?:cs|sr)"/, 'Zipkin in version 1'],
+  [/"binaryAnnotations"|"value":\s*"(?:cs|sr)"/, 'Zipkin v1'],
   [/"traceEvents"|"ph":/, 'Chrome or Perfetto'],
   [/"Segments"|"subsegments"|"trace_id":\s*"1-/, 'AWS X-Ray'],
   [/"_dd\./, 'Datadog'],
-  [/"resource_spans"/, 'OpenTelemetry with the field names of protobuf'],
-  [/"preferredVisualisationType"/, 'Grafana as a data frame'],
-  [/"rootServiceName"/, 'Tempo as the result of a search'],
-  [/"event":\s*"(?:prepare|promise|accept)"|"(?:ballot|term)":/, 'replication without its header'],
+  [/"resource_spans"/, 'OpenTelemetry (protobuf field names)'],
+  [/"preferredVisualisationType"/, 'Grafana (data frame)'],
+  [/"rootServiceName"/, 'Tempo (search result)'],
+  [/"event":\s*"(?:prepare|promise|accept)"|"(?:ballot|term)":/, 'Raft or Paxos (header missing)'],
 ];
 
 /** Refuses JSON that no known program has written. */
 export function unknownExport(text: string, at: Position): Invalid {
   const other = OTHERS.find(([fields]) => fields.test(text))?.[1] ?? 'another tool';
-  const message = `this JSON is neither a run nor a known export: a trace of ${other}?`;
+  const message = `this JSON is neither a run nor a known export; it may be a trace from ${other}`;
   return invalid('format.schema', at, message, `a run has "format": "sameview/run"; ${SUPPORTED}`);
 }
 

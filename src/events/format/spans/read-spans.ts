@@ -65,7 +65,7 @@ export class SpansReader implements Reader<RunResult> {
     const fault = this.#read(this.#cutter.end());
     if (fault) return fault;
     if (this.#spans.all.length === 0) {
-      const message = `the export has no span${this.#untimed > 0 ? ' with a time' : ''}`;
+      const message = `the export has no spans${this.#untimed > 0 ? ' with timestamps' : ''}`;
       return (
         this.#unsupported ?? this.#doubt ?? invalid('spans.empty', startOf(1), message, SUPPORTED)
       );
@@ -130,10 +130,10 @@ export class SpansReader implements Reader<RunResult> {
   #passedNotes(): readonly string[] {
     const { first, count: all } = this.#passed;
     return [
-      ...(all === 0 ? [] : [`passed over: ${firstOf(first, all - first.length)}`]),
+      ...(all === 0 ? [] : [`skipped: ${firstOf(first, all - first.length)}`]),
       ...(this.#untimed === 0
         ? []
-        : [`passed over: ${count(this.#untimed, 'span')} without a time`]),
+        : [`skipped: ${count(this.#untimed, 'span')} without timestamps`]),
     ];
   }
 
@@ -142,7 +142,7 @@ export class SpansReader implements Reader<RunResult> {
       'spans.too-large',
       { line: this.#cutter.line, column: 1 },
       `this document or line is larger than ${MOST_MEGABYTES} MB`,
-      'write a document for each trace, on a line of its own',
+      'write one document per trace, each on its own line',
     );
   }
 
@@ -150,8 +150,8 @@ export class SpansReader implements Reader<RunResult> {
     return invalid(
       'spans.too-large',
       { line, column: 1 },
-      `there are more than ${groupedCount(this.mostSpans, 'span')} up to here`,
-      'export a shorter time',
+      `the export has more than ${groupedCount(this.mostSpans, 'span')}`,
+      'export a shorter time range',
     );
   }
 
@@ -202,11 +202,15 @@ function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[]
     log.flatMap(({ text }) => (text === undefined ? [] : [text])),
   );
   return [
-    `spans of ${count(names.length, 'process')}, with ${count(run.messages.length, 'message')}`,
+    `read spans from ${count(names.length, 'process')}, with ` +
+      `${count(run.messages.length, 'message')}`,
     checkpointNote(checkpoints),
     ...(missing === 0
       ? []
-      : [`${count(missing, 'cause')} of spans ${plural(missing, 'is', 'are')} not in the export`]),
+      : [
+          `${count(missing, 'parent or linked span')} ${plural(missing, 'is', 'are')} not in ` +
+            `the export`,
+        ]),
   ];
 }
 
@@ -214,8 +218,8 @@ function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[]
 function refusedJson(text: Uint8Array, { line, column }: ExportPart): Invalid {
   const start: Position = { line, column };
   const json = locateJson(text, start);
-  if (json.kind === 'value') throw new Error('the quick parser refuses JSON that is right');
+  if (json.kind === 'value') throw new Error('the fast parser rejected valid JSON');
   if (json.diagnostic.code !== 'format.too-long') return json;
-  const hint = 'the document is too large to say where';
-  return invalid('format.syntax', start, 'not JSON, or a key is given twice', hint);
+  const hint = 'split the document to get an exact location';
+  return invalid('format.syntax', start, 'invalid JSON or a duplicate key', hint);
 }
