@@ -130,17 +130,16 @@ posixTest('a submission that cannot be graded gets a row with the reason', async
     'ada | answer1 | right | 3/3',
     'ada | answer2 | wrong | 0/2 | this is an answer to answer1',
     'ben | answer1 | open | ?/3 | ' +
-      'answer1 was handed in 2 times: "answer1.chain" and "final-answer1.chain"',
-    'ben | answer2 | wrong | 0/2 | answer2 was not handed in',
+      'answer1 was submitted 2 times: "answer1.chain" and "final-answer1.chain"',
+    'ben | answer2 | wrong | 0/2 | answer2 was not submitted',
     'cem | answer1 | open | ?/3 | 1:1: this is an office document or an archive',
-    'cem | answer2 | wrong | 0/2 | answer2 was not handed in',
-    'dan | answer1 | open | ?/3 | ' +
-      'the file has 1,073,741,824 bytes: no answer has more than 4,194,304',
-    'dan | answer2 | wrong | 0/2 | answer2 was not handed in',
+    'cem | answer2 | wrong | 0/2 | answer2 was not submitted',
+    'dan | answer1 | open | ?/3 | ' + 'the file has 1,073,741,824 bytes: the limit is 4,194,304',
+    'dan | answer2 | wrong | 0/2 | answer2 was not submitted',
     'eve | answer1 | open | ?/3 | this is a symbolic link, which is not followed',
     'eve | answer2 | open | ?/2 | this is not a file',
-    'fay | answer1 | open | ?/3 | answer1 was not handed in, unless in "notes.txt"',
-    'fay | answer2 | open | ?/2 | answer2 was not handed in, unless in "notes.txt"',
+    'fay | answer1 | open | ?/3 | answer1 was not submitted, unless it is in "notes.txt"',
+    'fay | answer2 | open | ?/2 | answer2 was not submitted, unless it is in "notes.txt"',
   ]);
 });
 
@@ -154,7 +153,7 @@ posixTest('a folder with answers, but without students, is of one student', asyn
 });
 
 test('a folder that cannot be opened leaves the grades of its student open', async () => {
-  const denied = invalid('file.unreadable', undefined, 'it cannot be read: permission denied');
+  const denied = invalid('file.unreadable', undefined, 'cannot read the file: permission denied');
   const files: readonly SubmittedFile[] = [
     { path: 'ada/', read: async () => denied },
     { path: 'bob/answer1.chain', read: async () => ({ kind: 'bytes', bytes: bytesOf(RIGHT) }) },
@@ -169,7 +168,7 @@ test('a folder that cannot be opened leaves the grades of its student open', asy
   while (step.done !== true) step = await grading.next();
   const book = step.value;
   const rows: string[][] = parse(gradebookCsv(book), { from_line: 2 });
-  const unread = 'it cannot be read: permission denied';
+  const unread = 'cannot read the file: permission denied';
   expect(
     rows.map(([, name, grade, , , remark, ...points]) => [name, grade, remark, points]),
   ).toEqual([
@@ -177,7 +176,7 @@ test('a folder that cannot be opened leaves the grades of its student open', asy
     ['bob', '', `answer2: ${unread}`, ['0.1', '']],
   ]);
   const text = String(gradingAnswer(book, 'class').text?.({ style: PLAIN }));
-  expect(text).toMatch(/ada +answer1 +open +\?\/0\.1 +it cannot be read/);
+  expect(text).toMatch(/ada +answer1 +open +\?\/0\.1 +cannot read the file/);
 });
 
 posixTest('no byte from the name of a folder reaches a terminal as a command', async () => {
@@ -227,7 +226,7 @@ describe('feedback', () => {
     };
     expect(await told('all')).toContain('has no witness: p0 hears p2 in round 1');
     expect(await told('few')).toMatch(/^- Line 5, column 1: link 1, .* has no witness\n/m);
-    expect(await told('none')).toContain('- there is a link that does not hold\n');
+    expect(await told('none')).toContain('- at least one link is invalid\n');
     expect(await told('none')).not.toContain('Line');
   });
 
@@ -259,7 +258,7 @@ describe('feedback', () => {
     symlinkSync(victim, join(out, 'ada.md'));
     const { exit, stderr } = await sameview(['grade', SHEET, folder, '--feedback', out]);
     expect(exit).toBe(2);
-    expect(stderr).toContain('a symbolic link with this name leads elsewhere');
+    expect(stderr).toContain('it is a symbolic link');
     expect(readFileSync(victim, 'utf8')).toBe('keep me');
   });
 });

@@ -14,7 +14,7 @@ function recover(line: string, stdin: string = DOMINO) {
 describe('recover line', () => {
   test('crashes other processes instead, or none', async () => {
     expect((await recover('- --crash p0')).stdout).toContain(
-      '  1  p0 goes back to its checkpoint 2: it has crashed',
+      '  1  p0 rolls back to checkpoint 2 because it crashed',
     );
     expect(await recover('-', 'p0: a!\np1: a?\n')).toMatchObject({
       exit: 0,
@@ -30,7 +30,7 @@ describe('recover line', () => {
     const { exit, stdout } = await recover('- --logged u', text);
     expect(exit).toBe(0);
     expect(stdout).toContain(
-      'p0 goes back to its checkpoint 1 and replays all it did: it has crashed',
+      'p0 rolls back to checkpoint 1 and replays all later events because it crashed',
     );
   });
 
@@ -66,9 +66,9 @@ describe('recover line', () => {
     ['line', "missing required argument 'file'"],
     ['- --crash p7', 'there is no process "p7": the processes are p0 and p1'],
     ['- --checkpoint-event (', 'Invalid regular expression'],
-    ['- --parser (?<host>.)', 'It lacks the group (?<event>…) and (?<clock>…)'],
+    ['- --parser (?<host>.)', 'It must contain the group (?<event>…) and (?<clock>…)'],
     ['- --logged z', 'the run has no message "z"'],
-    ['- --log --execution 2', 'the log has no execution 2; its executions: 1'],
+    ['- --log --execution 2', 'the log has no execution 2; available executions: 1'],
     ['- -o nowhere.mmd --format mermaid', 'Allowed choices are text, svg'],
   ]);
 });
@@ -76,7 +76,7 @@ describe('recover line', () => {
 describe('pictures', () => {
   test('with --steps, one for what happened and one for each domino', async () => {
     const { stdout } = await recover('- --steps');
-    for (const name of ['What happened', '1. p1 goes back to its', '4. p0 goes back to its'])
+    for (const name of ['What happened', '1. p1 rolls back to its', '4. p0 rolls back to its'])
       expect(stdout).toContain(name);
     expect(stdout.match(/p0 [━─]/g)).toHaveLength(5);
     expect((await recover('- --steps --format tikz --standalone')).stdout).toMatch(
@@ -148,7 +148,7 @@ const judged = (line: string) => sameview(`recover cut ${line}`, { stdin: DOMINO
 test('a process without a checkpoint in the list is in its present state', async () => {
   expect(await judged('- p1.1')).toMatchObject({
     exit: 1,
-    stdout: expect.stringContaining('p0 in its present state and p1 in its checkpoint 1'),
+    stdout: expect.stringContaining('p0 in its current state and p1 in checkpoint 1'),
   });
 });
 
@@ -225,7 +225,7 @@ test('the comparison is plotted, with every crash', async () => {
 });
 
 refuses('recover simulate', '', [
-  ['--policy best', 'There is no policy best.'],
+  ['--policy best', 'Unknown policy best.'],
   ['--processes 1001', 'It must be from 1 to 1000.'],
   ['--interval 0', 'It must be from 1 to'],
   ['--format run', 'choose it with --policy'],

@@ -29,7 +29,7 @@ test('the pictures of a Markdown file stand in files beside it', async () => {
 test.each([
   ['tex', '\\documentclass[a4paper]{article}'],
   ['html', '<!doctype html>'],
-  ['md', '# Look-alike executions'],
+  ['md', '# Indistinguishable executions'],
   ['xml', '<?xml'],
 ])('the ending .%s is enough to choose the format', async (ending, start) => {
   const output = join(folder, `endings.${ending}`);
@@ -39,6 +39,6 @@ test.each([
 
 refuses('worksheet', '', [
   ['-n 9 -f 1', 'too large for a sheet of paper'],
-  ['--exercises homework', 'There is no exercise homework'],
+  ['--exercises homework', 'Unknown exercise homework'],
   ['--process-names p,,q', 'It must be names'],
 ]);

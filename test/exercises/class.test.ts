@@ -30,7 +30,7 @@ test.each([
 });
 
 test.each([
-  ['Ada\nAlan\n', 1, 'no column is called "name"'],
+  ['Ada\nAlan\n', 1, 'the roster has no "name" column'],
   ['name\n', 1, 'no student'],
   ['name\nAda\n\nAda\n', 4, 'also in line 2'],
   ['name,number\nLovelace, Ada,1\n', 2, 'more cells'],
@@ -149,7 +149,7 @@ test('the record of a class says who had which sheet, and who handed in nothing'
   const line = `grade 7 in ${SHEET} --roster class.csv`;
   const { totals, stdout } = await graded(files, line);
   expect(totals).toEqual([1, 2, null, 0, 0]);
-  expect(stdout).toContain('Handed in nothing:\n  dan\n  eve\n');
+  expect(stdout).toContain('No submission:\n  dan\n  eve\n');
   // The folder may be that of dan or eve.
   const stray = await graded({ ...files, 'in/zoe/answer1.chain': ONE }, line);
   expect(stray.totals).toEqual([1, 2, null, null, null, null]);

@@ -61,7 +61,7 @@ test.each<[string, FileTree, (number | null)[]]>([
 ])('a student hands in %s', async (_, files, ada) => {
   const { points, stdout } = await graded(inFolder('in/ada', files));
   expect(points).toEqual({ ada });
-  expect(stdout.includes('To look at:')).toBe(ada.includes(null));
+  expect(stdout.includes('Needs review:')).toBe(ada.includes(null));
 });
 
 test.each([
@@ -79,8 +79,8 @@ test.each([
 });
 
 test.each([
-  ['2026-03-01 10:01', 1, '"answer1 (1).chain" is the newest and counts'],
-  ['2026-02-28 23:00', 0, '"answer1.chain" is the newest and counts'],
+  ['2026-03-01 10:01', 1, '"answer1 (1).chain" is the newest and was graded'],
+  ['2026-02-28 23:00', 0, '"answer1.chain" is the newest and was graded'],
   ['2026-03-01 10:00', null, 'handed in 2 times'],
   ['1980-01-02 00:00', null, 'handed in 2 times'],
 ])('in an archive, a right file of %s earns %s', async (mtime, earned, words) => {

@@ -46,8 +46,8 @@ test('students with skipped lines are listed, and do not have equal wrong answer
   const text = `${TWO}\n${ONE.replaceAll('~', 'then ~')}`;
   const { points, stdout } = await graded({ 'in/ada/all.txt': text, 'in/bob/all.txt': text });
   expect(points).toEqual({ ada: [null, 1], bob: [null, 1] });
-  expect(stdout).toMatch(/To look at:\n.*"then ~p2 .*" could not be read/);
-  expect(stdout).not.toContain('Equal wrong answers');
+  expect(stdout).toMatch(/Needs review:\n.*"then ~p2 .*" could not be read/);
+  expect(stdout).not.toContain('Identical wrong answers');
 });
 
 test('wrong answers are equal if their links are, whatever their spelling', async () => {
@@ -57,7 +57,7 @@ test('wrong answers are equal if their links are, whatever their spelling', asyn
     'in/bob/answer1.chain': latex(WRONG.replace('~p0', '~p1')),
     'in/cy/answer1.chain': WRONG.replaceAll(' p', '\np'),
   });
-  expect(stdout).toMatch(/Equal wrong answers:\n +answer1 +ada and cy\n/);
+  expect(stdout).toMatch(/Identical wrong answers:\n +answer1 +ada and cy\n/);
 });
 
 test.each<[string, FileTree, (number | null)[]]>([

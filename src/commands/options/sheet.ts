@@ -148,8 +148,8 @@ function firstSheet(chain: Chain, seed: number, options: SheetChoice): Worksheet
   const missing = names.find((name) => !sheet.names.includes(name));
   if (missing !== undefined)
     throw usageError(
-      `this chain has no place for the exercise ${missing}`,
-      'take another --strategy or --seed, or other --exercises',
+      `cannot build the "${missing}" exercise from this chain`,
+      'change --strategy, --seed or --exercises',
     );
   return sheet;
 }

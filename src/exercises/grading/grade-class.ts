@@ -53,7 +53,7 @@ export async function* gradeClass(
 
 const UNMATCHED =
   'Some submissions could not be matched to a student on the roster. Rename each one to the ' +
-'student ' +
+  'student ' +
   'number, or add the student or the login to the roster, and grade again.';
 
 /** A missing answer stays open while it may be in a submission that was credited to no one. */
@@ -61,7 +61,7 @@ function unlessUnmatched(grade: Grade, mayHaveMore: boolean): Grade {
   if (!mayHaveMore || grade.status !== 'wrong' || !hasFault(grade, 'submission.missing'))
     return grade;
   // Students read this message, so it does not name the other submission.
-  const message = `${grade.part?.name} may be in a submission that could not be matched to a student`;
+  const message = `${grade.part?.name} may be in a submission that was not matched to a student`;
   return { part: grade.part, ...marked('open', 'submission.missing', message) };
 }
 
@@ -98,8 +98,8 @@ function withOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
   };
   const warning =
     `Most answers to ${list(parts)} are for a different worksheet, so the salt or the seed is ` +
-`probably wrong. Use the same seed, --salt, -n, -f, --exercises, --difficulty, ` +
-`--first-process, --roster and --variants as for the worksheet.`,
+    `probably wrong. Use the same seed, --salt, -n, -f, --exercises, --difficulty, ` +
+    `--first-process, --roster and --variants as for the worksheet.`;
   const advice = hasVariants ? ' If everyone had the same worksheet, add --variants 1.' : '';
   return {
     ...book,

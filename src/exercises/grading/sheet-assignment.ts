@@ -38,6 +38,6 @@ export function onlyChains(assignment: Assignment): Assignment {
   const others = assignment.parts.filter((it) => 'questions' in it).map((it) => it.name);
   const warning =
     `Not graded: ${list(others)}. No answer forms were submitted, so short answers are ` +
-`assumed to be on paper. Use --edition 2 to grade them.`,
+    `assumed to be on paper. Use --edition 2 to grade them.`;
   return { ...assignment, parts, variants: [parts], warnings: others.length > 0 ? [warning] : [] };
 }

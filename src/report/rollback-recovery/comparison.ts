@@ -81,7 +81,7 @@ export function comparisonPlot(measured: readonly PolicyResult[], crashes: numbe
   const means = measured.map((it) => `${it.policy} ${wholePercent(summaryOf(it).lost.mean)}`);
   const legend =
     `Each mark is one of the same ${crashes} crashes. Crosses are domino effects, and the bar ` +
-`is the mean.`,
+    `is the mean.`;
   return {
     title: 'Work lost in a crash',
     description: `Average share of work lost in a crash: ${means.join(', ')}.`,

@@ -4,7 +4,7 @@ import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Garbage } from '../../rollback-recovery/garbage.js';
 import type { Checkpoint } from '../../rollback-recovery/pattern.js';
 import type { Recovery } from '../../rollback-recovery/recovery.js';
-import { count, plural } from '../../text/count.js';
+import { count } from '../../text/count.js';
 import type { Finding } from '../answer.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';

@@ -1,7 +1,6 @@
 import { bisect } from '../../../collections/bisect.js';
 import { addToGroup } from '../../../collections/groups.js';
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
-import { count } from '../../../text/count.js';
 import { quote } from '../../../text/json.js';
 import { list } from '../../../text/list.js';
 import { noEvent } from './choose-layout.js';

@@ -32,7 +32,7 @@ describe('the layout of a log', () => {
     ['a {"a":1}\nwent\na {"a":2}\ncame\na {"a":3}', HOST_FIRST, 'below is assumed'],
     ['== shop ==\na {"a":1}\nwent\na {"a":2}\ncame', HOST_FIRST, 'line 1 "== shop =="'],
     ['hello\na {"a":1}\nwent\nb {"a":1,"b":1}\nreceived it', HOST_FIRST, 'line 1 "hello"'],
-    ['hello\na {"a":1}\nInitialization Complete', HOST_FIRST, 'going by their words'],
+    ['hello\na {"a":1}\nInitialization Complete', HOST_FIRST, 'based on its wording'],
   ])('is found with a line more or less: %j', async (log, layout, note) => {
     const notes = expect.arrayContaining([layout, note].map((it) => expect.stringContaining(it)));
     expect(await read(log)).toMatchObject({ notes });
@@ -55,7 +55,7 @@ describe('the layout of a log', () => {
       kind: 'run',
       notes: [
         `layout: ${HOST_FIRST} (1200 events)`,
-        'no event is a checkpoint',
+        'no checkpoint events found',
         '5000 lines belong to no event and were ignored: line 1201 "noise", ' +
           'line 1202 "noise", line 1203 "noise" and 4997 more',
       ],

@@ -43,8 +43,8 @@ const action = (name: string, i: number) =>
   `<${name} line ${10 + i}, col 3 to line ${12 + i}, col 20 of module Shop>`;
 
 export const [TEXT_FIRST, HOST_FIRST] = [
-  'the text on one line, host and clock on the next',
-  'host and clock on one line, the text on the next',
+  'text on one line, host and clock on the next',
+  'host and clock on one line, text on the next',
 ] as const;
 
 interface Sample {
@@ -89,7 +89,7 @@ export const SAMPLES: readonly Sample[] = [
   },
   {
     name: 'Akka',
-    layout: 'a path that ends in the host, clock and text on one line',
+    layout: 'host path, clock and text on one line',
     log: told(
       (it, i) =>
         `[INFO] [12/17/2026 10:00:0${i}.113] [Shop-akka.actor.default-dispatcher-${3 + (i % 2)}] ` +
@@ -138,7 +138,7 @@ export const SAMPLES: readonly Sample[] = [
   },
   {
     name: 'TLC',
-    layout: 'states of TLC, with Host and Clock',
+    layout: 'TLC states with Host and Clock',
     checkpoints: '"Checkpoint"',
     log: `TLC2 Version 2.19
 Error: Invariant Safe is violated.
@@ -158,7 +158,7 @@ ${told(
   },
   {
     name: 'the toolbox of TLA+',
-    layout: 'states of TLC, with Host and Clock',
+    layout: 'TLC states with Host and Clock',
     log: `1: <Initial predicate>
 /\\ VectorClock = (bank :> 0 @@ shop :> 0)
 /\\ Event = Null

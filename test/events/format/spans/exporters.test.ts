@@ -167,7 +167,7 @@ test.each([0, 2])('a key that is given twice is refused, with an indent of %i', 
 test('a call of Zipkin without a duration has no answer', async () => {
   const [call, work] = SPANS.map(zipkin);
   const spans = [{ ...call, duration: null }, work, { ...call, timestamp: null }];
-  expect(await told(JSON.stringify(spans))).toMatch(/web: m1!\n.*1 span without a time/s);
+  expect(await told(JSON.stringify(spans))).toMatch(/web: m1!\n.*1 span without timestamps/s);
 });
 
 test.each([

@@ -108,7 +108,7 @@ test('a message through a broker has no response, even within one service', asyn
     run: 'p0 b x: m1!\np1 b y: m1? .\n',
     notes: [
       'spans of 2 processes, with 1 message',
-      'no event is a checkpoint',
+      'no checkpoint events found',
       '1 cause of spans is not in the export',
     ],
   });
@@ -312,7 +312,7 @@ const BACKWARDS = trace(
 const WRONG: readonly Refusal<string>[] = [
   ['an export without spans', '{"resourceSpans":[]}', 'spans.empty', '1:1'],
   [
-    'a span without a time',
+    'a span without timestamps',
     '{"resourceSpans":[{"scopeSpans":[{"spans":[{"spanId":"1"}]}]}]}',
     'format.schema',
     '1:44 #/resourceSpans/0/scopeSpans/0/spans/0',
