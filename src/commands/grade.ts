@@ -166,7 +166,7 @@ async function graded(
   return book;
 }
 
-/** The table may be the output, too. Then it need not exist yet, and nothing of it is lost. */
+/** The overrides file may also be the output, in which case it need not exist yet. */
 async function overridden(
   files: Files,
   book: Gradebook,
@@ -194,7 +194,7 @@ function tableFormat({ format, output = '-', overrides, language }: GradeOptions
   return format === undefined && found === 'csv' && (overrides ?? language) ? 'excel' : found;
 }
 
-/** The report, the table, or both. Only the report for people has the warnings in it. */
+/** The report, the table, or both. Only the human-readable report includes the warnings. */
 function replyOf(book: Gradebook, path: string, options: GradeOptions): Reply {
   const { format, output = '-', reporter } = options;
   const answer = gradingAnswer(book, path);

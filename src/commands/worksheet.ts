@@ -104,7 +104,7 @@ function notesOn(
   ].filter((it) => typeof it === 'string');
 }
 
-/** The compiler would need minutes to find the type of so many options in a chain. */
+/** A list, because inferring the type of this many chained options takes the compiler minutes. */
 const OPTIONS = (): readonly Option[] =>
   [
     processesOption().default(4),
@@ -145,7 +145,7 @@ function styleOf(options: WorksheetOptions): SheetStyle {
   return { isSolved, paper, hidesSeed, course, date, naming: namingOf(options) };
 }
 
-/** Larger executions do not fit on a sheet of paper so that they can be read. */
+/** Larger executions are illegible on paper. */
 const [MOST_PROCESSES, MOST_ROUNDS] = [8, 6];
 
 function assertFitsPaper(options: WorksheetOptions): void {

@@ -1,7 +1,7 @@
 import type { Event, EventPosition, Run } from './run.js';
 
 /**
- * A set of events that holds, of each process, its first ones: how many of them, p0 first.
+ * A prefix of each process's events, given by its length, starting with p0.
  */
 export type Prefix = readonly number[];
 
@@ -30,9 +30,8 @@ export function causalPast(
 }
 
 /**
- * All events in one order in which every event stands after those that happened before it. A
- * process receives a message at once if it has nothing else to do first, so that few events come
- * between.
+ * Sorts all events topologically by happened-before. A waiting process receives a message as early
+ * as possible, to keep sends and receipts close together.
  * @throws Error if the events are not those of a run: a message is received before it can be sent
  */
 export function linearExtension(run: Run): readonly EventPosition[] {
@@ -43,8 +42,8 @@ export function linearExtension(run: Run): readonly EventPosition[] {
 }
 
 /**
- * A column (from 0) for every event of every process: as far left as possible, but right of all
- * events that happened before it. The initial states stand before all columns, at −1.
+ * Assigns each event the leftmost column (from 0) that is to the right of every event that happened
+ * before it. Initial states are in column −1.
  */
 export function columns(run: Run): readonly (readonly number[])[] {
   const sends = sendPositions(run);

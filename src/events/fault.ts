@@ -1,8 +1,7 @@
 import type { Event, EventPosition, Message, Run } from './run.js';
 
 /**
- * Why events and messages are not a run, and where: at an event, or at a message if no event is to
- * blame.
+ * Why a run is malformed, and the event or message responsible.
  */
 export type RunFault =
   | { readonly code: 'run.empty' }
@@ -35,7 +34,7 @@ export type RunFault =
       readonly cycle: readonly number[];
     };
 
-/** The first fault of a run; undefined if there is none. Takes time linear in the run's size. */
+/** Returns a run's first error, or undefined if it is well-formed. Takes linear time. */
 export function runFault(run: Run): RunFault | undefined {
   if (run.events.length === 0) return { code: 'run.empty' };
   return new RunCheck(run).fault();
@@ -166,7 +165,7 @@ function orderFault(event: Event, at: EventPosition, events: Run['events']): Run
   return before.kind === 'crash' ? { code: 'run.after-crash', at } : undefined;
 }
 
-/** What `find` says of the first item of which it says something. */
+/** Returns the first defined result of `find`. */
 function firstFound<T, R>(
   items: readonly T[],
   find: (item: T, index: number) => R | undefined,

@@ -12,13 +12,13 @@ export interface NamedRun {
   readonly names: readonly string[];
   /** 1 if the file calls its processes p1 … pn. */
   readonly first?: number;
-  /** Where an event stands in the file. Left out where the file does not list events. */
+  /** An event's position in the file. Omitted if the format does not list events. */
   readonly placeOf?: (event: EventPosition) => Position;
 }
 
 /**
- * The same run with names, labels and values that can be shown everywhere: they are untrusted, and
- * may try to control a terminal or to write lines of their own.
+ * Escapes names, labels and values for display. They are untrusted, and may contain terminal
+ * control codes or line breaks.
  */
 export function withVisibleNames({ run, names, ...rest }: NamedRun): NamedRun {
   const events = run.events.map((events) => events.map(visibleEvent));

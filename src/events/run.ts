@@ -1,31 +1,31 @@
 import type { OmissionKind } from '../kernel/model/model.js';
 
 /**
- * A message of a run. `round` (from 1) is the round of a synchronous run; `label` is its name or
- * its content. A message without a receive event is `lost`, or it reached a process that takes no
- * further step, or it is still on its way.
+ * A message in a run. `round` counts from 1 and applies to synchronous runs. `label` is its name or
+ * content. A message without a receive event is `lost`, reached a process that takes no further
+ * step, or is still in transit.
  */
 export interface Message {
   readonly from: number;
   readonly to: number;
   readonly lost: boolean;
   /**
-   * Which process lost the message: the sender by an omission to send, or the receiver by an
-   * omission to receive. Left out: the sender crashed before the message got out.
+   * Which process omitted the message: the sender (send omission) or the receiver (receive
+   * omission). Absent if the sender crashed before sending it.
    */
   readonly omitted?: OmissionKind;
   readonly round?: number;
   readonly label?: string;
   /**
-   * The message belongs to the protocol and not to the application, such as a marker: what its
-   * receiver does later does not depend on it.
+   * True for a control message, such as a marker. The receiver's later behaviour does not depend on
+   * it.
    */
   readonly control?: boolean;
 }
 
 /**
- * One event of one process. `message` is an index into the run's messages; rounds count from 1 and
- * are left out where the run has none.
+ * An event at one process. `message` is an index into the run's messages. Rounds count from 1 and
+ * are omitted if the run has none.
  */
 export type Event =
   | { readonly kind: 'init'; readonly value: string }
@@ -42,16 +42,16 @@ export interface EventPosition {
   readonly index: number;
 }
 
-/** A process that is faulty because it omits messages, whether or not one is lost by it. */
+/** A process with omission failures, whether or not it actually omits a message. */
 export interface Omitter {
   readonly process: number;
   readonly kind: OmissionKind;
 }
 
-/** What happened: for each process (p0 first) its events in the order in which they occurred. */
+/** The events of each process in order, starting with p0, and the messages between them. */
 export interface Run {
   readonly events: readonly (readonly Event[])[];
   readonly messages: readonly Message[];
-  /** The processes that omit messages, in their order. Left out: none. */
+  /** The processes with omission failures, in order. Defaults to none. */
   readonly omitters?: readonly Omitter[];
 }

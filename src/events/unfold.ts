@@ -3,11 +3,10 @@ import type { OmissionKind } from '../kernel/model/model.js';
 import type { Event, Message, Omitter, Run } from './run.js';
 
 /**
- * The run of the full-information protocol in an execution, `rounds` rounds long. In each round
- * every process that is alive sends to all others, receives in the order of the senders, and then
- * computes. In the round of its crash a process still sends, but some of its messages are lost; it
- * receives and computes nothing from that round on. An omitted message is lost, too, but the
- * process that omits it goes on.
+ * Unfolds an execution into a run of the full-information protocol with `rounds` rounds. In each
+ * round, every live process sends to all others, receives in sender order, and then computes. A
+ * crashing process still sends in its last round, although some messages are lost, and then neither
+ * receives nor computes. An omitted message is also lost, but the process continues.
  */
 export function unfold(execution: Execution, rounds: number): Run {
   const unfolding = new Unfolding(execution);

@@ -7,7 +7,7 @@ import { counterexampleRun, isViolated } from '../report/replication/exploration
 import { runToEnd } from '../work.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
-/** Rules that a picture shows to be broken. */
+/** Rules whose violation is visible in a diagram. */
 const RULES = [
   'own-value',
   'lowest-ballot',
@@ -17,7 +17,7 @@ const RULES = [
   'unanswered-is-empty',
 ] as const satisfies readonly BreakableRule[];
 
-/** Every one of these rules leads to a violation long before. */
+/** Breaking any of these rules leads to a violation well within this limit. */
 const MOST_STATES = 1_000_000;
 
 /** A run that ends in a violation: which rule is broken? */

@@ -12,7 +12,7 @@ import { shownSteps } from '../report/pictures/chain-picture.js';
 import type { ExerciseSource, ExerciseSteps } from './exercise.js';
 import { processChoices, type Question } from './exercise.js';
 
-/** Some links in a row from a random place of the chain, in disguise. */
+/** Picks consecutive links from a random position in the chain, and disguises them. */
 export function anyStretch(source: ExerciseSource, links: number): ExerciseSteps {
   const { chain, random, disguise } = source;
   const from = random.belowBig(length(chain.derivation) - BigInt(links) + 1n);
@@ -48,7 +48,7 @@ export function askedSteps(model: Model, steps: ExerciseSteps, blank: readonly n
     strip(isSolved ? shown(model, steps) : shown(model, steps).map(asked));
 }
 
-/** A chain in its text format. The writer for long chains takes 64 KiB for each. */
+/** Formats a chain as text. The streaming writer would allocate 64 KiB per chain. */
 export function chainFile(model: Model, steps: ExerciseSteps): string {
   const lines = steps.map(({ execution, witness }, i) => {
     const link = i === 0 ? '' : `~${witness === undefined ? '' : `p${witness}`} `;
@@ -69,12 +69,12 @@ export function formWithEnds(model: Model, steps: ExerciseSteps, blanks: number)
   return `${chainFile(model, steps.slice(0, 1))}${'~p? ?\n'.repeat(blanks)}~p? ${last}\n`;
 }
 
-/** What every task asks: a chain between the ends of these steps, with a witness for each link. */
+/** The requirements of every task: the same endpoints, and a witness for each link. */
 export function sameEnds(model: Model, steps: ExerciseSteps): ChainDemands {
   return { model, from: steps[0]?.execution, to: steps.at(-1)?.execution, witnesses: true };
 }
 
-/** What each process makes of two executions. */
+/** Compares each process's views in two executions. */
 export function comparisons(
   model: Model,
   first: Execution,
@@ -91,7 +91,7 @@ export function witnesses(model: Model, first: Execution, second: Execution): re
   return comparisons(model, first, second).flatMap((it) => (it.witness ? [it.process] : []));
 }
 
-/** Asks for one of them. */
+/** A question that asks for any one witness. */
 export function witnessQuestion(
   text: string,
   model: Model,

@@ -11,13 +11,13 @@ import type { SheetTexts } from './texts/en.js';
 export const DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
 export type Difficulty = (typeof DIFFICULTIES)[number];
 
-/** What an exercise is drawn from. */
+/** The inputs for generating an exercise. */
 export interface ExerciseSource {
   readonly chain: Chain;
   readonly model: Model;
   /**
-   * The exercises of a sheet share it. An exercise that draws other numbers from it changes the
-   * sheets that were handed out: see `FIRST_EDITION`.
+   * Shared by all exercises on a worksheet. Changing how an exercise draws from it changes
+   * worksheets that have already been handed out: see `FIRST_EDITION`.
    */
   readonly random: Random;
   readonly difficulty: Difficulty;
@@ -27,37 +27,37 @@ export interface ExerciseSource {
   readonly edition?: number;
 }
 
-/** Executions in a row, each with the witness of the link that leads to it. */
+/** Consecutive executions, each with the witness of the link that leads to it. */
 export type ExerciseSteps = readonly NumberedStep[];
 
-/** Makes other steps with the same links. With `keepsEnd`, the last one keeps its inputs. */
+/** Relabels steps without changing their links. With `keepsEnd`, the last keeps its inputs. */
 export type Disguise = (steps: ExerciseSteps, keepsEnd?: boolean) => ExerciseSteps;
 
-/** Makes an exercise; undefined if the chain has no place for one of this kind. */
+/** Generates an exercise, or returns undefined if the chain has no suitable section. */
 export type MakeExercise = (source: ExerciseSource) => Exercise | undefined;
 
 /** A chain in its text format, to be filled in, and as `sameview check` accepts it. */
 interface ChainForm {
-  /** Question marks stand where something is to be found. */
+  /** The chain with question marks for the parts to fill in. */
   readonly form: string;
   readonly solution: string;
-  /** What the task asks of an answer, as `grade` demands it. */
+  /** The requirements that `grade` checks. */
   readonly demands: ChainDemands;
   /** True if each link is the student's own work, and so can earn a share of the points. */
   readonly isDivisible?: boolean;
 }
 
-/** A task with its solution. Students hand in its `chain`, or else answers to its questions. */
+/** A task and its solution. Students submit its `chain` if it has one, or else short answers. */
 export interface Exercise {
-  /** What is given, in no language. Two exercises of one kind differ if this does. */
+  /** A language-independent key for the exercise's data. Form codes and variants depend on it. */
   readonly given: string;
   readonly title: string;
   readonly task: string;
   /** The task where only the questions can be answered; default: `task`. */
   readonly quizTask?: string | undefined;
-  /** Drawn on demand: grading makes the sheets of a whole class, and draws none. */
+  /** Lazy, because grading generates every student's worksheet without drawing any diagrams. */
   readonly picture?: (isSolved: boolean) => Picture;
-  /** Rows of cells; the first row is the head. */
+  /** Rows of cells; the first row is the header. */
   readonly table?: readonly (readonly string[])[] | undefined;
   readonly questions: readonly Question[];
   readonly chain?: ChainForm | undefined;
@@ -72,7 +72,7 @@ export function sizeFor<T>(difficulty: Difficulty, sizes: readonly [T, T, T]): T
   return sizes[DIFFICULTIES.indexOf(difficulty)]!;
 }
 
-/** True if an answer has several links or lines that can be right by themselves. */
+/** True if an answer has several links or lines that can earn credit independently. */
 export function isDivisible({ chain, questions }: Exercise): boolean {
   return chain ? chain.isDivisible === true : questions.length > 1;
 }
@@ -136,7 +136,7 @@ export function processChoices(n: number): readonly string[] {
   return Array.from({ length: n }, (_, p) => `p${p}`);
 }
 
-/** Tells a form from those of other sheets, also of those that number their processes otherwise. */
+/** A code that identifies a form's exercise and its process numbering. */
 export function formCode(given: string, first: number): string {
   return checkDigits(first === 0 ? given : `${given} from ${first}`, 4);
 }

@@ -14,7 +14,7 @@ import type { Worksheet } from './worksheet.js';
 /** The text of a page is this wide, in points: it fits on A4 and on letter paper. */
 const WIDTH = 480;
 
-/** A page cannot be higher than letter paper, so a picture is never higher than this. */
+/** The print styles. Diagram height is capped so that an exercise fits on letter paper. */
 const STYLE = (paper: string) => `
 @page { size: ${paper}; margin: 14mm 18mm }
 :root { color-scheme: light }
@@ -51,8 +51,8 @@ export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle
 }
 
 /**
- * The style of a picture, a rule on each line, holds for the whole page. A browser would try the
- * rules of each picture on all others, which takes quadratic time. The last copy of a rule stays.
+ * Merges the diagrams' style sheets, keeping the last copy of each rule. The rules apply to the
+ * whole page, so duplicates would take a browser quadratic time.
  */
 function withOneStyle(body: string): string {
   const rules = new Set<string>();
@@ -126,7 +126,7 @@ export function tableText([head = [], ...rows]: SheetPart['table']): string {
   return `<table>${row(head, 'th')}${rows.map((cells) => row(cells, 'td')).join('')}</table>`;
 }
 
-/** Each line by itself, because the escape makes line ends visible. */
+/** Escapes line by line, because `escapeXml` would make line breaks visible. */
 export function preformatted(text: string): string {
   return `<pre>${text.trimEnd().split('\n').map(escapeXml).join('\n')}</pre>`;
 }

@@ -26,7 +26,7 @@ export function markdown(
   return `${paragraphs.join('\n\n')}\n`;
 }
 
-/** In the text, names mean nothing but themselves; pictures have them as they are. */
+/** Escapes custom names for use in Markdown text. Diagrams use the unescaped names. */
 function escapeNames({ processes, values, first }: Naming): Naming {
   return { processes: processes?.map(escapeMarkdown), values: values?.map(escapeMarkdown), first };
 }

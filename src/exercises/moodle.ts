@@ -82,7 +82,7 @@ function questionText(sheet: Worksheet, index: number, style: SheetStyle): strin
   ].join('\n');
 }
 
-/** A menu, or boxes to tick: neither spelling nor order can cost a point. */
+/** A menu or checkboxes, so that spelling and order cannot cost points. */
 function field({ choices, answers, needsAll }: Question, word: (choice: string) => string): string {
   const options = choices.map((it) => (answers.includes(it) ? '=' : '') + option(word(it)));
   return `{1:${needsAll ? 'MULTIRESPONSE_H' : 'MULTICHOICE'}:${options.join('~')}}`;

@@ -1,4 +1,4 @@
-/** Without the last binary digits, which would make 0.30000000000000004 of 0.1 and 0.2. */
+/** Rounds away floating-point error, so that 0.1 + 0.2 is 0.3. */
 export function sumOf(points: readonly number[]): number {
   return Number(points.reduce((sum, it) => sum + it, 0).toPrecision(12));
 }
@@ -8,7 +8,7 @@ export function shareOf(points: number, share: number): number {
   return share === 1 ? points : Math.min(points, Math.round(points * share * 100) / 100);
 }
 
-/** Points as a person writes them, with a point or a comma; undefined if this is no number. */
+/** Parses points with a decimal point or comma. Returns undefined if the text is not a number. */
 export function pointsIn(text: string): number | undefined {
   return /^\s*\d{1,9}(?:[.,]\d+)?\s*$/.test(text) ? Number(text.replace(',', '.')) : undefined;
 }

@@ -41,7 +41,7 @@ export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
   };
 };
 
-/** A crash: where does each process go on? */
+/** After a crash, where does each process restart? */
 export const recoveryLine: MakeExercise = ({ random, difficulty, texts }) => {
   const run = smallRun(random, difficulty, (it) => recover(it).extent === 'propagated');
   return recoveryOf(run, 'line', texts);

@@ -25,7 +25,7 @@ export interface SheetStyle {
   readonly date?: string | undefined;
 }
 
-/** What stands around the exercises, whatever the format. */
+/** The format-independent header, preface and footer of a worksheet. */
 interface SheetFrame {
   readonly title: string;
   /** Course, date, points and variant. */
@@ -87,17 +87,17 @@ export function pictureWords({ texts }: Worksheet, { naming }: SheetStyle): Pict
 
 export type PictureWords = Pick<Rendering, 'naming' | 'legend'>;
 
-/** One exercise as it stands on a sheet, whatever the format. */
+/** The format-independent content of one exercise. */
 export interface SheetPart {
   readonly heading: string;
-  /** Beside the heading: the points, and whose page this is. */
+  /** Printed next to the heading: the student's name and the points. */
   readonly margin: string;
   readonly task: string;
   readonly picture: Picture | undefined;
   readonly table: readonly (readonly string[])[];
-  /** Questions with space for an answer behind them. */
+  /** Questions followed by space for an answer. */
   readonly lines: readonly string[];
-  /** What stands below: the solution in words, or how to hand in an answer. */
+  /** The closing text: the solution, or how to submit an answer. */
   readonly words: string;
   /** A file to copy. */
   readonly file: string | undefined;
@@ -152,7 +152,7 @@ function hasForm({ chain }: Exercise, { edition }: Worksheet): boolean {
   return chain !== undefined || edition > 1;
 }
 
-/** Files keep the notation, so a sheet with other names says who is who. */
+/** Answer files always use p0, p1 …, so a worksheet with custom names explains the mapping. */
 export function namesInFiles(
   { model, texts }: Worksheet,
   { naming = {} }: SheetStyle,

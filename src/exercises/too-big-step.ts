@@ -7,7 +7,7 @@ import { type MakeExercise, processChoices, sizeFor } from './exercise.js';
 import { bridge } from './missing-execution.js';
 import { heardBy } from './seen-by.js';
 
-/** Two executions that no process takes for each other: why is this step too big? */
+/** Two executions that every correct process can distinguish: why is there no witness? */
 export const tooBigStep: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const { model } = chain;
   const [first, , last] = disguise(bridge(chain, random));

@@ -41,8 +41,8 @@ export type ExerciseName = keyof typeof EXERCISES;
 export const EXERCISE_NAMES = Object.keys(EXERCISES) as readonly ExerciseName[];
 
 /**
- * How these exercises were drawn at first. A sheet still draws them so before it replaces them:
- * then a seed gives the same other exercises in every edition.
+ * The edition 1 generators. They still run before their results are replaced, so that a seed gives
+ * the same remaining exercises in every edition.
  */
 export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
   useless: anyUseless,
@@ -96,7 +96,7 @@ export interface WorksheetOptions {
   readonly names?: readonly ExerciseName[] | undefined;
   readonly difficulty?: Difficulty | undefined;
   readonly salt?: string | undefined;
-  /** The list begins again at its end. */
+  /** Repeats as needed. */
   readonly points?: readonly number[] | undefined;
   readonly firstProcess?: number | undefined;
   readonly partial?: boolean | undefined;
@@ -110,7 +110,7 @@ export const FEWEST_LINKS = 8n;
 
 export const USUAL: readonly ExerciseName[] = ['witness', 'missing', 'mistake', 'next'];
 
-/** Leaves out exercises for which the chain has no place. */
+/** Generates a worksheet, omitting exercises for which the chain has no suitable section. */
 export function worksheet(chain: Chain, seed: number, options: WorksheetOptions = {}): Worksheet {
   const { names = USUAL, difficulty = 'medium', texts = en, edition = EDITION } = options;
   const { salt, points = [1], partial = false, title } = options;

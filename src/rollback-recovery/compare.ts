@@ -10,26 +10,26 @@ import { type WorkloadOptions, workload } from './workload.js';
 
 export interface ComparisonOptions extends WorkloadOptions {
   readonly policies: readonly PolicyName[];
-  /** How many crashes are tried, each of one process at one time, the same under each policy. */
+  /** The number of single-process crashes to simulate. Every policy gets the same crashes. */
   readonly crashes: number;
 }
 
-/** What one crash costs. */
+/** The cost of one crash. */
 export interface CrashCost {
   readonly process: number;
   readonly domino: boolean;
   readonly steps: number;
   /**
-   * How many other processes go back, and how many checkpoints a process goes back past at most.
+   * The number of other processes that roll back, and the maximum number of checkpoints skipped.
    */
   readonly others: number;
   readonly past: number;
-  /** How many events of the application are undone, of all that had happened. */
+  /** The number of application events undone, out of all events before the crash. */
   readonly lost: number;
   readonly of: number;
 }
 
-/** How one policy did: its checkpoints, and what each crash costs. */
+/** A policy's checkpoint counts and the cost of each crash. */
 export interface PolicyResult {
   readonly policy: PolicyName;
   readonly checkpoints: number;
@@ -40,8 +40,8 @@ export interface PolicyResult {
 }
 
 /**
- * Runs one workload under several policies, and crashes each run many times. Equal options give
- * equal results. Yields how many crashes were tried.
+ * Runs one workload under several policies and simulates many crashes in each run. The result is
+ * deterministic. Yields the number of crashes simulated so far.
  */
 export function* compare(options: ComparisonOptions): Work<readonly PolicyResult[]> {
   const load = workload(options);
@@ -67,8 +67,8 @@ export function* compare(options: ComparisonOptions): Work<readonly PolicyResult
 }
 
 /**
- * The run up to a time at which a process crashes. Messages that were not sent by then stay in its
- * list, but occur in no event.
+ * Truncates a run at the time a process crashes. Messages not yet sent stay in the message list,
+ * but no event refers to them.
  */
 export function crashedAt({ run, times }: Simulation, process: number, time: number): Run {
   const done = times.map((own) => bisect(0, own.length, (i) => own[i]! > time));
@@ -76,7 +76,7 @@ export function crashedAt({ run, times }: Simulation, process: number, time: num
   return withCrashes({ events, messages: run.messages }, [process]);
 }
 
-/** What the crash of one process costs. */
+/** Computes the cost of one process's crash. */
 export function costOf(recovery: Recovery, process: number): CrashCost {
   const { extent, steps, losses } = recovery;
   const { processes, lost, of } = totalLoss(recovery);

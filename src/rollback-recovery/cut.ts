@@ -1,8 +1,8 @@
 import type { CheckpointPattern } from './pattern.js';
 
 /**
- * One state per process, p0 first, each by its number in `CheckpointPattern.states`: a global
- * checkpoint, or a candidate for a recovery line.
+ * A global checkpoint or candidate recovery line: one index into `CheckpointPattern.states` per
+ * process, starting with p0.
  */
 export type Cut = readonly number[];
 
@@ -33,14 +33,14 @@ export function crossing(pattern: CheckpointPattern, cut: Cut): Crossing {
   return { orphans, inTransit };
 }
 
-/** How many events of each process are before a cut. */
+/** The number of events before a cut, per process. */
 export function keptBy({ states }: CheckpointPattern, cut: Cut): readonly number[] {
   return cut.map((state, p) => states[p]![state]!.kept);
 }
 
 /**
- * A cut is consistent if it has no orphans, and strongly so if nothing is in transit either
- * (Helary, Netzer, Raynal).
+ * A cut is consistent if it has no orphans, and strongly consistent if no message is in transit
+ * either (Helary, Netzer, Raynal).
  */
 export type Consistency = 'inconsistent' | 'consistent' | 'strongly consistent';
 
@@ -49,7 +49,7 @@ export function consistencyOf({ orphans, inTransit }: Crossing): Consistency {
   return inTransit.length > 0 ? 'consistent' : 'strongly consistent';
 }
 
-/** The present state of every process. */
+/** The cut through every process's current state. */
 export function presentCut({ states }: CheckpointPattern): Cut {
   return states.map((it) => it.length - 1);
 }

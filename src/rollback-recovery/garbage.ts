@@ -8,17 +8,17 @@ import {
 } from './pattern.js';
 import { lastInterval, type RollbackGraph, rollbackGraph } from './rollback-graph.js';
 
-/** Checkpoints and logged messages that no later crash can need. */
+/** Checkpoints and logged messages that no future recovery can need. */
 export interface Garbage {
   readonly checkpoints: readonly Checkpoint[];
   readonly messages: readonly number[];
 }
 
 /**
- * Finds what can be deleted now. A stored state is needed only if the crash of a single process,
- * now, leads back to it: several crashes, or later ones, undo a union of what these undo (Wang,
- * Chung, Lin and Fuchs 1995). A logged message is needed if such a crash makes its receiver receive
- * it again. The initial state counts as a checkpoint.
+ * Finds what can be garbage-collected. A stored state is needed only if a single process crashing
+ * now would roll back to it, because multiple or later crashes undo a union of what single crashes
+ * undo (Wang, Chung, Lin and Fuchs 1995). A logged message is needed if such a crash replays it.
+ * The initial state counts as a checkpoint.
  */
 export function garbage(
   pattern: CheckpointPattern,
@@ -138,10 +138,10 @@ function againstNumbers(component: Int32Array): Int32Array {
 }
 
 /**
- * The useless checkpoints: no consistent cut contains them, not even together with present states.
+ * Finds the useless checkpoints: those in no consistent cut, even one that includes current states.
  * They are exactly the checkpoints on a zigzag cycle (Netzer and Xu 1995). In the
- * rollback-dependency graph, the intervals before and after such a checkpoint are in one strongly
- * connected component: undoing the later one undoes the earlier one.
+ * rollback-dependency graph, the intervals before and after such a checkpoint are in the same
+ * strongly connected component.
  */
 export function uselessCheckpoints(pattern: CheckpointPattern): readonly Checkpoint[] {
   const graph = rollbackGraph(pattern);

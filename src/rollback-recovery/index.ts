@@ -1,6 +1,5 @@
 /**
- * Runs with checkpoints, the recovery line after a crash, and policies of
- * checkpointing.
+ * Runs with checkpoints, recovery lines and checkpointing policies.
  *
  * @module sameview/recovery
  */

@@ -1,10 +1,10 @@
 import type { Event, Run } from '../events/run.js';
 
 /**
- * A state that a process can have after a recovery: its initial state, a checkpoint, a state that
- * it reaches from a checkpoint by replaying logged messages, or its present state, which is lost in
- * a crash. `kept` is the number of its events up to this state, `checkpoint` the number of the last
- * checkpoint before it, from 1; 0 is the initial state.
+ * A state that a process can recover to: its initial state, a checkpoint, a state reached by
+ * replaying logged messages from a checkpoint, or its current state (unless it crashes). `kept` is
+ * the number of events up to this state. `checkpoint` is the number of the latest checkpoint,
+ * counting from 1; 0 is the initial state.
  */
 export interface RestorableState {
   readonly kind: 'initial' | 'checkpoint' | 'replayed' | 'present';
@@ -13,17 +13,16 @@ export interface RestorableState {
 }
 
 /**
- * The checkpoint and communication pattern of a run (Wang): for each process its states in order,
- * the present one last, and where each message is sent and received. Interval x of a process is
- * what it does between its state x and its state x + 1.
+ * A run's checkpoint and communication pattern (Wang): each process's states in order, ending with
+ * the current one, and where each message is sent and received. Interval x of a process lies
+ * between its states x and x + 1.
  */
 export interface CheckpointPattern {
   readonly run: Run;
   readonly states: readonly (readonly RestorableState[])[];
   readonly crashed: readonly number[];
   /**
-   * For each message, the number of the event at its sender and at its receiver; −1 if the run has
-   * no such event.
+   * For each message, the index of its send event and its receive event, or −1 if there is none.
    */
   readonly sentAt: Int32Array;
   readonly receivedAt: Int32Array;
@@ -36,9 +35,9 @@ export interface Checkpoint {
 }
 
 /**
- * The pattern of a run that `runFault` accepts. With `logged` messages, processes must be piecewise
- * deterministic: from a checkpoint, a process repeats what it did, up to the first message that is
- * not logged (Elnozahy et al., 1.2).
+ * Computes the pattern of a run that `runFault` accepts. With `logged` messages, processes are
+ * assumed to be piecewise deterministic: from a checkpoint, a process replays its events up to the
+ * first unlogged message (Elnozahy et al., 1.2).
  */
 export function patternOf(run: Run, logged: ReadonlySet<number> = new Set()): CheckpointPattern {
   const sentAt = new Int32Array(run.messages.length).fill(-1);
@@ -85,7 +84,7 @@ function replay(states: RestorableState[], kept: number, checkpoint: number): vo
   if (states.at(-1)!.kept !== kept) states.push({ kind: 'replayed', kept, checkpoint });
 }
 
-/** The messages of the application that are received. */
+/** The application messages that are received. */
 export function delivered({ run, receivedAt }: CheckpointPattern): readonly number[] {
   return run.messages
     .map((_, m) => m)
@@ -108,7 +107,7 @@ export function intervals({ run, states }: CheckpointPattern): readonly [Int32Ar
   return [sent, received];
 }
 
-/** The run in which exactly these processes crash, each after its last event. */
+/** Returns a copy of the run in which exactly these processes crash, after their last events. */
 export function withCrashes(run: Run, processes: readonly number[]): Run {
   const crashing = new Set(processes);
   return {

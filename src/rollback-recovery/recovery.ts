@@ -3,15 +3,15 @@ import { type Cut, crossing, presentCut } from './cut.js';
 import { type CheckpointPattern, patternOf } from './pattern.js';
 
 /**
- * How far a rollback spreads. `none`: no process crashes; `contained`: only crashed processes go
- * back; `propagated`: others go back too; `domino`: the rollback of others drives a process back to
+ * How far a rollback spreads. `none`: no process crashes. `contained`: only crashed processes roll
+ * back. `propagated`: others roll back too. `domino`: cascading rollbacks force a process back to
  * its initial state.
  */
 export type RollbackExtent = 'none' | 'contained' | 'propagated' | 'domino';
 
 /**
- * What a process loses: `events` of the application, of all that it did, and the checkpoints that
- * it goes back past.
+ * What a process loses: how many of its application `events` are undone, and how many checkpoints
+ * it skips.
  */
 export interface Loss {
   readonly events: number;
@@ -23,13 +23,13 @@ export interface Loss {
 export interface InTransit {
   /** The receipt is undone, and the sender will not send them again. */
   readonly lost: readonly number[];
-  /** The receipt is undone, but they are logged, so they are received from the log. */
+  /** The receipt is undone, but these messages are replayed from the log. */
   readonly replayed: readonly number[];
-  /** They were not received yet, and may still arrive. */
+  /** These messages have not been received yet and may still arrive. */
   readonly underway: readonly number[];
 }
 
-/** The recovery line after a crash, how it is found, and what is lost. */
+/** The recovery line after a crash, the rollbacks that lead to it, and what is lost. */
 export interface Recovery extends Propagation {
   readonly pattern: CheckpointPattern;
   readonly extent: RollbackExtent;
@@ -37,7 +37,10 @@ export interface Recovery extends Propagation {
   readonly inTransit: InTransit;
 }
 
-/** Recovers a run from its crashes, with `logged` messages. `runFault` must accept the run. */
+/**
+ * Computes the recovery from a run's crashes, given the `logged` messages. `runFault` must accept
+ * the run.
+ */
 export function recover(run: Run, logged: ReadonlySet<number> = new Set()): Recovery {
   const pattern = patternOf(run, logged);
   const propagation = propagate(pattern);
@@ -95,7 +98,7 @@ function inTransit(
   };
 }
 
-/** The processes that go back, and how many events are undone `of` all. */
+/** The processes that roll back, and the numbers of undone and total events. */
 export function totalLoss({ pattern, line, losses }: Recovery) {
   return {
     processes: [...line.keys()].filter((p) => pattern.states[p]![line[p]!]!.kind !== 'present'),
@@ -105,8 +108,8 @@ export function totalLoss({ pattern, line, losses }: Recovery) {
 }
 
 /**
- * One domino: a process goes from one of its states back to an earlier one, because it crashed, or
- * because the sender of a message that it received has undone the send.
+ * One rollback step: a process returns to an earlier state, because it crashed or because the send
+ * of a message that it received was undone.
  */
 export interface Rollback {
   readonly process: number;
@@ -119,16 +122,16 @@ export type RollbackReason =
   | { readonly kind: 'crash' }
   | { readonly kind: 'orphan'; readonly message: number; readonly sender: number };
 
-/** The rollbacks in their order, and the recovery line that they lead to. */
+/** The rollbacks in order, and the resulting recovery line. */
 export interface Propagation {
   readonly steps: readonly Rollback[];
   readonly line: Cut;
 }
 
 /**
- * Rollback propagation (slides, The Domino Effect): a crashed process goes back to its last stored
- * state. A process that has received a message whose send is undone goes back to before the
- * receipt, and so on. Each send is undone once, so the time is linear in events and messages.
+ * Propagates rollbacks (slides, The Domino Effect). A crashed process rolls back to its last stored
+ * state. A process that received a message whose send is undone rolls back to before the receipt,
+ * and so on. Each send is undone once, so the time is linear in events and messages.
  */
 export function propagate(pattern: CheckpointPattern): Propagation {
   const { run, states, receivedAt, crashed } = pattern;
@@ -139,7 +142,7 @@ export function propagate(pattern: CheckpointPattern): Propagation {
     line[process] = to;
   };
   for (const process of crashed) goBack(process, line[process]! - 1, { kind: 'crash' });
-  // The loop also comes to the steps that it adds.
+  // The loop also visits the steps that it appends.
   for (const step of steps)
     for (const message of orphansOf(step, pattern, line)) {
       const { from: sender, to: receiver } = run.messages[message]!;

@@ -45,8 +45,9 @@ function graphOf(pattern: CheckpointPattern, nodes: 'intervals' | 'states'): Gra
 }
 
 /**
- * The recovery line: all intervals that can be reached from the last one of a crashed process are
- * undone, and each process goes back to the beginning of its first undone interval.
+ * Computes the recovery line from the rollback-dependency graph. Every interval reachable from a
+ * crashed process's last interval is undone, and each process rolls back to the start of its first
+ * undone interval.
  */
 export function lineByRollbackGraph(
   pattern: CheckpointPattern,

@@ -17,8 +17,8 @@ export const POLICIES = {
 export type PolicyName = keyof typeof POLICIES;
 
 /**
- * A run of a workload under a policy, with the time of each event. `forced` counts the checkpoints
- * that the policy added to those of the timers, `controls` its control messages.
+ * A workload's run under a policy, with the time of each event. `forced` counts the checkpoints
+ * that the policy added to the scheduled ones, and `controls` counts its control messages.
  */
 export interface Simulation {
   readonly run: Run;
@@ -29,8 +29,8 @@ export interface Simulation {
 }
 
 /**
- * Runs a workload under a policy. The application does the same under every policy; a policy only
- * adds checkpoints and control messages.
+ * Runs a workload under a policy. The application behaves identically under every policy, which
+ * only adds checkpoints and control messages.
  */
 export function simulate(workload: Workload, name: PolicyName): Simulation {
   return new Simulator(workload, name).run();
@@ -45,7 +45,7 @@ class Simulator implements Host {
   /** First those of the application, then the control messages. */
   readonly #messages: Message[];
   readonly #policy: Policy;
-  /** For each channel the messages underway. They arrive in this order. */
+  /** The in-transit messages of each channel, in arrival order. */
   readonly #channels = new Map<number, number[]>();
   /** The control messages, and when they arrive if no message of the application matters. */
   readonly #timed: { readonly message: number; readonly due: number }[] = [];
@@ -106,7 +106,7 @@ class Simulator implements Host {
     this.#channelOf(message).push(message);
   }
 
-  /** Control messages before this message arrive before it; those behind it, right after it. */
+  /** Control messages sent before this message arrive before it, and later ones right after it. */
   #receive(message: number): void {
     const { to } = this.#messages[message]!;
     const channel = this.#channelOf(message);
@@ -126,7 +126,7 @@ class Simulator implements Host {
       const { message, due } = this.#timed[this.#arrived]!;
       if (due > time) return;
       const channel = this.#channelOf(message);
-      // Otherwise it waits for a message of the application, or one behind it was faster.
+      // Otherwise it is waiting for an application message, or a later one was faster.
       if (channel[0] !== message) continue;
       this.#now = due;
       this.#receiveControl(channel);

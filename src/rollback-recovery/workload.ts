@@ -1,8 +1,8 @@
 import { Random } from '../random.js';
 
 /**
- * What an application does, and when each process would like to take a checkpoint. It is the same
- * for all policies. One message is sent per unit of time.
+ * An application's messages and checkpoint timers, independent of any policy. One message is sent
+ * per time unit.
  */
 export interface Workload {
   readonly processes: number;
@@ -11,7 +11,7 @@ export interface Workload {
     readonly to: number;
     readonly sent: number;
   }[];
-  /** In the order of time. `timer`: it is time for a checkpoint of the process. */
+  /** In chronological order. A `timer` event means that a checkpoint is due. */
   readonly events: readonly WorkloadEvent[];
 }
 
@@ -31,9 +31,9 @@ export interface WorkloadOptions {
 }
 
 /**
- * A random workload: every process sends to every other one at any time. A message takes about as
- * long as its receiver needs for one event, and channels keep the order of messages. Equal options
- * give equal workloads.
+ * Generates a random workload in which any process may send to any other. Channels are FIFO, and a
+ * message's delay is about the time between two of its receiver's events. The same options give the
+ * same workload.
  */
 export function workload(options: WorkloadOptions): Workload {
   const { processes, messages: count, interval, seed } = options;

@@ -14,8 +14,7 @@ export interface ZigzagPaths {
 }
 
 /**
- * Zigzag paths between two checkpoints, but no more than `limit`. Tells how many messages it has
- * tried.
+ * Finds up to `limit` zigzag paths between two checkpoints. Yields the number of messages tried.
  */
 export function* findZigzagPaths(
   pattern: CheckpointPattern,
@@ -32,10 +31,10 @@ export function* findZigzagPaths(
 }
 
 /**
- * All zigzag paths from one checkpoint to another, or back to itself (a zigzag cycle), that use no
- * message twice, the shortest first. Each message after the first is sent in the interval in
- * which the previous one is received, even before the receipt, or in a later interval (Netzer and
- * Xu 1995). There may be exponentially many, so they are found one by one.
+ * Enumerates the zigzag paths from one checkpoint to another, or to itself (a zigzag cycle),
+ * shortest first and without repeating a message. Each message is sent in or after the interval in
+ * which the previous one is received, possibly before the receipt (Netzer and Xu 1995). Paths are
+ * generated lazily because there may be exponentially many.
  */
 export function* zigzagPaths(
   pattern: CheckpointPattern,

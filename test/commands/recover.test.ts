@@ -76,7 +76,7 @@ describe('recover line', () => {
 describe('pictures', () => {
   test('with --steps, one for what happened and one for each domino', async () => {
     const { stdout } = await recover('- --steps');
-    for (const name of ['What happened', '1. p1 rolls back to its', '4. p0 rolls back to its'])
+    for (const name of ['What happened', '1. p1 rolls back to checkpoint 1', '4. p0 rolls back to its'])
       expect(stdout).toContain(name);
     expect(stdout.match(/p0 [━─]/g)).toHaveLength(5);
     expect((await recover('- --steps --format tikz --standalone')).stdout).toMatch(
@@ -95,7 +95,7 @@ describe('pictures', () => {
 
   test.each(['', ' --first-process 1'])('processes may count from 1%s', async (option) => {
     const { stdout } = await recover(`- --steps --crash P1${option}`, 'P1: [] a!\nP2: a? b!P1');
-    expect(stdout).toMatch(/1\. p1 goes back.*^p1 .*╳.*^p2 /ms);
+    expect(stdout).toMatch(/1\. p1 rolls back.*^p1 .*╳.*^p2 /ms);
     expect(stdout).not.toMatch(/p[03]/);
   });
 
@@ -137,7 +137,7 @@ a|{"a":1}|alone
     expect(stderr.split('\n')).toEqual([
       '<stdin>: layout: the given expression (5 events)',
       '<stdin>: 1 event is a checkpoint: "SAVED"',
-      '<stdin>: 1 line belongs to no event and was ignored: line 5 "and something else"',
+      '<stdin>: ignored 1 line outside any event: line 5 "and something else"',
       '',
     ]);
   });
@@ -148,7 +148,7 @@ const judged = (line: string) => sameview(`recover cut ${line}`, { stdin: DOMINO
 test('a process without a checkpoint in the list is in its present state', async () => {
   expect(await judged('- p1.1')).toMatchObject({
     exit: 1,
-    stdout: expect.stringContaining('p0 in its current state and p1 in checkpoint 1'),
+    stdout: expect.stringContaining('p0 at its current state and p1 at checkpoint 1'),
   });
 });
 
@@ -167,7 +167,7 @@ test('a checkpoint on a zigzag cycle is useless', async () => {
   expect(await listed('- p0.1 --limit 2')).toEqual({
     exit: 1,
     stdout:
-      '2 zigzag cycles of p0.1, so it is useless: no consistent cut contains it\n' +
+      '2 zigzag cycles through p0.1, so it is useless: no consistent cut contains it\n' +
       '  b a\n  d c b a\n',
     stderr: '',
   });
@@ -188,7 +188,7 @@ test('no path is a good answer', async () => {
   });
   expect(await listed('- p0.0')).toMatchObject({
     exit: 0,
-    stdout: 'no zigzag cycle of p0.0, so it is useful: some consistent cut contains it\n',
+    stdout: 'no zigzag cycle through p0.0, so it is useful: some consistent cut contains it\n',
   });
 });
 
@@ -228,6 +228,6 @@ refuses('recover simulate', '', [
   ['--policy best', 'Unknown policy best.'],
   ['--processes 1001', 'It must be from 1 to 1000.'],
   ['--interval 0', 'It must be from 1 to'],
-  ['--format run', 'choose it with --policy'],
+  ['--format run', 'choose one with --policy'],
   ['--format dot', 'Allowed choices are text, svg, json, run'],
 ]);

@@ -38,7 +38,7 @@ test.each([
 });
 
 refuses('worksheet', '', [
-  ['-n 9 -f 1', 'too large for a sheet of paper'],
+  ['-n 9 -f 1', 'too large to print'],
   ['--exercises homework', 'Unknown exercise homework'],
   ['--process-names p,,q', 'It must be names'],
 ]);

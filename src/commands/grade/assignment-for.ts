@@ -15,7 +15,7 @@ import { usageError } from '../framework/refusal.js';
 import { unlessInvalid } from '../options/roster.js';
 import { type SheetChoice, sheetsFor } from '../options/sheet.js';
 
-/** The assignment in a file, or that of the worksheet with this number. @throws Refusal */
+/** Reads an assignment file, or rebuilds the assignment from a worksheet seed. @throws Refusal */
 export async function assignmentFor(
   context: Context,
   sheet: string,

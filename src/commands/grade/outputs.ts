@@ -6,7 +6,7 @@ import { bytesOf, readableText } from '../../input/bytes.js';
 import { exists, type Files, reasonOf, unreadable } from '../framework/files.js';
 import { pathsIn } from './student-files.js';
 
-/** Writes a file for each student: Markdown into a folder, or pages into an archive for Moodle. */
+/** Writes one feedback file per student: Markdown in a folder, or HTML in a zip for Moodle. */
 export async function writeFeedback(
   files: Files,
   target: string,

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { folded } from '../../exercises/class/student.js';
 import { type Files, reasonOf, unwritable } from '../framework/files.js';
 
-/** Makes a folder for files that are called like students. None of their paths leads elsewhere. */
+/** Creates a folder for per-student files and returns their paths. Rejects symbolic links. */
 export async function pathsIn(
   files: Files,
   folder: string,

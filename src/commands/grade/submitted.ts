@@ -17,7 +17,7 @@ export async function submittedIn(files: Files, path: string): Promise<readonly 
   }
 }
 
-/** All files in a folder and below it. What is not a plain file is listed, but never read. */
+/** Lists a folder recursively. Anything but a regular file is listed but never read. */
 async function filesIn(
   files: Files,
   folder: string,
@@ -65,12 +65,12 @@ function denied(error: unknown): Invalid {
   return invalid('file.unreadable', undefined, `cannot read the file: ${reasonOf(error)}`);
 }
 
-/** Larger archives do not fit into memory everywhere. */
+/** Larger archives may not fit in memory. */
 const LARGEST_ARCHIVE = 1 << 30;
 
 /**
- * The files of a zip archive. Nothing is written to the disk, so their names can do no harm, and
- * each is unpacked when it is read, with as much memory as it says that it needs.
+ * Lists a zip archive. Nothing is written to disk, so entry names are harmless. Each entry is
+ * extracted on demand, using no more memory than its declared size.
  */
 async function filesInArchive(files: Files, path: string): Promise<readonly SubmittedFile[]> {
   assertFits(path, (await files.status(path)).size);
@@ -110,7 +110,7 @@ function unpacked({ size, unpack }: ZipEntry): SubmittedBytes {
   }
 }
 
-/** No answer of a student has more bytes. */
+/** Maximum size of a submitted file. */
 const MOST_BYTES = 4 * 1024 * 1024;
 
 function tooLarge(size: number): Invalid | undefined {
@@ -119,7 +119,7 @@ function tooLarge(size: number): Invalid | undefined {
   return invalid('format.too-long', undefined, `the file has ${grouped(size)} bytes, but ${limit}`);
 }
 
-/** What systems and editors leave beside the files of people. */
+/** True for hidden, temporary and backup files that operating systems and editors create. */
 function isBeside(name: string): boolean {
   return /^\.|^(?:__MACOSX|node_modules|Thumbs\.db|desktop\.ini|Icon\r)$|^~\$|~$|\.bak$/i.test(
     name,

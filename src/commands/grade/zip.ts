@@ -5,17 +5,16 @@ import { crc32 } from './crc32.js';
 /** A file in a zip archive. */
 export interface ZipEntry {
   readonly name: string;
-  /** The bytes that the archive says it has when it is unpacked. */
+  /** The declared uncompressed size, in bytes. */
   readonly size: number;
-  /** When it was saved, in seconds on the clock of the packer; undefined if that is not told. */
+  /** The modification time in seconds, by the archiver's clock; undefined if not recorded. */
   readonly time: number | undefined;
-  /** @throws Error if it is damaged, encrypted, or packed in an unusual way */
+  /** @throws Error if the entry is damaged, encrypted or uses an unsupported compression method */
   readonly unpack: () => Uint8Array;
 }
 
 /**
- * The files of a zip archive, from one pass over its directory, which stands at the end. No file is
- * unpacked before that is asked for.
+ * Lists the entries in a zip archive's central directory. Entries are extracted on demand.
  * @throws Error if this is not a zip archive, or its directory is damaged
  */
 export function zipEntries(archive: Buffer): readonly ZipEntry[] {
@@ -34,7 +33,7 @@ export function zipEntries(archive: Buffer): readonly ZipEntry[] {
   return entries;
 }
 
-/** Where the directory begins. Large archives, and what some servers write, say it in 64 bits. */
+/** Locates the central directory. Large archives, and those from some servers, use Zip64. */
 function directoryOf(archive: Buffer): { readonly start: number; readonly count: number } {
   const end = archive.lastIndexOf('PK\u0005\u0006', undefined, 'latin1');
   if (end < 0) throw new Error('this is not a zip archive');
@@ -86,7 +85,7 @@ function extraField(extras: Buffer, kind: number): Buffer | undefined {
   return undefined;
 }
 
-/** The numbers of an entry that do not fit into 32 bits, in the order in which they are wanted. */
+/** An entry's Zip64 fields, in the order in which they are needed. */
 function longFields(field: Buffer | undefined): number[] {
   return field ? Array.from({ length: field.length >> 3 }, (_, i) => longAt(field, 8 * i)) : [];
 }
@@ -95,7 +94,7 @@ function longAt(archive: Buffer, at: number): number {
   return Number(archive.readBigUInt64LE(at));
 }
 
-/** Programs that know no time write the first year, 1980. */
+/** Archivers write the earliest year, 1980, when the time is unknown. */
 function timeOf(date: number, time: number): number | undefined {
   if (date >> 9 === 0) return undefined;
   const day = Date.UTC(1980 + (date >> 9), ((date >> 5) & 15) - 1, date & 31) / 1000;
@@ -106,12 +105,12 @@ function assertSignature(archive: Buffer, at: number, signature: number): void {
   if (archive.readUInt32LE(at) !== signature) throw new Error('the archive is damaged');
 }
 
-/** The bytes from 80 on in code page 850, in which Windows packs names in Western Europe. */
+/** Bytes 0x80 to 0xFF in code page 850, which Windows uses for zip names in Western Europe. */
 const CODE_PAGE =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐' +
   '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\xad±‗¾¶§÷¸°¨·¹³²■\xa0';
 
-/** The name of a file in an archive, which seldom says truly how its names are encoded. */
+/** Decodes an entry name by guessing, because archives rarely declare the encoding correctly. */
 function nameOf(bytes: Buffer): string {
   if (isUtf8(bytes)) return bytes.toString('utf8');
   const latin = bytes.toString('latin1');
@@ -120,7 +119,7 @@ function nameOf(bytes: Buffer): string {
   return lead > 0 || (lead === 0 && /[aeiou]ß/.test(dos)) ? dos : latin;
 }
 
-/** What names do not have: signs outside ASCII, and capitals inside of words. */
+/** Counts what is unlikely in a name: non-ASCII symbols, and capitals inside words. */
 function oddities(name: string): number {
   return name.match(/[^\p{L} -~]|µ|\p{Ll}\p{Lu}/gu)?.length ?? 0;
 }

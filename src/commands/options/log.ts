@@ -15,7 +15,7 @@ function regularExpression(text: string): RegExp {
   }
 }
 
-/** Parses the expression that matches an event of a log. It must have the groups of its parts. */
+/** Parses the pattern for a log event, which must have all three named groups. */
 function eventExpression(text: string): RegExp {
   const missing = ['event', 'host', 'clock'].filter((group) => !text.includes(`(?<${group}>`));
   if (missing.length > 0)
@@ -26,8 +26,7 @@ function eventExpression(text: string): RegExp {
 }
 
 /**
- * The options that say that a file is a log with vector clocks, and how to read it. Commander takes
- * no interface here.
+ * Options for reading a vector-clock log. Commander does not accept an interface here.
  */
 export type LogFileOptions = {
   readonly log?: boolean | undefined;
@@ -70,7 +69,7 @@ const OPTIONS: readonly Option[] = [
   ),
 ];
 
-/** The types are written down: to infer them option by option takes the compiler minutes. */
+/** The types are explicit because inferring them option by option takes the compiler minutes. */
 export function withLogOptions<A extends unknown[], O extends OptionValues, G extends OptionValues>(
   command: Command<A, O, G>,
 ): Command<A, O & LogFileOptions, G> {

@@ -7,7 +7,7 @@ import { type Files, reasonOf, unreadable } from '../framework/files.js';
 import { Refusal } from '../framework/refusal.js';
 import type { SheetChoice } from './sheet.js';
 
-/** The largest table, in bytes. Moodle's worksheet has the online texts in it. */
+/** Maximum table size in bytes. Moodle's grading worksheet includes online text submissions. */
 const LARGEST = 1 << 24;
 
 /** The class of `--roster`. @throws Refusal */

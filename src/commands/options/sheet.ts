@@ -25,7 +25,7 @@ import { type ModelOptions, modelOf } from './model.js';
 import { numberBetween } from './number.js';
 import { offering } from './offered.js';
 
-/** What a sheet is drawn from, besides its seed. */
+/** The options that determine a worksheet, apart from its seed. */
 export interface SheetChoice extends Partial<ModelOptions> {
   readonly strategy?: Strategy | undefined;
   readonly exercises?: readonly ExerciseName[] | undefined;
@@ -42,7 +42,7 @@ export interface SheetChoice extends Partial<ModelOptions> {
   readonly edition?: number | undefined;
 }
 
-/** The same for the command that writes a sheet and for the one that grades the answers. */
+/** The options shared by `worksheet` and `grade`. */
 export function sheetOptions(): readonly Option[] {
   return [
     offering(
@@ -101,10 +101,10 @@ function pointsOf(listed: string): readonly number[] {
   throw new InvalidArgumentError('Expected numbers below 10000, such as 3,2,2.5.');
 }
 
-/** The most exercises on all sheets of a class together. */
+/** Maximum number of exercises across all worksheets of a class. */
 const MOST_EXERCISES = 20_000;
 
-/** The sheet with this number, and its variants. @throws Refusal */
+/** The worksheet with this seed, and its variants. @throws Refusal */
 export function sheetsFor(
   context: Context,
   seed: number,
@@ -154,7 +154,7 @@ function firstSheet(chain: Chain, seed: number, options: SheetChoice): Worksheet
   return sheet;
 }
 
-/** As many names as asked for; the list begins again at its end. */
+/** Repeats the list as needed to get `count` names. */
 function repeated(names: readonly ExerciseName[], count = names.length): readonly ExerciseName[] {
   return Array.from({ length: count }, (_, i) => names[i % names.length]!);
 }

@@ -101,7 +101,7 @@ function findingsOf(subject: NamedRun, listed: string | undefined): Findings {
   return { subject, recovery, useless, garbage: garbage(recovery.pattern, logged) };
 }
 
-/** The words, and below them a picture where the run is small or every step was asked for. */
+/** The report, followed by a diagram if the run is small or `--steps` is set. */
 function textWithPicture(findings: Findings, options: LineOptions, screen: Screen): string {
   const words = recoveryText(findings, screen.style);
   if (!options.steps && !fitsText(findings.subject.run)) return words;

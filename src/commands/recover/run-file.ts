@@ -41,7 +41,7 @@ export async function readNamedRun(
   return result;
 }
 
-/** The options that help with a log that is refused. */
+/** Hints that name the option to use for each log error. */
 const HELP: Partial<Record<Code, string>> = {
   'log.layout': 'describe the event format with --parser',
   'log.no-event': 'describe the event format with --parser',

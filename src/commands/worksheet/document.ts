@@ -29,7 +29,7 @@ const WRITERS = {
     sheets.map((it) => wholeForm(it, style)).join('\n'),
 };
 
-/** Some sheets as one document for `output`. The pictures of Markdown are written at once. */
+/** Renders worksheets as one document. Markdown diagrams are written to disk immediately. */
 export async function documentOf(
   files: Files,
   sheets: readonly Worksheet[],
@@ -45,7 +45,7 @@ export async function documentOf(
   return { outcome: 'holds', form, document: text };
 }
 
-/** The pictures of a worksheet are files beside it; on standard output they are text. */
+/** Diagrams become SVG files next to the worksheet, or text on standard output. */
 function markdownFiles(
   sheets: readonly Worksheet[],
   style: SheetStyle,

@@ -8,9 +8,9 @@ export interface CleanLine {
 }
 
 /**
- * Takes off what terminals and containers add to a line: colour codes, the prefixes of `docker
- * compose` and `kubectl`, the time of `--timestamps`, and the JSON of Docker's log files. A program
- * can write `name | ` itself, so a reader tries the line as it stands first.
+ * Strips what terminals and containers add to a line: colour codes, `docker compose` and `kubectl`
+ * prefixes, `--timestamps`, and Docker's JSON wrapper. A program may print `name | ` itself, so
+ * readers try the unmodified line first.
  */
 export function cleanLine(line: string): CleanLine {
   const inner = inDockerFile(line);

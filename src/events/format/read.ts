@@ -10,14 +10,12 @@ import type { RunResult } from './result.js';
 import { RunGrammar } from './text.js';
 
 /**
- * The most bytes of a run in JSON, and of a log. Both have to be in memory at once; a run as text
- * may have any length.
+ * Maximum size of a JSON run or a log, which must fit in memory. Text runs may have any length.
  */
 const LIMIT = 256 * 1024 * 1024;
 
 /**
- * Reads a run, as text or JSON, or from exported spans; with `log`, a log
- * with vector clocks.
+ * Reads a run from text, JSON or exported spans. With `log`, reads a vector-clock log instead.
  */
 export async function readRun(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
   const result = await readRaw(chunks, log);
@@ -36,7 +34,7 @@ function readRaw(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
       return new WholeReader(LIMIT, (bytes) => {
         const decoded = decode(bytes, { line: 1, column: 1 }, reading);
         if (decoded.kind === 'invalid') return decoded;
-        // A user who gives an expression knows what stands in the log.
+        // A user who supplies a pattern knows what the log contains.
         return readLog(
           log.parser ? decoded.text : withoutFrame(decoded.text, reading),
           log,

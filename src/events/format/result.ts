@@ -4,10 +4,10 @@ import { type RunFault, runFault } from '../fault.js';
 import { type NamedRun, nameOf } from '../named-run.js';
 import type { Run } from '../run.js';
 
-/** The run in a file. */
+/** A run that was read from a file. */
 export interface ReadRun extends NamedRun {
   readonly kind: 'run';
-  /** What the reader ignored, in sentences. */
+  /** Notes on how the file was interpreted and what was ignored. */
   readonly notes: readonly string[];
 }
 
@@ -19,7 +19,7 @@ export function complete(run: Run, names?: readonly string[]): ReadRun {
 }
 
 /**
- * Refuses events and messages that are not a run, at the place that their file has for the fault.
+ * Reports a malformed run at the error's location in the file.
  * `first` is the number of the first process.
  */
 export function refuseRun(

@@ -1,6 +1,5 @@
 /**
- * The JSON Schema (2020-12) of a run. The run itself checks the numbers, because it can say more
- * about them than a schema.
+ * The JSON Schema (2020-12) for a run. Indices are checked separately, for better error messages.
  */
 const round = {
   type: 'integer',

@@ -8,7 +8,7 @@ import type { Event, EventPosition, Message, Run } from '../run.js';
 import { complete, type RunResult, refuseRun } from './result.js';
 import { type EventToken, tokens } from './token.js';
 
-/** The most processes of a run. A larger number in a file is a slip. */
+/** Maximum number of processes in a run. A larger number is assumed to be a typo. */
 export const MAX_PROCESSES = 10_000;
 
 interface Line {
@@ -30,7 +30,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
   readonly format = 'run';
   readonly isFirstLineOptional = true;
   readonly #lines: Line[] = [];
-  /** Where the events of a process stand in its line; filled on first use. */
+  /** The positions of each process's events on its line, computed lazily. */
   readonly #columns: number[][] = [];
   readonly #names: string[] = [];
   readonly #taken = new Set<string>();
@@ -38,7 +38,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
   readonly #messages: Draft[] = [];
   readonly #numbers = new Map<string, number>();
 
-  /** Names may have any signs in them, so a line that can be read stays as it is. */
+  /** Names may contain any character, so a line that parses is left unchanged. */
   line(line: TextLine, meant: Meant): Invalid | undefined {
     const isMeant = !hasOtherSigns(line.text) || isReadable(line.text);
     return this.#take((isMeant ? undefined : meant(line)) ?? line);

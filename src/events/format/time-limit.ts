@@ -9,7 +9,7 @@ class ExpressionHangs extends Error {
   }
 }
 
-/** The result of `read`, or a refusal at the place where it ran out of time. */
+/** Returns the result of `read`, or an error at the position where it timed out. */
 export function unlessHanging<T>(
   placeOf: (offset: number) => Position,
   read: () => T,
@@ -28,8 +28,8 @@ export function unlessHanging<T>(
 }
 
 /**
- * Does work with a user's regular expressions, which can backtrack for years. V8 ends it after 5
- * seconds, and one more for each million `characters`. A browser cannot do that.
+ * Runs work that uses a user's regular expressions, which may backtrack catastrophically. V8 aborts
+ * it after 5 seconds, plus 1 second per million `characters`. Browsers cannot enforce this limit.
  * @throws ExpressionHangs with the offset that the work has `reached`
  */
 export function withinTime<T>(characters: number, work: () => T, reached = () => 0): T {

@@ -3,8 +3,8 @@ import type { Event, Message, Run } from '../run.js';
 import { NAME } from './token.js';
 
 /**
- * A run as text. A message keeps its label if that is a name and no other message has it; otherwise
- * it becomes m1, m2 … by its number. Characters that cannot stand in a label or value become `_`.
+ * Formats a run as text. A message keeps its label if that is a valid, unique name, and is
+ * otherwise numbered m1, m2 … Characters that are not allowed in a label or value become `_`.
  */
 export function formatRun(run: Run, processes: readonly string[] = []): string {
   const names = namesOf(run.messages);
@@ -81,7 +81,7 @@ function shownValue(text: string): string {
   return text.replace(/[\s()#]/gu, '_') || '_';
 }
 
-/** A run as JSON, one message and one process per line; with the names of processes, if given. */
+/** Formats a run as JSON, one message or process per line, with process names if given. */
 export function runToJson({ messages, events }: Run, names?: readonly string[]): string {
   const lines = (items: readonly unknown[]) =>
     `[\n${items.map((item) => JSON.stringify(item)).join(',\n')}\n]`;

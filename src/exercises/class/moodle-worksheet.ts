@@ -4,11 +4,11 @@ import { pointsIn } from '../points.js';
 import type { Student } from './student.js';
 import { cellOf, rowFault, type SavedTable } from './table.js';
 
-/** The grading worksheet of an assignment in Moodle. */
+/** A Moodle assignment's grading worksheet. */
 export interface MoodleWorksheet {
   readonly kind: 'worksheet';
   readonly table: SavedTable;
-  /** One for each row below the head. */
+  /** One per row below the header. */
   readonly students: readonly Student[];
   /** The highest grade as it is written, such as `100,00`. */
   readonly maximum: string;

@@ -6,14 +6,14 @@ import type { Reading } from '../../input/reading.js';
 
 const START = { line: 1, column: 1 };
 
-/** How files begin that people take for text. */
+/** Signatures of formats that are often mistaken for plain text. */
 const KINDS: readonly (readonly [start: RegExp, what: string])[] = [
   [/^(?:\x89PNG|\xff\xd8\xff|GIF8|RIFF.{4}WEBP|.{4}ftyp)/s, 'an image'],
   [/^%PDF-/, 'a PDF'],
   [/^(?:PK\x03\x04|\xd0\xcf\x11\xe0)/, 'an office document or an archive'],
 ];
 
-/** Says what a file is, if its beginning shows that it is no text. */
+/** Returns an error that names the format if the file's signature shows it is not plain text. */
 export function notText(bytes: Uint8Array, format: string): Invalid | undefined {
   const head = String.fromCharCode(...bytes.subarray(0, 12));
   const [, what] = KINDS.find(([start]) => start.test(head)) ?? [];

@@ -8,13 +8,13 @@ export interface Student {
   readonly account?: string | undefined;
   /** The student number. */
   readonly number?: string | undefined;
-  /** User names and mail addresses, after which a folder may be called. */
+  /** Usernames and email addresses that a folder may be named after. */
   readonly logins?: readonly string[] | undefined;
 }
 
 /**
- * Names of files that every file system takes and tells apart. Moodle's upload
- * of feedback files takes the participant from behind the first underscore.
+ * Returns portable, unique file names. Moodle's feedback upload reads the participant ID after the
+ * first underscore.
  */
 export function fileNames(students: readonly Student[], what: string, ending: string) {
   const taken = new Set<string>();
@@ -40,7 +40,7 @@ export function fileNames(students: readonly Student[], what: string, ending: st
   });
 }
 
-/** Some file systems take names for the same that differ in case, or in how accents are stored. */
+/** Some file systems ignore case and Unicode normalisation when comparing names. */
 export function folded(name: string): string {
   return name.normalize().toLowerCase();
 }

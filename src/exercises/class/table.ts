@@ -17,7 +17,7 @@ export interface SavedRow {
   readonly cells: readonly string[];
 }
 
-/** The largest class. */
+/** Maximum class size. */
 export const MOST_STUDENTS = 5000;
 
 /** The same with the empty rows between them. */
@@ -64,7 +64,7 @@ function withoutEmptyEnd(text: string): string {
   return text.slice(0, text.indexOf('\n', end) + 1);
 }
 
-/** The sign that most lines have outside quotes. Names and numbers have commas, too. */
+/** The separator that most lines contain outside quotes. Names and numbers have commas too. */
 function separatorOf(text: string): string {
   const lines = text.replace(/"[^"]*"/g, '').split('\n', 100);
   const signs = ['\t', ';', '|', ','];
@@ -72,7 +72,7 @@ function separatorOf(text: string): string {
   return signs.find((_, i) => counts[i]! > Math.max(...counts) / 2) ?? ',';
 }
 
-/** Refuses a table because of one of its rows. */
+/** Rejects a table because of one of its rows. */
 export function rowFault(row: SavedRow | undefined, message: string, hint?: string): Invalid {
   return invalid('format.schema', { line: row?.line ?? 1, column: 1 }, message, hint);
 }

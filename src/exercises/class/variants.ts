@@ -17,7 +17,7 @@ export interface SheetVariants {
   readonly shared: readonly ExerciseName[];
 }
 
-/** After this many exercises in a row that other sheets have, hardly a new one is left. */
+/** Gives up on finding a new exercise after this many consecutive duplicates. */
 const TRIES = 40;
 
 /**

@@ -11,7 +11,7 @@ import {
   totalOf,
 } from '../grading/grade.js';
 
-/** This many faults of an answer are shown to a student; the others may follow from them. */
+/** Maximum number of errors shown per answer; later ones are often consequences. */
 const MOST_SHOWN = 5;
 
 interface Block {
@@ -20,7 +20,7 @@ interface Block {
   readonly hint?: string | undefined;
 }
 
-/** What one student is told, as Markdown. */
+/** One student's feedback, as Markdown. */
 export function feedbackMarkdown(assignment: Assignment, grades: StudentGrades): string {
   const marks = { heading: '## ', paragraph: '', item: '- ' };
   const blocks = blocksOf(assignment, grades).map(({ kind, text, hint }, i, all) => {
@@ -31,7 +31,7 @@ export function feedbackMarkdown(assignment: Assignment, grades: StudentGrades):
   return `# ${escapeMarkdown(`${assignment.title}: ${grades.student.name}`)}\n${blocks.join('')}`;
 }
 
-/** The same as a piece of HTML, which is what a comment in Moodle is. */
+/** The feedback as an HTML fragment, for a Moodle comment. */
 export function feedbackHtml(assignment: Assignment, grades: StudentGrades): string {
   const blocks = blocksOf(assignment, grades).map(({ kind, text, hint }) => {
     const html = linesHtml(hint ? `${text}\n(${hint})` : text);
@@ -40,7 +40,7 @@ export function feedbackHtml(assignment: Assignment, grades: StudentGrades): str
   return blocks.join('');
 }
 
-/** The same as a page. */
+/** The feedback as a complete HTML page. */
 export function feedbackPage(assignment: Assignment, grades: StudentGrades): string {
   const title = escapeXml(`${assignment.title}: ${grades.student.name}`);
   const head = `<html lang="${assignment.texts.language}"><meta charset="utf-8">`;
@@ -99,7 +99,7 @@ function section(grade: Grade, assignment: Assignment, isOpen: boolean): readonl
   ];
 }
 
-/** A hint is not said twice in a row. */
+/** Lists an answer's errors, without repeating a hint. */
 function faults(grade: Grade, assignment: Assignment): readonly Block[] {
   const { place, more } = assignment.texts.feedback;
   const all = diagnosticsFor(grade, assignment.hints);

@@ -18,7 +18,7 @@ import { pointsIn } from '../points.js';
 import { checkDigits } from '../salted-seed.js';
 import { linesHtml, remarks } from './feedback.js';
 
-/** The first columns are those of a grading worksheet of Moodle in English. */
+/** The first columns match Moodle's English grading worksheet. */
 const HEADS = {
   identifier: 'Identifier',
   name: 'Full name',
@@ -28,7 +28,7 @@ const HEADS = {
   comment: 'Feedback comments',
 } as const;
 
-/** The column that tells what a person has changed from what was computed. */
+/** The column that distinguishes manual edits from computed values. */
 const COMPUTED = 'Computed (do not edit)';
 
 /** The gradebook for programs and for Moodle, where a comment is HTML. A student per row. */
@@ -38,7 +38,7 @@ export function gradebookCsv(book: Gradebook): string {
     .join('');
 }
 
-/** The same for a person with a spreadsheet. */
+/** The gradebook for spreadsheet users. */
 export function gradebookSpreadsheet(book: Gradebook): string {
   const rows = rowsOf(book, true, (it) => it);
   return spreadsheet(rows, book.assignment.texts.decimalSign);
@@ -79,18 +79,18 @@ function computedCell(assignment: Assignment, own: StudentGrades): string {
   return `sum ${sum}: ${parts.join(' ')} ${commentMark(remarks(assignment, own))}`;
 }
 
-/** Spreadsheets change blanks and line breaks, and lose signs that their encoding lacks. */
+/** Hashes a comment, ignoring whitespace and characters that a spreadsheet may change. */
 function commentMark(comment: string): string {
   const text = visibleLines(comment).normalize();
   return `#${checkDigits(text.replace(/[^!->@-~]/g, ''), 8)}`;
 }
 
-/** The cell of a row below a head; undefined if there is no such column. */
+/** Returns a row's cell by column header, or undefined if there is no such column. */
 type Cells = (head: string) => string | undefined;
 
 /**
- * Keeps what a person has changed in a table of grades: the cells that differ from what its column
- * `COMPUTED` remembers, or without it from what is computed now.
+ * Applies the manual edits in a grade table: the cells that differ from its `COMPUTED` column or,
+ * without that column, from the current results.
  */
 export function withOverrides(
   book: Gradebook,
@@ -136,7 +136,7 @@ export function withOverrides(
   return { ...book, students, ownColumns: own.map((i) => heads[i]!) };
 }
 
-/** Finds a student by name; by identifier where two have one name, or a spreadsheet spoiled it. */
+/** Finds a student by name, or by identifier if the name is shared or garbled. */
 function rowFinder({ students }: Gradebook): (cells: Cells) => StudentGrades | undefined {
   const keysOf = (name = '', identifier = '') => {
     const id = identifier.replace(/^0+/, '');

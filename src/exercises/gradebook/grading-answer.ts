@@ -146,13 +146,13 @@ function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
   };
 }
 
-/** One long name is not to push all remarks off the screen. */
+/** Truncates a long name so that it does not push the other columns off the screen. */
 function shortened(name: string): string {
   const characters = [...name];
   return characters.length > 32 ? `${characters.slice(0, 31).join('')}…` : name;
 }
 
-/** Students may read what tools show, so that tells no more than their feedback. */
+/** Students may see reporter output, so it reveals no more than their feedback does. */
 function findingOf(student: Student, grade: Grade, folder: string, hints: FeedbackHints): Finding {
   const { part, file, proven = ['Every line is correct.'], override } = grade;
   const source = join(folder, file ?? `${student.name}/${part?.name}`);

@@ -45,7 +45,7 @@ interface Entry {
   readonly grade: Grade;
 }
 
-/** How the students did who handed in something. */
+/** Statistics for the students who submitted something. */
 export function summaryOf({ assignment, students }: Gradebook) {
   const present = students.filter((it) => !it.isAbsent);
   const parts = assignment.parts.map(({ name, points }, i) => ({
@@ -68,7 +68,7 @@ export function summaryOf({ assignment, students }: Gradebook) {
         })),
       )
       .sort((a, b) => b.students - a.students),
-    /** Right answers are often equal, so only wrong ones are a sign of anything. */
+    /** Correct answers are often identical, so only identical wrong ones are of interest. */
     equalWrongAnswers: wrong.flatMap(({ part, entries }) =>
       grouped(entries, (it) => (it.content ? [it.content] : [])).flatMap(([, who]) =>
         who.length > 1 ? [{ part, students: who }] : [],

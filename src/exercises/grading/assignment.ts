@@ -2,7 +2,7 @@ import type { ChainDemands } from '../../lower-bound/chain/demands.js';
 import type { Question } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
 
-/** What students are to hand in: one answer for each part. */
+/** What students must submit: one answer per part. */
 export interface Assignment {
   readonly title: string;
   readonly parts: readonly Part[];
@@ -18,7 +18,7 @@ export interface Assignment {
 export type Part = ChainTask | FormTask;
 
 interface AnyPart {
-  /** Files are called by it, as in `answer1.chain`. */
+  /** The file name without its extension, such as `answer1`. */
   readonly name: string;
   readonly points: number;
   /** True if each right link or line earns its share of the points. */
@@ -35,7 +35,7 @@ export interface ChainTask extends AnyPart {
 export interface FormTask extends AnyPart {
   /** The number of the exercise, with which the lines begin. */
   readonly number: number;
-  /** Stands in the form, and tells it from that of another sheet. */
+  /** Printed on the form to identify the worksheet it belongs to. */
   readonly code: string;
   /** The number of the first process. */
   readonly first: number;
@@ -44,8 +44,8 @@ export interface FormTask extends AnyPart {
 }
 
 /**
- * What students are told about a chain that is wrong: why, only where, or only that it is. What is
- * wrong with the text of a file is always explained.
+ * How much students learn about an invalid chain: the reason, only the location, or only the
+ * verdict. Syntax errors are always explained.
  */
 export type FeedbackHints = (typeof FEEDBACK_HINTS)[number];
 

@@ -11,7 +11,7 @@ import { type Grade, type Gradebook, hasFault, marked, type StudentGrades } from
 import { gradeStudent } from './grade-student.js';
 import { onlyChains } from './sheet-assignment.js';
 
-/** What a class has handed in. */
+/** A class's submissions. */
 export interface HandedIn {
   readonly files: readonly SubmittedFile[];
   /** The name of the folder or archive. */
@@ -20,7 +20,7 @@ export interface HandedIn {
   readonly reading: () => Reading;
 }
 
-/** Grades all students, and tells how many are done. No file stops the others. */
+/** Grades every student and yields progress. A bad file never stops the run. */
 export async function* gradeClass(
   assignment: Assignment,
   handedIn: HandedIn,
@@ -81,8 +81,8 @@ function wasOnPaper(
 }
 
 /**
- * Answers to another sheet cost no points where the fault may be the teacher's: if most of a class
- * has them, or if a student may have got another variant than the roster says.
+ * Leaves answers to a different worksheet open if the mistake may be the instructor's: most of the
+ * class has them, or a student may have received the wrong variant.
  */
 function withOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
   const isElsewhere = (it: Grade) =>

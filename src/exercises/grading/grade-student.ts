@@ -65,7 +65,7 @@ function always(few: readonly Diagnostic[], all = few): Marking['faults'] {
   return (hints) => (hints === 'all' ? all : few);
 }
 
-/** What a repository has beside the answers. */
+/** Repository files that are not answers. */
 const BESIDE = /^(?:readme|license)\b/i;
 
 async function withParts(
@@ -101,7 +101,7 @@ async function fitting(
   return { part: other ? undefined : only?.name, mayBeFragment };
 }
 
-/** A draft under another name does not compete with a file that is called as the sheet says. */
+/** Prefers files that are named as the worksheet asks over drafts with other names. */
 function preferred(attempts: readonly Attempt[]): readonly Attempt[] {
   const called = attempts.filter(
     ({ file, part }) => (part && file.part === part) || ALL_ANSWERS.test(file.name),
@@ -235,7 +235,7 @@ function twice(part: Part, attempts: readonly Attempt[]): Grade {
   return { part, ...marked('open', 'submission.twice', message, 'submit only one file per part') };
 }
 
-/** What was not found may be in a file that was not understood, or a folder that is closed. */
+/** A missing answer stays open if it may be in an unreadable file or folder. */
 function missing(part: Part, loose: readonly Attempt[]): Grade {
   const closed = loose.find((it) => it.file.path.endsWith('/'));
   if (closed) return unreadable(part, closed);

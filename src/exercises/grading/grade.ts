@@ -5,9 +5,9 @@ import type { Student } from '../class/student.js';
 import { shareOf, sumOf } from '../points.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';
 
-/** What came of judging one answer. */
+/** The result of checking one answer. */
 export interface Marking {
-  /** `open`: a person has to look at it. */
+  /** `open` means that the answer needs manual review. */
   readonly status: 'right' | 'wrong' | 'open';
   readonly faults: (hints: Hints) => readonly Diagnostic[];
   /** The kinds of its mistakes, where the codes of its faults say too little. */
@@ -18,17 +18,17 @@ export interface Marking {
     readonly right: number;
     readonly of: number;
   };
-  /** What a wrong answer earns where parts count, from 0 to 1. */
+  /** The partial credit for a wrong answer, from 0 to 1. */
   readonly share?: number;
-  /** True if all that was read is valid, but something is missing: an end, a link or a witness. */
+  /** True if the chain is valid but lacks an endpoint, a link or a witness. */
   readonly isIncomplete?: boolean;
   /** The conclusion of a right chain, sentence by sentence. */
   readonly proven?: readonly string[];
-  /** The same text for answers that say the same. Left out where nothing was filled in. */
+  /** Identical for equivalent answers. Omitted if nothing was filled in. */
   readonly content?: string | undefined;
 }
 
-/** What came of one part for one student; without a part, of a file that fits none. */
+/** One student's result for one part, or for a file that matches no part. */
 export interface Grade extends Marking {
   readonly part: Part | undefined;
   /** The path of the file; undefined if there is none, or several. */
@@ -37,16 +37,16 @@ export interface Grade extends Marking {
   readonly notes?: readonly string[];
   /** True if there were several files. The first note says which one counts. */
   readonly isChosen?: boolean;
-  /** The points that a person has set. */
+  /** Manually set points. */
   readonly override?: number | undefined;
 }
 
-/** An answer with one fault that has no place. */
+/** A result with a single diagnostic that has no location. */
 export function marked(status: Marking['status'], code: Code, message: string, hint?: string) {
   return { status, faults: () => [diagnosticOf(code, undefined, message, hint)] };
 }
 
-/** The points that count; undefined while a person has to look. */
+/** The effective points, or undefined while the answer needs review. */
 export function pointsOf(grade: Grade): number | undefined {
   return grade.override ?? computedPoints(grade);
 }
@@ -61,7 +61,7 @@ export function hasFault({ faults }: Marking, ...codes: readonly Code[]): boolea
   return faults('few').some((it) => codes.includes(it.code));
 }
 
-/** What is wrong, for the student, who is to find the rest. */
+/** The diagnostics that a student may see at this hint level. */
 export function diagnosticsFor({ faults }: Grade, hints: FeedbackHints): readonly Diagnostic[] {
   const all = faults(hints === 'all' ? 'all' : 'few');
   const isSecret = ({ code }: Diagnostic) => code.startsWith('link.') || code === 'answer.wrong';
@@ -76,9 +76,9 @@ export function diagnosticsFor({ faults }: Grade, hints: FeedbackHints): readonl
 export interface Gradebook {
   readonly assignment: Assignment;
   readonly students: readonly StudentGrades[];
-  /** What the teacher must know about the class as a whole. */
+  /** Class-wide warnings for the instructor. */
   readonly warnings: readonly string[];
-  /** The heads of the columns that a person has added to the table of grades. */
+  /** Headers of the columns that the instructor added to the grade table. */
   readonly ownColumns?: readonly string[];
 }
 
@@ -93,7 +93,7 @@ export interface StudentGrades {
   readonly isUnlisted?: boolean;
   /** The students on the roster to whom an unlisted submission may belong. */
   readonly candidates?: readonly Student[];
-  /** What a person has written into the table of grades. */
+  /** Manual edits from the grade table. */
   readonly override?: {
     readonly total: number | undefined;
     readonly comment: string | undefined;
@@ -101,12 +101,12 @@ export interface StudentGrades {
   };
 }
 
-/** The points of an assignment that is all right. */
+/** The maximum points for an assignment. */
 export function mostPoints({ parts }: Assignment): number {
   return sumOf(parts.map((it) => it.points));
 }
 
-/** The points of a student; undefined while a person has to look at a part. */
+/** A student's total, or undefined while any part needs review. */
 export function totalOf({ grades, override }: StudentGrades): number | undefined {
   return override?.total ?? knownSum(grades.map(pointsOf));
 }

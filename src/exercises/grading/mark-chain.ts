@@ -24,7 +24,7 @@ import { LONGEST_TEXT } from '../handed-in/sections.js';
 import type { ChainTask } from './assignment.js';
 import { type Marking, marked } from './grade.js';
 
-/** The checker decides whether a chain is right. What it cannot read is left to a person. */
+/** Grades a chain with the checker. An unreadable chain is left for manual review. */
 export async function markChain(
   { bytes, text, isAnswer }: Attempt,
   { demands, isPartial, mayLackMinimum }: ChainTask,
@@ -77,7 +77,7 @@ function tooShort({ links = 0 }: ChainDemands): Marking {
   return marked('open', 'claim.links', message);
 }
 
-/** A question mark of the form that is still there is read well enough: it is no answer. */
+/** A leftover question mark counts as unanswered, not as unreadable. */
 function isUnreadable({ faults }: FaultyChain, text: string): boolean {
   const lines = text.split('\n');
   return faults.some((it) => {
@@ -119,8 +119,8 @@ function contentOf(text: string): string {
 }
 
 /**
- * The links that earn points: they hold, and lead to a new execution on a way between the demanded
- * ends. So repeating an execution earns nothing. Undefined for a chain that does another task.
+ * Counts the links that earn credit: valid links that reach a new execution between the required
+ * endpoints. Returns undefined for a chain that solves a different task.
  */
 function ownLinks(steps: readonly Step[], model: Model, demands: ChainDemands) {
   const { executions, claim, links = 1, mostLinks = steps.length } = demands;

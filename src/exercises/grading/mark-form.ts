@@ -11,14 +11,14 @@ import { LANGUAGES } from '../texts/languages.js';
 import type { FormTask } from './assignment.js';
 import { type Marking, marked } from './grade.js';
 
-/** What stands behind a label of the form. */
+/** The text after a label on the form. */
 interface Entry {
   readonly at: Position;
   readonly written: string;
   readonly comment: string;
 }
 
-/** Judges the lines of a form. One that is not understood leaves the points to a person. */
+/** Grades a form. A line that cannot be interpreted leaves it for manual review. */
 export function markForm(text: string, part: FormTask, reading: Reading): Marking {
   const { number, code, questions } = part;
   if (text.length > LONGEST_TEXT)
@@ -127,7 +127,7 @@ const WORDS = ALL.flatMap((it) => Object.entries(it.words)).flatMap(([choice, wo
   words.map((word) => ({ choice, word: word.toLowerCase() })),
 );
 
-/** No answer to one question has more characters. */
+/** Maximum length of a short answer. */
 const LONGEST = 200;
 
 /**
@@ -153,7 +153,7 @@ export function choicesIn(
     : undefined;
 }
 
-/** `p7` is understood where there is no such process: it is wrong. */
+/** A non-existent process such as `p7` is understood, and so counts as wrong. */
 function choiceOf(word: string, choices: readonly string[]): string | undefined {
   const shape = (it: string) => it.replace(/\d+/g, '0');
   if (choices.some((it) => shape(it) === shape(word))) return word;

@@ -38,7 +38,7 @@ interface AssignmentData {
 
 const readDocument = documentReader('assignment', assignmentSchema);
 
-/** Reads an assignment that a teacher wrote. Ends that no chain can have are refused. */
+/** Reads an instructor's assignment file. Rejects endpoints that no chain can have. */
 export function readAssignment(chunks: Chunks): Promise<Assignment | Invalid> {
   return read<Assignment | Invalid>(chunks, () => new WholeReader(LONGEST, parseAssignment));
 }

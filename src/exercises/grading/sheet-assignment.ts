@@ -3,7 +3,7 @@ import { formCode, isDivisible } from '../exercise.js';
 import type { Worksheet } from '../worksheet.js';
 import type { Assignment, Part } from './assignment.js';
 
-/** What answers a worksheet, and its variants. */
+/** Builds the assignment for a worksheet and its variants. */
 export function sheetAssignment(...sheets: readonly Worksheet[]): Assignment {
   const { seed, texts, title = texts.head.sheet(seed) } = sheets[0]!;
   const variants = sheets.map(partsOf);

@@ -29,7 +29,7 @@ export interface Attempt {
   readonly notes: readonly string[];
 }
 
-/** Reads a file. One that is called like a part stays whole, unless it has several answers. */
+/** Reads a file. A file named after a part is split only if it contains several answers. */
 export async function attemptsIn(
   file: NamedFile,
   names: PartNames,

@@ -6,7 +6,7 @@ import { hasNotation, type SkippedLine } from './skipped-lines.js';
 /** The lines of a text that are one answer, and the part that its heading or its labels name. */
 interface AnswerSection {
   readonly part: string | undefined;
-  /** Empty lines stand for those above it, so that places are those in the file. */
+  /** Padded with leading empty lines, so that line numbers match the file. */
   readonly text: string;
 }
 
@@ -14,14 +14,14 @@ interface AnswerSection {
 export const FORM_LINE =
   /^[\s>*•-]*\(?(\d{1,2})[ .]{0,2}(code|[a-z])\s*(?:\)\s*:|[:)=]|\.\s)(.*)$/is;
 
-/** A link, also where its sign is mistyped: it must not be left out like a greeting. */
+/** Matches a link even if its ~ is mistyped, so that it is not skipped as prose. */
 const LINK = /^~|^[^\w#]{0,3}p\d+\s+\d\d/;
 
 /** The lines of a chain, in their order: format, model, first execution, link. */
 const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|[#~]|$)/, LINK];
 const FIRST_EXECUTION = 2;
 
-/** A text with more characters or chains than these is not taken apart. */
+/** Texts that exceed these limits are not split. */
 export const LONGEST_TEXT = 1 << 16;
 const MOST_CHAINS = 100;
 
@@ -149,7 +149,7 @@ export class PartNames {
       }));
   }
 
-  /** The part that the name of a file is for, and what stands before it, such as a student. */
+  /** Splits a file name into the part it names and its prefix, such as a student's name. */
   inFile(file: string): { readonly part: string | undefined; readonly before: string } {
     const stem = file.replace(/(?<=.)(?:\.chain)?\.[^.]*$/i, '');
     for (const kind of ['exact', 'loose'] as const)

@@ -21,23 +21,22 @@ export interface SubmittedFile {
 export type SubmittedBytes = { readonly kind: 'bytes'; readonly bytes: Uint8Array } | Invalid;
 
 export interface NamedFile extends SubmittedFile {
-  /** What the student called it. */
+  /** The file name that the student chose. */
   readonly name: string;
-  /** The part that its name says. */
+  /** The part that the file name refers to. */
   readonly part: string | undefined;
 }
 
-/** All that one student has handed in. */
+/** One student's submitted files. */
 export interface Submission {
   readonly student: Student;
   readonly files: readonly NamedFile[];
 }
 
 /**
- * Finds out from the paths of files whose they are. Each student has a folder, or the name of a
- * student stands before that of the part: `ada/answer1.chain`, `ada-answer1.chain`. Where
- * `answer1.chain` has neither, it is of the student `whole`, and so are the files beside it that
- * name no part.
+ * Groups files by student, using the folder (`ada/answer1.chain`) or the prefix
+ * (`ada-answer1.chain`). A bare `answer1.chain`, and any files next to it that name no part, belong
+ * to the student `whole`.
  */
 export function submissionsIn(
   files: readonly SubmittedFile[],
@@ -62,7 +61,7 @@ export function submissionsIn(
 interface Placed {
   readonly file: NamedFile;
   readonly folders: readonly string[];
-  /** What stands in the name of the file before the part. */
+  /** The file name's prefix before the part name. */
   readonly before: string;
   readonly participant: Student | undefined;
 }
@@ -78,7 +77,7 @@ function ownerOf({ participant, folders, before }: Placed): string {
   return participant?.name ?? folders[0] ?? before;
 }
 
-/** More folders than these are not around a class. */
+/** Maximum number of wrapper folders around a class. */
 const MOST_AROUND = 8;
 
 /** The files without the folders around the whole class, and without the teacher's tables. */
@@ -104,8 +103,9 @@ function isLoose({ folders, file, participant }: Placed): boolean {
 const MANY = 4;
 
 /**
- * In a class, two students answer the same part. The folder of one student has answers without a
- * name, or each part once. "Compress" calls an archive like the folder in it, which is a sign, too.
+ * In a class, two students answer the same part, whereas one student's folder has unprefixed
+ * answers or each part once. An archive named after its only folder, as macOS's "Compress" creates,
+ * also suggests a class.
  */
 function isClass(files: readonly Placed[], isCompressed: boolean): boolean {
   const hasOwn = files.some((it) => ownerOf(it) === '');

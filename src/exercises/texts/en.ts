@@ -11,12 +11,12 @@ export type SheetTexts = typeof en;
 
 export const en = {
   language: 'en',
-  /** Where it is a comma, spreadsheets expect semicolons between cells. */
+  /** With a decimal comma, spreadsheets expect semicolons between cells. */
   decimalSign: '.',
   and: 'and',
   or: 'or',
   points: (points: number) => count(points, 'point'),
-  /** Words of short answers. Sheets print the first one, and `grade` takes all. */
+  /** Short-answer keywords. Worksheets print the first spelling, and `grade` accepts them all. */
   words: {
     yes: ['yes', 'y', 'true'],
     no: ['no', 'n', 'false'],
@@ -26,9 +26,9 @@ export const en = {
     crash: ['crash', 'crashes', 'crashed', 'faulty'],
     input: ['input'],
   },
-  /** Words that stand before the number of an exercise, in headings and in names of files. */
+  /** Words that precede an exercise number in headings and file names. */
   exercise: ['answer', 'exercise', 'task', 'question', 'solution'],
-  /** Heads of the columns of a roster, in small letters and without blanks or signs. */
+  /** Roster column headers, in lower case and without spaces or punctuation. */
   columns: {
     name: ['name', 'fullname', 'student', 'studentname'],
     first: ['firstname', 'givenname'],
@@ -48,8 +48,8 @@ export const en = {
     solutions: (title: string) => `${title}: solutions`,
     name: 'Name',
     number: 'Student number',
-    // Also the default assignment title, which selects the column in a Canvas gradebook. sheet:
-    // (seed: number) => `Sheet ${seed}`,
+    // Also the default assignment title, which selects the column in a Canvas gradebook.
+    sheet: (seed: number) => `Sheet ${seed}`,
     variant: (variant: number) => `Variant ${variant}`,
     edition: (edition: number) => `Edition ${edition}.`,
   },
@@ -251,7 +251,7 @@ export const en = {
     elsewhere: (label: string) => `${label} is blank, but the answer may be elsewhere in the file`,
     unclear: (label: string, written: string) => `${label}: ${written} could not be interpreted`,
     solution: (answer: string) => `the answer is ${answer}`,
-    /** The checker explains in English. Another language says first what kind of fault it is. */
+    /** The checker explains in English, so other languages prefix a translated summary. */
     faults: {} as Readonly<Partial<Record<Code, string>>>,
   },
 };

@@ -72,9 +72,8 @@ function percent(share: number): string {
 const [WIDTH, LEFT, RIGHT, TOP, ROW, BOTTOM] = [720, 136, 24, 44, 54, 74];
 
 /**
- * What each crash costs under each policy: a mark per crash, a cross where it was a domino effect,
- * as far to the right as the share of all work that it undoes; a bar at the mean. What is equal is
- * spread up and down.
+ * Plots the share of work lost in each crash under each policy. A cross marks a domino effect and a
+ * bar marks the mean. Marks are jittered vertically so that equal values stay visible.
  */
 export function comparisonPlot(measured: readonly PolicyResult[], crashes: number): Figure {
   const height = TOP + measured.length * ROW + BOTTOM;

@@ -18,7 +18,7 @@ export interface Findings {
   readonly garbage: Garbage;
 }
 
-/** The most rollbacks and processes that are listed; the others are counted. */
+/** Maximum number of rollbacks or processes to list; the rest are only counted. */
 const MANY = 40;
 
 /** The recovery in words: the rollbacks, the recovery line, the verdict, and what follows. */

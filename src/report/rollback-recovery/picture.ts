@@ -7,7 +7,7 @@ import type { Recovery } from '../../rollback-recovery/recovery.js';
 import { withNames } from './row-names.js';
 import { EXTENT_WORDS, rollbackWords } from './words.js';
 
-/** With more of these than that, a picture in characters is not worth its lines. */
+/** Limits beyond which a text diagram is too large to be useful. */
 const [MOST_PROCESSES, MOST_EVENTS] = [60, 180];
 
 /** Whether a run is small enough for a picture below the text. */

@@ -4,17 +4,17 @@ import { type Recovery, type Rollback, totalLoss } from '../../rollback-recovery
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
-/** The most names that are listed. */
+/** Maximum number of names to list. */
 const MANY = 12;
 
-/** `a, b and c`; of many names only the first ones, and how many more there are. */
+/** Formats `a, b and c`, truncating a long list to its first names and a count. */
 export function shortList(names: readonly string[]): string {
   return names.length <= MANY
     ? list(names)
     : `${names.slice(0, MANY - 2).join(', ')} and ${names.length - MANY + 2} more`;
 }
 
-/** A state of a process, as in `its checkpoint 2`. */
+/** Describes a process state, such as `checkpoint 2`. */
 export function stateWords(
   subject: NamedRun,
   pattern: CheckpointPattern,
@@ -40,7 +40,7 @@ function labelOf({ run }: NamedRun, process: number, checkpoint: number): string
   return event?.label === undefined ? '' : ` (${event.label})`;
 }
 
-/** One domino: how far a process goes back, and why. */
+/** Describes one rollback step: how far a process rolls back, and why. */
 export function rollbackWords(
   subject: NamedRun,
   pattern: CheckpointPattern,

@@ -1,20 +1,20 @@
-/** What a policy can order. */
+/** The actions available to a policy. */
 export interface Host {
   readonly processes: number;
-  /** The process takes a checkpoint now; `forced` if its timer did not ask for it. */
+  /** Takes a checkpoint now. It is `forced` if the timer did not trigger it. */
   checkpoint(process: number, forced: boolean): void;
-  /** Sends a control message, in order with the messages of the application. */
+  /** Sends a control message, in FIFO order with application messages. */
   control(from: number, to: number): void;
 }
 
 /**
- * Decides when processes take checkpoints. It learns of all events in the order of time, but a
- * decision for a process may only use what that process knows.
+ * Decides when processes take checkpoints. A policy sees all events in chronological order, but
+ * each decision may use only what that process knows.
  */
 export interface Policy {
-  /** The timer of the process fires: it is time for a checkpoint. */
+  /** Called when the process's checkpoint timer fires. */
   timer(process: number): void;
-  /** The process is about to send the message. A policy keeps what the message carries itself. */
+  /** Called before the process sends a message. The policy stores any piggybacked data itself. */
   send(process: number, message: number): void;
   /** The process is about to receive the message. */
   receive(process: number, message: number): void;

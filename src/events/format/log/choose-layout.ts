@@ -6,12 +6,12 @@ import { hostIn, isClockOf, parseClock } from './clock.js';
 import { LAYOUTS, LOOSE_LAYOUTS, TEXT_ABOVE, TEXT_BELOW } from './known-layouts.js';
 import { type Layout, layoutOf, placeIn, type Span, withoutPrefixes } from './layout.js';
 
-/** A longer log is judged by its beginning and its end, each of this many characters. */
+/** For longer logs, only this many characters at each end are examined. */
 const ENOUGH = 1 << 16;
 
 /**
- * The layout that explains the most lines of a log; that of ShiViz if none explains anything.
- * Refuses a log that two layouts explain equally well, unless a line more or less is the reason.
+ * Chooses the layout that matches the most lines, defaulting to ShiViz's. Rejects a tie between two
+ * layouts, unless a single extra or missing line causes it.
  */
 export function chooseLayout(whole: string, span: Span): Layout | Invalid {
   const sample = sampleOf(whole, span);
@@ -130,9 +130,9 @@ function wrong(line: number, message: string): Invalid {
 }
 
 /**
- * Decides whether texts stand above their clocks or below them, where one line more or less lets
- * both explain a log. The texts decide if they can, and else the first line: unless it looks like a
- * banner, it begins an event, and a crash has cut off the end.
+ * Decides whether event text is above or below its clock when both layouts fit. The wording decides
+ * if it can. Otherwise the first line starts an event unless it looks like a banner, and the end is
+ * assumed to be truncated.
  */
 function chooseSide(log: string, above: Layout, below: Layout): Layout {
   const [ofAbove, ofBelow] = [evidence(log, above), evidence(log, below)];

@@ -18,7 +18,7 @@ const LOOSE_CLOCKS = [
 
 const BLANKS = String.raw`[ \t]+`;
 
-/** A time of day, perhaps with a date before it and the level of a logger behind it. */
+/** A time of day, optionally preceded by a date and followed by a log level. */
 const TIME =
   String.raw`\[?(?:\d{1,4}[-/.]\d\d?[-/.]\d{1,4}[T ]|[A-Z][a-z]{2} {1,2}\d\d? )?` +
   String.raw`\d\d?:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z| ?[+-]\d\d:?\d\d| UTC)?\]?${BLANKS}` +
@@ -37,7 +37,7 @@ export const LAYOUTS: readonly Layout[] = [
   { title: 'TLC states with Host and Clock', events: statesOfTlc },
 ];
 
-/** The same as people print them. More of what is no event looks like these. */
+/** Informal variants of these layouts, which are more prone to false matches. */
 export const LOOSE_LAYOUTS = LOOSE_CLOCKS.flatMap((it) => layoutsWith(it, `(?:${TIME})?`));
 
 /** No expression takes more than linear time for a line. */

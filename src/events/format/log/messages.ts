@@ -92,18 +92,18 @@ export function missingOf(hosts: Hosts): ReadonlyMap<string, number> {
   return new Map(counts.filter(([, count]) => count > 0));
 }
 
-/** Which events of a log are more than sending and receiving, and in which order. */
+/** Which log events are checkpoints or crashes, and how they are ordered. */
 export interface EventOptions {
-  /** Matches the events that are checkpoints. Left out: those with the word "checkpoint". */
+  /** Matches checkpoint events. Defaults to the word "checkpoint". */
   readonly checkpoint?: RegExp | undefined;
   /**
-   * Matches the events that are crashes. Left out: none. If events of the same host follow, it has
-   * recovered.
+   * Matches crash events. By default there are none. A host that logs further events is assumed to
+   * have recovered.
    */
   readonly crash?: RegExp | undefined;
   /**
-   * Whether an event that is a checkpoint and sends a message sends it first, so that the
-   * checkpoint knows of it. Left out: the checkpoint comes first.
+   * Whether an event that both sends and checkpoints sends first, so that the checkpoint includes
+   * the send. By default the checkpoint comes first.
    */
   readonly isSendFirst?: boolean | undefined;
 }

@@ -32,31 +32,30 @@ import {
   recoveryNotes,
 } from './notes.js';
 
-/** How to read a log. What is left out is found in the log itself. */
+/** Options for reading a log. Omitted options are detected from the log. */
 export interface LogOptions extends EventOptions {
   /**
-   * Matches an event. Has the groups `host`, `clock` and `event`, as in ShiViz (Beschastnikh et
-   * al., CACM 2016). Left out: the expression in the first line of the log, or else the known
-   * layout that explains the most lines.
+   * Matches an event, with the groups `host`, `clock` and `event` as in ShiViz (Beschastnikh et
+   * al., CACM 2016). Defaults to the pattern on the log's first line, or else to the known layout
+   * that matches the most lines.
    */
   readonly parser?: RegExp | undefined;
   /**
-   * Matches what stands between two executions. Its group `trace` is the name of the second one.
+   * Matches the separator between two executions. Its group `trace` names the second one.
    */
   readonly separator?: RegExp | undefined;
   /** The name of the execution to read, or its number from 1. */
   readonly execution?: string | undefined;
   /**
-   * Whether events may be missing. What a missing event has sent is kept; a message comes from
-   * outside if its sender has no event at all. Left out: such a log is refused.
+   * Whether to allow missing events. Messages sent by a missing event are kept, and a message is
+   * external if its sender has no events at all. By default such a log is rejected.
    */
   readonly isIncomplete?: boolean | undefined;
 }
 
 /**
- * Reads a log whose events have vector clocks. Where a clock learns of an event of another host,
- * and no other event has told it, there is a message. Hosts become processes in the order in which
- * they first appear.
+ * Reads a vector-clock log. A message is inferred wherever a clock gains an event of another host
+ * that no other event accounts for. Hosts become processes in order of first appearance.
  */
 export function readLog(whole: string, options: LogOptions, reading?: Reading): RunResult {
   const isPrefixed =

@@ -83,7 +83,7 @@ export class ExportCutter {
     const { buffer, line, column, depth, beginnings, colons } = this.#open.get(source)!;
     this.#open.delete(source);
     this.size -= buffer.length;
-    // What may have swallowed whole documents is not passed over.
+    // A fragment that may have swallowed whole documents is not skipped.
     const kind = depth > 0 && beginnings <= 1 ? 'cut-off' : 'document';
     this.#spare.push(buffer);
     return { kind, text: buffer.take(NOTHING), line, column, source, colons };

@@ -89,7 +89,7 @@ interface Exported {
   readonly exporter: Exporter | undefined;
 }
 
-/** What stands in a document: itself, the items of lists, or the answer of an API. */
+/** The exports in a document: the document itself, list items, or an API response's payload. */
 export function* exportsIn(value: unknown, path: Exported['path'] = []): Generator<Exported> {
   const exporter = has(value) ? EXPORTERS.find((it) => it.hasWritten(value)) : undefined;
   const wrapper = ['result', 'trace'].find((field) => has(value, field));
@@ -112,7 +112,7 @@ const OTHERS: readonly (readonly [RegExp, string])[] = [
   [/"event":\s*"(?:prepare|promise|accept)"|"(?:ballot|term)":/, 'Raft or Paxos (header missing)'],
 ];
 
-/** Refuses JSON that no known program has written. */
+/** Rejects JSON from an unknown exporter. */
 export function unknownExport(text: string, at: Position): Invalid {
   const other = OTHERS.find(([fields]) => fields.test(text))?.[1] ?? 'another tool';
   const message = `this JSON is neither a run nor a known export; it may be a trace from ${other}`;

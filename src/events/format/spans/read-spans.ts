@@ -15,7 +15,7 @@ import { exportsIn, SUPPORTED, textExport, unknownExport } from './exporters.js'
 import { type RunOfSpans, runOfSpans, type StoredSpan, StoredSpans } from './run-of-spans.js';
 import type { PlaceInList, TracedSpan } from './traced-span.js';
 
-/** More would not fit into the memory that a program of Node has. */
+/** Larger exports would exceed Node's default memory limit. */
 const [MOST_SPANS, MOST_MEGABYTES] = [2_000_000, 128];
 
 /**
@@ -28,9 +28,9 @@ export class SpansReader implements Reader<RunResult> {
   /** What has arrived of a line. */
   readonly #text = new GrowingBuffer();
   readonly #cutter = new ExportCutter();
-  /** The first parts that were passed over, and how many there are. */
+  /** The first skipped parts, and their total number. */
   readonly #passed = { first: [] as string[], count: 0 };
-  /** Why the first document was passed over: the answer if no other has a span. */
+  /** Why the first document was skipped. Reported if no other document has a span. */
   #doubt: Invalid | undefined;
   /** Set if the text comes from an exporter whose format is not supported. */
   #unsupported: Invalid | undefined;
@@ -87,7 +87,7 @@ export class SpansReader implements Reader<RunResult> {
     return undefined;
   }
 
-  /** Programs print other things in braces, too. Only spans that are damaged are refused. */
+  /** Programs also print unrelated text in braces, so only malformed spans are rejected. */
   #readDocument(part: ExportPart): Invalid | undefined {
     const text = asJson(part.text);
     const value = parseQuickly(text, text.length, text === part.text ? part.colons : undefined);

@@ -29,9 +29,9 @@ export interface RunOfSpans {
 }
 
 /**
- * The run that spans tell. A span whose cause is in another process has received a message from
- * there, and a server also answers its client. Only events of the same process are ordered by time,
- * so that the clocks of different machines may differ.
+ * Builds a run from spans. A span whose parent or link is in another process has received a message
+ * from it, and a server also replies to its client. Timestamps are compared only within a process,
+ * so clock skew does not matter.
  */
 export function runOfSpans(spans: StoredSpans): RunOfSpans {
   const draft = new Draft(spans);

@@ -29,7 +29,7 @@ describe('the layout of a log', () => {
   test.each([
     ['went\na {"a":1}\ncame\na {"a":2}\nwe', TEXT_FIRST, 'line 5 "we"'],
     ['went\na {"a":1}\ncame\na {"a', TEXT_FIRST, 'line 3 "came", line 4'],
-    ['a {"a":1}\nwent\na {"a":2}\ncame\na {"a":3}', HOST_FIRST, 'below is assumed'],
+    ['a {"a":1}\nwent\na {"a":2}\ncame\na {"a":3}', HOST_FIRST, 'text is below its clock'],
     ['== shop ==\na {"a":1}\nwent\na {"a":2}\ncame', HOST_FIRST, 'line 1 "== shop =="'],
     ['hello\na {"a":1}\nwent\nb {"a":1,"b":1}\nreceived it', HOST_FIRST, 'line 1 "hello"'],
     ['hello\na {"a":1}\nInitialization Complete', HOST_FIRST, 'based on its wording'],
@@ -56,7 +56,7 @@ describe('the layout of a log', () => {
       notes: [
         `layout: ${HOST_FIRST} (1200 events)`,
         'no checkpoint events found',
-        '5000 lines belong to no event and were ignored: line 1201 "noise", ' +
+        'ignored 5000 lines outside any event: line 1201 "noise", ' +
           'line 1202 "noise", line 1203 "noise" and 4997 more',
       ],
     });

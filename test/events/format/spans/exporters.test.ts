@@ -172,10 +172,10 @@ test('a call of Zipkin without a duration has no answer', async () => {
 
 test.each([
   ['{"traceEvents":[]}', 'Chrome or Perfetto'],
-  ['[{"traceId":"1","id":"1","binaryAnnotations":[]}]', 'Zipkin in version 1'],
+  ['[{"traceId":"1","id":"1","binaryAnnotations":[]}]', 'Zipkin v1'],
   ['{"hello":1}', 'another tool'],
 ])('%s is answered with a guess', async (json, tool) => {
-  expect(await told(json)).toContain(`a trace of ${tool}?`);
+  expect(await told(json)).toContain(`a trace from ${tool}`);
 });
 
 test('the schemas of all exporters are valid', () => {

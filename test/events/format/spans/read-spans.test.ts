@@ -23,7 +23,7 @@ async function answer(text: string | Uint8Array, log?: LogOptions) {
 const STORY = {
   run: 'p0 web: m1! m2?\np1 shop: m1? [] m3! m4? m2!\np2 bank: m3? [] . m4!\n',
   notes: [
-    'spans of 3 processes, with 4 messages',
+    'read spans from 3 processes, with 4 messages',
     '2 events are checkpoints: "checkpoint written"',
   ],
 };
@@ -107,9 +107,9 @@ test('a message through a broker has no response, even within one service', asyn
   expect(await answer(text)).toEqual({
     run: 'p0 b x: m1!\np1 b y: m1? .\n',
     notes: [
-      'spans of 2 processes, with 1 message',
+      'read spans from 2 processes, with 1 message',
       'no checkpoint events found',
-      '1 cause of spans is not in the export',
+      '1 parent or linked span is not in the export',
     ],
   });
 });
