@@ -45,14 +45,14 @@ or --language.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Grade the worksheet with seed 7', 'grade 7 submissions -n 4 -f 1'],
+  ['Create a sample submission', 'worksheet --seed 7 --solution --format form --split submissions'],
   [
-    'Grade your own assignment and write feedback',
-    'grade homework.json submissions --feedback feedback',
+    'Grade the worksheet with seed 7 and write feedback',
+    'grade 7 submissions -n 4 -f 1 --feedback feedback',
   ],
   [
     'Save the grades, keeping manual edits',
-    'grade homework.json submissions --overrides grades.csv -o grades.csv',
+    'grade 7 submissions -n 4 -f 1 --overrides grades.csv -o grades.csv',
   ],
 ];
 

@@ -8,8 +8,11 @@ const HELP = `
 "sameview recover FILE" is short for "sameview recover line FILE".`;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Find the recovery line of a run', 'recover domino.run'],
-  ['Simulate a crash in a vector-clock log', 'recover shop.log --log --crash shop'],
+  [
+    'Create a sample run',
+    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
+  ],
+  ['Find the recovery line if p0 crashes', 'recover demo.run --crash p0'],
   ['Compare checkpointing policies', 'recover simulate --processes 4 --messages 200 --seed 7'],
 ];
 

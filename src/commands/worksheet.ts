@@ -34,6 +34,7 @@ const HELP = `
 Exercise types by subject:${[...groupBy(EXERCISE_NAMES, (it) => EXERCISES[it].subject)]
   .map(([subject, names]) => `\n  ${subject.padEnd(9)} ${names.join(', ')}`)
   .join('')}
+
 Markdown output writes its diagrams to SVG files next to it. PDF output requires Chromium.
 The "form" format is a single text file in which students fill in all their answers.
 `;

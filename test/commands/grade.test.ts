@@ -134,7 +134,8 @@ posixTest('a submission that cannot be graded gets a row with the reason', async
     'ben | answer2 | wrong | 0/2 | answer2 was not submitted',
     'cem | answer1 | open | ?/3 | 1:1: this is an office document or an archive',
     'cem | answer2 | wrong | 0/2 | answer2 was not submitted',
-    'dan | answer1 | open | ?/3 | ' + 'the file has 1,073,741,824 bytes, but the limit is 4,194,304',
+    'dan | answer1 | open | ?/3 | ' +
+      'the file has 1,073,741,824 bytes, but the limit is 4,194,304',
     'dan | answer2 | wrong | 0/2 | answer2 was not submitted',
     'eve | answer1 | open | ?/3 | this is a symbolic link, which is not followed',
     'eve | answer2 | open | ?/2 | this is not a file',

@@ -30,7 +30,7 @@ describe('recover line', () => {
     const { exit, stdout } = await recover('- --logged u', text);
     expect(exit).toBe(0);
     expect(stdout).toContain(
-      'p0 rolls back to checkpoint 1 and replays all later events because it crashed',
+      'p0 rolls back to checkpoint 1 (replaying all later events) because it crashed',
     );
   });
 
@@ -76,7 +76,11 @@ describe('recover line', () => {
 describe('pictures', () => {
   test('with --steps, one for what happened and one for each domino', async () => {
     const { stdout } = await recover('- --steps');
-    for (const name of ['What happened', '1. p1 rolls back to checkpoint 1', '4. p0 rolls back to its'])
+    for (const name of [
+      'What happened',
+      '1. p1 rolls back to checkpoint 1',
+      '4. p0 rolls back to its',
+    ])
       expect(stdout).toContain(name);
     expect(stdout.match(/p0 [━─]/g)).toHaveLength(5);
     expect((await recover('- --steps --format tikz --standalone')).stdout).toMatch(
@@ -145,7 +149,7 @@ a|{"a":1}|alone
 
 const judged = (line: string) => sameview(`recover cut ${line}`, { stdin: DOMINO });
 
-test('a process without a checkpoint in the list is in its present state', async () => {
+test('a process without a checkpoint in the list is in its current state', async () => {
   expect(await judged('- p1.1')).toMatchObject({
     exit: 1,
     stdout: expect.stringContaining('p0 at its current state and p1 at checkpoint 1'),

@@ -113,7 +113,7 @@ law([anySeed], { numRuns: IN_CI ? 40 : 12 })(
 function isAsTold(task: string, { n, rounds }: Model, before: Execution, after: Execution) {
   const told = (pattern: string) => task.match(new RegExp(pattern, 'g')) ?? [];
   const inputs = before.inputs.map((input, p) => {
-    const [words] = told(`p${p} proposes \\d`);
+    const [words] = told(`p${p} has input \\d`);
     return words === undefined ? input : Number(words.at(-1));
   });
   const pairs = Array.from({ length: n * n * rounds }, (_, i) => ({
@@ -124,9 +124,7 @@ function isAsTold(task: string, { n, rounds }: Model, before: Execution, after: 
   return (
     after.inputs.join() === inputs.join() &&
     pairs.every(({ from, to, round }) => {
-      const [words] = told(
-        `the message from p${from} to p${to} in round ${round} is (lost|no longer lost)`,
-      );
+      const [words] = told(`p${from}'s round-${round} message to p${to} is (lost|no longer lost)`);
       const isLost =
         words === undefined ? isLostIn(before, from, to, round) : /is lost/.test(words);
       return isLostIn(after, from, to, round) === isLost;

@@ -32,7 +32,7 @@ test.each([
 test.each([
   ['Ada\nAlan\n', 1, 'the roster has no "name" column'],
   ['name\n', 1, 'no student'],
-  ['name\nAda\n\nAda\n', 4, 'also in line 2'],
+  ['name\nAda\n\nAda\n', 4, 'also appears on line 2'],
   ['name,number\nLovelace, Ada,1\n', 2, 'more cells'],
   ['name,number\nAda,1.2E+11\n', 2, 'lost digits'],
   ['name,variant\nAda,0\n', 2, 'not a variant'],

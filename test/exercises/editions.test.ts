@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { graded } from './graded.js';
 
 describe.each([
-  ['continue', 7, 'links or more', '1000 p0@1\n~p1 1000 p0@1:p2\n~p2 1000\n'],
+  ['continue', 7, 'using at least 3 links', '1000 p0@1\n~p1 1000 p0@1:p2\n~p2 1000\n'],
   ['mistake', 8, 'without making it shorter', '1110 p3@1:p0\n~p1 1111 p3@1:p0\n~p0 1111\n'],
 ])('the minimum length in %s', (name, seed, words, chain) => {
   const sheet = `-n 4 -f 1 --exercises ${name}`;
@@ -26,4 +26,15 @@ describe.each([
     expect(await printed(2)).toContain(words);
     expect(await printed(1)).not.toContain(words);
   });
+});
+
+test.each([
+  ['view', 'Whom does $1 hear in', /Who does (p\d) hear from in/g],
+  ['line', 'goes on from', /restarts from/g],
+])('a blank %s form with the earlier wording earns 0', async (name, earlier, current) => {
+  const sheet = `-n 4 -f 1 --exercises ${name}`;
+  const { stdout: form } = await graded({}, `worksheet --seed 7 ${sheet} --format form`);
+  expect(form).toMatch(current);
+  const files = { 'in/ada/answer1.txt': form.replace(current, earlier) };
+  expect((await graded(files, `grade 7 in ${sheet}`)).points).toEqual({ ada: [0] });
 });

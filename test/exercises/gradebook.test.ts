@@ -75,7 +75,7 @@ test.each(['excel', 'csv'])(
       const { totals, text, stdout } = await graded(later, `${line} --feedback out`);
       expect(totals).toEqual([1, 2, 0.5]);
       expect(stdout).toMatch(
-        /person:\n.*in all 2 of 2\n.*answer1 0.5 instead of \?, a comment\n\n\d/,
+        /Manual overrides:\n.*total 2 of 2\n.*answer1 0.5 instead of \?, a comment\n\n\d/,
       );
       expect(text('out/Li Wei_12_assignsubmission_file_feedback.md')).toContain(
         'Use \\<b\\>\n\ntext',
@@ -100,9 +100,9 @@ test('without --overrides, a table is saved before a row of it is replaced', asy
 test.each([
   ['name,answer1\nLi_Wei,1. Mai', 'g.csv:2:1: format.schema: answer1 must be a number from 0 to 1'],
   ['name,Grade\nLi_Wei,3', 'Grade must be a number from 0 to 2'],
-  ['name,answer1\nLee,1', '"Lee" is not exactly one student'],
-  ['name,answer1\nLi_Wei,1\nLi_Wei,0', 'a second row'],
-  ['name,points\nLi_Wei,1', 'expected the columns'],
+  ['name,answer1\nLee,1', '"Lee" does not match exactly one student'],
+  ['name,answer1\nLi_Wei,1\nLi_Wei,0', 'duplicate row'],
+  ['name,points\nLi_Wei,1', 'expected a "Full name" column'],
 ])('the overrides %j are refused', async (table, words) => {
   expect(
     (await graded({ ...FILES, 'g.csv': table }, `${LINE} --overrides g.csv`)).stderr,

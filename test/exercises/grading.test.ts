@@ -93,7 +93,7 @@ test('short answers number the processes as their sheet does', async () => {
 test('a frequent mistake in a form is named by the word that was needed', async () => {
   const text = FORM.replace(': no', ': yes');
   const { stdout } = await graded({ 'in/a.txt': text, 'in/b.txt': text }, `grade 7 in ${CHOSEN}`);
-  expect(stdout).toContain('2×  answer1  a line needs "no"');
+  expect(stdout).toContain('2×  answer1  missed the answer "no"');
 });
 
 const [start, middle, end] = TWO.replace(HEAD, '').split('\n') as [string, string, string];
@@ -161,7 +161,7 @@ const THREE = {
 
 test('the report ends with points per exercise, frequent mistakes and equal answers', async () => {
   const { stdout } = await graded(THREE);
-  expect(stdout).toContain('answer1  mean 0.33 of 1  1 of 3 right  2 distinct answers');
+  expect(stdout).toContain('answer1  mean 0.33 of 1  1 of 3 correct  2 distinct answers');
   expect(stdout).toMatch(/mistakes:\n {2}3× {2}answer2.*\n {2}2× {2}answer1 {2}the witness sees/);
   expect(stdout).toContain('Identical wrong answers:\n  answer1  bob and cem\n\n');
   expect(stdout).not.toContain('salt');

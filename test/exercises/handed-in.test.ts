@@ -81,8 +81,8 @@ test.each([
 test.each([
   ['2026-03-01 10:01', 1, '"answer1 (1).chain" is the newest and was graded'],
   ['2026-02-28 23:00', 0, '"answer1.chain" is the newest and was graded'],
-  ['2026-03-01 10:00', null, 'handed in 2 times'],
-  ['1980-01-02 00:00', null, 'handed in 2 times'],
+  ['2026-03-01 10:00', null, 'submitted 2 times'],
+  ['1980-01-02 00:00', null, 'submitted 2 times'],
 ])('in an archive, a right file of %s earns %s', async (mtime, earned, words) => {
   const archive = zipSync({
     'ada/answer1.chain': [Buffer.from(WRONG), { mtime: '2026-03-01 10:00' }],

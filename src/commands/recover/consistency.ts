@@ -19,8 +19,11 @@ const CUT_HELP = `
 Exit codes: 0 if the cut is consistent, 1 if not, 2 for invalid input or usage.`;
 
 const CUT_EXAMPLES: readonly HelpExample[] = [
-  ['Check whether two checkpoints are consistent', 'recover cut domino.run p0.1 p1.1'],
-  ['List orphans and in-transit messages as JSON', 'recover cut domino.run p0.1 --format json'],
+  [
+    'Create a sample run',
+    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
+  ],
+  ['Check the cut through two checkpoints', 'recover cut demo.run p0.1 p1.1'],
 ];
 
 export const declareCut: Declare = (recover, context, answering) => {
@@ -64,8 +67,11 @@ const ZIGZAG_HELP = `
 Exit codes: 0 if there is no such path, 1 if there is one, 2 for invalid input or usage.`;
 
 const ZIGZAG_EXAMPLES: readonly HelpExample[] = [
-  ['Check whether a checkpoint is useless', 'recover zigzag domino.run p0.1'],
-  ['List the paths between two checkpoints', 'recover zigzag domino.run p0.1 p1.2'],
+  [
+    'Create a sample run',
+    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
+  ],
+  ['Check whether a checkpoint is useless', 'recover zigzag demo.run p0.1 --limit 3'],
 ];
 
 export const declareZigzag: Declare = (recover, context, answering) => {

@@ -32,9 +32,12 @@ Exit codes: 0 if there is no domino effect, 1 if there is one, 2 for invalid inp
 Writing a diagram, a graph or a run exits with 0 either way.`;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Find the recovery line', 'recover line domino.run'],
-  ['Crash p0 instead, with the message c logged', 'recover line domino.run --crash p0 --logged c'],
-  ['Draw each rollback step', 'recover line domino.run --steps -o steps.svg'],
+  [
+    'Create a sample run',
+    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
+  ],
+  ['Find the recovery line if p0 crashes', 'recover line demo.run --crash p0'],
+  ['Treat two messages as logged', 'recover line demo.run --crash p0 --logged m3,m5'],
 ];
 
 export const declareLine: Declare = (recoverCommand, context, answering) => {

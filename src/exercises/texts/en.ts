@@ -83,7 +83,7 @@ export const en = {
     eachLine: 'Each correct line earns partial credit.',
   },
   example: 'One possible answer:',
-  undrawn: 'Start by drawing what the form below gives you.',
+  undrawn: 'No diagram is given, so start by drawing one from the form below.',
   noWitness: (p: number, all: readonly ProcessComparison[]) =>
     `p${p} ${all[p]!.faulty ? standingWords(all[p]!) : explainStanding(p, all)}.`,
   witness: {

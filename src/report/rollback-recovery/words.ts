@@ -30,8 +30,8 @@ export function stateWords(
   if (kind !== 'replayed') return stored;
   const next = subject.run.events[process]?.[kept];
   return next?.kind === 'receive'
-    ? `${stored} and replays up to the receipt of ${nameOf(subject.run, next.message)}`
-    : `${stored} and replays all later events`;
+    ? `${stored} (replaying until the receipt of ${nameOf(subject.run, next.message)})`
+    : `${stored} (replaying all later events)`;
 }
 
 function labelOf({ run }: NamedRun, process: number, checkpoint: number): string {

@@ -40,7 +40,7 @@ test.each<[string, string, LogOptions, string]>([
   ['in a few spans', spans(3, LONG), { checkpoint: slow }, '2:1'],
   ['in many spans', spans(600, LONG), { checkpoint: slow }, '2:1'],
 ])('an expression that backtracks is stopped: %s', async (_, log, options, at) => {
-  expect(await told(log, options)).toContain(`${at} log.expression: a regular expression takes`);
+  expect(await told(log, options)).toContain(`${at} log.expression: a regular expression timed`);
 });
 
 test('the limit starts again between events, and each is searched once', () => {
