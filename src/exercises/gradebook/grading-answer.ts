@@ -83,7 +83,8 @@ function verdictOf(everyone: readonly StudentGrades[]): string {
   const open = everyone.flatMap(openGrades).length;
   const all = `${count(grades.length, 'submission')} from ${count(students.length, 'student')}`;
   const left = open > 0 ? ` ${count(open, 'needs', 'need')} review.` : '';
-  return `${right} of ${all} ${plural(grades.length === 1 ? 1 : right, 'is', 'are')} correct.${left}`;
+  const verb = plural(grades.length === 1 ? 1 : right, 'is', 'are');
+  return `${right} of ${all} ${verb} correct.${left}`;
 }
 
 function row(student: Student, grade: Grade): readonly Cell[] {
