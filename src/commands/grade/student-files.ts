@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { folded } from '../../exercises/class/student.js';
 import { type Files, reasonOf, unwritable } from '../framework/files.js';
 
-/** Makes a folder for files that are called like students. None of their paths leads elsewhere. */
+/** Creates a folder for per-student files and returns their paths. Rejects symbolic links. */
 export async function pathsIn(
   files: Files,
   folder: string,
@@ -14,7 +14,6 @@ export async function pathsIn(
   });
   const links = new Set(entries.filter((it) => it.kind === 'link').map((it) => folded(it.name)));
   const link = names.find((it) => links.has(folded(it)));
-  if (link !== undefined)
-    throw unwritable(join(folder, link), 'a symbolic link with this name leads elsewhere');
+  if (link !== undefined) throw unwritable(join(folder, link), 'it is a symbolic link');
   return names.map((it) => join(folder, it));
 }

@@ -15,6 +15,7 @@ import { garbage, uselessCheckpoints } from '../../rollback-recovery/garbage.js'
 import { patternOf } from '../../rollback-recovery/pattern.js';
 import { recover } from '../../rollback-recovery/recovery.js';
 import { assertDrawable } from '../framework/drawable.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
 import type { Declare, Form } from '../framework/question.js';
 import { namingOf } from '../options/naming.js';
@@ -27,22 +28,27 @@ import { readRunFile, runCommand } from './run-file.js';
 const FORMATS = ['text', ...FIGURE_FORMATS, 'json', 'dot', 'run'] as const;
 
 const HELP = `
-Example:
-  printf 'p0: [] a! b? x\\np1: a? [] b!\\n' | sameview recover line -
+Exit codes: 0 if there is no domino effect, 1 if there is one, 2 for invalid input or usage.
+Writing a diagram, a graph or a run exits with 0 either way.`;
 
-Exit codes: 0 no domino effect, 1 domino effect, 2 bad input or usage. If the output is a picture,
-a graph or a run: 0 once it is written.`;
+const EXAMPLES: readonly HelpExample[] = [
+  [
+    'Create a sample run',
+    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
+  ],
+  ['Find the recovery line if p0 crashes', 'recover line demo.run --crash p0'],
+  ['Treat two messages as logged', 'recover line demo.run --crash p0 --logged m3,m5'],
+];
 
 export const declareLine: Declare = (recoverCommand, context, answering) => {
-  const ofRun = runCommand(recoverCommand, 'line', true)
+  const ofRun = withExamples(runCommand(recoverCommand, 'line', true), EXAMPLES)
     .summary('find the recovery line after a crash')
     .description(
-      'Says which processes must go back after a crash, how far and why: the recovery line, ' +
-        'domino by domino.',
+      'Finds the recovery line: which processes must roll back after a crash, how far, and why.',
     )
-    .option('--crash <processes>', 'crash these at the end, as in p1,p2, and no others')
-    .option('--logged <messages>', 'the receivers have logged these messages, as in m3,m5')
-    .option('--steps', 'draw one picture per domino');
+    .option('--crash <processes>', 'crash exactly these processes at the end, such as p1,p2')
+    .option('--logged <messages>', 'messages logged by their receivers, such as m3,m5')
+    .option('--steps', 'draw one diagram per rollback step');
   withPicture(ofRun, FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
@@ -98,7 +104,7 @@ function findingsOf(subject: NamedRun, listed: string | undefined): Findings {
   return { subject, recovery, useless, garbage: garbage(recovery.pattern, logged) };
 }
 
-/** The words, and below them a picture where the run is small or every step was asked for. */
+/** The report, followed by a diagram if the run is small or `--steps` is set. */
 function textWithPicture(findings: Findings, options: LineOptions, screen: Screen): string {
   const words = recoveryText(findings, screen.style);
   if (!options.steps && !fitsText(findings.subject.run)) return words;

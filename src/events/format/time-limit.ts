@@ -5,11 +5,11 @@ import { type Invalid, invalid, type Position } from '../../input/diagnostic.js'
 /** A user's regular expression did not finish its search from `offset` on. */
 class ExpressionHangs extends Error {
   constructor(readonly offset: number) {
-    super('a regular expression takes too long');
+    super('a regular expression timed out');
   }
 }
 
-/** The result of `read`, or a refusal at the place where it ran out of time. */
+/** Returns the result of `read`, or an error at the position where it timed out. */
 export function unlessHanging<T>(
   placeOf: (offset: number) => Position,
   read: () => T,
@@ -21,15 +21,15 @@ export function unlessHanging<T>(
     return invalid(
       'log.expression',
       placeOf(error.offset),
-      'a regular expression takes too long on the text from here on',
-      'begin it with ^, and avoid a repetition inside another one, as in (a+)+',
+      'a regular expression timed out on the text starting here',
+      'anchor it with ^, and avoid nested repetition such as (a+)+',
     );
   }
 }
 
 /**
- * Does work with a user's regular expressions, which can backtrack for years. V8 ends it after 5
- * seconds, and one more for each million `characters`. A browser cannot do that.
+ * Runs work that uses a user's regular expressions, which may backtrack catastrophically. V8 aborts
+ * it after 5 seconds, plus 1 second per million `characters`. Browsers cannot enforce this limit.
  * @throws ExpressionHangs with the offset that the work has `reached`
  */
 export function withinTime<T>(characters: number, work: () => T, reached = () => 0): T {

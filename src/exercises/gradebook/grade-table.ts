@@ -18,7 +18,7 @@ import { pointsIn } from '../points.js';
 import { checkDigits } from '../salted-seed.js';
 import { linesHtml, remarks } from './feedback.js';
 
-/** The first columns are those of a grading worksheet of Moodle in English. */
+/** The first columns match Moodle's English grading worksheet. */
 const HEADS = {
   identifier: 'Identifier',
   name: 'Full name',
@@ -28,7 +28,7 @@ const HEADS = {
   comment: 'Feedback comments',
 } as const;
 
-/** The column that tells what a person has changed from what was computed. */
+/** The column that distinguishes manual edits from computed values. */
 const COMPUTED = 'Computed (do not edit)';
 
 /** The gradebook for programs and for Moodle, where a comment is HTML. A student per row. */
@@ -38,7 +38,7 @@ export function gradebookCsv(book: Gradebook): string {
     .join('');
 }
 
-/** The same for a person with a spreadsheet. */
+/** The gradebook for spreadsheet users. */
 export function gradebookSpreadsheet(book: Gradebook): string {
   const rows = rowsOf(book, true, (it) => it);
   return spreadsheet(rows, book.assignment.texts.decimalSign);
@@ -79,18 +79,18 @@ function computedCell(assignment: Assignment, own: StudentGrades): string {
   return `sum ${sum}: ${parts.join(' ')} ${commentMark(remarks(assignment, own))}`;
 }
 
-/** Spreadsheets change blanks and line breaks, and lose signs that their encoding lacks. */
+/** Hashes a comment, ignoring whitespace and characters that a spreadsheet may change. */
 function commentMark(comment: string): string {
   const text = visibleLines(comment).normalize();
   return `#${checkDigits(text.replace(/[^!->@-~]/g, ''), 8)}`;
 }
 
-/** The cell of a row below a head; undefined if there is no such column. */
+/** Returns a row's cell by column header, or undefined if there is no such column. */
 type Cells = (head: string) => string | undefined;
 
 /**
- * Keeps what a person has changed in a table of grades: the cells that differ from what its column
- * `COMPUTED` remembers, or without it from what is computed now.
+ * Applies the manual edits in a grade table: the cells that differ from its `COMPUTED` column or,
+ * without that column, from the current results.
  */
 export function withOverrides(
   book: Gradebook,
@@ -103,8 +103,8 @@ export function withOverrides(
   if (!heads.includes(HEADS.name) || !heads.some((it) => changeable.includes(it)))
     return rowFault(
       head,
-      `expected the columns "${HEADS.name}", and "${HEADS.total}" or a part`,
-      'take the table that -o has written',
+      `expected a "${HEADS.name}" column, and a column for "${HEADS.total}" or a part`,
+      'use the table written by -o',
     );
   const known = [...Object.values(HEADS), COMPUTED, ...changeable];
   const own = heads.flatMap((it, i) => (known.includes(it) ? [] : [i]));
@@ -125,10 +125,10 @@ export function withOverrides(
     if (student === undefined)
       return rowFault(
         row,
-        `${name} is not exactly one student of this class`,
-        'mend the name, or put the student on a --roster',
+        `${name} does not match exactly one student`,
+        'fix the name, or add the student to the --roster file',
       );
-    if (changed.has(student)) return rowFault(row, `this is a second row for ${name}`);
+    if (changed.has(student)) return rowFault(row, `duplicate row for ${name}`);
     const grades = student.grades.map((it, i) => ({ ...it, override: parts[i] }));
     changed.set(student, { ...student, grades, override });
   }
@@ -136,7 +136,7 @@ export function withOverrides(
   return { ...book, students, ownColumns: own.map((i) => heads[i]!) };
 }
 
-/** Finds a student by name; by identifier where two have one name, or a spreadsheet spoiled it. */
+/** Finds a student by name, or by identifier if the name is shared or garbled. */
 function rowFinder({ students }: Gradebook): (cells: Cells) => StudentGrades | undefined {
   const keysOf = (name = '', identifier = '') => {
     const id = identifier.replace(/^0+/, '');
@@ -166,7 +166,7 @@ function cellFault(row: SavedRow, cells: Cells, assignment: Assignment): Invalid
     return rowFault(
       row,
       `${quote(computed)} was not computed for these parts`,
-      'take the table of this assignment, or delete that column',
+      'use the table for this assignment, or delete that column',
     );
   for (const { name, points } of [
     ...parts,

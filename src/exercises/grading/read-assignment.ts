@@ -38,7 +38,7 @@ interface AssignmentData {
 
 const readDocument = documentReader('assignment', assignmentSchema);
 
-/** Reads an assignment that a teacher wrote. Ends that no chain can have are refused. */
+/** Reads an instructor's assignment file. Rejects endpoints that no chain can have. */
 export function readAssignment(chunks: Chunks): Promise<Assignment | Invalid> {
   return read<Assignment | Invalid>(chunks, () => new WholeReader(LONGEST, parseAssignment));
 }
@@ -54,7 +54,7 @@ function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
       return invalid(
         'format.duplicate-key',
         json.at([...path, 'name']),
-        `two parts are called ${it.name}`,
+        `two parts are named ${it.name}`,
       );
     const part = partOf(it, json, path);
     if ('kind' in part) return part;

@@ -35,7 +35,7 @@ export function messagesOf(
         'log.unknown-event',
         placeIn(whole, entry.start),
         `${entry.host} has seen event ${missing.count} of ${missing.host}, which is not in the log`,
-        'the log may have been cut off, or a host may be missing',
+        'check whether the log is truncated or a host is missing',
       );
     for (const source of direct(learnt, (it) => entryOf(hosts, it)?.clock)) {
       const from = processes.get(source.host) ?? hosts.size;
@@ -92,18 +92,18 @@ export function missingOf(hosts: Hosts): ReadonlyMap<string, number> {
   return new Map(counts.filter(([, count]) => count > 0));
 }
 
-/** Which events of a log are more than sending and receiving, and in which order. */
+/** Which log events are checkpoints or crashes, and how they are ordered. */
 export interface EventOptions {
-  /** Matches the events that are checkpoints. Left out: those with the word "checkpoint". */
+  /** Matches checkpoint events. Defaults to the word "checkpoint". */
   readonly checkpoint?: RegExp | undefined;
   /**
-   * Matches the events that are crashes. Left out: none. If events of the same host follow, it has
-   * recovered.
+   * Matches crash events. By default there are none. A host that logs further events is assumed to
+   * have recovered.
    */
   readonly crash?: RegExp | undefined;
   /**
-   * Whether an event that is a checkpoint and sends a message sends it first, so that the
-   * checkpoint knows of it. Left out: the checkpoint comes first.
+   * Whether an event that both sends and checkpoints sends first, so that the checkpoint includes
+   * the send. By default the checkpoint comes first.
    */
   readonly isSendFirst?: boolean | undefined;
 }

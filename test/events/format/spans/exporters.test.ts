@@ -167,15 +167,15 @@ test.each([0, 2])('a key that is given twice is refused, with an indent of %i', 
 test('a call of Zipkin without a duration has no answer', async () => {
   const [call, work] = SPANS.map(zipkin);
   const spans = [{ ...call, duration: null }, work, { ...call, timestamp: null }];
-  expect(await told(JSON.stringify(spans))).toMatch(/web: m1!\n.*1 span without a time/s);
+  expect(await told(JSON.stringify(spans))).toMatch(/web: m1!\n.*1 span without timestamps/s);
 });
 
 test.each([
   ['{"traceEvents":[]}', 'Chrome or Perfetto'],
-  ['[{"traceId":"1","id":"1","binaryAnnotations":[]}]', 'Zipkin in version 1'],
+  ['[{"traceId":"1","id":"1","binaryAnnotations":[]}]', 'Zipkin v1'],
   ['{"hello":1}', 'another tool'],
 ])('%s is answered with a guess', async (json, tool) => {
-  expect(await told(json)).toContain(`a trace of ${tool}?`);
+  expect(await told(json)).toContain(`a trace from ${tool}`);
 });
 
 test('the schemas of all exporters are valid', () => {

@@ -23,7 +23,7 @@ async function answer(text: string | Uint8Array, log?: LogOptions) {
 const STORY = {
   run: 'p0 web: m1! m2?\np1 shop: m1? [] m3! m4? m2!\np2 bank: m3? [] . m4!\n',
   notes: [
-    'spans of 3 processes, with 4 messages',
+    'read spans from 3 processes, with 4 messages',
     '2 events are checkpoints: "checkpoint written"',
   ],
 };
@@ -107,9 +107,9 @@ test('a message through a broker has no response, even within one service', asyn
   expect(await answer(text)).toEqual({
     run: 'p0 b x: m1!\np1 b y: m1? .\n',
     notes: [
-      'spans of 2 processes, with 1 message',
-      'no event is a checkpoint',
-      '1 cause of spans is not in the export',
+      'read spans from 2 processes, with 1 message',
+      'no checkpoint events found',
+      '1 parent or linked span is not in the export',
     ],
   });
 });
@@ -312,7 +312,7 @@ const BACKWARDS = trace(
 const WRONG: readonly Refusal<string>[] = [
   ['an export without spans', '{"resourceSpans":[]}', 'spans.empty', '1:1'],
   [
-    'a span without a time',
+    'a span without timestamps',
     '{"resourceSpans":[{"scopeSpans":[{"spans":[{"spanId":"1"}]}]}]}',
     'format.schema',
     '1:44 #/resourceSpans/0/scopeSpans/0/spans/0',
