@@ -1,3 +1,4 @@
+import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare } from './framework/question.js';
 import { declareDuel } from './replicate/duel.js';
 import { declareExplore } from './replicate/explore.js';
@@ -8,17 +9,19 @@ import { declareStory } from './replicate/story.js';
 import { declareTrace } from './replicate/trace.js';
 
 const HELP = `
-"sameview replicate FILE" is short for "sameview replicate story FILE".
+"sameview replicate FILE" is short for "sameview replicate story FILE".`;
 
-Examples:
-  sameview replicate explore --slots 1
-  sameview replicate explore --break own-value --format story | sameview replicate -`;
+const EXAMPLES: readonly HelpExample[] = [
+  ['Model-check a small Multi-Paxos instance', 'replicate explore --slots 1'],
+  ['See what goes wrong if a protocol rule is broken', 'replicate explore --break own-value'],
+  ['Show leaders that pre-empt each other forever', 'replicate duel'],
+];
 
 export const declare: Declare = (replicate, context, answering) => {
-  replicate
+  withExamples(replicate, EXAMPLES)
     .description(
-      'State machine replication with Multi-Paxos: tells the story of a new leader slot by slot, ' +
-        'explores all states of a small instance, and checks a log of your own implementation.',
+      'Narrates, model-checks and simulates state machine replication with Multi-Paxos, and ' +
+        'checks logs from your own Raft or Paxos implementation.',
     )
     .addHelpText('after', HELP);
   for (const subcommand of [

@@ -8,7 +8,7 @@ import { Refusal } from '../framework/refusal.js';
 export function headerOption() {
   return new Option(
     '--header <file>',
-    'the header of a log of Multi-Paxos or Raft that has none; it can map your own fields',
+    'header file for a Raft log or Paxos trace; can map your own field names',
   );
 }
 

@@ -5,33 +5,34 @@ import { usageError } from '../framework/refusal.js';
 import { numberBetween, wholeNumber } from '../options/number.js';
 
 export function serversOption(least: number, most: number) {
-  return new Option('--servers <count>', `how many servers, from ${least} to ${most}`).argParser(
+  return new Option('--servers <count>', `number of servers (${least} to ${most})`).argParser(
     numberBetween(least, most),
   );
 }
 
 export function leadersOption(least: number, most: number) {
-  return new Option('--leaders <count>', 'how many of the servers may lead').argParser(
+  return new Option('--leaders <count>', 'number of servers that can become leader').argParser(
     numberBetween(least, most),
   );
 }
 
 export function fillOption() {
-  return new Option('--fill <what>', 'what a new leader fills gaps with').choices([
+  return new Option('--fill <what>', 'how a new leader fills gaps in the log').choices([
     'no-op',
     'commands',
   ] as const);
 }
 
 export function breakOption() {
-  return new Option('--break <rule>', 'break this rule of the protocol on purpose').choices(
+  return new Option('--break <rule>', 'deliberately break a protocol rule').choices(
     Object.keys(BREAKABLE_RULES) as BreakableRule[],
   );
 }
 
-/** Throws Refusal where more servers may lead than there are. */
+/** Throws Refusal if there are more leaders than servers. */
 export function assertLeaders(leaders: number, servers: number): void {
-  if (leaders > servers) throw usageError(`${leaders} of ${servers} servers cannot lead`);
+  if (leaders > servers)
+    throw usageError(`--leaders ${leaders} exceeds the number of servers (${servers})`);
 }
 
 const MAX_SERVERS = 7;
@@ -43,30 +44,27 @@ export function instanceCommand(replicate: Command, name: string) {
     .addOption(breakOption())
     .addOption(serversOption(1, MAX_SERVERS))
     .addOption(leadersOption(1, MAX_SERVERS))
-    .option('--slots <count>', 'propose nothing beyond this slot', numberBetween(1, 99))
-    .option('--ballots <count>', 'the highest ballot that a leader may use', numberBetween(1, 99))
-    .option('--crashes <count>', 'how many crashes there are at most', wholeNumber)
+    .option('--slots <count>', 'maximum number of slots', numberBetween(1, 99))
+    .option('--ballots <count>', 'highest ballot a leader may use', numberBetween(1, 99))
+    .option('--crashes <count>', 'maximum number of crashes', wholeNumber)
     .option(
       '--commands <count>',
-      'how many commands each leader has to propose (default: as many as slots)',
+      'number of commands per leader (default: one per slot)',
       numberBetween(1, 99),
     )
     .addOption(fillOption())
     .option('--limit <states>', 'stop after this many states', wholeNumber, 50_000_000)
-    .option(
-      '--no-symmetry',
-      'also count a state where only servers that never lead have changed places',
-    )
+    .option('--no-symmetry', 'disable symmetry reduction for servers that never lead')
     .addHelpText(
       'after',
-      '\nDefaults: 3 servers, 2 of them may lead, 2 slots, 2 ballots, 1 crash; with --break,\n' +
-        'the smallest instance in which the error shows.',
+      '\nThe default instance has 3 servers, 2 leaders, 2 slots, 2 ballots and 1 crash.\n' +
+        'With --break, the default is the smallest instance that exposes the bug.',
     );
 }
 
 type InstanceOptions = ReturnType<ReturnType<typeof instanceCommand>['opts']>;
 
-/** The usual instance, changed as the options say. Throws Refusal. */
+/** The default instance with the options applied. Throws Refusal. */
 export function instanceOf(options: InstanceOptions): Instance {
   const { cluster, ...usual } = usualInstance(options.break);
   const { servers = cluster.servers, slots = cluster.slots, fill = cluster.fill } = options;

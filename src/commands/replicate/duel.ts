@@ -3,6 +3,7 @@ import type { Answer } from '../../report/answer.js';
 import { FIGURE_FORMATS } from '../../report/pictures/render.js';
 import { duelPicture, duelRun, duelText } from '../../report/replication/duel.js';
 import { assertDrawable } from '../framework/drawable.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
 import { usageError } from '../framework/refusal.js';
@@ -15,16 +16,18 @@ const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 /** With more leaders, the search for a loop takes too long. */
 const MAX_LEADERS = 6;
 
-const HELP = `
-Example:
-  sameview replicate duel
+const EXAMPLES: readonly HelpExample[] = [
+  ['Show a livelock between two leaders', 'replicate duel'],
+  ['Draw it as a diagram', 'replicate duel -o duel.svg'],
+];
 
-Exit codes: 0 such a schedule was found, 2 bad usage, 3 none was found within --limit.`;
+const HELP = `
+Exit codes: 0 schedule found, 2 usage error, 3 no schedule found within --limit.`;
 
 export const declareDuel: Declare = (replicate, context, answering) => {
   const ofCluster = replicate
     .command('duel')
-    .summary('show an infinite schedule of leaders that pre-empt each other')
+    .summary('show a livelock in which leaders pre-empt each other forever')
     .description(
       'Shows an infinite schedule in which leaders pre-empt each other: every message arrives, ' +
         'no server crashes, and nothing is ever chosen. Paxos is safe, but not always live.',
@@ -34,11 +37,11 @@ export const declareDuel: Declare = (replicate, context, answering) => {
     .addOption(fillOption().default('no-op' as const))
     .option(
       '--limit <actions>',
-      'stop after this many actions without a loop',
+      'give up after this many actions',
       numberBetween(1, LONGEST),
       LONGEST,
     );
-  withPicture(ofCluster, FORMATS)
+  withPicture(withExamples(ofCluster, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
     .action(
       answering(async ({ servers, leaders, fill, limit }) => {
@@ -64,11 +67,11 @@ function answerTo(lasso: Lasso): Answer {
   };
 }
 
-/** No infinite schedule was found; there may be one all the same. */
+/** The answer if the search gives up. An infinite schedule may still exist. */
 function noLoop(actions: number): Answer {
   return {
     outcome: 'incomplete',
-    text: () => `incomplete: ${actions} actions did not lead back to an earlier state.\n`,
+    text: () => `incomplete: no loop was found in ${actions} actions.\n`,
     data: { outcome: { kind: 'limit' }, actions },
     picture: () => {
       throw usageError(`no loop was found in ${actions} actions, so there is nothing to draw`);

@@ -17,6 +17,7 @@ import { runPicture } from '../../report/replication/picture.js';
 import { violationWords } from '../../report/replication/words.js';
 import { jsonDocument } from '../../text/json.js';
 import { assertDrawable } from '../framework/drawable.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
 import { usageError } from '../framework/refusal.js';
@@ -29,24 +30,27 @@ const FORMATS = ['text', 'json', ...FIGURE_FORMATS, 'story', 'trace'] as const;
 
 const OUTCOMES = { holds: 'holds', violated: 'fails', limit: 'incomplete' } as const;
 
+const EXAMPLES: readonly HelpExample[] = [
+  ['Check every state of an instance with one slot', 'replicate explore --slots 1'],
+  ['Find a counterexample for a broken rule', 'replicate explore --break own-value'],
+  ['Save it as a story', 'replicate explore --break own-value --format story -o story.json'],
+];
+
 const HELP = `
-The formats story and trace write the run to a violation, for "replicate story" and "replicate
-trace".
+--format story and --format trace write the counterexample as input for
+"replicate story" and "replicate trace".
 
-Example:
-  sameview replicate explore --break own-value
-
-Exit codes: 0 safe, 1 violated, 2 bad usage, 3 there are more states than --limit allows.`;
+Exit codes: 0 safe, 1 safety violated, 2 usage error, 3 --limit reached.`;
 
 export const declareExplore: Declare = (replicate, context, answering) => {
   const ofInstance = instanceCommand(replicate, 'explore')
-    .summary('visit all states of a small instance, and check that each is safe')
+    .summary('model-check the safety of a small instance')
     .description(
-      'Visits all states that a small instance of Multi-Paxos can reach, over a network that may ' +
-        'delay, lose, duplicate and reorder messages, and checks safety in each. Draws a ' +
-        'shortest run to a violation, if there is one.',
+      'Checks safety in every reachable state of a small Multi-Paxos instance. The network may ' +
+        'delay, lose, duplicate and reorder messages. If safety is violated, shows a shortest ' +
+        'counterexample.',
     );
-  withPicture(ofInstance, FORMATS)
+  withPicture(withExamples(ofInstance, EXAMPLES), FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
     .action(
@@ -58,7 +62,7 @@ export const declareExplore: Declare = (replicate, context, answering) => {
     );
 };
 
-/** The formats other than text and JSON write the run to a violation. */
+/** Formats other than text and JSON write the counterexample. */
 function answerTo(exploration: Exploration, format: string): Answer {
   const violated = (): Violated => {
     if (isViolated(exploration)) return exploration;

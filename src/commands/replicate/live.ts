@@ -1,6 +1,7 @@
 import { stableLeader } from '../../replication/search/stable-leader.js';
 import { livenessText } from '../../report/replication/exploration.js';
 import { livenessFinding } from '../../report/replication/findings.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
 import { formatOption, outputOption } from '../options/output.js';
@@ -17,19 +18,23 @@ const OUTCOMES = {
   limit: 'incomplete',
 } as const;
 
-const HELP = `
-Example:
-  sameview replicate live --slots 1
+const EXAMPLES: readonly HelpExample[] = [
+  ['Check liveness with one slot', 'replicate live --slots 1'],
+  [
+    'Check it without crashes, and print JSON',
+    'replicate live --slots 1 --crashes 0 --format json',
+  ],
+];
 
-Exit codes: 0 live, 1 not live, 2 bad usage, 3 there are more states than --limit allows.`;
+const HELP = `
+Exit codes: 0 live, 1 not live, 2 usage error, 3 --limit reached.`;
 
 export const declareLive: Declare = (replicate, context, answering) => {
-  instanceCommand(replicate, 'live')
+  withExamples(instanceCommand(replicate, 'live'), EXAMPLES)
     .summary('check that a stable leader decides under every fair schedule')
     .description(
-      'Visits all states of a small instance of Multi-Paxos in which a leader is stable: it has ' +
-        'the last ballot, and no server crashes any more. Checks that it decides under every ' +
-        'fair schedule.',
+      'Checks that a stable leader decides under every fair schedule of a small Multi-Paxos ' +
+        'instance. A leader is stable once it holds the last ballot and no more servers crash.',
     )
     .addOption(formatOption(FORMATS))
     .addOption(reporterOption().conflicts('format'))

@@ -2,6 +2,7 @@ import { runSchedules } from '../../replication/search/schedule.js';
 import { formatTrace, traceOf } from '../../replication/trace/trace-of.js';
 import { schedulesText } from '../../report/replication/exploration.js';
 import { schedulesFinding } from '../../report/replication/findings.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
 import { numberBetween, wholeNumber } from '../options/number.js';
@@ -17,28 +18,30 @@ import {
 
 const FORMATS = ['text', 'json', 'trace'] as const;
 
-const HELP = `
-Example:
-  sameview replicate schedules --count 1000 --break small-quorums
+const EXAMPLES: readonly HelpExample[] = [
+  ['Run 200 random schedules', 'replicate schedules --count 200'],
+  ['Look for a violation with a broken rule', 'replicate schedules --break small-quorums'],
+  ['Write one schedule as a Paxos trace', 'replicate schedules --count 1 --seed 7 --format trace'],
+];
 
-Exit codes: 0 safe, 1 violated, 2 bad usage.`;
+const HELP = `
+Exit codes: 0 safe, 1 safety violated, 2 usage error.`;
 
 export const declareSchedules: Declare = (replicate, context, answering) => {
-  replicate
-    .command('schedules')
-    .summary('run random schedules with losses and crashes')
+  withExamples(replicate.command('schedules'), EXAMPLES)
+    .summary('run random schedules with message loss and crashes')
     .description(
-      'Runs random schedules of Multi-Paxos, in which messages are lost, duplicated and ' +
-        'reordered and servers crash and recover, and stops at the first one that violates safety.',
+      'Runs Multi-Paxos under random schedules and stops at the first safety violation. ' +
+        'Messages are lost, duplicated and reordered, and servers crash and recover.',
     )
-    .option('--count <schedules>', 'how many schedules', numberBetween(1, 10_000_000), 1000)
-    .option('--seed <number>', 'seed of the first schedule; the next ones count on', wholeNumber, 1)
+    .option('--count <schedules>', 'number of schedules', numberBetween(1, 10_000_000), 1000)
+    .option('--seed <number>', 'first seed; each further schedule adds 1', wholeNumber, 1)
     .addOption(breakOption())
     .addOption(serversOption(1, 20).default(3))
     .addOption(leadersOption(1, 20))
     .option(
       '--slots <count>',
-      'propose nothing beyond this slot (default: no last one)',
+      'maximum number of slots (default: unlimited)',
       numberBetween(1, 999),
     )
     .addOption(fillOption().default('no-op' as const))

@@ -1,6 +1,7 @@
 import { svg } from '../../draw/render/svg.js';
 import { BACK_OFFS, holdContests } from '../../replication/search/backoff.js';
 import { contestPlot, contestsText } from '../../report/replication/contests.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
 import { numberBetween, wholeNumber } from '../options/number.js';
@@ -10,31 +11,32 @@ import { assertLeaders, fillOption, leadersOption, serversOption } from './clust
 
 const FORMATS = ['text', 'json', 'svg'] as const;
 
-const HELP = `
-Example:
-  sameview replicate simulate --trials 200 --seed 7
+const EXAMPLES: readonly HelpExample[] = [
+  ['Compare the retry strategies', 'replicate simulate --trials 200 --seed 7'],
+  ['Plot the result', 'replicate simulate --trials 200 -o backoff.svg'],
+];
 
-Exit codes: 0 whatever the result, 2 bad usage.`;
+const HELP = `
+Exit codes: 0 success, 2 usage error.`;
 
 export const declareSimulate: Declare = (replicate, context, answering) => {
-  replicate
-    .command('simulate')
-    .summary('compare back-off and leases: how soon do competing leaders decide?')
+  withExamples(replicate.command('simulate'), EXAMPLES)
+    .summary('compare retry strategies for competing leaders')
     .description(
-      'Simulates leaders that pre-empt each other, and compares how soon they decide when they ' +
-        'try again at once, with random back-off, and with leader leases.',
+      'Simulates competing leaders and compares how quickly they decide with immediate retries, ' +
+        'random back-off and leader leases.',
     )
     .addOption(serversOption(2, 20).default(3))
     .addOption(leadersOption(1, 20).default(2))
     .addOption(fillOption().default('no-op' as const))
-    .option('--trials <count>', 'simulations of each kind', numberBetween(1, 100_000), 1000)
+    .option('--trials <count>', 'number of trials per strategy', numberBetween(1, 100_000), 1000)
     .option(
       '--horizon <delays>',
-      'end a simulation after this many message delays',
+      'end a trial after this many message delays',
       numberBetween(1, 10_000),
       50,
     )
-    .option('--seed <number>', 'seed of the random numbers', wholeNumber, 1)
+    .option('--seed <number>', 'random seed', wholeNumber, 1)
     .addOption(formatOption(FORMATS))
     .addOption(themeOption())
     .addOption(outputOption())
@@ -44,7 +46,7 @@ export const declareSimulate: Declare = (replicate, context, answering) => {
         assertLeaders(leaders, servers);
         const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
         const { trials, horizon, seed } = options;
-        const task = { doing: 'simulated', unit: 'contests', total: BACK_OFFS.length * trials };
+        const task = { doing: 'simulated', unit: 'trials', total: BACK_OFFS.length * trials };
         const results = await perform(context, task, holdContests(cluster, options));
         // The first release said `patience`.
         const named = results.map((it) => ({ ...it, patience: it.backOff }));

@@ -12,7 +12,7 @@ import { namingOf } from '../options/naming.js';
 import { wholeNumber } from '../options/number.js';
 
 export function tableOption() {
-  return new Option('--table <number>', 'draw only this table of --slots, from 1')
+  return new Option('--table <number>', 'draw only this slot table (numbered from 1)')
     .argParser(wholeNumber)
     .implies({ slots: true });
 }
@@ -39,14 +39,14 @@ function chosenTables(all: readonly number[], table: number | undefined): readon
   const has = `there ${plural(all.length, 'is', 'are')} ${groupedCount(all.length, 'table')}`;
   if (table !== undefined) {
     if (all[table - 1] === undefined)
-      throw usageError(`there is no table ${table}: ${has}, counted from 1`);
+      throw usageError(`there is no table ${table}: ${has}, numbered from 1`);
     return [all[table - 1]!];
   }
   if (all.length <= MOST_TABLES) return all;
   throw new Refusal({
     code: 'picture.too-large',
     at: undefined,
-    message: `${has}, and a picture has at most ${MOST_TABLES}`,
-    hint: '--table chooses one',
+    message: `${has}, but a figure can hold at most ${MOST_TABLES}`,
+    hint: 'select one with --table',
   });
 }

@@ -13,6 +13,7 @@ import { storyData, storyText } from '../../report/replication/story.js';
 import { slotsByEvent, slotsByStage, storyName } from '../../report/replication/story-slots.js';
 import { count, groupedCount } from '../../text/count.js';
 import { assertDrawable } from '../framework/drawable.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { type InputFile, openFor, sourceName } from '../framework/input.js';
 import type { Declare, Form } from '../framework/question.js';
 import { Refusal, usageError } from '../framework/refusal.js';
@@ -23,35 +24,38 @@ import { slotsAnswer, tableOption } from './slots.js';
 
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
-const HELP = `
-Examples:
-  sameview replicate explore --break own-value --format story | sameview replicate - --slots
-  sameview replicate explore --break own-value --format story | sameview replicate story -
+const EXAMPLES: readonly HelpExample[] = [
+  ['Narrate a story', 'replicate explore --break own-value --format story | sameview replicate -'],
+  [
+    'Draw its slot tables',
+    'replicate explore --break own-value --format story | sameview replicate - --slots',
+  ],
+];
 
-Exit codes: 0 safe, 1 safety is violated, 2 bad input or usage.`;
+const HELP = `
+"sameview schema replication" prints the story format.
+
+Exit codes: 0 safe, 1 safety violated, 2 invalid input or usage.`;
 
 export const declareStory: Declare = (replicate, context, answering) => {
   const ofStory = replicate
     .command('story', { isDefault: true })
-    .summary('tell the story in a file (the default)')
+    .summary('narrate a story file (default)')
     .description(
-      'Tells the story of a new leader in Multi-Paxos, slot by slot: what it knows, asks and ' +
-        'proposes, what is chosen, and what is executed when.',
+      'Plays a scripted Multi-Paxos scenario and narrates it slot by slot: what each leader ' +
+        'knows and proposes, which values are chosen, and when they are executed.',
     )
-    .argument(
-      '<file>',
-      'the story: "sameview schema replication" describes it; - is standard input',
-    )
-    .option('--steps', 'tell every step, with the slots that it changes')
+    .argument('<file>', 'story file, or - for standard input')
+    .option('--steps', 'show every step and the slots it changes')
     .addOption(
-      new Option('--slots', 'draw the table of slots by servers, stage by stage').conflicts([
+      new Option('--slots', 'draw the slot table at each stage').conflicts([
         'outcomes',
         'reporter',
       ]),
     )
     .addOption(tableOption())
-    .option('--outcomes', 'tell which values can still be chosen before the story begins');
-  withPicture(ofStory, FORMATS)
+    .option('--outcomes', 'list the values that can still be chosen in the initial state');
+  withPicture(withExamples(ofStory, EXAMPLES), FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
     .action(
@@ -77,9 +81,9 @@ interface StoryOptions extends Form {
 function refuseTextOptions(options: StoryOptions): void {
   const { steps, outcomes, slots, reporter } = options;
   const format = formatOf(FORMATS, options);
-  if (slots && format === 'json') throw usageError('--slots is for text and pictures');
+  if (slots && format === 'json') throw usageError('--slots cannot be used with JSON output');
   if (reporter === 'human' && format !== 'text' && ((steps && !slots) || outcomes))
-    throw usageError(`--${steps ? 'steps' : 'outcomes'} is for text`);
+    throw usageError(`--${steps ? 'steps' : 'outcomes'} requires text output`);
 }
 
 interface PlayedStory {
@@ -119,8 +123,8 @@ function assertShort({ events, servers }: StoryOutcome): void {
     throw new Refusal({
       code: 'story.too-large',
       at: undefined,
-      message: `cannot show ${told}`,
-      hint: 'leave out --steps, or write JSON',
+      message: `the story is too large to show step by step (${told})`,
+      hint: 'omit --steps, or use --format json',
     });
 }
 

@@ -11,6 +11,7 @@ import { traceAnswer } from '../../report/replication/trace-answer.js';
 import { traceSlots } from '../../report/replication/trace-slots.js';
 import type { Context } from '../framework/context.js';
 import { assertDrawable } from '../framework/drawable.js';
+import { type HelpExample, withExamples } from '../framework/examples.js';
 import { openFile, otherCommand } from '../framework/input.js';
 import type { Declare, Form } from '../framework/question.js';
 import { Refusal } from '../framework/refusal.js';
@@ -19,17 +20,25 @@ import { headerIn, headerOption } from '../options/trace.js';
 import { reporterOption } from '../reporters/report.js';
 import { slotsAnswer } from './slots.js';
 
+const EXAMPLES: readonly HelpExample[] = [
+  [
+    'Check a generated Paxos trace',
+    'replicate schedules --count 1 --format trace | sameview replicate trace -',
+  ],
+  [
+    'Find the bug in a faulty trace',
+    'replicate explore --break own-value --format trace | sameview replicate trace -',
+  ],
+];
+
 const HELP = `
-With --format or --output it draws what happened, up to an event that breaks a rule.
-A trace of etcd-io/raft (build tag with_tla) needs no header.
+"sameview schema replication-trace" prints the log format.
+--format and --output draw the events up to the first violation.
+An etcd-io/raft trace (build tag with_tla) needs no header.
 
-Examples:
-  sameview replicate schedules --count 1 --seed 7 --format trace | sameview replicate trace -
+Exit codes: 0 accepted, 1 rule violated, 2 invalid input or usage, 3 no events.`;
 
-Exit codes: 0 the trace keeps all rules, 1 it breaks one, 2 bad input or usage,
-3 it has no event, so nothing was checked.`;
-
-const MISSING_HEADER_ADVICE = '--header takes it from another file, and --parser reads text';
+const MISSING_HEADER_ADVICE = 'use --header if it is in another file, and --parser for text logs';
 
 /** The formats of a picture; a report has its own option. */
 const FORMATS = ['text', ...FIGURE_FORMATS] as const;
@@ -37,29 +46,25 @@ const FORMATS = ['text', ...FIGURE_FORMATS] as const;
 export const declareTrace: Declare = (replicate, context, answering) => {
   const ofTrace = replicate
     .command('trace')
-    .summary('check a log of your own Multi-Paxos or Raft against the rules')
+    .summary('check a log from your own Raft or Multi-Paxos implementation')
     .description(
-      'Checks a log that your own implementation of Multi-Paxos or Raft has written against the ' +
-        'rules of the protocol, event by event, and stops at the first event that breaks one.',
+      'Checks a log from your own Raft or Multi-Paxos implementation against the protocol rules, ' +
+        'and reports the first event that violates one.',
     )
-    .argument(
-      '<file>',
-      'the log: "sameview schema replication-trace" describes it; - is standard input',
-    )
+    .argument('<file>', 'log file, or - for standard input')
     .addOption(headerOption())
     .option(
       '--parser <regex>',
-      'for a log in text: how an event is written, with a named group for each field; give it ' +
-        'once for each form of line',
+      'regular expression for text logs, with a named group per field (repeatable)',
       oneMoreParser,
     )
     .addOption(
-      new Option('--slots', 'draw the table of slots by servers, as always for Raft').conflicts(
+      new Option('--slots', 'draw the slot table (the default figure for Raft)').conflicts(
         'reporter',
       ),
     )
     .addOption(reporterOption());
-  withPicture(ofTrace, FORMATS)
+  withPicture(withExamples(ofTrace, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
     .action(answering((path, options) => answerTo(context, path, options)));
 };
@@ -82,7 +87,7 @@ async function answerTo(
     missingHeaderAdvice: MISSING_HEADER_ADVICE,
     mayReadAhead: path !== '-' && (await context.files.status(path)).kind === 'file',
   };
-  // A log of the user's own may look like anything.
+  // With a header or parser, the log may be in any format.
   const isOwn = (header ?? parser) !== undefined && !file.input.format?.isDeclared;
   const other = isOwn ? undefined : otherCommand(file, 'replicate trace');
   if (!other && (picture.slots || picture.format !== undefined || picture.output !== '-')) {
@@ -101,13 +106,13 @@ function oneMoreParser(source: string, before: readonly string[] = []): readonly
     throw new InvalidArgumentError(`${(error as SyntaxError).message}.`);
   }
   if (/\(\?<[^=!]/.test(source)) return [...before, source];
-  throw new InvalidArgumentError('It needs named groups, such as (?<server>…) and (?<event>…).');
+  throw new InvalidArgumentError('Use named groups, such as (?<server>…) and (?<event>…).');
 }
 
 /** How many of the last changes become slides. */
 const MOST_SLIDES = 30;
 
-/** What happened, up to an event that breaks a rule. Throws Refusal. */
+/** Draws the events up to the first violation. Throws Refusal. */
 function drawing(trace: RecordedTrace, title: string, options: TraceOptions): Answer {
   const outcome = trace.verdict.kind === 'accepted' ? 'holds' : 'fails';
   if (options.slots || trace.raft) {

@@ -81,7 +81,7 @@ class StoryReader {
   readonly #data: StoryData;
   /** What each request does, by its short name. */
   readonly #requests = new Map<string, string>();
-  /** Where the parts of the start stand in the file. */
+  /** The JSON path of each part of the initial state. */
   readonly #paths = new Map<StartPart, Path>();
 
   constructor(readonly json: Located) {
@@ -122,7 +122,7 @@ class StoryReader {
     return this.#fail(start.code, this.#paths.get(start.at)!, start.message, start.hint);
   }
 
-  /** The chosen values. For a range of slots, the requests of the client count on. */
+  /** The chosen values. Within a slot range, the client's request numbers increase by one. */
   #chosen(): Server['chosen'] {
     const all = Object.entries(this.#data.chosen ?? {}).flatMap(([key, text]) => {
       const path = ['chosen', key];
@@ -130,7 +130,7 @@ class StoryReader {
       return this.#slotsIn(key, path).map((slot, i) => {
         const other = this.#paths.get(`chosen ${slot}`)?.at(-1);
         if (other !== undefined)
-          this.#fail('story.slot-range', path, `slot ${slot} is listed under "${other}", too`);
+          this.#fail('story.slot-range', path, `slot ${slot} is also listed under "${other}"`);
         this.#paths.set(`chosen ${slot}`, path);
         return { slot, value: i === 0 ? value : this.#value(later(value, i), path) };
       });
@@ -140,7 +140,7 @@ class StoryReader {
 
   #slotsIn(range: string, path: Path): readonly number[] {
     const [from = 0, to = from] = range.split('-').map(Number);
-    if (to < from) this.#fail('story.slot-range', path, `there are no slots from ${from} to ${to}`);
+    if (to < from) this.#fail('story.slot-range', path, `slot range ${from}-${to} is empty`);
     return Array.from({ length: to - from + 1 }, (_, i) => from + i);
   }
 
@@ -151,7 +151,7 @@ class StoryReader {
       const at = ['state', i, 'server'];
       this.#checkServer(state.server, at);
       if (states.has(state.server))
-        this.#fail('story.server-twice', at, `the state of p${state.server} is given twice`);
+        this.#fail('story.server-twice', at, `p${state.server}'s state is given twice`);
       states.set(state.server, { ...state, path: ['state', i] });
     }
     return states;
@@ -165,8 +165,13 @@ class StoryReader {
     const at = [...path, 'promised'];
     this.#paths.set(`promise of ${id}`, at);
     if (promised < last) {
-      const message = `p${id} has accepted with ballot ${last}, but has promised only ${promised}`;
-      this.#fail('story.vote-promise', at, message, 'a server that accepts a ballot promises it');
+      const message = `p${id} has accepted ballot ${last}, but has promised only ${promised}`;
+      this.#fail(
+        'story.vote-promise',
+        at,
+        message,
+        'raise "promised", because accepting a ballot also promises it',
+      );
     }
     const commands = waiting.map((text, i) => this.#command(text, [...path, 'waiting', i]));
     const machine = chosen
@@ -180,7 +185,7 @@ class StoryReader {
       const at = [...path, 'accepted', i];
       if (this.#paths.has(`vote of ${server} in ${slot}`)) {
         const message = `p${server} has two values for slot ${slot}`;
-        const hint = 'an acceptor keeps the last value that it has accepted';
+        const hint = 'list only the last value that it accepted';
         this.#fail('story.vote-twice', [...at, 'slot'], message, hint);
       }
       this.#paths.set(`vote of ${server} in ${slot}`, at);
@@ -209,8 +214,8 @@ class StoryReader {
       this.#fail(
         'story.step',
         path,
-        'a step is one thing; a request has a server that it goes "to", and only "campaign" may ' +
-          'have a "ballot"',
+        'a step must have exactly one action; "request" requires "to", and only "campaign" ' +
+          'takes "ballot"',
       );
     const what = data[kind] ?? 0;
     if (typeof what === 'object') this.#checkFilter(what, [...path, kind]);
@@ -231,7 +236,7 @@ class StoryReader {
     const owner = ownerOf(ballot, leaders);
     if (owner === server) return ballot;
     const own = [1, 1 + leaders, 1 + 2 * leaders].map((it) => it + server).join(', ');
-    const message = `ballot ${ballot} belongs to p${owner}; those of p${server} are ${own} …`;
+    const message = `ballot ${ballot} belongs to p${owner}; p${server} owns ${own} …`;
     return this.#fail('story.ballot-choice', [...path, 'ballot'], message);
   }
 
@@ -249,14 +254,15 @@ class StoryReader {
 
   #command(text: string, path: Path): Command {
     const value = this.#value(text, path);
-    if (value === 'no-op') this.#fail('story.value', path, 'no client asks for a no-op');
+    if (value === 'no-op') this.#fail('story.value', path, 'a client cannot request a no-op');
     return value;
   }
 
   #value(text: string, path: Path): SlotValue {
     const value = parseValue(text);
     if (value === undefined) {
-      const hint = '"a1 x=5" is request 1 of client a: put 5 to x; "a2 x+=1" adds, "a3 x?" gets';
+      const hint =
+        'write "a1 x=5" (request 1 from client a sets x), "a2 x+=1" (adds) or "a3 x?" (reads)';
       this.#fail('story.value', path, `${quote(text)} is neither a command nor "no-op"`, hint);
     }
     if (value === 'no-op') return value;
@@ -265,7 +271,7 @@ class StoryReader {
       this.#fail(
         'story.request-twice',
         path,
-        `request ${shortValue(value)} asks for something else here than elsewhere: ${quote(known)}`,
+        `request ${shortValue(value)} is already defined as ${quote(known)}`,
       );
     this.#requests.set(shortValue(value), formatValue(value));
     return value;
@@ -273,18 +279,18 @@ class StoryReader {
 }
 
 const IMPOSSIBLE = {
-  'no-message': { code: 'story.no-message', message: 'no message that is underway is meant' },
-  'is-down': { code: 'story.is-down', message: 'the server is down: it can only recover' },
-  'is-up': { code: 'story.is-up', message: 'the server is up: it has nothing to recover from' },
-  'no-leader': { code: 'story.no-leader', message: 'the server may not lead' },
+  'no-message': { code: 'story.no-message', message: 'no message in transit matches this step' },
+  'is-down': { code: 'story.is-down', message: 'the server is down, so it can only recover' },
+  'is-up': { code: 'story.is-up', message: 'the server is up, so it cannot recover' },
+  'no-leader': { code: 'story.no-leader', message: 'the server is not one of the leaders' },
   'low-ballot': {
     code: 'story.ballot-choice',
     message: 'the server has already promised this ballot or a higher one',
   },
   'too-many-events': {
     code: 'story.too-large',
-    message: `with this step the story has more than ${grouped(MOST_EVENTS)} events`,
-    hint: 'take fewer servers, or fewer slots without a chosen value',
+    message: `this step takes the story over the limit of ${grouped(MOST_EVENTS)} events`,
+    hint: 'use fewer servers or fewer undecided slots',
   },
 } as const satisfies Record<ImpossibleStep['reason'], Omit<Diagnostic, 'at'>>;
 

@@ -118,9 +118,10 @@ function twoValues({ servers }: Start): ImpossibleStart | undefined {
           code: 'story.vote-ballot',
           at: `vote of ${id} in ${slot}`,
           message:
-            `with ballot ${ballot}, p${other.server} has accepted ${shortValue(other.value)} ` +
-            `for slot ${slot}, and p${id} ${shortValue(value)}`,
-          hint: 'a leader proposes one value for a slot',
+            `p${other.server} and p${id} accepted different values for slot ${slot} in ` +
+            `ballot ${ballot}: ` +
+            `${shortValue(other.value)} and ${shortValue(value)}`,
+          hint: 'use the same value, because a leader proposes only one per slot and ballot',
         }
       );
     }),
@@ -139,7 +140,7 @@ function notBegun({ servers, leaders }: Start): ImpossibleStart | undefined {
       message:
         `ballot ${ballot} is in use and belongs to p${owner.id}, but p${owner.id} has promised ` +
         `only ${owner.promised}`,
-      hint: 'a server promises its own ballot when it begins it',
+      hint: 'raise "promised", because a server promises each ballot that it starts',
     };
   });
 }
@@ -162,7 +163,7 @@ function notChosen(
       code: 'story.not-chosen',
       at: `chosen ${slot}`,
       message: `${shortValue(value)} is chosen for slot ${slot}, but no quorum has accepted it`,
-      hint: 'list the votes of a quorum; if every server knows the value, leave out all votes',
+      hint: 'list votes from a quorum, or omit all votes if every server knows the value',
     };
   const against = votes.find((it) => it.ballot >= since && !sameValue(it.value, value));
   return (
@@ -170,14 +171,14 @@ function notChosen(
       code: 'story.vote-against',
       at: `vote of ${against.server} in ${slot}`,
       message:
-        `p${against.server} has accepted another value for slot ${slot} than ` +
-        `${shortValue(value)}, after that was chosen`,
-      hint: 'once a value is chosen, every later ballot has the same value',
+        `p${against.server} accepted a different value for slot ${slot} after ` +
+        `${shortValue(value)} was chosen`,
+      hint: 'use the chosen value in every later ballot',
     }
   );
 }
 
-/** Votes for a slot that cannot stand together: no run of the protocol leads to them. */
+/** Finds votes for a slot that no run of the protocol can produce together. */
 function withoutHistory(start: Start, slot: number): ImpossibleStart | undefined {
   const { servers, leaders, chosen } = start;
   const isChosen = atSlot(chosen, slot) !== undefined;
@@ -202,17 +203,17 @@ function acceptorsOf(servers: readonly Server[], votes: readonly OwnVote[]): rea
 
 function conflictWords(slot: number, votes: readonly OwnVote[]): Omit<ImpossibleStart, 'at'> {
   const who = list(
-    votes.map((it) => `p${it.server} ${shortValue(it.value)} with ballot ${it.ballot}`),
+    votes.map((it) => `p${it.server} accepted ${shortValue(it.value)} in ballot ${it.ballot}`),
   );
   if (votes.length === 1)
     return {
       code: 'story.vote-unpromised',
-      message: `for slot ${slot}, ${who} is accepted, but no quorum has promised this ballot`,
-      hint: 'a leader proposes a value only after a quorum has promised its ballot',
+      message: `for slot ${slot}, ${who}, but no quorum has promised that ballot`,
+      hint: 'raise "promised" on a quorum, because a leader needs those promises to propose',
     };
   return {
     code: 'story.votes-conflict',
-    message: `no run leads to these votes for slot ${slot}: ${who}`,
-    hint: 'a value that may be chosen in a lower ballot is kept in every higher one',
+    message: `no run can produce these votes for slot ${slot}: ${who}`,
+    hint: 'if a lower ballot may have chosen a value, use that value in every higher ballot',
   };
 }

@@ -4,20 +4,25 @@ import { BREAKABLE_RULES } from '../protocol/rule.js';
  * The JSON Schema (2020-12) of a story of state machine replication. Its reader checks whether the
  * fields make sense together.
  */
-const server = { type: 'integer', minimum: 0, maximum: 19, description: 'From 0.' } as const;
+const server = {
+  type: 'integer',
+  minimum: 0,
+  maximum: 19,
+  description: 'Numbered from 0.',
+} as const;
 const slot = { type: 'integer', minimum: 1, maximum: 999 } as const;
 const ballot = {
   type: 'integer',
   minimum: 1,
   maximum: 1_000_000,
-  description: 'With k would-be leaders, server i has i+1, i+1+k, i+1+2k …',
+  description: 'With k leaders, server i owns ballots i+1, i+1+k, i+1+2k …',
 } as const;
 /** A slot or a range of slots. */
 const SLOTS = '^[1-9][0-9]{0,2}(-[1-9][0-9]{0,2})?$';
 
 const command = {
   type: 'string',
-  description: 'As in "a1 x=5": request 1 of client a puts 5 to x; "a2 x+=1" adds, "a3 x?" gets.',
+  description: 'For example "a1 x=5" (request 1 from client a sets x), "a2 x+=1" or "a3 x?".',
 } as const;
 const value = { type: 'string', description: 'A command, or "no-op".' } as const;
 
@@ -37,21 +42,21 @@ const state = {
       type: 'array',
       maxItems: 999,
       items: { type: 'string', pattern: SLOTS },
-      description: 'Which of the chosen slots it knows, as in ["1-10", "13"]; all where left out.',
+      description: 'The chosen slots that the server knows, such as ["1-10", "13"]. Default: all.',
     },
     promised: {
       ...ballot,
       minimum: 0,
       description:
-        'The highest ballot that it has promised. Left out: the lowest one that the votes of the ' +
-        'story allow.',
+        'The highest ballot the server has promised. Default: the lowest consistent with the ' +
+        'votes.',
     },
     accepted: { type: 'array', items: vote, maxItems: 999 },
     waiting: {
       type: 'array',
       items: command,
       maxItems: 999,
-      description: 'Commands that its clients wait for.',
+      description: 'Pending client commands.',
     },
     down: { type: 'boolean', description: 'Whether it has crashed and not yet recovered.' },
   },
@@ -61,7 +66,7 @@ const state = {
 
 const match = {
   type: 'object',
-  description: 'Messages underway, by any of these.',
+  description: 'Selects the messages in transit that match all the given fields.',
   properties: {
     kind: { enum: ['prepare', 'promise', 'accept', 'accepted', 'chosen'] },
     from: server,
@@ -77,21 +82,21 @@ const messages = { anyOf: [{ const: 'all' }, match] } as const;
 
 /** The fields of a step. Exactly one of them says what happens. */
 const STEPS = {
-  campaign: { ...server, description: 'It tries to lead.' },
-  request: { ...command, description: 'A client sends it to the server "to".' },
+  campaign: { ...server, description: 'This server tries to become leader.' },
+  request: { ...command, description: 'A client sends this command to the server "to".' },
   deliver: {
     ...messages,
-    description: 'These messages arrive, the oldest first; "all": until none is underway.',
+    description: 'Delivers these messages, oldest first. "all" continues until none remain.',
   },
-  duplicate: { ...match, description: 'A copy of these messages arrives; they stay underway.' },
-  lose: { ...messages, description: 'These messages get lost.' },
+  duplicate: { ...match, description: 'Delivers copies and leaves the originals in transit.' },
+  lose: { ...messages, description: 'Drops these messages.' },
   crash: server,
   recover: server,
   resend: {
     ...server,
-    description: 'A leader sends again what has not been answered, and all that is chosen.',
+    description: 'This leader resends unanswered messages and all chosen values.',
   },
-  'stop-waiting': { ...server, description: 'Only with the rule "unanswered-is-empty" broken.' },
+  'stop-waiting': { ...server, description: 'Requires "break":"unanswered-is-empty".' },
 } as const;
 
 const step = {
@@ -101,7 +106,7 @@ const step = {
     to: server,
     ballot: {
       ...ballot,
-      description: 'Of "campaign": the ballot that it begins; the next one where left out.',
+      description: 'The ballot for "campaign". Default: the next one that the server owns.',
     },
   },
   additionalProperties: false,
@@ -111,7 +116,7 @@ const step = {
 export const replicationSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'sameview/replication 1',
-  description: 'A story of state machine replication: the servers before, and what happens then.',
+  description: 'A Multi-Paxos story: the initial state of the servers and a list of steps.',
   type: 'object',
   properties: {
     format: { const: 'sameview/replication' },
@@ -122,20 +127,19 @@ export const replicationSchema = {
       type: 'integer',
       minimum: 1,
       maximum: 20,
-      description: 'Servers 0 up to this one may lead; all where left out.',
+      description: 'How many servers, starting with server 0, can become leader. Default: all.',
     },
     fill: {
       enum: ['no-op', 'commands'],
-      description:
-        'What a new leader fills gaps with: no-ops (the default), or commands of clients.',
+      description: 'What a new leader fills gaps with: no-ops (the default), or client commands.',
     },
     slots: {
       ...slot,
-      description: 'No command is proposed beyond this slot; there is no last one where left out.',
+      description: 'The last slot in which a command may be proposed. Default: unlimited.',
     },
     break: {
       enum: Object.keys(BREAKABLE_RULES),
-      description: 'The rule that these servers do not keep.',
+      description: 'A protocol rule that the servers deliberately break.',
     },
     chosen: {
       type: 'object',

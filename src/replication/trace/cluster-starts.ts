@@ -51,8 +51,8 @@ export class ClusterStarts {
     const { line, hasBanner } = this.#found;
     const advice = 'check one test at a time';
     return hasBanner
-      ? `a new cluster seems to start in line ${line}; ${advice}`
-      : `all servers restart from line ${line} on and repeat a term; if that is a new cluster, ` +
+      ? `a new cluster seems to start on line ${line}; ${advice}`
+      : `all servers restart at line ${line} and repeat a term; if that is a new cluster, ` +
           `${advice}, and otherwise check that the servers persist their state`;
   }
 

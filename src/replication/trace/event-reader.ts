@@ -22,7 +22,7 @@ export interface EventReader {
   read(
     record: LogRecord,
   ): { readonly event: object; readonly record: LogRecord } | Invalid | undefined;
-  /** Where a field of an event stands in its record. */
+  /** Maps the path of an event field to its path in the original record. */
   pathOf(event: object, path: Path): Path;
 }
 
@@ -79,7 +79,7 @@ function vocabulary(shapes: EventShapes) {
 }
 
 const [PAXOS, RAFT] = [vocabulary(EVENT_FIELDS), vocabulary(RAFT_FIELDS)];
-const wrongEtcd = validator(etcdSchema, 'this is read as a TracingEvent of etcd-io/raft');
+const wrongEtcd = validator(etcdSchema, 'write each event as an etcd-io/raft TracingEvent');
 
 function kindOf(event: object): string {
   return (event as { readonly event: string }).event;
@@ -94,14 +94,9 @@ function incomplete(
   const at = { line, column };
   const original = parser ? undefined : locateJson(bytesOf(text), at);
   if (original?.kind === 'invalid') return original;
-  const wrong = validate({ kind: 'value', value: event, at: () => at })?.message ?? 'it is wrong';
-  const message = `this line is an event "${kindOf(event)}", but ${wrong}`;
-  return invalid(
-    'trace.mapping',
-    at,
-    message,
-    'the mapping in the header says where each field stands',
-  );
+  const wrong = validate({ kind: 'value', value: event, at: () => at })?.message ?? 'it is invalid';
+  const message = `this line maps to the event "${kindOf(event)}", but ${wrong}`;
+  return invalid('trace.mapping', at, message, 'check "mapping.fields" in the header');
 }
 
 /** Names of events that only one protocol has, each with the fields that leave no doubt. */
@@ -120,8 +115,9 @@ const OF_RAFT: Signs = [
 ];
 
 /**
- * Refuses a line in the words of the other protocol. Read as a promise, or passed over, the second
- * vote of a term would break no rule. `isEvent`: the mapping takes the line for an event.
+ * Rejects a line that uses the other protocol's vocabulary. A second vote in one term would go
+ * unnoticed if it were read as a promise or skipped. `isEvent` is true if the mapping recognises
+ * the line.
  */
 function ofOtherProtocol(
   { protocol }: TraceHeader,
@@ -135,14 +131,16 @@ function ofOtherProtocol(
   const keys = sign ? keysOf(value, 2) : [];
   if (!sign?.fields.every((field) => keys.some((key) => field.test(key)))) return undefined;
   const [other, own] = protocol === 'raft' ? ['Multi-Paxos', 'Raft'] : ['Raft', 'Multi-Paxos'];
-  const ifMapped = isEvent ? ', or "protocol":"multi-paxos" if only the words are of Raft' : '';
+  const ifMapped = isEvent
+    ? ', or "protocol":"multi-paxos" if the log only borrows Raft terms'
+    : '';
   return invalid(
     'trace.protocol',
     { line, column },
-    `${quote(name)} is an event of ${other} here, but the header is for ${own}`,
+    `${quote(name)} looks like a ${other} event, but the header is for ${own}`,
     protocol === 'raft'
       ? 'delete "protocol":"raft" from the header'
-      : `write "protocol":"raft" in the header${ifMapped}`,
+      : `add "protocol":"raft" to the header${ifMapped}`,
   );
 }
 

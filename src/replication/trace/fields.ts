@@ -21,8 +21,7 @@ const PAIR = /^(?:0|[1-9]\d{0,14})\../s;
 export const ballot: Field = {
   schema: {
     description:
-      'A number, or as in "5.p1" a round and the server whose ballot it is. All ballots ' +
-      'of a trace are written alike.',
+      'A number, or a round and its owner such as "5.p1". Use one form throughout a trace.',
     if: { type: 'string' },
     // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
     then: { type: 'string', pattern: '^(0|[1-9][0-9]{0,14})\\..' },
@@ -41,13 +40,13 @@ const command: Field = {
 
 const REQUEST = {
   client: command,
-  sequence: whole(0, 'From 0, higher for a later request of the client.'),
+  sequence: whole(0, 'Starts at 0 or above and increases with each request from the client.'),
   command,
 } as const;
 
 export const value: Field = {
   schema: {
-    description: 'A command, a request of a client, or null for a no-op.',
+    description: 'A command, a client request, or null for a no-op.',
     if: { type: 'object' },
     // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
     then: object(REQUEST),
@@ -76,7 +75,7 @@ export type EventShapes = Readonly<Record<string, EventShape>>;
 type EventShape = FieldShape & Pick<Field, 'isValid'> & { readonly optional: readonly string[] };
 
 const NOTE: Field = {
-  schema: { description: 'Text for the reader; never looked at.', type: 'string' },
+  schema: { description: 'A comment, which the checker ignores.', type: 'string' },
   isValid: command.isValid,
 };
 

@@ -8,10 +8,10 @@ import { RAFT_FIELDS, RAFT_HEADER } from './raft/shapes.js';
 import { serverIn } from './rank.js';
 import { fault, type TraceFault, unknownServer } from './rule.js';
 
-/** The most servers of a trace: more than any system has for one log. */
+/** Maximum number of servers in a trace. */
 export const MAX_SERVERS = 1000;
 
-/** The most servers whose lines may wait: each event makes all of them try again. */
+/** Maximum number of servers in a merged log, where each event retries every waiting server. */
 const MAX_WAITING = 100;
 
 /** What is wrong with a header, or why its quorums are unsafe. */
@@ -61,11 +61,15 @@ function ofOtherProtocol(header: TraceHeader): TraceFault | undefined {
 
 function orderFault({ order, protocol, servers }: TraceHeader): TraceFault | undefined {
   if (order === 'received' && protocol === 'raft') {
-    const message = 'in a log of Raft each server tells its own events; its order can be "servers"';
+    const message = 'a Raft log supports only "order":"servers"';
     return fault('trace.order', ['order'], message);
   }
   if (order !== 'servers' || servers.length <= MAX_WAITING) return undefined;
-  return fault('trace.order', ['order'], `this order is for at most ${MAX_WAITING} servers`);
+  return fault(
+    'trace.order',
+    ['order'],
+    `"order":"servers" supports at most ${MAX_WAITING} servers`,
+  );
 }
 
 function parserFault({ mapping }: TraceHeader): TraceFault | undefined {
@@ -90,11 +94,11 @@ function tooManyOrTwice(servers: readonly string[]): TraceFault | undefined {
     return fault(
       'trace.servers',
       ['servers', MAX_SERVERS],
-      `there are at most ${MAX_SERVERS} servers`,
+      `a trace can have at most ${MAX_SERVERS} servers`,
     );
   const twice = servers.findIndex((name, i) => servers.indexOf(name) !== i);
   if (twice < 0) return undefined;
-  const message = `server ${quote(servers[twice])} is named twice`;
+  const message = `server ${quote(servers[twice])} is listed twice`;
   return fault('trace.servers', ['servers', twice], message);
 }
 
@@ -117,15 +121,15 @@ function quorumFault(voters: Voters, { roles }: TraceVoting): TraceFault | undef
     if (size >= 1 && size <= total) continue;
     const message =
       total === count
-        ? `a quorum of ${count} servers cannot have size ${size}`
-        : `the servers have weight ${total} together, so a quorum cannot have weight ${size}`;
+        ? `quorum size ${size} is impossible with ${count} servers`
+        : `quorum weight ${size} is impossible with a total weight of ${total}`;
     return fault('trace.quorum-size', ['quorum', path], message);
   }
   if (doMeet(voters)) return undefined;
-  const what = total === count ? '' : 'weight ';
-  const hint = roles === undefined ? '; if not all of them vote, say under "roles" who does' : '';
+  const what = total === count ? 'size' : 'weight';
+  const hint = roles === undefined ? '; if only some servers vote, list them under "roles"' : '';
   const message =
-    `of ${count} servers, ${what}${promises} that promise and ${what}${accepts} that accept need ` +
-    `not have one in common${hint}`;
+    `with ${count} servers, a promise quorum of ${what} ${promises} and an accept quorum of ` +
+    `${what} ${accepts} may be disjoint${hint}`;
   return fault('trace.quorums-disjoint', ['quorum'], message);
 }

@@ -12,10 +12,10 @@ export interface TraceJudge<Event = never> {
 }
 
 export const IF_MERGED =
-  '; if the log is merged from several files, write "order":"servers" in the header';
+  '; if the log is merged from several files, add "order":"servers" to the header';
 
 export const UNCHECKED_IF_MERGED =
-  'Not checked with "order":"servers": whether a server acts before the lines of others allow it.';
+  'Not checked with "order":"servers": whether a server acts too early relative to the others.';
 
 /**
  * The size of an accepted trace, or of the part before the first fault. For Raft, a slot is an

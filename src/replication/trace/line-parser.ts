@@ -54,7 +54,7 @@ function parseLine(parsers: readonly RegExp[], { text, line, undecoded }: Unpars
     invalid(
       'format.syntax',
       { line, column: same + 1 },
-      'a typographic or invisible character keeps this event from matching the parser',
+      'a typographic or invisible character prevents this event from matching the parser',
       'use plain quotes, spaces and hyphens',
     )
   );

@@ -38,7 +38,7 @@ export function asWritten<Event extends object>(check: CheckEvent<Event>): Event
 /** The most characters of a log that are kept until their turn comes. */
 const MOST_KEPT = 200_000_000;
 
-/** Counts what waits, so that a log too long to be reordered is refused before memory ends. */
+/** Tracks the size of the waiting lines, to reject an oversized log before memory runs out. */
 export class Backlog {
   #size = 0;
 
@@ -46,7 +46,8 @@ export class Backlog {
     this.#size += sizeOf(logged);
     if (this.#size <= MOST_KEPT) return undefined;
     const message =
-      `more than ${grouped(MOST_KEPT / 1e6)} MB of the log wait for their turn; sort the lines ` +
+      `more than ${grouped(MOST_KEPT / 1e6)} MB of the log is waiting to be reordered; sort ` +
+      'the lines ' +
       'by time, or check the first part';
     return { ...logged, fault: fault('trace.order', [], message) };
   }
@@ -73,8 +74,9 @@ interface Queue<Event> {
 }
 
 /**
- * Only the lines of one server stand in order. A line with an early fault waits, and the later ones
- * of its server with it. What still waits at the end is rejected, the lowest line first.
+ * Orders a merged log, in which only each server's own lines are in order. A line whose cause is
+ * missing waits, along with that server's later lines. Lines still waiting at the end are rejected,
+ * earliest first.
  */
 export class ByServer<Event extends { readonly server: string }> implements EventOrder<Event> {
   readonly #queues: ReadonlyMap<string, Queue<Event>>;

@@ -41,11 +41,11 @@ export class PassedLines {
     const more = count > 1 ? ` and ${groupedCount(count - 1, 'more line')}` : '';
     const { cutCommand } = this;
     return [
-      ...(count > 0 ? [`Passed over as plain text: line ${first}${more}.`] : []),
-      ...(this.cutOff ? [`Passed over: line ${this.cutOff}, which is cut off.`] : []),
+      ...(count > 0 ? [`Skipped as plain text: line ${first}${more}.`] : []),
+      ...(this.cutOff ? [`Skipped line ${this.cutOff}, which is cut off.`] : []),
       ...(cutCommand
         ? [
-            `The command in line ${cutCommand.line} was read only up to ` +
+            `The command on line ${cutCommand.line} was read only up to ` +
               `${quote(cutCommand.key)}. If that is part of the command, quote the command.`,
           ]
         : []),
@@ -59,21 +59,24 @@ export class PassedLines {
       diagnosticOf('trace.unchecked', { line, column: 1 }, message, hint);
     if (this.names.size > 0)
       return because(
-        `no line is an event: the mapping does not know ${some([...this.names])}`,
-        `it knows ${some(Object.keys(events))}`,
+        `no events were found because the mapping does not list ${some([...this.names])}`,
+        `add your event names to "mapping.events", which lists ${some(Object.keys(events))}`,
       );
     if (this.count > 0)
       return because(
-        `no line has the field ${quote(event)}, which is to name its event`,
-        `this line has ${some(fields)}; the mapping says under "event" which field names an event`,
+        `no line has the event field ${quote(event)}`,
+        `set "mapping.event" to the field that names the event; this line has ${some(fields)}`,
       );
     if (this.text.count > 0)
       return because(
-        parser ? 'the parser matches no line' : 'the log is plain text, and has no parser',
-        'a parser is a regular expression whose groups are the fields, as in ' +
+        parser ? 'the parser matches no line' : 'the log is plain text, but no parser is given',
+        'use a regular expression with a named group for each field, such as ' +
           '"mapping":{"parser":"(?<server>[a-z0-9]+) (?<event>[a-z]+)"} in the header',
       );
-    return because('the log has no event', 'does the system write its events, and to this file?');
+    return because(
+      'the log has no events',
+      'check that your system writes its events to this file',
+    );
   }
 }
 

@@ -53,7 +53,7 @@ export interface TraceSettings {
   readonly mayReadAhead?: boolean;
 }
 
-/** Reads a header that stands in a file of its own. */
+/** Parses a header that is in a separate file. */
 export function parseHeader(bytes: Uint8Array): HeaderResult {
   const json = locateJson(bytes, START);
   if (json.kind === 'invalid') return json;
@@ -61,7 +61,7 @@ export function parseHeader(bytes: Uint8Array): HeaderResult {
   return wrong ? refused(wrong) : { kind: 'header', header: json.value as TraceHeader };
 }
 
-/** Reads a trace of either protocol: lines become records, records events, and these are judged. */
+/** Reads a trace of either protocol: splits it into records, maps them to events, checks those. */
 export class TraceReader implements Reader<ReadTrace> {
   readonly limit = Number.POSITIVE_INFINITY;
   readonly passedOver = new PassedLines();
@@ -119,7 +119,7 @@ export class TraceReader implements Reader<ReadTrace> {
       return this.halt ? this.#verdict(this.halt, true) : { kind: 'complete' };
     }
     const { first } = this.passedOver.text;
-    const message = first ? 'this is text without a header' : 'the input is empty';
+    const message = first ? 'the log is plain text and has no header' : 'the input is empty';
     return invalid(
       'format.syntax',
       { line: first || 1, column: 1 },
@@ -217,7 +217,8 @@ export class TraceReader implements Reader<ReadTrace> {
     const at = placeIn(record, this.#events!.pathOf(event, fault.path));
     if (!isRule(code)) return invalid(code, at, message);
     const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;
-    const also = others.length > 0 ? `; the cause may be at ${lines}, where others wait` : '';
+    const also =
+      others.length > 0 ? `; the cause may be at ${lines}, where other servers are blocked` : '';
     const slip = this.#slips?.hint(event as RaftEvent, fault, record.line, isWhole);
     const hint = slip ?? this.judge!.hint(fault) + also;
     return { kind: 'broken', diagnostic: diagnosticOf(code, at, message, hint) };
@@ -234,7 +235,7 @@ function isOfLogger(line: object): boolean {
 }
 
 const FIRST_LINE =
-  'a trace begins with a line such as ' +
+  'start the trace with a header such as ' +
   '{"format":"sameview/replication-trace","version":1,"servers":["p0","p1","p2"]}';
 const wrongFormat = validator(
   { type: 'object', properties: { format: headerSchema.properties.format }, required: ['format'] },

@@ -34,9 +34,9 @@ interface OpenObject {
 }
 
 /**
- * Finds the records in the lines of a log: objects of JSON, one per line, spread over lines or in
- * an array; or the lines that a parser matches. It passes over other text and a cut-off end. It
- * refuses a damaged event elsewhere, since the events after it could not be judged without it.
+ * Splits a log into records: JSON objects (one per line, multi-line or in an array) or lines that a
+ * parser matches. Other text and a truncated last object are skipped. A damaged event anywhere else
+ * is an error, because later events may depend on it.
  */
 export class RecordCutter<Result> {
   #parsers: readonly RegExp[] = [];
@@ -161,7 +161,7 @@ export class RecordCutter<Result> {
     open.isCut = true;
     const start = afterSeparators(text, 0);
     if (this.#startOfObject(text, start) !== undefined) {
-      const hint = 'only the end of a log may be cut off; complete this event, or delete it';
+      const hint = 'complete or delete this event; only the last event may be cut off';
       return refused({ ...notJson(open).diagnostic, hint });
     }
     if (start < text.length) this.passed.addText(line);
@@ -194,9 +194,7 @@ function afterSeparators(text: string, from: number): number {
 
 function notJson({ text, at }: Pick<OpenObject, 'text' | 'at'>): Invalid {
   const json = locateJson(bytesOf(text.trimEnd()), at);
-  return json.kind === 'invalid'
-    ? json
-    : invalid('format.syntax', at, 'expected an object of JSON');
+  return json.kind === 'invalid' ? json : invalid('format.syntax', at, 'expected a JSON object');
 }
 
 const [QUOTE, BACKSLASH, OPEN, CLOSE] = [0x22, 0x5c, 0x7b, 0x7d];

@@ -43,5 +43,5 @@ export function early(code: TraceFault['code'], path: Path, message: string): Tr
 }
 
 export function unknownServer(name: string, path: Path): TraceFault {
-  return fault('trace.unknown-server', path, `there is no server ${quote(name)} in the header`);
+  return fault('trace.unknown-server', path, `server ${quote(name)} is not listed in the header`);
 }

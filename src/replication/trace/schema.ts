@@ -34,37 +34,38 @@ const header = {
       type: 'array',
       items: { type: 'string', minLength: 1 },
       minItems: 1,
-      description: 'Their names, in the order that breaks ties between ballots.',
+      description: 'The server names, in the order that breaks ties between ballots.',
     },
-    protocol: { enum: ['multi-paxos', 'raft'], description: 'Multi-Paxos where left out.' },
+    protocol: { enum: ['multi-paxos', 'raft'], description: 'Default: "multi-paxos".' },
     order: {
       enum: ['servers', 'received'],
       description:
-        'Left out, causes stand before their effects. "servers": only the lines of one server ' +
-        'stand in order. "received", for Multi-Paxos: messages are logged where they arrive.',
+        'By default, causes precede their effects. "servers": only the lines from each ' +
+        'server are in order. "received" (Multi-Paxos only): messages are logged on arrival.',
     },
     ...PAXOS_HEADER,
     ...RAFT_HEADER,
     mapping: {
       type: 'object',
-      description: 'How the log tells its events, if it was not written for this.',
+      description: 'Translates an existing log format into events.',
       properties: {
         parser: {
-          anyOf: [name.schema, list(name, 'The first that matches a line counts.').schema],
-          description: 'For a log in text: a regular expression whose groups are the fields.',
+          anyOf: [name.schema, list(name, 'The first matching expression is used.').schema],
+          description: 'For text logs: a regular expression with a named group for each field.',
         },
-        event: { type: 'string', description: 'The place of the name of an event.' },
+        event: { type: 'string', description: 'The field that holds the event name.' },
         events: {
           type: 'object',
           additionalProperties: { enum: Object.keys({ ...EVENT_FIELDS, ...RAFT_FIELDS }) },
-          description: 'What the log calls the events; lines with other names are passed over.',
+          description:
+            'Maps your event names to protocol events. Lines with other names are skipped.',
         },
         fields: {
           type: 'object',
           additionalProperties: { type: 'string' },
           description:
-            'Where the fields stand: "a", "a.b" for a field in a field, or "{a}.{b}" for both as ' +
-            'a text. A key such as "append.term" holds for one kind of event.',
+            'The source of each field: "a", "a.b" for a nested field, or a template such as ' +
+            '"{a}.{b}". A key such as "append.term" applies to one kind of event.',
         },
       },
       additionalProperties: false,
@@ -82,8 +83,8 @@ export const replicationTraceSchema = {
   $schema: DIALECT,
   title: 'sameview/replication-trace 1',
   description:
-    'A line of a trace, which is NDJSON: the header stands on the first line, and one ' +
-    'event on each line after it, in an order in which causes come before effects.',
+    'One line of an NDJSON trace. The first line is the header and each later line is an ' +
+    'event. Causes precede their effects.',
   type: 'object',
   if: { properties: { format: true }, required: ['format'] },
   // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema

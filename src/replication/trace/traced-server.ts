@@ -35,10 +35,10 @@ export class TracedServer {
   /** A server that is down can only recover. */
   actsWhileDown(event: string): TraceFault | undefined {
     if (!this.isDown || event === 'recover') return undefined;
-    const down = `but it is down since line ${this.crashedIn}`;
+    const down = `but it has been down since line ${this.crashedIn}`;
     return event === 'crash'
       ? fault('trace.crashed-twice', ['server'], `${this.name} crashes, ${down}`)
-      : fault('trace.crashed-acts', ['server'], `${this.name} has an event "${event}", ${down}`);
+      : fault('trace.crashed-acts', ['server'], `${this.name} logs "${event}", ${down}`);
   }
 
   hasCrashedSince(line: number): boolean {
@@ -47,11 +47,11 @@ export class TracedServer {
 
   /** Names an earlier line of this server in a message, and a crash since then. */
   when(line: number): string {
-    const crash = this.hasCrashedSince(line) ? `, before it crashed in line ${this.crashedIn}` : '';
+    const crash = this.hasCrashedSince(line) ? `, before it crashed on line ${this.crashedIn}` : '';
     return inLine(line) + crash;
   }
 }
 
 export function inLine(line: number): string {
-  return line === 0 ? 'at the start' : `in line ${line}`;
+  return line === 0 ? 'at the start' : `on line ${line}`;
 }

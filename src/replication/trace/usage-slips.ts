@@ -65,7 +65,7 @@ export class UsageSlips {
     const haveStarted = [...this.#seen].every((name) => this.#started.has(name));
     if (unused.length === 0 || !(isWhole || haveStarted)) return undefined;
     const { length } = unused;
-    const names = length > 5 ? `${length} servers of the header` : list(unused.map(visible));
+    const names = length > 5 ? `${length} servers in the header` : list(unused.map(visible));
     const absent = isWhole
       ? `never ${plural(length, 'appears', 'appear')} in the log`
       : 'did not start before this event';

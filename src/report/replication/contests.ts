@@ -7,7 +7,7 @@ import { columns } from '../table.js';
 /** The columns of the table, as shares of the horizon. */
 const TIMES = [0.1, 0.2, 0.3, 0.5, 1] as const;
 
-/** How soon leaders that pre-empt each other decide, for every way to try again. */
+/** A table of how quickly competing leaders decide under each retry strategy. */
 export function contestsText(
   all: readonly Contests[],
   { servers, leaders }: Cluster,
@@ -21,18 +21,18 @@ export function contestsText(
     return [backOff, ...shares, campaigns.toFixed(1), curve(contests, horizon)];
   });
   const trials = all[0]?.contests.length ?? 0;
-  return `${leaders} of ${servers} servers begin to lead within one message delay.
-How many of ${trials} trials have decided, by how many delays:
+  return `${leaders} of ${servers} servers start to campaign within one message delay.
+Share of ${trials} trials that have decided, by time in message delays:
 
 ${columns([head, ...rows])}
-impatient: a server that is pre-empted tries again at once;
-random back-off: after a random time, from a span that doubles with every try;
-leader lease: a server that has promised something to another waits 6 delays.
-On the right: the share decided, from 0 to ${horizon} delays.
+impatient: a pre-empted server retries immediately.
+random back-off: it waits a random time, from a range that doubles with each attempt.
+leader lease: a server waits 6 delays after making a promise to another server.
+The curves show the share of decided trials from 0 to ${horizon} delays.
 `;
 }
 
-/** The share decided, as it grows, in a line of blocks. */
+/** A sparkline of the share of decided trials over time. */
 function curve(contests: readonly Contest[], horizon: number): string {
   const blocks = ' ▁▂▃▄▅▆▇█';
   return Array.from(
@@ -66,7 +66,7 @@ export function contestPlot(all: readonly Contests[], horizon: number): Figure {
       text(
         { x: WIDTH / 2, y: height - 14 },
         'middle',
-        `The share of ${all[0]?.contests.length ?? 0} contests that are decided by then.`,
+        `Share of ${all[0]?.contests.length ?? 0} trials that have decided by each time.`,
         12,
         'note',
       ),

@@ -9,14 +9,14 @@ export function duelText(lasso: Lasso): string {
   const { cluster, start, prefix, loop, shift } = lasso;
   const lines = replayed(cluster, start.servers, [...prefix, ...loop]).lines(5);
   const [before, repeated] = [lines.slice(0, prefix.length), lines.slice(prefix.length)];
-  return `An infinite schedule: the prefix once, then the loop for ever. Every message is delivered,
-no server crashes, and nothing is ever chosen.
+  return `This schedule runs the prefix once and then repeats the loop forever.
+Every message is delivered and no server crashes, but no value is ever chosen.
 Prefix:
-${before.join('')}Loop, after which all is as before, except that every ballot is ${shift} higher:
+${before.join('')}Loop (returns to the same state, with every ballot ${shift} higher):
 ${repeated.join('')}
-FLP: no deterministic algorithm solves consensus in an asynchronous system if one process may
-crash. Paxos is always safe, so it cannot always be live: this schedule cannot be excluded. Random
-back-off or leader leases make it unlikely.
+By the FLP result, no deterministic algorithm solves consensus in an asynchronous system if
+one process may crash. Paxos is always safe, so it cannot always be live. Random back-off and
+leader leases make schedules like this one unlikely.
 
 ${renderPicture(duelPicture(lasso), { format: 'text' })}`;
 }

@@ -5,7 +5,7 @@ import type { Action } from '../../replication/protocol/step.js';
 import type { Exploration } from '../../replication/search/explore.js';
 import type { ScheduleTotals } from '../../replication/search/schedule.js';
 import type { Liveness } from '../../replication/search/stable-leader.js';
-import { count, grouped } from '../../text/count.js';
+import { count, grouped, groupedCount } from '../../text/count.js';
 import type { Style } from '../style.js';
 import { replayed, smallPicture } from './picture.js';
 import { instanceWords, SAFETY_WORDS, violationWords } from './words.js';
@@ -15,7 +15,7 @@ export type Violated = Exploration & {
   readonly outcome: Extract<Exploration['outcome'], { readonly kind: 'violated' }>;
 };
 
-/** Whether all states of an instance are safe; if not, a shortest run to one that is not. */
+/** The verdict of an exploration, followed by a shortest counterexample if there is one. */
 export function explorationText(exploration: Exploration, style: Style): string {
   const verdict = `${instanceText(exploration.instance)}${conclusion(exploration, style)}`;
   return isViolated(exploration) ? `${verdict}\n${counterexampleText(exploration)}` : verdict;
@@ -37,32 +37,32 @@ export function counterexampleName({ instance, outcome }: Violated): string {
 /** Which instance is explored, and which rule its servers break. */
 function instanceText(instance: Instance): string {
   const { broken } = instance.cluster;
-  const rule = broken ? `Broken on purpose: ${broken}, that is, ${BREAKABLE_RULES[broken]}.\n` : '';
-  return `Multi-Paxos: ${instanceWords(instance)}.\n${rule}\n`;
+  const rule = broken ? `Broken rule: ${broken} (${BREAKABLE_RULES[broken]}).\n` : '';
+  return `Multi-Paxos with ${instanceWords(instance)}.\n${rule}\n`;
 }
 
 function counterexampleText(exploration: Violated): string {
   const { instance, outcome } = exploration;
   const picture = smallPicture(counterexampleRun(exploration), counterexampleName(exploration));
-  return `A shortest run to it:\n${actionList(instance, outcome.actions)}${picture}`;
+  return `Counterexample:\n${actionList(instance, outcome.actions)}${picture}`;
 }
 
 function conclusion({ outcome, states, transitions, depth }: Exploration, style: Style): string {
-  const visited = `${grouped(states)} states, ${grouped(transitions)} transitions`;
+  const visited = `${grouped(states)} states and ${grouped(transitions)} transitions`;
   const distance = count(depth, 'action');
   if (outcome.kind === 'violated')
     return (
       `${style.bad('violated')}: ${violationWords(outcome.violation)}.\n` +
-      `Found after ${visited}; no violation is nearer than ${distance}.\n`
+      `Found after ${visited}. A shortest counterexample has ${distance}.\n`
     );
   if (outcome.kind === 'limit')
     return (
-      `${style.warning('incomplete')}: safe in the first ${visited}, up to ${distance} from the ` +
-      'start; there are more.\n'
+      `${style.warning('incomplete')}: reached the state limit without finding a violation.\n` +
+      `Checked ${visited}, to a depth of ${distance}.\n`
     );
   return (
-    `${style.good('safe')}: ${visited}, none further than ${distance} from the start: these ` +
-    `are all.\nIn each, ${SAFETY_WORDS}.\n`
+    `${style.good('safe')}: checked all ${visited}, to a depth of ${distance}.\n` +
+    `In every state, ${SAFETY_WORDS}.\n`
   );
 }
 
@@ -71,26 +71,23 @@ export function livenessText(liveness: Liveness, style: Style): string {
   const { instance, outcome, states, stable, ends } = liveness;
   const head = instanceText(instance);
   if (outcome.kind === 'violated')
-    return (
-      `${head}${style.bad('not even safe')}: a state can be reached in which safety is ` +
-      'violated.\n'
-    );
+    return `${head}${style.bad('not even safe')}: a reachable state violates safety.\n`;
   if (outcome.kind === 'limit')
-    return `${head}${style.warning('incomplete')}: there are more states than the limit allows.\n`;
+    return `${head}${style.warning('incomplete')}: reached the state limit.\n`;
   const found =
-    `Of ${grouped(states)} states, a leader is stable in ${grouped(stable)}: it has the last ` +
-    'ballot, and no server crashes any more.\n';
+    `In ${grouped(stable)} of ${grouped(states)} states, a leader is stable: it holds the last ` +
+    'ballot and no more servers crash.\n';
   if (outcome.kind === 'decides')
     return (
-      `${head}${found}${style.good('live')}: no delivery leads back to an earlier state, so ` +
-      `every fair schedule reaches one of the ${grouped(ends)} states where\nnothing is left to ` +
-      'deliver; in all of them, everything that was proposed is chosen, and every server has ' +
-      'executed it.\n'
+      `${head}${found}${style.good('live')}: a stable leader decides under every fair schedule.\n` +
+      `Each schedule ends in one of ${grouped(ends)} states where every proposal is chosen and ` +
+      'executed by all servers.\n'
     );
   const problem =
     outcome.kind === 'stuck'
-      ? `${style.bad('stuck')}: nothing is left to deliver, and not everything is decided:`
-      : `${style.bad('not live')}: deliveries can repeat for ever from the state after this:`;
+      ? `${style.bad('stuck')}: after these actions, no messages remain but some slots are ` +
+        'undecided:'
+      : `${style.bad('not live')}: after these actions, deliveries can repeat forever:`;
   return `${head}${found}${problem}\n${actionList(instance, outcome.actions)}`;
 }
 
@@ -106,11 +103,11 @@ export function schedulesText(
 ): string {
   const verdict =
     found === undefined
-      ? style.good('safe')
+      ? `${style.good('safe')}: no schedule violated safety`
       : `${style.bad('violated')} with seed ${found.seed}: ${violationWords(found.violation)}`;
   return (
-    `${verdict}: ${grouped(schedules)} random schedules with ${grouped(crashes)} crashes; ` +
-    `servers learned ${grouped(learned)} times what is chosen, and executed ` +
-    `${grouped(executed)} commands.\n`
+    `${verdict}.\nRan ${groupedCount(schedules, 'random schedule')} with ` +
+    `${groupedCount(crashes, 'crash', 'crashes')}. Servers learned ` +
+    `${groupedCount(learned, 'chosen value')} and executed ${groupedCount(executed, 'command')}.\n`
   );
 }

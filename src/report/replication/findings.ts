@@ -7,14 +7,10 @@ import { grouped } from '../../text/count.js';
 import type { Finding } from '../answer.js';
 import { SAFETY_WORDS, violationWords } from './words.js';
 
-/** What is judged: our own Multi-Paxos, perhaps with a rule that its servers break. */
+/** Findings refer to the built-in Multi-Paxos, possibly with one rule broken. */
 const SOURCE = 'Multi-Paxos';
 
-const LIMIT = diagnosticOf(
-  'replication.incomplete',
-  undefined,
-  'there are more states than the limit allows',
-);
+const LIMIT = diagnosticOf('replication.incomplete', undefined, 'reached the state limit');
 
 export function explorationFinding({ states, outcome }: Exploration): Finding {
   if (outcome.kind === 'holds') return safe(`all ${grouped(states)} states are safe`);
@@ -32,13 +28,13 @@ export function livenessFinding({ outcome }: Liveness): Finding {
     case 'decides':
       return { ...safe('a stable leader decides under every fair schedule'), verdict: 'live' };
     case 'violated':
-      return wrong(unsafe('a state can be reached in which safety is violated'));
+      return wrong(unsafe('a reachable state violates safety'));
     case 'limit':
       return wrong(LIMIT);
     case 'stuck':
-      return notLive('nothing is left to deliver, and not everything is decided');
+      return notLive('no messages remain but some slots are undecided');
     case 'cycle':
-      return notLive('deliveries can repeat for ever, and not everything is decided');
+      return notLive('deliveries can repeat forever while some slots are undecided');
   }
 }
 

@@ -78,15 +78,16 @@ class Narrator {
     this.#reports.set(id, { by: [id], votes: own.map((vote) => ({ ...vote, server: id })) });
     const known =
       chosen.length === 0
-        ? 'It knows no chosen value'
-        : `It knows what is chosen for ${ranges(chosen.map(({ slot }) => slot))}`;
+        ? 'It knows no chosen values'
+        : `It knows the chosen ${plural(chosen.length, 'value for slot', 'values for slots')} ` +
+          ranges(chosen.map(({ slot }) => slot));
     const done =
       machine.executed === 0
         ? 'has executed nothing'
-        : `has executed ${machine.executed === 1 ? '1' : `1–${machine.executed}`}`;
+        : `has executed ${machine.executed === 1 ? 'slot 1' : `slots 1–${machine.executed}`}`;
     return [
-      `p${id} wants to lead. ${known}, and ${done}.`,
-      `Phase 1 with ballot ${campaign.ballot}, in one message: ${slotsWords(campaign.slots)}.`,
+      `p${id} campaigns. ${known} and ${done}.`,
+      `Phase 1 with ballot ${campaign.ballot}: one message covers ${slotsWords(campaign.slots)}.`,
       `  p${id} itself ${votesWords(own)}.`,
     ];
   }
@@ -94,10 +95,10 @@ class Narrator {
   #answer(message: PaxosMessage, { events, sent }: Transition): readonly string[] {
     const { to, from } = message;
     const promise = sent.find((it) => it.kind === 'promise');
-    if (promise) return [`  p${to} promises, and ${votesWords(promise.votes)}.`];
+    if (promise) return [`  p${to} promises and ${votesWords(promise.votes)}.`];
     if (message.kind === 'prepare' || (message.kind === 'accept' && events.length === 0))
       return [
-        `  p${to} does not answer p${from}: it has promised ballot ${this.#servers[to]?.promised}.`,
+        `  p${to} ignores p${from} because it has promised ballot ${this.#servers[to]?.promised}.`,
       ];
     if (message.kind === 'promise') this.#note(message);
     return [];
@@ -116,7 +117,7 @@ class Narrator {
     const by = this.#reports.get(first.server)?.by ?? [];
     const isNew = this.#servers[first.server]?.leading?.phase !== 2;
     const promisers = list(by.map((p) => `p${p}`));
-    const head = `Phase 2: p${first.server} has the promises of ${promisers}, and proposes`;
+    const head = `Phase 2: p${first.server} has promises from ${promisers}, and proposes:`;
     return [
       ...(isNew ? [head] : []),
       ...proposals.map((it) => `  slot ${it.slot}: ${shortValue(it.value)}, ${this.#why(it)}`),
@@ -137,5 +138,5 @@ class Narrator {
 function choiceWords(it: PaxosEvent): readonly string[] {
   if (it.kind !== 'chosen' || it.ballot === undefined) return [];
   const accepted = `Slot ${it.slot}: a quorum has accepted ${shortValue(it.value)}`;
-  return [`${accepted}; p${it.server} knows that it is chosen, and tells the others.`];
+  return [`${accepted}, so it is chosen. p${it.server} tells the others.`];
 }

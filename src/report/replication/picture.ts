@@ -7,10 +7,10 @@ import type { Action } from '../../replication/protocol/step.js';
 import { renderPicture } from '../pictures/render.js';
 import { transitionWords } from './words.js';
 
-/** With more messages than this, a picture in characters is not worth its lines. */
+/** Maximum number of messages in a text diagram that accompanies a report. */
 const MAX_IN_TEXT = 24;
 
-/** A picture in characters to put below a text, if the run is small enough. */
+/** A text diagram to print below a report, or nothing if the run is too large. */
 export function smallPicture(run: Run, name: string): string {
   if (run.messages.length === 0 || run.messages.length > MAX_IN_TEXT) return '';
   return `\n${renderPicture(runPicture(run, name), { format: 'text' })}`;
@@ -22,8 +22,8 @@ export function runPicture(run: Run, name: string): Picture {
 }
 
 const LEGEND =
-  '1a, 1b: phase 1 and its answer; @2: ballot 2; 2a: phase 2, with slot and value; a box: ' +
-  'the server knows that it is chosen';
+  '1a, 1b: prepare and promise; @2: ballot 2; 2a: accept request, with slot and value; box: ' +
+  'the server learns the chosen value';
 
 /** Actions as a run, without the messages that are never received, and each action in a line. */
 export function replayed(cluster: Cluster, start: readonly Server[], actions: readonly Action[]) {

@@ -142,7 +142,7 @@ function eventWords(event: RaftEvent, { hasPersists }: RaftState): string {
     case 'persist':
       return `persists its log through entry ${event.index}`;
     case 'remove':
-      return `removes its entries from ${event.index} on`;
+      return `truncates its log from index ${event.index}`;
     case 'commit':
       return `commits through entry ${event.index}`;
     case 'execute':
@@ -158,6 +158,6 @@ function eventWords(event: RaftEvent, { hasPersists }: RaftState): string {
     case 'restore':
       return `loads a snapshot through entry ${event.index} into its state machine`;
     case 'reconfigure':
-      return `counts with the voters ${showVoters(voterSets(event.voters))}`;
+      return `changes its voters to ${showVoters(voterSets(event.voters))}`;
   }
 }

@@ -47,7 +47,7 @@ export const PAXOS_WORDS: SlotWords = {
   executed: 'executed',
 };
 
-/** The most tables of one picture. */
+/** Maximum number of tables in one figure. */
 export const MOST_TABLES = 200;
 
 /** The first step, and those after which the table looks different. */

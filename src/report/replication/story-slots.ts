@@ -65,7 +65,7 @@ function cellsOf(it: SafetyViolation): SlotStep['broken'] {
 export function standingWords({ isUp, promised, leading }: Server): string {
   const promise = `promised ${promised || 'nothing'}`;
   if (!isUp) return `down, ${promise}`;
-  return leading === undefined ? promise : `leads with ${leading.ballot}`;
+  return leading === undefined ? promise : `leads ballot ${leading.ballot}`;
 }
 
 /** A server that has learned what is chosen does not need its own vote any more. */
@@ -167,9 +167,9 @@ function caption(stage: Stage, events: readonly PaxosEvent[]): string {
   if (first.kind === 'campaign') return `Phase 1 for ${slotsWords(first.slots)}`;
   const numbers = sorted(events.flatMap((it) => ('slot' in it ? [it.slot] : [])));
   const slots = `${plural(numbers.length, 'slot')} ${ranges(numbers)}`;
-  if (stage === 'reported') return `Phase 2 for ${slots}: what was reported`;
+  if (stage === 'reported') return `Phase 2 for ${slots}: reported values`;
   if (stage === 'gap') return `Phase 2 for ${slots}: no-ops fill the gaps`;
-  if (stage === 'command') return `Phase 2 for ${slots}: commands of clients`;
+  if (stage === 'command') return `Phase 2 for ${slots}: client commands`;
   return `${stage === 'news' ? 'Learned' : 'Executed'}: ${slots}`;
 }
 

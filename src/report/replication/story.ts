@@ -46,7 +46,7 @@ function outcomeWords(servers: readonly Server[]): string {
     const words = values === 'any' ? 'any value' : list(values.map(shortValue), 'or');
     return `    slot ${slot}: ${values.length === 1 ? 'only ' : ''}${words}\n`;
   });
-  return `  What can still be chosen:\n${lines.join('')}    later slots: any value\n`;
+  return `  Values that can still be chosen:\n${lines.join('')}    later slots: any value\n`;
 }
 
 function stepByStep(story: Story, { events }: StoryOutcome, style: Style): string {
@@ -63,7 +63,7 @@ function stepByStep(story: Story, { events }: StoryOutcome, style: Style): strin
 function verdict({ violation, underway }: StoryOutcome, style: Style): string {
   if (violation !== undefined) return `${style.bad('violated')}: ${violationWords(violation)}.\n`;
   const messages = `${count(underway.length, 'message')} ${plural(underway.length, 'is', 'are')}`;
-  const rest = underway.length === 0 ? '' : ` ${messages} still underway.`;
+  const rest = underway.length === 0 ? '' : ` ${messages} still in transit.`;
   return `${style.good('safe')} so far: ${SAFETY_WORDS}.${rest}\n`;
 }
 
@@ -74,7 +74,7 @@ function machineWords({ servers }: StoryOutcome): string {
     const state = Object.entries(machine.store).map(([key, value]) => `${key}=${value}`);
     const words =
       `${count(machine.executed, 'slot')} executed; ` +
-      `${state.length === 0 ? 'nothing is stored' : `stored: ${state.join(' ')}`}`;
+      `${state.length === 0 ? 'state is empty' : `state: ${state.join(' ')}`}`;
     addToGroup(groups, words, id);
   }
   return [...groups]

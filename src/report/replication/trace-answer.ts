@@ -8,7 +8,7 @@ import type { Answer, Finding } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 
-/** The verdict on a recorded trace; `file` is where the trace stands. */
+/** The verdict on a recorded trace. `file` names the trace in diagnostics. */
 export function traceAnswer(file: string, verdict: TraceVerdict): Answer {
   return {
     outcome: OUTCOMES[verdict.kind],
@@ -32,18 +32,16 @@ function textOf(file: string, verdict: TraceVerdict, style: Style): string {
   if (verdict.kind === 'incomplete')
     return `${diagnostic}\n${style.warning('incomplete')}: nothing was checked.\n`;
   if (verdict.kind === 'invalid')
-    return `${diagnostic}\n${style.bad('not a trace')}: nothing was judged.\n`;
+    return `${diagnostic}\n${style.bad('not a trace')}: no events were checked.\n`;
   const { summary, remarks = [] } = verdict;
   return [diagnostic, `${style.bad('rejected')}: ${before(summary)}.`, ...remarks, ''].join('\n');
 }
 
 function before(summary: TraceSummary | undefined): string {
-  if (summary === undefined) return 'no event was judged';
+  if (summary === undefined) return 'no events were checked';
   const { events } = summary;
-  if (events === 0) return 'this is the first event';
-  return events === 1
-    ? 'the one event before it keeps the rules'
-    : `the ${grouped(events)} events before it keep the rules`;
+  if (events === 0) return 'the first event violates a rule';
+  return `event ${grouped(events + 1)} violates a rule`;
 }
 
 function findingOf(source: string, verdict: TraceVerdict): Finding {
@@ -63,7 +61,7 @@ function dataOf(file: string, verdict: TraceVerdict): object {
   };
 }
 
-/** The most servers that are listed one by one. */
+/** Maximum number of servers that are listed individually. */
 const MANY = 9;
 
 /** What an accepted trace shows, one sentence per line. */
@@ -73,7 +71,7 @@ export function traceConclusion(verdict: TraceVerdict & { kind: 'accepted' }): r
   if (passedOver === 0) return shown;
   const lines = groupedCount(passedOver, 'line');
   const such = passedNames.length === 0 ? '' : `, such as ${list(passedNames.map(quote))}`;
-  return [...shown, `Passed over: ${lines} with names that are not in the mapping${such}.`];
+  return [...shown, `Skipped ${lines} with unmapped event names${such}.`];
 }
 
 const WORDS = {
@@ -82,14 +80,14 @@ const WORDS = {
     ballot: 'ballot',
     slot: 'slot',
     chosen: ['slot has a chosen value', 'slots have a chosen value'],
-    safety: 'no slot of this trace has two chosen, learned or executed values',
+    safety: 'No slot has conflicting values',
   },
   raft: {
     protocol: 'Raft',
     ballot: 'term',
     slot: 'index',
     chosen: ['entry is committed', 'entries are committed'],
-    safety: 'no index of this trace has two committed entries or two executed commands',
+    safety: 'No index has conflicting committed entries or executed commands',
   },
 } as const;
 
@@ -97,17 +95,17 @@ function conclusion(summary: TraceSummary): readonly string[] {
   const { servers, events, ballots, protocol: key = 'paxos' } = summary;
   const { protocol, ballot, slot, chosen, safety } = WORDS[key];
   return [
-    `${groupedCount(events, 'event')} of ${groupedCount(servers, 'server')} in ` +
-      `${groupedCount(ballots, ballot)} ${plural(events, 'keeps', 'keep')} ` +
-      `the rules of ${protocol}.`,
+    `${groupedCount(events, 'event')} from ${groupedCount(servers, 'server')} in ` +
+      `${groupedCount(ballots, ballot)} ${plural(events, 'follows', 'follow')} ` +
+      `the ${protocol} rules.`,
     `${groupedCount(summary.chosen, chosen[0], chosen[1])}; ${execution(summary, slot)}.`,
-    `So ${safety}. This says nothing about other runs of the same system.`,
+    `${safety} in this log. Other runs may still fail.`,
   ];
 }
 
 function execution({ executed, firstSlot, protocol }: TraceSummary, word: string): string {
   const busy = executed.filter(({ slot }) => slot >= firstSlot);
-  if (busy.length === 0) return protocol ? 'the log tells no execution' : 'no server executes one';
+  if (busy.length === 0) return protocol ? 'no executions are logged' : 'nothing is executed';
   const furthest = Math.max(...busy.map(({ slot }) => slot));
   if (executed.length > 1 && executed.every(({ slot }) => slot === furthest))
     return `all servers execute through ${word} ${furthest}`;

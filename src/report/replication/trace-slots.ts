@@ -14,11 +14,11 @@ import { traceEventWords } from './words.js';
 /** How the logs of the servers change in a trace of either protocol. */
 export function traceSlots(trace: RecordedTrace): SlotHistory {
   return trace.raft
-    ? raftSlots(trace.raft, trace.verdict, 'A log of Raft')
-    : loggedSlots(trace, 'A log of Multi-Paxos');
+    ? raftSlots(trace.raft, trace.verdict, 'Raft log')
+    : loggedSlots(trace, 'Paxos trace');
 }
 
-/** The slots after each event of a log of Multi-Paxos, and after the one that breaks a rule. */
+/** The slots after each event of a Paxos trace, including the event that violates a rule. */
 function loggedSlots({ run, steps, wrong }: RecordedTrace, title: string): SlotHistory {
   const { names } = run;
   const logs = new LoggedServers(names.length);
@@ -81,5 +81,5 @@ class LoggedServers {
 function standingAfter(event: TraceEvent): string | undefined {
   if (event.event === 'promise') return `promised ${event.ballot}`;
   if (event.event === 'crash') return 'down';
-  return event.event === 'recover' ? 'up again' : undefined;
+  return event.event === 'recover' ? 'recovered' : undefined;
 }

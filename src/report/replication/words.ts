@@ -23,13 +23,13 @@ export function ranges(slots: readonly number[]): string {
 
 /** The slots of a phase-1 message. */
 export function slotsWords({ listed, onward }: Slots): string {
-  if (listed.length === 0) return `all slots from ${onward} on`;
-  return `${plural(listed.length, 'slot')} ${listed.join(', ')} and all from ${onward} on`;
+  if (listed.length === 0) return `slots ${onward} and above`;
+  return `${plural(listed.length, 'slot')} ${listed.join(', ')}, and ${onward} and above`;
 }
 
 /** What an acceptor has accepted in the slots of a promise. */
 export function votesWords(votes: readonly Vote[]): string {
-  if (votes.length === 0) return 'has accepted nothing there';
+  if (votes.length === 0) return 'has accepted nothing';
   const words = votes.map(
     ({ slot, ballot, value }) => `${shortValue(value)} for slot ${slot} (ballot ${ballot})`,
   );
@@ -37,8 +37,8 @@ export function votesWords(votes: readonly Vote[]): string {
 }
 
 export function reasonWords(why: ProposalReason): string {
-  if (why.kind === 'reported') return `accepted before with ballot ${why.ballot}`;
-  return why.kind === 'gap' ? 'to fill the gap' : 'the next command of a client';
+  if (why.kind === 'reported') return `previously accepted in ballot ${why.ballot}`;
+  return why.kind === 'gap' ? 'to fill the gap' : 'the next client command';
 }
 
 /** An event of a story in one line. */
@@ -55,7 +55,7 @@ export function transitionWords(action: Action, { events, sent }: Transition): s
   const cause = `p${serverOf(action)} ${actionWords(action)}`;
   const effect = [...effects, ...reports];
   if (action.kind === 'crash' || action.kind === 'recover') return cause;
-  if (effect.length === 0) return `${cause}${action.kind === 'deliver' ? ': nothing follows' : ''}`;
+  if (effect.length === 0) return `${cause}${action.kind === 'deliver' ? ': no effect' : ''}`;
   return `${cause}: ${effect.join('; ')}`;
 }
 
@@ -72,21 +72,21 @@ function actionWords(action: Action): string {
     case 'deliver':
       return `receives "${messageLabel(action.message)}" from p${action.message.from}`;
     case 'campaign':
-      return 'wants to lead';
+      return 'campaigns';
     case 'request':
       return `receives the request ${formatValue(action.command)}`;
     case 'resend':
-      return 'repeats unanswered messages and chosen values';
+      return 'resends unanswered messages and chosen values';
     case 'stop-waiting':
       return 'stops waiting for promises';
     case 'crash':
       return 'crashes';
     case 'recover':
-      return 'recovers from its stable storage';
+      return 'recovers from stable storage';
   }
 }
 
-/** The words of a log, with what only a simulation knows. */
+/** Describes an event as a trace would, adding details that only a simulation has. */
 function effectWords(it: PaxosEvent): string {
   if (it.kind === 'chosen')
     return it.ballot === undefined
@@ -101,37 +101,36 @@ export function violationWords(violation: SafetyViolation): string {
   switch (violation.kind) {
     case 'agreement': {
       const [[p, q], [a, b]] = [violation.servers, violation.values.map(shortValue)];
-      return `agreement: for slot ${violation.slot}, p${p} takes ${a} as chosen, and p${q} ${b}`;
+      return `agreement: for slot ${violation.slot}, p${p} learns ${a} but p${q} learns ${b}`;
     }
     case 'validity':
       return (
-        `validity: p${violation.server} takes ${shortValue(violation.value)} as chosen for slot ` +
-        `${violation.slot}, which no client has asked for`
+        `validity: p${violation.server} learns ${shortValue(violation.value)} for slot ` +
+        `${violation.slot}, which no client requested`
       );
     case 'order':
       return (
-        `execution in order: p${violation.server} has executed slot ${violation.executed}, ` +
-        `and does not know what is chosen for slot ${violation.missing}`
+        `execution order: p${violation.server} executes slot ${violation.executed} ` +
+        `before learning the value for slot ${violation.missing}`
       );
   }
 }
 
 /** What holds in a state that violates nothing. */
 export const SAFETY_WORDS =
-  'servers agree on every slot, every chosen command is a request of a client, and commands are ' +
-  'executed in order';
+  'servers agree on every slot, choose only client requests, and execute them in order';
 
 /** The size of an instance, and what the network may do. */
 export function instanceWords({ cluster, ballots, crashes, commands }: Instance): string {
   const { servers, leaders, slots, fill } = cluster;
   const parts = [
-    count(servers, 'server'),
-    `${leaders} of them may lead, with ${count(commands, 'command')} each`,
-    `${count(slots, 'slot')}, gaps filled by ${fill === 'no-op' ? 'no-ops' : 'commands'}`,
+    `${count(servers, 'server')} (${count(leaders, 'leader')}, ${count(commands, 'command')} each)`,
+    count(slots, 'slot'),
     count(ballots, 'ballot'),
-    crashes === 0 ? 'no server crashes' : `at most ${count(crashes, 'restart')} after a crash`,
+    crashes === 0 ? 'no crashes' : `up to ${count(crashes, 'restart')}`,
   ];
-  return `${parts.join('; ')}; messages may be late, lost, duplicated and reordered`;
+  const gaps = `Gaps are filled with ${fill === 'no-op' ? 'no-ops' : 'commands'}`;
+  return `${list(parts)}.\n${gaps}. Messages may be delayed, lost, duplicated or reordered`;
 }
 
 /** An event of a trace in a few words. */
@@ -162,10 +161,10 @@ function eventWords(event: TraceEvent, name: (value: TraceValue) => string): str
     case 'install':
       return `installs a snapshot up to${slot}`;
     case 'snapshot':
-      return `keeps a snapshot up to${slot}`;
+      return `takes a snapshot up to${slot}`;
     case 'reconfigure':
-      return `other servers vote from${slot} on`;
+      return `the acceptors change at${slot}`;
     case 'truncate':
-      return `the trace says no more about slots up to ${event.slot}`;
+      return `the trace is truncated through slot ${event.slot}`;
   }
 }

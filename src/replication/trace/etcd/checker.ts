@@ -17,7 +17,7 @@ export function etcdJudge(header: TraceHeader, history?: RaftHistory): TraceJudg
   return {
     ...judge,
     order: new WhenReady(judge.order, checker),
-    unchecked: [...judge.unchecked, 'Not checked in a trace of etcd: commands and executions.'],
+    unchecked: [...judge.unchecked, 'Not checked in an etcd trace: commands and executions.'],
   };
 }
 
@@ -132,7 +132,7 @@ class EtcdChecker {
     for (const other of [...told.conf.flat(), told.msg?.to ?? name]) state.join(other);
     const server = state.join(name);
     if (state.servers.size > MAX_SERVERS)
-      return fault('trace.servers', [], `there are at most ${MAX_SERVERS} servers`);
+      return fault('trace.servers', [], `a trace can have at most ${MAX_SERVERS} servers`);
     const own = this.#durabilityOf(server);
     if (told.name === 'InitState') {
       const event = own.restart(told.log, line);
@@ -185,7 +185,7 @@ class EtcdChecker {
     }
     const { index } = this.#checker.state.root;
     if (log > index && !name.startsWith('Send')) {
-      const message = `${nid} starts with ${log} entries, the first candidate with ${index}; `;
+      const message = `${nid} starts with ${log} entries, but the first candidate has ${index}; `;
       return fault('trace.start', [], message + FROM_THE_START);
     }
     this.#active.add(nid);
@@ -193,7 +193,7 @@ class EtcdChecker {
   }
 }
 
-const FROM_THE_START = 'the trace must have all servers, from the start of the cluster on';
+const FROM_THE_START = 'the trace must cover all servers from cluster startup';
 
 function isSetup({ name }: EtcdEvent): boolean {
   return ['InitState', 'BecomeFollower', 'ApplyConfChange', 'Ready'].includes(name);

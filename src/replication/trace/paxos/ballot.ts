@@ -70,11 +70,11 @@ export class BallotTable {
       return wrong('trace.unknown-server', 'belongs to a server that is not in the header');
     const [other = name] = this.known.keys();
     if (typeof other !== typeof name) {
-      const why = `is written in another way than ballot ${other} before it`;
+      const why = `has a different format from the earlier ballot ${other}`;
       return wrong('trace.ballot-kind', `${why}, so they cannot be compared`);
     }
     if (this.#first !== undefined && ballot.isBelow(this.#first)) {
-      const why = `is below ballot ${this.#first.name}, which the header calls the first`;
+      const why = `is below ballot ${this.#first.name}, the "firstBallot" in the header`;
       return wrong('trace.ballot-below-first', why);
     }
     this.known.set(name, ballot);

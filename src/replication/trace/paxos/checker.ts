@@ -24,7 +24,7 @@ export class TraceChecker {
   /** `headerFault` must accept the header. */
   constructor(header: TraceHeader) {
     if (header.protocol === 'raft')
-      throw new TypeError('TraceChecker is for Multi-Paxos; checkTrace checks a trace of Raft');
+      throw new TypeError('TraceChecker is for Multi-Paxos; use checkTrace for Raft logs');
     this.#state = new TraceState(header);
   }
 
@@ -93,7 +93,7 @@ function checkServer(at: PaxosContext, event: TraceEvent): TraceFault | undefine
     case 'snapshot':
       return checkSnapshot(at.server, event.slot);
     default:
-      return fault('trace.protocol', ['event'], 'this is not an event of Multi-Paxos');
+      return fault('trace.protocol', ['event'], 'this is not a Multi-Paxos event');
   }
 }
 
@@ -121,8 +121,8 @@ function notAgreed(state: TraceState, slot: number, command: number): TraceFault
   const message = !isSlot
     ? beforeFirst(state, command, []).message
     : command < slot
-      ? `nothing is chosen yet in slot ${command}, which is to say who votes from slot ${slot} on`
-      : `the command in slot ${command} cannot say who votes in slot ${slot}`;
+      ? `the acceptors change at slot ${slot}, but the command in slot ${command} is not chosen yet`
+      : `the command in slot ${command} cannot change the acceptors for slot ${slot}`;
   return fault('trace.reconfigured-unchosen', ['command'], message);
 }
 
@@ -131,7 +131,8 @@ function tooLate({ proposed, configurations }: TraceState, slot: number): TraceF
   if (slot > proposed && slot > from) return undefined;
   const message =
     slot > proposed
-      ? `the voters from slot ${from} on were already changed`
-      : `others vote from slot ${slot} on, but a value was already proposed in slot ${proposed}`;
+      ? `the acceptors have already been changed at slot ${from}`
+      : `the acceptors change at slot ${slot}, but a value was already proposed in slot ` +
+        `${proposed}`;
   return fault('trace.reconfigured-late', ['slot'], message);
 }

@@ -22,7 +22,7 @@ export function checkChosen(at: PaxosContext, event: ChosenEvent): TraceFault | 
   if ('code' in slot) return slot;
   const candidates = slot.proposing(event.value, ballot);
   if (candidates.some((it) => it.isChosen)) return undefined;
-  const words = `${server.name} takes ${showValue(event.value)} as chosen in slot ${event.slot}`;
+  const words = `${server.name} learns ${showValue(event.value)} for slot ${event.slot}`;
   if (slot.chosen !== undefined && !sameTraceValue(slot.chosen.value, event.value)) {
     const message = `${words}, but ${choice(slot)}, in ballot ${slot.chosen.ballot.name}`;
     return fault('trace.chosen-differs', ['value'], message);
@@ -33,7 +33,7 @@ export function checkChosen(at: PaxosContext, event: ChosenEvent): TraceFault | 
 }
 
 function choice({ chosen, chosenIn }: SlotRecord): string {
-  return `${showValue(chosen!.value)} was chosen in line ${chosenIn}`;
+  return `${showValue(chosen!.value)} was chosen on line ${chosenIn}`;
 }
 
 /** Which servers have accepted these proposals, and how many are needed. */
@@ -66,11 +66,15 @@ function isOutOfOrder({ state, server, event }: Executing): TraceFault | undefin
   const { name, executed, executedIn } = server;
   if (event.slot === executed + 1) return undefined;
   const done =
-    executed < state.firstSlot ? 'nothing yet' : `through slot ${executed} in line ${executedIn}`;
+    executed < state.firstSlot ? 'nothing yet' : `through slot ${executed} on line ${executedIn}`;
   const message = `${name} executes slot ${event.slot}, but it has executed ${done}`;
   return event.slot <= executed
     ? fault('trace.executed-twice', ['slot'], message)
-    : fault('trace.execute-past-gap', ['slot'], `${message}: slot ${executed + 1} comes next`);
+    : fault(
+        'trace.execute-past-gap',
+        ['slot'],
+        `${message}, so slot ${executed + 1} must come next`,
+      );
 }
 
 function isNotChosen({ state, server, event, slot }: Executing): TraceFault | undefined {
@@ -88,7 +92,7 @@ function checkOnce({ state, line, event, slot }: Executing): TraceFault | undefi
   if (slot.isApplied !== undefined) {
     const message = butItWas(
       event,
-      `${skipped ? 'applied' : 'skipped'} in line ${slot.executedIn}`,
+      `${skipped ? 'applied' : 'skipped'} on line ${slot.executedIn}`,
     );
     return fault('trace.execution-diverges', [skipped ? 'skipped' : 'slot'], message);
   }
@@ -149,7 +153,7 @@ export function checkInstall(at: PaxosContext, slot: number): TraceFault | undef
 export function checkSnapshot(server: ServerRecord, slot: number): TraceFault | undefined {
   if (slot > server.executed) {
     const message =
-      `${server.name} keeps only the state after slot ${slot}, but it has executed through ` +
+      `${server.name} takes a snapshot through slot ${slot}, but it has executed only through ` +
       `slot ${server.executed}`;
     return fault('trace.snapshot-unexecuted', ['slot'], message);
   }
@@ -171,6 +175,6 @@ function unexecuted(state: TraceState, words: string): TraceFault {
   const who =
     state.executed < state.firstSlot
       ? 'no server has executed anything yet'
-      : `no server has executed more than slot ${state.executed}`;
+      : `no server has executed past slot ${state.executed}`;
   return early('trace.snapshot-unexecuted', ['slot'], `${words}, but ${who}`);
 }

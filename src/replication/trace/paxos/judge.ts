@@ -15,7 +15,7 @@ import { fault, type TraceFault } from '../rule.js';
 import { TraceChecker } from './checker.js';
 import { TRACE_RULES } from './reasons.js';
 
-/** Judges a log of Multi-Paxos. `kept` collects each event that keeps the rules. */
+/** Checks a Paxos trace. `kept` collects the events that follow the rules. */
 export function paxosJudge(header: TraceHeader, kept?: TraceEvent[]): TraceJudge<TraceEvent> {
   const checker = new TraceChecker(header);
   const check: CheckEvent<TraceEvent> = (event, line) => {
@@ -47,15 +47,14 @@ const OF_ORDER: readonly string[] = [
 ] satisfies (keyof typeof TRACE_RULES)[];
 
 const UNCHECKED_IF_RECEIVED =
-  'Not checked with "order":"received": when a server has sent a message (' +
+  'Not checked with "order":"received": the order in which a server sends messages (' +
   `${OF_ORDER.map((code) => code.slice('trace.'.length)).join(', ')}), ` +
   'and whether it acts too early.';
 
 function advice({ order }: TraceHeader, { code, isEarly }: TraceFault): string {
   const isOfMerging = order === undefined && (isEarly || code.includes('-before-'));
   const isOfArrival = order !== 'received' && OF_ORDER.includes(code);
-  const ifReceived =
-    '; if messages are logged where they arrive, write "order":"received" in the header';
+  const ifReceived = '; if messages are logged on arrival, add "order":"received" to the header';
   return (isOfMerging ? IF_MERGED : '') + (isOfArrival ? ifReceived : '');
 }
 
@@ -74,7 +73,7 @@ function reordering(
     add({ event, record }) {
       if ('server' in event && !(isReceived && event.event === 'snapshot'))
         return inner.add({ event, record });
-      const message = `a log with "order":"${order}" cannot have the event "${event.event}"`;
+      const message = `a log with "order":"${order}" cannot contain "${event.event}" events`;
       return { event, record, fault: fault('trace.order', ['event'], message) };
     },
   };
@@ -154,7 +153,7 @@ class AsReceived implements EventOrder<TraceEvent> {
     }
     if (first === undefined || waiting.length === messages.length) return first;
     if (passes > 1) return this.#checkBallot(waiting, passes - 1);
-    const message = `more than ${MOST_PASSES} promises of this ballot rest on each other`;
+    const message = `more than ${MOST_PASSES} promises for this ballot depend on each other`;
     return { ...first, fault: { code: 'trace.order', path: [], message } };
   }
 

@@ -31,7 +31,8 @@ export function claimBallot(at: PaxosContext, ballot: BallotRecord): TraceFault 
   ballot.owner ??= server.place;
   ballot.usedIn ||= line;
   if (ballot.owner === server.place) return undefined;
-  const message = `${server.name} uses ballot ${ballot.name} of ${state.names[ballot.owner]}`;
+  const owner = state.names[ballot.owner];
+  const message = `${server.name} uses ballot ${ballot.name}, which belongs to ${owner}`;
   return fault('trace.ballot-of-another', ['ballot'], message);
 }
 
@@ -39,20 +40,20 @@ function beginsLate({ state, server }: PaxosContext, ballot: BallotRecord): Trac
   const { begun } = server;
   const words = `${server.name} begins ballot ${ballot.name}`;
   if (begun !== undefined && ballot.isBelow(begun)) {
-    const message = `${words}, but it has begun ballot ${begun.name} in line ${begun.begunIn}`;
+    const message = `${words}, but it began ballot ${begun.name} on line ${begun.begunIn}`;
     return fault('trace.ballot-not-higher', ['ballot'], message);
   }
   const answer = [...ballot.promises].find(([place]) => place !== server.place);
   if (answer === undefined || !state.isOrdered) return undefined;
   const [other, { line }] = answer;
-  const message = `${words} only here, but ${state.names[other]} promised it in line ${line}`;
+  const message = `${words}, but ${state.names[other]} already promised it on line ${line}`;
   return fault('trace.promise-before-prepare', ['ballot'], message);
 }
 
 function reuses({ state, server }: PaxosContext, ballot: BallotRecord): TraceFault | undefined {
   if (state.areProposersStable || !server.hasCrashedSince(ballot.begunIn)) return undefined;
   const message =
-    `${server.name} began ballot ${ballot.name} in line ${ballot.begunIn}, crashed in line ` +
+    `${server.name} began ballot ${ballot.name} on line ${ballot.begunIn}, crashed on line ` +
     `${server.crashedIn}, and begins it again`;
   return fault('trace.ballot-reused', ['ballot'], message);
 }
@@ -104,12 +105,12 @@ function checkReport(at: Promising, report: ReportedProposal, i: number): TraceF
   const words = () => `${server.name} reports that it accepted ${showVote(value, ballot, slot)}`;
   const accepted = state.slots.get(slot)?.find(ballot);
   if (!accepted?.mayBeKnownTo(server.place)) {
-    const message = `${words()}, but it did not accept anything in that ballot there`;
+    const message = `${words()}, but it accepted nothing for that slot in that ballot`;
     return early('trace.promise-reports-unaccepted', ['accepted', i, 'ballot'], message);
   }
   if (!sameTraceValue(accepted.value, value)) {
     const line = accepted.acceptedIn[server.place] || accepted.line;
-    const message = `${words()}, but it was ${showValue(accepted.value)} in line ${line}`;
+    const message = `${words()}, but it was ${showValue(accepted.value)} on line ${line}`;
     return fault('trace.promise-reports-unaccepted', ['accepted', i, 'value'], message);
   }
   if (reported.get(slot)?.isBelow(ballot) ?? true) reported.set(slot, ballot);
@@ -132,13 +133,13 @@ function ignoresVote(at: Promising, number: number): TraceFault | undefined {
   if (highest !== undefined && ballot.isBelow(highest.ballot)) {
     const message =
       `${name} promises ballot ${ballot.name}, but it accepted ` +
-      `${showVote(highest.value, highest.ballot, number)} in line ${highest.acceptedIn[place]}`;
+      `${showVote(highest.value, highest.ballot, number)} on line ${highest.acceptedIn[place]}`;
     return fault('trace.promise-not-higher', ['ballot'], message);
   }
   const due = number > server.snapshot ? slot?.acceptedBy(place, ballot) : undefined;
   const reported = at.reported.get(number);
   if (due === undefined || (reported && !reported.isBelow(due.ballot))) return undefined;
-  const hides = reported ? `reports ballot ${reported.name}, and not` : 'does not report';
+  const hides = reported ? `reports ballot ${reported.name} but not` : 'does not report';
   const how = `${hides} that it accepted ${showVote(due.value, due.ballot, number)}`;
   const line = due.acceptedIn[place]!;
   return server.contradicts(line, 'trace.promise-hides-accepted', 'accepted', how);

@@ -77,7 +77,7 @@ function goesOnAfterCrash(at: Voting): TraceFault | undefined {
   const promisedIn = state.isOrdered ? [...ballot.promises.values()].map(({ line }) => line) : [];
   if (!server.hasCrashedSince(Math.min(ballot.usedIn, ...promisedIn))) return undefined;
   const message =
-    `${words(at)}, but this ballot is from before its crash in line ${server.crashedIn}, and the ` +
+    `${words(at)}, but this ballot predates its crash on line ${server.crashedIn}, and the ` +
     'header does not say that proposers have stable storage';
   return fault('trace.ballot-reused', ['ballot'], message);
 }
@@ -99,7 +99,7 @@ function isOutdated({ server, event, ballot, slot }: Voting): TraceFault | undef
 
 function differs(at: Voting, { value, line }: ProposalRecord): TraceFault | undefined {
   if (sameTraceValue(value, at.event.value)) return undefined;
-  const why = `the value of this ballot is ${showValue(value)} in line ${line}`;
+  const why = `this ballot already has the value ${showValue(value)} on line ${line}`;
   return fault('trace.two-values-in-ballot', ['value'], `${words(at)}, but ${why}`);
 }
 
@@ -109,8 +109,8 @@ function isTooLate(at: Voting, { proposedIn, acceptedIn }: ProposalRecord): Trac
   if (!at.state.isOrdered) return goesOnAfterCrash(at);
   const other = acceptedIn.findIndex((line, place) => line > 0 && place !== at.server.place);
   if (other < 0) return undefined;
-  const why = `${at.state.names[other]} accepted it in line ${acceptedIn[other]}`;
-  return fault('trace.accept-before-propose', ['ballot'], `${words(at)} only here, but ${why}`);
+  const why = `${at.state.names[other]} already accepted it on line ${acceptedIn[other]}`;
+  return fault('trace.accept-before-propose', ['ballot'], `${words(at)}, but ${why}`);
 }
 
 /** A proposal names the promise of a server that has not made it. */
@@ -120,7 +120,7 @@ function namesOutsider(at: Voting, names: readonly string[] = []): TraceFault | 
   if (unknown >= 0) return unknownServer(names[unknown]!, ['promises', unknown]);
   const outsider = names.find((name) => !hasPromised(at, servers.get(name)!.place));
   if (outsider === undefined) return undefined;
-  const why = `names the promise of ${outsider}, which has not promised that ballot for the slot`;
+  const why = `cites a promise from ${outsider}, which has not promised that ballot for the slot`;
   return early('trace.propose-without-quorum', ['promises'], `${words(at)} and ${why}`);
 }
 
@@ -158,7 +158,7 @@ function whyUnsafe(at: Voting, members?: readonly string[]): TraceFault | undefi
   const by = promised[reports.indexOf(highest)]!;
   const message =
     `${words(at)}, but the highest ballot reported to it is ${highest.ballot.name}: ` +
-    `${state.names[by]} accepted ${showValue(highest.value)} in line ${highest.acceptedIn[by]}`;
+    `${state.names[by]} accepted ${showValue(highest.value)} on line ${highest.acceptedIn[by]}`;
   return early('trace.propose-not-highest', ['value'], message);
 }
 

@@ -44,6 +44,6 @@ export function doMeet({ weights, promises, accepts }: Voters): boolean {
 /** How large a quorum is, for a message. */
 export function quorumWords({ weights }: Voters, size: number): string {
   return weights.some((weight) => weight > 1)
-    ? `a quorum has weight ${size}`
-    : `a quorum is ${size}`;
+    ? `a quorum needs weight ${size}`
+    : `a quorum needs ${size}`;
 }

@@ -15,7 +15,7 @@ export class ServerRecord extends TracedServer {
 
   lacksRole(role: 'proposer' | 'acceptor'): TraceFault | undefined {
     if (this.roles[role]) return undefined;
-    const message = `${this.name} acts as ${role}, but the header does not call it one`;
+    const message = `${this.name} acts as ${role}, but the header does not give it that role`;
     return fault('trace.wrong-role', ['server'], message);
   }
 

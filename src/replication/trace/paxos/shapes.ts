@@ -11,7 +11,7 @@ import {
   whole,
 } from '../fields.js';
 
-const slot = whole(0, 'Slots count from 1, or from "firstSlot" of the header.');
+const slot = whole(0, 'Slots are numbered from 1, or from "firstSlot" in the header.');
 
 /** No vote counts more than this. */
 const MAX_WEIGHT = 1000;
@@ -22,18 +22,18 @@ const REPORT = { slot, ballot, value } as const;
 const report: Field = { schema: object(REPORT), isValid: objectTest(REPORT) };
 
 const range = {
-  slots: list(slot, 'These slots; where both fields are left out, all.'),
-  from: whole(0, 'All slots from this one on.'),
+  slots: list(slot, 'Individual slots. Without "slots" and "from", all slots are covered.'),
+  from: whole(0, 'This slot and all later ones.'),
 };
 
-const weight = whole(0, 'How much the vote of a server counts.');
+const weight = whole(0, 'The voting weight of a server.');
 
 /** How much the votes of some servers count. */
 const weights: Field = {
   schema: {
     type: 'object',
     additionalProperties: { type: 'integer', minimum: 0, maximum: MAX_WEIGHT },
-    description: 'How much the vote of a server counts; 1 where left out.',
+    description: 'The voting weight of each server. Default: 1.',
   },
   isValid: (it) =>
     typeof it === 'object' &&
@@ -42,12 +42,12 @@ const weights: Field = {
     Object.values(it).every((own) => weight.isValid(own) && (own as number) <= MAX_WEIGHT),
 };
 
-const size = whole(0, 'How many servers make a quorum, or how much weight.');
+const size = whole(0, 'The quorum size, as a number of servers or a weight.');
 const SIZES = { promises: size, accepts: size } as const;
 
 const quorum: Field = {
   schema: {
-    description: 'One size for both phases, or one for each. A majority where left out.',
+    description: 'One size for both phases, or one for each. Default: a majority.',
     if: { type: 'object' },
     // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
     then: object(SIZES),
@@ -68,15 +68,14 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
   },
   promise: {
     description:
-      'An acceptor promises to accept nothing below the ballot any more in these slots, ' +
-      'and reports what it has accepted there.',
+      'An acceptor promises to reject lower ballots in these slots, and reports what it accepted.',
     fields: {
       ...by,
       ballot,
       ...range,
       accepted: list(
         report,
-        'Per slot, the proposal with the highest ballot; none where left out.',
+        'For each slot, the accepted proposal with the highest ballot. Default: none.',
       ),
     },
     optional: ['slots', 'from', 'accepted'],
@@ -85,10 +84,7 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
     description: 'A proposer begins phase 2 in a slot.',
     fields: {
       ...proposal,
-      promises: list(
-        name,
-        'The quorum of promises that the value rests on; where left out, any will do.',
-      ),
+      promises: list(name, 'The servers whose promises justify the value. Default: any quorum.'),
     },
     optional: ['promises'],
   },
@@ -100,34 +96,32 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
   },
   execute: {
     description:
-      'A replica executes the command of a slot; skipped: it passes a request that it ' +
-      'has applied before.',
+      'A replica executes a slot. "skipped" marks a request that it has already applied.',
     fields: { ...by, slot, value, skipped: flag },
     optional: ['skipped'],
   },
   crash: { description: 'A server crashes.', fields: by },
   recover: {
-    description: 'A server comes back. Promises and what it accepted stand in stable storage.',
+    description: 'A server restarts. Its promises and accepted values are in stable storage.',
     fields: {
       ...by,
       executed: whole(
         -1,
-        'Through which slot its state machine survived; as it was where left out.',
+        'The last slot that the recovered state machine reflects. Default: unchanged.',
       ),
     },
     optional: ['executed'],
   },
   install: {
-    description: 'A server takes over the state after a slot from another.',
+    description: 'A server installs a snapshot through a slot from another server.',
     fields: { ...by, slot },
   },
   snapshot: {
-    description:
-      'A server keeps the state after a slot, and forgets what it has accepted through it.',
+    description: 'A server replaces its accepted values through a slot with a snapshot.',
     fields: { ...by, slot },
   },
   reconfigure: {
-    description: 'Other servers vote from a slot on, as the chosen command of a lower slot says.',
+    description: 'The acceptors change at "slot", as decided in the earlier slot "command".',
     fields: {
       slot,
       command: slot,
@@ -137,13 +131,16 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
     },
     optional: ['weights', 'quorum'],
   },
-  truncate: { description: 'Nothing about the slots through this one follows.', fields: { slot } },
+  truncate: {
+    description: 'No later event refers to this slot or an earlier one.',
+    fields: { slot },
+  },
 });
 
 /** The schemas of the fields that only a header of Multi-Paxos has. */
 export const PAXOS_HEADER = {
   roles: {
-    description: 'Who does what. All servers have a role that is left out.',
+    description: 'The servers in each role. An omitted role defaults to all servers.',
     ...object(
       {
         proposers: list(name, 'The servers that may begin ballots.'),
@@ -157,14 +154,13 @@ export const PAXOS_HEADER = {
   stable: {
     enum: ['acceptors', 'all'],
     description:
-      'Whose state survives a crash. With "all", proposers go on in their old ballots; left ' +
-      'out, they must begin higher ones.',
+      'Whose state survives a crash. With "all", proposers may continue in their old ' +
+      'ballots. By default, they must start higher ones.',
   },
   firstBallot: {
     ...ballot.schema,
     description:
-      'The ballot of a first leader that was agreed beforehand: it needs no promises, and no ' +
-      'ballot is lower.',
+      'The ballot of a pre-agreed first leader. It needs no promises, and no ballot may be lower.',
   },
-  firstSlot: whole(0, '1 where left out.').schema,
+  firstSlot: whole(0, 'The number of the first slot. Default: 1.').schema,
 } as const;

@@ -29,7 +29,7 @@ export class TraceState {
   readonly firstSlot: number;
   /** Whether a proposer still knows after a crash what it has proposed. */
   readonly areProposersStable: boolean;
-  /** Whether the lines of different servers stand in the order in which they happened. */
+  /** Whether lines from different servers are in causal order. */
   readonly isOrdered: boolean;
   /** The highest slot in which a value is proposed. */
   proposed = 0;
@@ -71,7 +71,7 @@ export class TraceState {
     if (known !== undefined) return known;
     if (number < this.firstSlot) return beforeFirst(this, number, ['slot']);
     if (number <= this.truncated) {
-      const message = `slot ${number} was truncated in line ${this.truncatedIn}`;
+      const message = `slot ${number} was truncated on line ${this.truncatedIn}`;
       return fault('trace.truncated', ['slot'], message);
     }
     const slot = new SlotRecord();

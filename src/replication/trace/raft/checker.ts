@@ -158,7 +158,7 @@ export function orderedJudge<Event extends { readonly server: string }>(
       ...(order ? [UNCHECKED_IF_MERGED] : []),
       ...(without.includes('vote') ? ['Not checked without "vote": how leaders are elected.'] : []),
       ...(without.includes('append')
-        ? ['Not checked without "append": what servers store and commit, and gaps in executions.']
+        ? ['Not checked without "append": what servers store and commit, and skipped entries.']
         : []),
     ],
     hint: ({ code, isEarly }) =>

@@ -61,7 +61,8 @@ function differs(
   if (own === undefined || other === undefined) return undefined;
   const later = own === log ? '' : `entry ${log.index}, which follows `;
   const message =
-    `${server.name} ${does} ${later}its ${showEntry(own)}, but that of term ${other.term.name} ` +
+    `${server.name} ${does} ${later}its ${showEntry(own)}, but the one from term ` +
+    `${other.term.name} ` +
     `was committed ${inLine(other.committedIn)}`;
   return fault('trace.commit-differs', ['index'], message);
 }
@@ -87,6 +88,6 @@ function uncommitted({ state, server }: RaftContext, entry: RaftEntry, does: str
   return early(
     entry.term.isBelow(server.term) ? 'trace.commit-old-term' : 'trace.commit-without-quorum',
     ['index'],
-    `${words}: ${have} it, but no majority of its leader's voters stored it in that term`,
+    `${words}, which ${have}, but no majority stored it during that term`,
   );
 }

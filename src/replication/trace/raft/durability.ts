@@ -93,7 +93,7 @@ const ABOUT_OWN_LOG: readonly TraceFault['code'][] = [
 export function notingAssumedLoss(broken: TraceFault, { assumedLossIn }: RaftServer): TraceFault {
   if (assumedLossIn === 0 || !ABOUT_OWN_LOG.includes(broken.code)) return broken;
   const note =
-    `if entries without "persist" survived the restart in line ${assumedLossIn}, add ` +
+    `if entries without "persist" survived the restart on line ${assumedLossIn}, add ` +
     '"lastIndex" and "lastTerm" to that line';
   return { ...broken, message: `${broken.message} (${note})` };
 }

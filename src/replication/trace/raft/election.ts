@@ -157,7 +157,7 @@ function lacksVotes({ state, server }: RaftContext, term: RaftTerm): TraceFault 
 function hasRival({ name }: RaftServer, term: RaftTerm): TraceFault | undefined {
   const rival = term.leader?.server ?? serverIn(term.name) ?? name;
   if (rival === name) return undefined;
-  const why = term.leader ? `does since line ${term.leader.line}` : 'owns this term';
+  const why = term.leader ? `has led it since line ${term.leader.line}` : 'owns this term';
   return fault(
     'trace.two-leaders',
     ['term'],

@@ -7,7 +7,7 @@ import { unannounced } from './opt-in.js';
 import type { RaftServer } from './server.js';
 import type { RaftContext } from './state.js';
 
-/** A server executes an entry. It may pass over entries that have no command. */
+/** A server executes an entry. It may skip entries that have no command. */
 export function checkExecute(
   at: RaftContext,
   { index, value }: RaftEventOf<'execute'>,
@@ -19,7 +19,7 @@ export function checkExecute(
   if (value !== undefined && known.value !== undefined && !sameTraceValue(known.value, value)) {
     const message =
       `${server.name} executes ${showValue(value)} at index ${index}, but that entry is ` +
-      `${showValue(known.value)} in line ${known.valueIn}`;
+      `${showValue(known.value)} on line ${known.valueIn}`;
     return fault('trace.execute-differs', ['value'], message);
   }
   if (known.value === undefined) state.tell(server.log, index, value, line);
@@ -106,10 +106,10 @@ function isOutOfOrder({ state, server }: RaftContext, index: number): TraceFault
   if (state.hasRestores && next <= installed.index && installed.index < index) {
     const message =
       `${server.name} executes entry ${index} before its state machine has loaded the snapshot ` +
-      `that it installed in line ${installed.line}`;
+      `that it installed on line ${installed.line}`;
     return fault('trace.execute-past-gap', ['index'], message);
   }
-  return fault('trace.execute-past-gap', ['index'], `${words()}: entry ${next} comes next`);
+  return fault('trace.execute-past-gap', ['index'], `${words()}, so entry ${next} must come next`);
 }
 
 function mayNotInstall(
@@ -123,7 +123,7 @@ function mayNotInstall(
     return early('trace.commit-without-quorum', ['index'], message);
   }
   if (term !== undefined && term !== last.term.name) {
-    const other = `that of term ${last.term.name} was committed ${inLine(last.committedIn)}`;
+    const other = `the one from term ${last.term.name} was committed ${inLine(last.committedIn)}`;
     return fault('trace.commit-differs', ['term'], `${words} of term ${term}, but ${other}`);
   }
   const { snapshot, executed } = server;

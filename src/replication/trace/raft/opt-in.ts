@@ -18,7 +18,7 @@ export function optInFault(header: TraceHeader): TraceFault | undefined {
   for (const [i, absent] of (header.without ?? []).entries()) {
     const event = absent === 'append' ? 'persist' : OPT_IN_EVENTS.find((it) => it === absent);
     if (event === undefined || !announces(header, event)) continue;
-    const message = `a log with "${event}" events cannot be without "${absent}"`;
+    const message = `a log with "${event}" events cannot list "${absent}" under "without"`;
     return fault('trace.protocol', ['without', i], message);
   }
   return undefined;

@@ -1,39 +1,38 @@
 import type { Code } from '../../../input/codes.js';
 
-/** The rules of Raft that a trace must keep, and the reason for each. */
+/** The Raft rules that a log must follow, each with the hint shown for a violation. */
 export const RAFT_RULES = {
   'trace.term-decreased':
-    'a server stores its term and never goes back; that is how outdated leaders fail',
-  'trace.voted-twice': 'one vote per term, stored before it is sent, keeps a term to one leader',
+    'persist the current term and never lower it, so that stale leaders are rejected',
+  'trace.voted-twice': 'grant one vote per term, and persist it before replying',
   'trace.vote-outdated':
-    'some voter has each committed entry, so a leader with a log as new has them all',
-  'trace.log-forgotten': 'the leader counts on what a server has stored',
-  'trace.lead-without-quorum':
-    'two majorities have a server in common; fewer votes allow two leaders',
-  'trace.two-leaders': 'they would create different entries with the same index and term',
-  'trace.lead-incomplete': 'it would overwrite what was executed',
-  'trace.append-past-gap': 'a log has no holes',
-  'trace.append-unknown': 'index and term name one entry only if one leader creates it',
-  'trace.reconfigured-early':
-    'a change of an earlier leader may still win; their majorities need not meet',
-  'trace.quorums-disjoint': 'two majorities without a common server can commit different entries',
-  'trace.two-values-in-entry': 'a leader creates each of its entries once',
-  'trace.append-mismatch':
-    'the check of the entry before keeps logs the same up to their last common entry',
+    "vote only if the candidate's log is at least as up to date as the voter's",
+  'trace.log-forgotten': 'keep stored entries across restarts, because the leader relies on them',
+  'trace.lead-without-quorum': 'wait for votes from a majority, or a term could have two leaders',
+  'trace.two-leaders': 'elect one leader per term, or two entries could share an index and term',
+  'trace.lead-incomplete': 'elect only servers that have every committed entry',
+  'trace.append-past-gap': 'reject an entry if the previous one is missing',
+  'trace.append-unknown': "store only entries that the term's leader has created",
+  'trace.reconfigured-early': 'first commit the previous change and an entry from the current term',
+  'trace.quorums-disjoint':
+    'change one voter at a time or use joint consensus, so that majorities overlap',
+  'trace.two-values-in-entry': 'never change an entry after the leader has created it',
+  'trace.append-mismatch': "check the previous entry's index and term before appending",
   'trace.persist-unknown': 'log "append" when an entry enters the log, and "persist" after it',
-  'trace.committed-removed': 'committed entries stay',
-  'trace.removed-without-conflict': 'a late message must not take back what was acknowledged',
-  'trace.commit-past-log': 'what comes there later would count as committed',
-  'trace.commit-differs': 'a follower commits only what it has compared with the leader',
-  'trace.commit-old-term':
-    "copies of older terms do not count; an entry of the leader's own term commits them, too",
-  'trace.commit-without-quorum': 'what no majority has can still be replaced',
-  'trace.snapshot-older': 'it would execute commands twice',
-  'trace.executed-twice':
-    'a server that executes an entry twice is in another state than one that executes it once',
-  'trace.execute-past-gap': 'a command in the gap could change the results of later ones',
-  'trace.execute-differs': 'servers that execute different commands end in different states',
-  'trace.recovered-ahead': 'a server cannot recover with a later state than before its crash',
-  'trace.crashed-acts': 'a crashed server does nothing until it recovers',
-  'trace.crashed-twice': 'a server that is down cannot crash',
+  'trace.committed-removed': 'never remove or overwrite a committed entry',
+  'trace.removed-without-conflict':
+    'truncate only on a conflict, so that a delayed message cannot remove acknowledged entries',
+  'trace.commit-past-log': 'never advance the commit index past the end of the log',
+  'trace.commit-differs': "commit only entries that are known to match the leader's log",
+  'trace.commit-old-term': "count replicas only for entries from the leader's current term",
+  'trace.commit-without-quorum':
+    'wait until a majority has stored the entry, because it can be overwritten until then',
+  'trace.snapshot-older':
+    'ignore snapshots older than the current state, or commands would be executed twice',
+  'trace.executed-twice': 'execute each entry only once, or servers will diverge',
+  'trace.execute-past-gap': 'execute entries in index order',
+  'trace.execute-differs': "execute the committed entry's command, or servers will diverge",
+  'trace.recovered-ahead': 'recover only state that the server had before it crashed',
+  'trace.crashed-acts': 'log "recover" before any other event from a crashed server',
+  'trace.crashed-twice': 'log "recover" between two crashes',
 } as const satisfies Partial<Record<Code, string>>;

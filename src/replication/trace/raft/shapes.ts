@@ -3,7 +3,7 @@ import { ballot, eventShapes, type Field, name, object, value, whole } from '../
 
 const term: Field = {
   ...ballot,
-  schema: { ...ballot.schema, description: 'A number, or as in "5.n1" a number and a server.' },
+  schema: { ...ballot.schema, description: 'A number, or a number and a server such as "5.n1".' },
 };
 
 const index = whole(1, 'Entries count from 1.');
@@ -49,7 +49,7 @@ export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
     optional: ['term'],
   },
   remove: {
-    description: 'A server removes its entries from an index on.',
+    description: 'A server removes the entry at this index and all later ones.',
     fields: { ...by, index, currentTerm: term },
     optional: ['currentTerm'],
   },
@@ -72,7 +72,7 @@ export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
     pair: ['lastIndex', 'lastTerm'],
   },
   snapshot: {
-    description: 'A server keeps the state after an entry, not the entries.',
+    description: 'A server replaces its entries through an index with a snapshot.',
     fields: { ...by, index: through },
   },
   install: {
@@ -87,7 +87,7 @@ export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
     fields: { ...by, index: through },
   },
   reconfigure: {
-    description: 'A server counts with other voters from now on.',
+    description: 'A server switches to a new set of voters.',
     fields: { ...by, voters },
   },
 });
@@ -99,13 +99,13 @@ export const OPT_IN_EVENTS = ['persist', 'restore'] as const;
 export const RAFT_HEADER = {
   voters: voters.schema,
   start: {
-    description: 'The last entry that all servers have, committed, before the first line.',
+    description: 'The last committed entry that all servers have when the log starts.',
     ...object({ index: through, term }),
   },
   without: {
     type: 'array',
     items: { enum: Object.keys(RAFT_FIELDS) },
-    description: 'The events that this log never has.',
+    description: 'The events that this log never contains.',
   },
   with: {
     type: 'array',

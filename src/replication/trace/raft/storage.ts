@@ -84,9 +84,9 @@ function create(
   }
   const { leader } = own;
   const why = server.leads(own)
-    ? `it has gone on to term ${term.name} without creating such an entry`
+    ? `it has moved on to term ${term.name} without creating such an entry`
     : leader
-      ? `${leader.server} leads that term since line ${leader.line} and has no such entry`
+      ? `${leader.server} has led that term since line ${leader.line} and has no such entry`
       : 'no server leads that term';
   const message = `${server.name} stores entry ${index} of term ${own.name}, but ${why}`;
   return early('trace.append-unknown', ['term'], message);
@@ -110,7 +110,7 @@ function hasOtherVoters(
   if (!voters || !known || sameVoters(known.voters, voterSets(voters))) return undefined;
   const message =
     `entry ${index} of term ${term} has the voters ${showVoters(voterSets(voters))} here, but ` +
-    `${showVoters(known.voters)} in line ${known.line}`;
+    `${showVoters(known.voters)} on line ${known.line}`;
   return fault('trace.two-values-in-entry', ['voters'], message);
 }
 
@@ -124,7 +124,7 @@ function hasOtherValue(
   if (known.value === undefined || sameTraceValue(known.value, value)) return undefined;
   const message =
     `entry ${index} of term ${term} is ${showValue(value)} here, but ${showValue(known.value)} ` +
-    `in line ${known.valueIn}`;
+    `on line ${known.valueIn}`;
   return fault('trace.two-values-in-entry', ['value'], message);
 }
 
@@ -136,7 +136,7 @@ function mismatches(
   if (own === before) return undefined;
   const message =
     `${server.name} stores entry ${index} after ${showEntry(own)}, but ${term.leader!.server} ` +
-    `created it after one of term ${before!.term.name}`;
+    `created it after an entry of term ${before!.term.name}`;
   return fault('trace.append-mismatch', ['index'], message);
 }
 
@@ -164,10 +164,10 @@ function mayNotRemove(
     );
   const { leader, name } = term;
   if (leader === undefined) return needless(early, `no server leads term ${name}`);
-  const leads = `leads term ${name} since line ${leader.line}`;
+  const leads = `has led term ${name} since line ${leader.line}`;
   if (server.leads(term)) return needless(fault, `it ${leads}`);
   return leader.log.has(first)
-    ? needless(fault, `${leader.server}, which ${leads}, has it`)
+    ? needless(fault, `${leader.server}, which ${leads}, also has that entry`)
     : undefined;
 }
 
@@ -221,6 +221,6 @@ function mayNotMeet({ state, server }: RaftContext, after: VoterSets): TraceFaul
   if (alwaysMeet(before, after)) return undefined;
   const message =
     `${server.name} changes the voters from ${showVoters(before)} to ${showVoters(after)}, ` +
-    'whose majorities need not have a server in common';
+    'whose majorities may be disjoint';
   return fault('trace.quorums-disjoint', ['voters'], message);
 }
