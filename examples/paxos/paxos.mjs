@@ -1,5 +1,5 @@
-// A small Multi-Paxos: three servers talk over UDP on this machine, and lose every tenth message.
-// It logs what it does in words of its own, one JSON object per line; header.json maps them.
+// A small Multi-Paxos: three servers communicate over local UDP and drop one message in ten.
+// It logs one JSON object per line in its own format, which header.json maps.
 import { createSocket } from 'node:dgram';
 
 const NODES = ['n1', 'n2', 'n3'];
@@ -27,7 +27,7 @@ class Node {
     for (const to of NODES) this.send(to, message);
   }
 
-  /** Phase 1: asks all for a promise. */
+  /** Phase 1: asks every node for a promise. */
   campaign() {
     const round = { n: this.promised.n + 1, by: this.name };
     this.leading = { round, promises: new Map(), proposed: new Map() };
@@ -96,7 +96,7 @@ class Node {
     }
   }
 
-  /** A leader that no other node has overtaken goes on; the others try to lead now and then. */
+  /** A leader continues until it is pre-empted. The other nodes campaign occasionally. */
   tick() {
     const isLeading = this.leading && isSame(this.leading.round, this.promised);
     if (isLeading && this.leading.promises.size > 1) this.repeat();

@@ -3,14 +3,17 @@ import { expect, test } from 'vitest';
 import { EVENT_FIELDS } from '../../src/replication/trace/paxos/shapes.js';
 import { RAFT_FIELDS } from '../../src/replication/trace/raft/shapes.js';
 
-const ROWS = Object.entries({ 'replication-trace': EVENT_FIELDS, raft: RAFT_FIELDS }).flatMap(
-  ([page, shapes]) => Object.entries(shapes).map(([kind, shape]) => [page, kind, shape] as const),
+const PAGE = readFileSync(new URL('../../docs/how-to/logs.md', import.meta.url), 'utf8');
+
+const ROWS = Object.entries({ 'Multi-Paxos': EVENT_FIELDS, Raft: RAFT_FIELDS }).flatMap(
+  ([protocol, shapes]) =>
+    Object.entries(shapes).map(([kind, shape]) => [protocol, kind, shape] as const),
 );
 
 test.each(ROWS)(
-  'the page %s has the event %s with all its fields',
-  (page, kind, { fields, optional }) => {
-    const text = readFileSync(new URL(`../../docs/how-to/${page}.md`, import.meta.url), 'utf8');
+  'the %s section lists the event %s with all its fields',
+  (protocol, kind, { fields, optional }) => {
+    const text = PAGE.split(/^## /m).find((section) => section.startsWith(`${protocol}\n`)) ?? '';
     const row = text.split('\n').find((line) => line.startsWith(`| \`${kind}\` `)) ?? '';
     const listed = [...(row.split('|')[3] ?? '').matchAll(/`(\w+)`(\??)/g)].map(
       ([, field, mark]) => [field, mark === '?'],
