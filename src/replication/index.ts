@@ -1,6 +1,6 @@
 /**
- * Multi-Paxos as a transition system, its states and schedules, stories of it,
- * and logs of running systems held against its rules.
+ * Multi-Paxos as a transition system, with model checking, random schedules and scripted stories,
+ * and a checker for Raft logs and Paxos traces from real systems.
  *
  * @module sameview/replication
  */

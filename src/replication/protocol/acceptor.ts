@@ -3,9 +3,9 @@ import type { Reaction } from './reaction.js';
 import { type Server, withSlot } from './server.js';
 
 /**
- * Phase 1b: the server promises to take part in no lower ballot, and reports what it has accepted
- * in the slots of the message. It says nothing about the others, so one message is enough for
- * infinitely many slots (slides). A repeated message is answered again until phase 2 begins.
+ * Phase 1b: the server promises to reject lower ballots and reports what it has accepted in the
+ * requested slots. One message can cover infinitely many slots. A repeated request is answered
+ * again until phase 2 begins.
  */
 export function promise(own: Reaction, { from, ballot, slots }: MessageOf<'prepare'>): void {
   const { promised, votes } = own.server;

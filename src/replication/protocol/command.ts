@@ -1,12 +1,10 @@
-/** What a command does with the key-value store. */
+/** An operation on the key-value store. */
 export type Operation =
   | { readonly kind: 'put'; readonly key: string; readonly value: number }
   | { readonly kind: 'add'; readonly key: string; readonly value: number }
   | { readonly kind: 'get'; readonly key: string };
 
-/**
- * A request of a client. Client and number (from 1) identify it, however often the client sends it.
- */
+/** A client request. The client and request number (from 1) identify it across retries. */
 export interface Command {
   readonly client: string;
   readonly request: number;
@@ -64,8 +62,8 @@ export function parseValue(text: string): SlotValue | undefined {
 }
 
 /**
- * The deterministic state machine that is replicated: a key-value store, its answers to requests,
- * and how far the log is executed. It is in stable storage.
+ * The replicated state machine: a key-value store, its responses to requests, and the last executed
+ * slot. It is kept in stable storage.
  */
 export interface Machine {
   /** The last executed slot; 0 if none is executed. */
@@ -78,8 +76,8 @@ export interface Machine {
 export const EMPTY_MACHINE: Machine = { executed: 0, store: {}, answers: {} };
 
 /**
- * The machine after the command of a slot. A request that was executed before changes nothing,
- * since it can be chosen for several slots.
+ * Applies a slot's command. A request can be chosen for several slots, so one that was already
+ * executed has no effect.
  */
 export function execute(machine: Machine, slot: number, value: SlotValue): Machine {
   const after = { ...machine, executed: slot };

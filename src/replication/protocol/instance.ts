@@ -4,18 +4,18 @@ import type { BreakableRule } from './rule.js';
 import { newServer, type Server } from './server.js';
 
 /**
- * The protocol with finitely many states: no server uses a ballot above `ballots`, and all servers
- * together crash at most `crashes` times.
+ * A finite-state instance of the protocol: no ballot exceeds `ballots`, and there are at most
+ * `crashes` crashes in total.
  */
 export interface Instance {
   readonly cluster: Cluster & { readonly slots: number };
   readonly ballots: number;
   readonly crashes: number;
-  /** How many commands each server that may lead has to propose. */
+  /** The number of commands per leader. */
   readonly commands: number;
 }
 
-/** The servers at the start. */
+/** The initial state of the servers. */
 export function startOf({ cluster, commands }: Instance): readonly Server[] {
   return newServers(cluster, commands);
 }
@@ -28,8 +28,8 @@ export function newServers({ servers, leaders }: Cluster, commands: number): rea
 }
 
 /**
- * An instance with every kind of failure whose states can be visited in seconds. With a broken
- * rule, the smallest instance in which safety is violated.
+ * The default instance, which has every kind of failure and can be explored in seconds. With a
+ * broken rule, returns the smallest instance that violates safety.
  */
 export function usualInstance(broken: BreakableRule | undefined): Instance {
   const usual = broken === undefined ? USUAL : { ...LEAST, ...NEEDED[broken] };
@@ -41,7 +41,7 @@ const USUAL = { servers: 3, leaders: 2, slots: 2, ballots: 2, crashes: 1, comman
 
 const LEAST = { servers: 3, leaders: 2, slots: 1, ballots: 2, crashes: 0, commands: 1 };
 
-/** What an instance must have beyond the least, so that a broken rule violates safety. */
+/** What each broken rule needs, beyond the minimal instance, to violate safety. */
 const NEEDED: Partial<Record<BreakableRule, Partial<typeof LEAST>>> = {
   'lowest-ballot': { ballots: 3 },
   'forget-promise': { crashes: 1 },

@@ -1,7 +1,7 @@
 import type { Ballot } from './cluster.js';
 import { type SlotValue, shortValue } from './command.js';
 
-/** The slots that a phase-1 message is about: the listed ones, and all from `onward` on. */
+/** The slots that a phase-1 message covers: those listed, plus `onward` and above. */
 export interface Slots {
   readonly listed: readonly number[];
   readonly onward: number;

@@ -66,7 +66,7 @@ export type PaxosEvent = { readonly server: number } & (
 
 /**
  * Why a leader proposes a value: a promise reported it with this ballot, it fills a gap, or it is
- * the next command of a client.
+ * the next client command.
  */
 export type ProposalReason =
   | { readonly kind: 'reported'; readonly ballot: Ballot }

@@ -7,7 +7,7 @@ import { messageLabel, type PaxosMessage } from './message.js';
 import type { Server } from './server.js';
 import { type Action, serverOf, step, type Transition } from './step.js';
 
-/** Takes actions one after the other: the transition of each, and all together as a run. */
+/** Replays actions in order. Returns each transition, and the whole sequence as a run. */
 export function replay(
   cluster: Cluster,
   start: readonly Server[],
@@ -24,7 +24,7 @@ export function replay(
   return { steps, run: recorder.run() };
 }
 
-/** Where a server sends something. Later events can tell of further messages from there. */
+/** A send event. Later events may add more messages to it. */
 interface Sending {
   readonly from: number;
   readonly label: string | undefined;
@@ -34,9 +34,8 @@ interface Sending {
 const DOWN: Event = { kind: 'checkpoint', label: 'down' };
 
 /**
- * Records what servers do as a run that can be drawn, whether they are simulated or have written a
- * log. The answers of phase 2 and the news of chosen values have no labels: a picture shows what
- * they lead to.
+ * Records simulated or logged events as a run that can be drawn. Phase-2 responses and
+ * notifications of chosen values are unlabelled, because the diagram shows their effects.
  */
 export class RunRecorder {
   readonly #logs: readonly (readonly Event[])[][];
@@ -104,8 +103,8 @@ export class RunRecorder {
   }
 
   /**
-   * An event of a log, which tells no messages. A server that promises or accepts has received the
-   * ballot or the proposal; answers arrive where the leader makes use of them.
+   * Infers messages from a logged event. A server that promises or accepts must have received the
+   * request, and responses arrive when the leader uses them.
    */
   infer(server: number, it: TraceEvent): void {
     const [ballot, slot] = [`@${'ballot' in it && it.ballot}`, `${'slot' in it && it.slot}`];

@@ -2,7 +2,7 @@ import type { Ballot, Cluster } from './cluster.js';
 import { type Command, EMPTY_MACHINE, type Machine, type SlotValue } from './command.js';
 import type { Slots, Vote } from './message.js';
 
-/** Items for some slots, in the order of the slots. */
+/** At most one item per slot, in slot order. */
 export type PerSlot<T> = readonly (T & { readonly slot: number })[];
 
 /**
@@ -12,7 +12,7 @@ export type PerSlot<T> = readonly (T & { readonly slot: number })[];
 export interface Server {
   readonly id: number;
   readonly isUp: boolean;
-  /** The highest ballot that it has promised: it takes part in no lower one. */
+  /** The highest ballot it has promised. It rejects lower ballots. */
   readonly promised: Ballot;
   /** The highest of its own ballots so far. */
   readonly used: Ballot;
@@ -21,14 +21,12 @@ export interface Server {
   /** The chosen values that it knows. */
   readonly chosen: PerSlot<{ readonly value: SlotValue }>;
   readonly machine: Machine;
-  /**
-   * Requests of its clients. Clients repeat them until they are answered, so a crash loses none.
-   */
+  /** Pending client requests. Clients retry until answered, so these survive a crash. */
   readonly waiting: readonly Command[];
   readonly leading: Leading | undefined;
 }
 
-/** A server in phase 1 or 2 of a ballot of its own. `by`: who has promised, in order. */
+/** A leader's state in phase 1 or 2. `by` lists the servers that have promised, in order. */
 export type Leading =
   | {
       readonly phase: 1;
@@ -46,7 +44,7 @@ export interface PendingProposal {
   readonly by: readonly number[];
 }
 
-/** A server at the start, with the requests of its clients. */
+/** Creates a server in its initial state, with pending client requests. */
 export function newServer(id: number, waiting: readonly Command[] = []): Server {
   return {
     id,
@@ -66,7 +64,7 @@ export function atSlot<T>(items: PerSlot<T>, slot: number): PerSlot<T>[number] |
   return items.find((it) => it.slot === slot);
 }
 
-/** The items with this one for its slot, instead of the previous one. */
+/** Returns the items with this one added, replacing any item for the same slot. */
 export function withSlot<T>(items: PerSlot<T>, item: T & { readonly slot: number }): PerSlot<T> {
   const place = items.findIndex((it) => it.slot >= item.slot);
   if (place < 0) return [...items, item];

@@ -14,7 +14,7 @@ import {
 import { type PaxosEvent, Reaction } from './reaction.js';
 import type { Server } from './server.js';
 
-/** What a schedule can choose as the next action. Without `ballot`, it begins the next one. */
+/** An action that a schedule can take. A campaign without `ballot` uses the next one. */
 export type Action =
   | { readonly kind: 'deliver'; readonly message: PaxosMessage }
   | { readonly kind: 'crash' | 'recover' | 'resend' | 'stop-waiting'; readonly server: number }
@@ -33,10 +33,7 @@ export function serverOf(action: Action): number {
   return action.kind === 'deliver' ? action.message.to : action.server;
 }
 
-/**
- * One step of the protocol. The schedule decides whether and when the messages that are sent
- * arrive.
- */
+/** Takes one step of the protocol. The caller decides whether and when sent messages arrive. */
 export function step(cluster: Cluster, servers: readonly Server[], action: Action): Transition {
   const id = serverOf(action);
   const server = servers[id];

@@ -13,7 +13,7 @@ export type SafetyViolation =
       readonly servers: readonly [number, number];
       readonly values: readonly [SlotValue, SlotValue];
     }
-  /** The chosen value is not a request of any client. */
+  /** The chosen value was not requested by any client. */
   | {
       readonly kind: 'validity';
       readonly slot: number;
@@ -40,7 +40,7 @@ export function violationIn(
   return undefined;
 }
 
-/** The first violation that one server shows, alone or beside `others`. */
+/** The first violation in one server's state, or between it and `others`. */
 export function violationOf(
   server: Server,
   others: readonly Server[],

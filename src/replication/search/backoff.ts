@@ -18,13 +18,13 @@ export interface ContestOptions {
   readonly cluster: Cluster;
   readonly backOff: BackOff;
   readonly seed: number;
-  /** In message delays: a contest without a decision ends then. */
+  /** The time limit for a contest, in message delays. */
   readonly horizon: number;
 }
 
 /**
- * The outcome: when a server first knew that a value is chosen, undefined if none did; and how
- * often servers tried to lead.
+ * The outcome of a contest: when a server first learned a chosen value (undefined if none did), and
+ * the number of campaigns.
  */
 export interface Contest {
   readonly decided: number | undefined;
@@ -32,14 +32,14 @@ export interface Contest {
 }
 
 /**
- * A decision takes four delays, phase 1 and phase 2 there and back; a lease lasts longer than that
- * at its slowest. A message takes 1 ± 0.2.
+ * The lease duration, which must outlast the slowest decision. A decision takes two round trips,
+ * and each message takes 1 ± 0.2 delays.
  */
 const [LEASE, JITTER] = [6, 0.2] as const;
 
 /**
- * Would-be leaders that all begin within one delay, over a network that loses nothing, until a
- * server knows that a value is chosen.
+ * Simulates leaders that all campaign within one message delay on a lossless network, until a
+ * server learns a chosen value.
  */
 export function contest({ cluster, backOff, seed, horizon }: ContestOptions): Contest {
   const random = new Random(seed);
@@ -85,7 +85,7 @@ export interface Contests {
   readonly contests: readonly Contest[];
 }
 
-/** Holds the same `trials` contests with each kind of back-off. Yields how many were held. */
+/** Runs the same `trials` contests with each kind of back-off. Yields the number completed. */
 export function* holdContests(
   cluster: Cluster,
   { trials, horizon, seed }: Readonly<Record<'trials' | 'horizon' | 'seed', number>>,

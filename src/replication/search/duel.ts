@@ -5,16 +5,16 @@ import type { PaxosMessage } from '../protocol/message.js';
 import type { Server } from '../protocol/server.js';
 import { type Action, step } from '../protocol/step.js';
 
-/** Servers, and the messages between them that are underway, the oldest first; each comes once. */
+/** The servers and the messages in transit, oldest first. Each message is delivered once. */
 export interface Configuration {
   readonly servers: readonly Server[];
   readonly underway: readonly PaxosMessage[];
 }
 
 /**
- * An infinite schedule in which every message is delivered, no server crashes, and nothing is ever
- * chosen (slides: Paxos and FLP). After `prefix`, `loop` leads to the state in which it began, save
- * that every ballot is higher by `shift`; so it can be repeated for ever.
+ * An infinite schedule in which every message is delivered and no server crashes, but nothing is
+ * chosen. After `prefix`, `loop` returns to its starting state with every ballot higher by `shift`,
+ * so it can repeat forever.
  */
 export interface Lasso {
   readonly cluster: Cluster;
@@ -24,14 +24,14 @@ export interface Lasso {
   readonly shift: number;
 }
 
-/** The most actions to try: far more than six leaders need. Each keeps a whole configuration. */
+/** Maximum number of actions to try. Each stores a configuration; six leaders need far fewer. */
 export const LONGEST = 10_000;
 
 /**
- * Would-be leaders that pre-empt each other. Messages are delivered in the order of their age, with
- * one exception: before a server can accept a value, another leader's request for a promise with a
- * higher ballot reaches it. Needs at least two leaders and three servers. Returns undefined if no
- * state repeats within `limit` actions. Yields how many actions were tried.
+ * Searches for a livelock between leaders. Messages are delivered oldest first, except that a
+ * higher `prepare` reaches each server before it can accept a value. Requires at least two leaders
+ * and three servers. Returns undefined if no state repeats within `limit` actions. Yields the
+ * number of actions tried.
  */
 export function* duel(cluster: Cluster, limit = LONGEST): Work<Lasso | undefined> {
   const start: Configuration = { servers: newServers(cluster, 1), underway: [] };
@@ -69,7 +69,7 @@ function adversary({ servers, underway }: Configuration, { leaders }: Cluster): 
     : { kind: 'deliver', message: higher };
 }
 
-/** The configuration after an action; a message that is delivered is underway no longer. */
+/** The configuration after an action. A delivered message is no longer in transit. */
 export function follow(
   { servers, underway }: Configuration,
   action: Action,
@@ -100,8 +100,8 @@ function baseOf({ servers }: Configuration, { leaders }: Cluster): number {
 }
 
 /**
- * The same with every ballot higher by this much; 0, no ballot, stays. The protocol only compares
- * ballots, so what follows is the same, shifted.
+ * Shifts every ballot except 0 by this amount. The protocol only compares ballots, so the shifted
+ * configuration behaves the same way.
  */
 export function shifted<T>(data: T, by: number): T {
   return JSON.parse(JSON.stringify(data), (key, value: unknown) => {

@@ -5,16 +5,16 @@ import type { SafetyViolation } from '../protocol/violation.js';
 import { StateGraph } from './state-graph.js';
 
 /**
- * What was found among the states that an instance can reach. Depth is in actions, a crash with
- * recovery counting as one.
+ * The result of exploring an instance's reachable states. Depth is measured in actions, and a crash
+ * with its recovery counts as one.
  */
 export interface Exploration {
   readonly instance: Instance;
   readonly outcome:
     | { readonly kind: 'holds' }
-    /** The limit of states was reached, and there may be more. */
+    /** The state limit was reached before the search finished. */
     | { readonly kind: 'limit' }
-    /** `actions` is a shortest run to a violation, which the last of them brings about. */
+    /** `actions` is a shortest counterexample. Its last action causes the violation. */
     | {
         readonly kind: 'violated';
         readonly violation: SafetyViolation;
@@ -23,30 +23,27 @@ export interface Exploration {
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
-  /** How many servers with their messages the states are made of. */
+  /** The number of distinct local states (a server and the messages sent to it). */
   readonly localStates: number;
 }
 
-/** How far to go. */
+/** Options for the search. */
 export interface ExploreOptions {
-  /** Beyond this many states the search ends without an answer. */
+  /** Maximum number of states. Beyond it, the search stops without a verdict. */
   readonly limit: number;
-  /** Whether states count as one if they differ only in the names of servers that never lead. */
+  /** Whether to merge states that differ only by a permutation of servers that never lead. */
   readonly symmetry: boolean;
 }
 
 /** How many states one step of work expands, and for how many new ones it reserves space. */
 const [STRETCH, ROOM] = [1 << 8, 1 << 12];
 
-/**
- * Visits all states that can be reached, nearest first, and checks safety in each.
- * Yields how many states were met.
- */
+/** Checks safety in every reachable state, breadth-first. Yields the number of states found. */
 export function* explore(instance: Instance, options: ExploreOptions): Work<Exploration> {
   return (yield* visit(instance, options)).exploration;
 }
 
-/** The same, with the states themselves. */
+/** Like `explore`, but also returns the state graph. */
 export function* visit(
   instance: Instance,
   { limit, symmetry }: ExploreOptions,

@@ -74,7 +74,7 @@ export class LocalStates {
     return after;
   }
 
-  /** All that a server can do in a state, except for what changes nothing. */
+  /** Every action that a server can take in a state, except those with no effect. */
   transitions(state: number): readonly LocalTransition[] {
     this.#transitions[state] ??= this.#transitionsFrom(this.#states.item(state));
     return this.#transitions[state];

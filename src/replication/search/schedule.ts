@@ -11,22 +11,22 @@ import type { Server } from '../protocol/server.js';
 import { type Action, step } from '../protocol/step.js';
 import { type SafetyViolation, violationIn } from '../protocol/violation.js';
 
-/** What may go wrong in a random schedule; chances are from 0 to 1, each per step. */
+/** The parameters of a random schedule. Probabilities are per step, from 0 to 1. */
 export interface Schedule {
   readonly cluster: Cluster;
   readonly seed: number;
-  /** How many actions there are. */
+  /** The number of actions. */
   readonly steps: number;
-  /** How many commands the clients of each would-be leader send. */
+  /** The number of client commands per leader. */
   readonly commands: number;
   readonly campaigns: number;
   readonly crashes: number;
-  /** Chances that a message is lost, or comes twice. */
+  /** The probabilities that a message is lost or duplicated. */
   readonly loss: number;
   readonly duplication: number;
 }
 
-/** Chances with which every kind of fault occurs, and the servers still make progress. */
+/** Probabilities at which every kind of fault occurs but the servers still make progress. */
 export const EVERY_FAULT = {
   steps: 200,
   commands: 3,
@@ -45,8 +45,8 @@ export interface Scheduled {
 }
 
 /**
- * Runs the protocol in a random order: messages overtake each other, get lost or come
- * twice, servers try to lead, crash and recover.
+ * Runs the protocol under a random schedule. Messages are reordered, lost and duplicated, and
+ * servers campaign, crash and recover.
  */
 export function randomSchedule(schedule: Schedule): Scheduled {
   const recorder = new RunRecorder(schedule.cluster.servers);
@@ -89,7 +89,7 @@ class RandomRun {
     return { servers: this.#servers, events, violation };
   }
 
-  /** Now and then a crash, a campaign, a request or a repetition; otherwise a delivery. */
+  /** Usually picks a delivery, and occasionally a crash, campaign, request or resend. */
   #next(later: Action[]): Action | undefined {
     const { cluster, campaigns, crashes } = this.schedule;
     const chance = this.#random.fraction();
@@ -118,7 +118,7 @@ class RandomRun {
   }
 }
 
-/** What happened in many random schedules, all together. */
+/** Totals over many random schedules. */
 export interface ScheduleTotals {
   readonly schedules: number;
   readonly crashes: number;

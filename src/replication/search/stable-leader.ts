@@ -6,24 +6,24 @@ import { type ExploreOptions, visit } from './explore.js';
 import type { StateGraph } from './state-graph.js';
 
 /**
- * Whether every fair schedule decides once a leader is stable. That is the case from the moment on
- * at which a server campaigns with the last ballot of an instance: no server can outbid it, and
- * none crashes any more. A schedule is fair if it delivers every message in the end.
+ * Whether every fair schedule decides once a leader is stable. A leader is stable after it
+ * campaigns with the instance's last ballot: no server can pre-empt it, and no more servers crash.
+ * A schedule is fair if it eventually delivers every message.
  */
 export interface Liveness {
   readonly instance: Instance;
   readonly outcome:
     | { readonly kind: 'decides' }
-    /** Nothing that could still be delivered changes anything, and yet not all is executed. */
+    /** No delivery has any effect, but some slots are not executed. */
     | { readonly kind: 'stuck'; readonly actions: readonly Action[] }
-    /** Deliveries lead back to where they began. */
+    /** Deliveries form a cycle. */
     | { readonly kind: 'cycle'; readonly actions: readonly Action[] }
     | { readonly kind: 'violated' }
     | { readonly kind: 'limit' };
   readonly states: number;
-  /** The states in which a leader is stable. */
+  /** The number of states with a stable leader. */
   readonly stable: number;
-  /** Those of them in which nothing is left to deliver. */
+  /** How many of those states have nothing left to deliver. */
   readonly ends: number;
 }
 
@@ -31,10 +31,10 @@ export interface Liveness {
 const STRETCH = 1 << 12;
 
 /**
- * Looks at all states of an instance in which a leader is stable. As no delivery leads back to a
- * state, every fair schedule comes to one where deliveries change nothing; in each of these all
- * servers must have executed all that the leader knows to be chosen, and it must have nothing left
- * to propose. Yields how many states were met.
+ * Checks every state with a stable leader. If deliveries form no cycle, every fair schedule reaches
+ * a state where they have no effect. In each such state, all servers must have executed every value
+ * the leader knows to be chosen, and the leader must have nothing left to propose. Yields the
+ * number of states found.
  */
 export function* stableLeader(instance: Instance, options: ExploreOptions): Work<Liveness> {
   const { exploration, graph } = yield* visit(instance, options);

@@ -120,8 +120,7 @@ export class StateGraph {
   }
 
   /**
-   * A shortest run to a state, or to one that differs from it in that servers which never lead have
-   * changed places; and what it violates.
+   * A shortest run to a state, up to a permutation of servers that never lead, and its violation.
    */
   runTo(state: number): {
     readonly actions: readonly Action[];

@@ -3,8 +3,8 @@ import type { Server } from '../protocol/server.js';
 import type { LocalStates } from './local-states.js';
 
 /**
- * Servers that never lead play the same role: a state in which they have changed places is as good
- * as the other. The state whose row comes first represents all such states.
+ * Servers that never lead are interchangeable, so states that differ only by permuting them are
+ * equivalent. The state whose row sorts first represents its class.
  */
 export class Symmetry {
   readonly #renamings: readonly Renaming[];

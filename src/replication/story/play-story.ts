@@ -11,10 +11,10 @@ import type {
   StoryStep,
 } from './story.js';
 
-/** The most events of a story. More are unreadable, and each keeps a state of all servers. */
+/** Maximum number of events in a story. Each event stores the state of every server. */
 export const MOST_EVENTS = 20_000;
 
-/** Takes the steps of a story, until safety is violated or a step is impossible. */
+/** Plays a story, stopping early if safety is violated or a step is impossible. */
 export function playStory(story: Story): StoryOutcome {
   return new Player(story).play();
 }

@@ -31,11 +31,10 @@ interface Start {
 }
 
 /**
- * The servers before a story, if some run of the protocol leads there. A promise that is not stated
- * is the lowest one that the server must have made. If the votes need more promises, those come
- * from the servers of which the story says nothing, and only if that is not enough from all: each
- * promises the lowest ballot of the story that will do. Slots that every server knows need no
- * votes.
+ * Completes a story's initial state, or explains why it is unreachable. An omitted promise defaults
+ * to the lowest that the server must have made. If the votes need more promises, they are taken
+ * first from servers that the story does not describe, and then from all servers without a stated
+ * promise, using the lowest ballot that suffices. Slots that every server knows need no votes.
  */
 export function possibleStart(start: Start): readonly Server[] | ImpossibleStart {
   const open = start.servers.filter(({ id }) => !start.stated.has(id));

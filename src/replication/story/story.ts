@@ -5,7 +5,7 @@ import type { Server } from '../protocol/server.js';
 import type { Action, Transition } from '../protocol/step.js';
 import type { SafetyViolation } from '../protocol/violation.js';
 
-/** Chooses messages underway: those that have all these parts. */
+/** Selects the messages in transit that match all the given fields. */
 export interface MessageFilter {
   readonly kind?: PaxosMessage['kind'];
   readonly from?: number;
@@ -14,13 +14,13 @@ export interface MessageFilter {
   readonly ballot?: number;
 }
 
-/** What a story says happens next. */
+/** One step of a story. */
 export type StoryStep =
   | Exclude<Action, { readonly kind: 'deliver' }>
   | { readonly kind: 'deliver' | 'lose'; readonly which: MessageFilter | 'all' }
   | { readonly kind: 'duplicate'; readonly which: MessageFilter };
 
-/** Servers with what they know, and what happens to them. */
+/** A scripted scenario: the servers' initial state and the steps to take. */
 export interface Story {
   readonly title: string | undefined;
   readonly cluster: Cluster;
@@ -31,7 +31,7 @@ export interface Story {
   readonly isRequested: (value: SlotValue) => boolean;
 }
 
-/** An action and what came of it, or the loss of a message; `step` (from 0) has led to it. */
+/** An action with its effects, or a lost message. `step` (from 0) is the step that caused it. */
 export type StoryEvent =
   | {
       readonly kind: 'action';
@@ -41,10 +41,7 @@ export type StoryEvent =
     }
   | { readonly kind: 'loss'; readonly step: number; readonly message: PaxosMessage };
 
-/**
- * How a story goes, up to its end, to the first violation of safety, or to a step that is
- * impossible.
- */
+/** The result of playing a story to its end, a safety violation, or an impossible step. */
 export interface StoryOutcome {
   readonly events: readonly StoryEvent[];
   readonly servers: readonly Server[];

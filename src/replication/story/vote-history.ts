@@ -25,10 +25,10 @@ export function haveHistory(
   return votes !== undefined && new Search(acceptors, leaders).complete({ values, votes });
 }
 
-/** Beyond this many attempts, votes pass as possible: only contrived states need so many. */
+/** After this many attempts, the votes are assumed possible. Only contrived states reach it. */
 const LIMIT = 20_000;
 
-/** How many ballots between two that are in use are tried: more differ in nothing. */
+/** How many unused ballots to try between two used ones. Further ones are equivalent. */
 const BETWEEN = 3;
 
 /** The ballots in which each acceptor has voted, in increasing order, and the value of each. */

@@ -6,18 +6,16 @@ import type { TraceHeader } from './event.js';
 import type { TraceSummary } from './judge.js';
 import type { HeaderResult, ReadTrace, TraceReader, TraceSettings } from './reader.js';
 
-/**
- * The result of checking a trace. `summary` is about the events before the one that breaks a rule.
- */
+/** The result of checking a trace. `summary` covers the events before any violation. */
 export type TraceVerdict =
   | {
       readonly kind: 'accepted';
       readonly summary: TraceSummary;
-      /** How many lines the mapping of the header does not know. */
+      /** The number of lines skipped because the mapping does not list their event names. */
       readonly passedOver: number;
-      /** What the log calls some of them. */
+      /** A sample of those names. */
       readonly passedNames: readonly string[];
-      /** Which lines could not be read, and what such a log does not show, in sentences. */
+      /** Sentences that describe skipped lines and what could not be checked. */
       readonly remarks?: readonly string[];
     }
   /** The log has no event that could be checked. */
@@ -31,9 +29,9 @@ export type TraceVerdict =
   | { readonly kind: 'invalid'; readonly diagnostic: Diagnostic };
 
 /**
- * Checks a log of Multi-Paxos or Raft against the rules while it arrives, up to the first event
- * that breaks one. The memory grows with slots and ballots, not with events, unless lines wait for
- * their turn. Without `header`, the log begins with its header, or is a trace of etcd.
+ * Checks a Raft log or Paxos trace as it streams in, and stops at the first violation. Memory grows
+ * with slots and ballots rather than events, unless lines must be reordered. Without `header`, the
+ * log must start with its own header or be an etcd trace.
  */
 export function checkTrace(chunks: TextSource, header?: TraceHeader): Promise<TraceVerdict> {
   return judgeTrace(chunks, { header });
@@ -70,7 +68,7 @@ export async function verdictOf(chunks: TextSource, reader: TraceReader): Promis
   return { kind: 'accepted', summary, ...passed, ...remarking(judge.unchecked) };
 }
 
-/** Reads the header of a trace from a file of its own. */
+/** Reads a trace header from a separate file. */
 export function readTraceHeader(chunks: TextSource): Promise<HeaderResult> {
   return read<HeaderResult>(chunks, async () => {
     const { parseHeader } = await import('./reader.js');

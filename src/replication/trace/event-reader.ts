@@ -18,7 +18,7 @@ import { eventSchema } from './schema.js';
 
 /** Turns the records of a log into events of the right shape. */
 export interface EventReader {
-  /** Undefined if the record tells no event. */
+  /** Returns undefined if the record is not an event. */
   read(
     record: LogRecord,
   ): { readonly event: object; readonly record: LogRecord } | Invalid | undefined;
@@ -26,7 +26,7 @@ export interface EventReader {
   pathOf(event: object, path: Path): Path;
 }
 
-/** For our own events, and for those that the mapping of the header describes. */
+/** Reads native events, or the events that the header's mapping describes. */
 export function eventReader(header: TraceHeader, passed: PassedLines): EventReader {
   const { shapes, validate } = header.protocol === 'raft' ? RAFT : PAXOS;
   const known = header.protocol === 'raft' ? mappedRaftFields(header) : shapes;
@@ -85,7 +85,7 @@ function kindOf(event: object): string {
   return (event as { readonly event: string }).event;
 }
 
-/** What a line lacks to be the event that the mapping takes it for. */
+/** Reports what is missing or invalid in a mapped event. */
 function incomplete(
   event: object,
   { line, column, text, parser }: LogRecord,
@@ -99,7 +99,7 @@ function incomplete(
   return invalid('trace.mapping', at, message, 'check "mapping.fields" in the header');
 }
 
-/** Names of events that only one protocol has, each with the fields that leave no doubt. */
+/** Event names unique to one protocol, each with the fields that confirm the match. */
 type Signs = readonly { readonly name: RegExp; readonly fields: readonly RegExp[] }[];
 
 const OF_PAXOS: Signs = [
@@ -152,5 +152,5 @@ function keysOf(value: unknown, levels: number): readonly string[] {
   );
 }
 
-/** A command may have any words. */
+/** Keys whose values are commands, which may contain any words. */
 const COMMAND = /^(?:value|command|cmd|op)$/i;

@@ -1,11 +1,9 @@
 import { quote } from '../../text/json.js';
 
-/** A ballot as a trace writes it: `7`, or `5.p1` for round 5 of server p1. */
+/** A ballot: a number such as `7`, or `5.p1` for server p1's ballot in round 5. */
 export type BallotName = string | number;
 
-/**
- * The slots of a promise: each of `slots`, and all from `from` on. Without both fields, all slots.
- */
+/** The slots that a promise covers: `slots`, plus `from` and above. Default: all slots. */
 export interface SlotRange {
   readonly slots?: readonly number[];
   readonly from?: number;
@@ -52,7 +50,7 @@ export interface ChosenEvent {
   readonly value: TraceValue;
 }
 
-/** `skipped`: the server does not apply the request, because it has applied it before. */
+/** `skipped` means that the server has already applied this request and does not apply it again. */
 export interface ExecuteEvent {
   readonly event: 'execute';
   readonly server: string;
@@ -66,7 +64,7 @@ interface CrashEvent {
   readonly server: string;
 }
 
-/** `executed`: the state machine of the server is back at this slot. Left out: it is unchanged. */
+/** `executed` is the last slot that the recovered state machine reflects. Default: unchanged. */
 export interface RecoverEvent {
   readonly event: 'recover';
   readonly server: string;
@@ -81,8 +79,8 @@ export interface InstallEvent {
 }
 
 /**
- * A server keeps the state after a slot, and no longer what it has accepted up to there: its
- * promises need not report that.
+ * A server replaces its accepted values through `slot` with a snapshot, so its promises no longer
+ * need to report them.
  */
 export interface SnapshotEvent {
   readonly event: 'snapshot';
@@ -90,10 +88,7 @@ export interface SnapshotEvent {
   readonly slot: number;
 }
 
-/**
- * From a slot on, other servers vote, or with other quorums. `command` is the slot whose chosen
- * command says so.
- */
+/** The acceptors or quorums change at `slot`, as decided in the earlier slot `command`. */
 export interface ReconfigureEvent extends Pick<TraceVoting, 'weights' | 'quorum'> {
   readonly event: 'reconfigure';
   readonly slot: number;
@@ -122,8 +117,8 @@ export type TraceEvent =
   | TruncateEvent;
 
 /**
- * Who votes and what a quorum is: one size for promises and acceptances, or one for each. A server
- * without a weight has weight 1. Left out: all servers vote, and a quorum is a majority.
+ * The acceptors and the quorum size, either overall or per phase. By default, every server votes
+ * with weight 1 and a quorum is a majority.
  */
 export interface TraceVoting {
   readonly roles?: {
@@ -135,35 +130,35 @@ export interface TraceVoting {
 }
 
 /**
- * How a log that was not written for this tells its events. A place is a field, `a.b` for a field
- * in a field, or a text with places in it, as in `{round}.{node}`.
+ * Translates an existing log format into events. A source is a field name, a path such as `a.b`, or
+ * a template such as `{round}.{node}`.
  */
 export interface TraceMapping {
-  /** For a log in text: regular expressions whose groups are the fields. The first match counts. */
+  /** For text logs: regular expressions with a named group per field. The first match wins. */
   readonly parser?: string | readonly string[];
-  /** Where the name of an event stands. */
+  /** The source of the event name. */
   readonly event?: string;
-  /** What the log calls the events. Lines with other names are passed over. */
+  /** Maps the log's event names to protocol events. Lines with other names are skipped. */
   readonly events?: Readonly<Record<string, TraceEvent['event'] | RaftEvent['event']>>;
-  /** The place of `field`, or of `event.field`. A field that is not listed has its own name. */
+  /** The source of each field, keyed by `field` or `event.field`. Default: the field's own name. */
   readonly fields?: Readonly<Record<string, string>>;
 }
 
-/** What must be known of a system before its first event. */
+/** Describes the system that wrote a trace. */
 export interface TraceHeader extends TraceVoting {
   readonly servers: readonly string[];
-  /** Multi-Paxos where left out. */
+  /** Default: `multi-paxos`. */
   readonly protocol?: 'multi-paxos' | 'raft';
   /**
-   * Left out, causes stand before their effects. `servers`: only the lines of one server stand in
-   * order. `received`, for Multi-Paxos: messages are logged where they arrive.
+   * By default, causes precede their effects. With `servers`, only each server's own lines are in
+   * order. With `received` (Multi-Paxos only), messages are logged on arrival.
    */
   readonly order?: 'servers' | 'received';
-  /** Raft: who votes at first; all servers where left out. */
+  /** Raft: the initial voters. Default: all servers. */
   readonly voters?: RaftVoters;
-  /** Raft: the last entry that all servers have, committed, before the first line. */
+  /** Raft: the last committed entry that all servers have when the log starts. */
   readonly start?: { readonly index: number; readonly term: TermName };
-  /** Raft: the events that this log never has. */
+  /** Raft: the events that this log never contains. */
   readonly without?: readonly RaftEvent['event'][];
   /**
    * Raft: the opt-in events that this log has, besides those that `mapping.events` names. With
@@ -172,27 +167,27 @@ export interface TraceHeader extends TraceVoting {
    */
   readonly with?: readonly ('persist' | 'restore')[];
   /**
-   * Whose state survives a crash: that of acceptors (the default), or also that of proposers, which
-   * then go on in their old ballots.
+   * Whose state survives a crash: only the acceptors' (the default), or also the proposers', who
+   * may then continue in their old ballots.
    */
   readonly stable?: 'acceptors' | 'all';
-  /** The ballot of a first leader that was agreed beforehand: it needs no phase 1. */
+  /** The ballot of a pre-agreed first leader, which needs no phase 1. */
   readonly firstBallot?: BallotName;
-  /** 1 where left out. */
+  /** The number of the first slot. Default: 1. */
   readonly firstSlot?: number;
   readonly mapping?: TraceMapping;
 }
 
-/** A term as a trace writes it: `7`, or `5.n1` where each term belongs to one server. */
+/** A term: a number such as `7`, or `5.n1` if each term belongs to one server. */
 export type TermName = string | number;
 
 /** The servers that vote, or two such lists during joint consensus. */
 export type RaftVoters = readonly string[] | readonly (readonly string[])[];
 
 /**
- * What a server of Raft does. Indexes count from 1. `currentTerm` is the term that the server is
- * in. `lastIndex` and `lastTerm` name the candidate's last entry in a `vote`, and the last entry
- * that survived the crash in a `recover`.
+ * An event in a Raft log. Indexes start at 1. `currentTerm` is the server's term. `lastIndex` and
+ * `lastTerm` identify the candidate's last entry in a `vote`, and the last entry that survived the
+ * crash in a `recover`.
  */
 export type RaftEvent = { readonly server: string } & (
   | {
@@ -232,14 +227,14 @@ export type RaftEvent = { readonly server: string } & (
 
 export type RaftEventOf<Kind> = Extract<RaftEvent, { readonly event: Kind }>;
 
-/** A request of a client. Client and sequence number identify it. */
+/** A client request, identified by its client and sequence number. */
 export interface ClientRequest {
   readonly client: string;
   readonly sequence: number;
   readonly command: string;
 }
 
-/** The value of a slot: a command, a request of a client, or a no-op (null). */
+/** The value of a slot: a command, a client request, or null for a no-op. */
 export type TraceValue = string | null | ClientRequest;
 
 export function sameTraceValue(a: TraceValue, b: TraceValue): boolean {

@@ -14,7 +14,9 @@ export const MAX_SERVERS = 1000;
 /** Maximum number of servers in a merged log, where each event retries every waiting server. */
 const MAX_WAITING = 100;
 
-/** What is wrong with a header, or why its quorums are unsafe. */
+/**
+ * Returns the first problem with a header, including unsafe quorums, or undefined if it is valid.
+ */
 export function headerFault(header: TraceHeader): TraceFault | undefined {
   const { servers } = header;
   return (

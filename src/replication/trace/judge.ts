@@ -5,9 +5,9 @@ import type { TraceFault } from './rule.js';
 export interface TraceJudge<Event = never> {
   readonly order: EventOrder<Event>;
   readonly checker: { readonly summary: TraceSummary };
-  /** What cannot be checked in such a log, in sentences. */
+  /** Sentences that say what cannot be checked in this kind of log. */
   readonly unchecked: readonly string[];
-  /** Why a rule matters, and how a right system may seem to break it. */
+  /** How to fix a violation, including header settings that may explain it. */
   hint(fault: TraceFault): string;
 }
 
@@ -22,7 +22,7 @@ export const UNCHECKED_IF_MERGED =
  * index, a ballot is a term, and chosen means committed.
  */
 export interface TraceSummary {
-  /** Left out for Multi-Paxos. */
+  /** Omitted for Multi-Paxos. */
   readonly protocol?: 'raft';
   readonly firstSlot: number;
   readonly servers: number;
@@ -30,9 +30,6 @@ export interface TraceSummary {
   readonly ballots: number;
   /** How many slots have a chosen value. */
   readonly chosen: number;
-  /**
-   * Through which slot each server has executed, in the order of the header; the number before the
-   * first slot where it has executed nothing.
-   */
+  /** The last slot that each server has executed, in header order, or `firstSlot - 1` if none. */
   readonly executed: readonly { readonly server: string; readonly slot: number }[];
 }

@@ -3,7 +3,7 @@ import { searchEach, unlessHanging } from '../../events/format/time-limit.js';
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { withoutTypography } from './damaged-line.js';
 
-/** An object of JSON in a log, or a line of text that an expression matches. */
+/** A JSON object in a log, or a text line that a parser matches. */
 export interface LogRecord {
   readonly value: object;
   readonly line: number;

@@ -15,7 +15,7 @@ import {
 type Entries = Readonly<Record<string, unknown>>;
 type Getter = (line: unknown) => unknown;
 
-/** Reads the lines of a log that was not written for this as the events of a protocol. */
+/** Translates lines in a user's own log format into protocol events. */
 export class Mapper {
   /** The first unmapped key that has ended an unquoted command, as `x` does in `cmd=set x=5`. */
   doubtfulKey: string | undefined;
@@ -56,7 +56,7 @@ export class Mapper {
     return event && isEventOf(this.shapes, event) ? event : undefined;
   }
 
-  /** Where a field of an event stands in the line that it was made from. */
+  /** Maps the path of an event field to its path in the original line. */
   originalPath(kind: string, path: Path): Path {
     return path.flatMap((key, i): Path => {
       if (typeof key === 'number') return [key];
@@ -127,7 +127,7 @@ export class Mapper {
 
 const PLACE = /\{([^{}]*)\}/;
 
-/** Finds what stands at `a.b` of a line, or the text `{a}.{b}` with these places filled in. */
+/** Compiles a path such as `a.b`, or a template such as `{a}.{b}`, into a getter. */
 function getterOf(place: string, lastField = fieldIn): Getter {
   const keys = place.split('.');
   const last = keys.pop()!;
@@ -150,8 +150,8 @@ function serverName(found: unknown): unknown {
 }
 
 /**
- * A command as a text that does not depend on the order of its fields. One that tells its client
- * and a sequence number is a request, whatever else it has.
+ * Serialises a command with its keys sorted. A command with a client and a sequence number becomes
+ * a client request.
  */
 function commandOf(found: unknown): unknown {
   if (found === null || isRequest(found)) return found;

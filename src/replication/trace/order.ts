@@ -2,19 +2,19 @@ import { grouped } from '../../text/count.js';
 import type { LogRecord } from './record-cutter.js';
 import { fault, type TraceFault, unknownServer } from './rule.js';
 
-/** An event, and where the log tells it. */
+/** An event and the record that it came from. */
 export interface Logged<Event> {
   readonly event: Event;
   readonly record: LogRecord;
 }
 
-/** The event at which a check ends. `others` are the lines of other servers that wait, too. */
+/** The event that stops a check. `others` lists the lines at which other servers are blocked. */
 export interface Halt extends Logged<object> {
   readonly fault: TraceFault;
   readonly others?: readonly number[];
 }
 
-/** Takes the events in the order of the log, and has them checked in an order of causes. */
+/** Takes events in log order and checks them in causal order. */
 export interface EventOrder<Event> {
   add(logged: Logged<Event>): Halt | undefined;
   end(): Halt | undefined;
@@ -30,12 +30,12 @@ export function halting<Event extends object>(
   return fault && { event: logged.event, record: logged.record, fault };
 }
 
-/** Each line rests only on lines before it. */
+/** Checks events in the order written, so each line may depend only on earlier lines. */
 export function asWritten<Event extends object>(check: CheckEvent<Event>): EventOrder<Event> {
   return { add: (logged) => halting(check, logged), end: () => undefined };
 }
 
-/** The most characters of a log that are kept until their turn comes. */
+/** Maximum number of characters that can wait to be reordered. */
 const MOST_KEPT = 200_000_000;
 
 /** Tracks the size of the waiting lines, to reject an oversized log before memory runs out. */
@@ -108,7 +108,7 @@ export class ByServer<Event extends { readonly server: string }> implements Even
     return first && { ...first, others: others.map(({ record }) => record.line) };
   }
 
-  /** Tries the first line of each server in turn, until none gets on. */
+  /** Retries each server's first waiting line until no server makes progress. */
   #advance(): Halt | undefined {
     for (let hasMoved = true; hasMoved; ) {
       hasMoved = false;

@@ -4,13 +4,13 @@ import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import type { TraceMapping } from './event.js';
 
-/** How many names are kept, to be named in a message. */
+/** Maximum number of skipped event names to remember. */
 const MOST_NAMES = 3;
 
-/** How many names a message has. */
+/** Maximum number of names in one message. */
 const MOST_SHOWN = 9;
 
-/** The lines of a log that tell no event of the protocol. */
+/** Tracks the lines of a log that are not protocol events. */
 export class PassedLines {
   /** How many have a name that the mapping does not know, or none. */
   count = 0;
@@ -52,7 +52,7 @@ export class PassedLines {
     ];
   }
 
-  /** Why a log has been read to its end without an event, as far as can be told. */
+  /** The most likely reason why the log had no events. */
   whyUnchecked({ event = 'event', events = {}, parser }: TraceMapping = {}): Diagnostic {
     const { line, fields } = this.#first ?? { line: this.text.first || 1, fields: [] };
     const because = (message: string, hint: string) =>

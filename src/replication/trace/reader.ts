@@ -43,7 +43,7 @@ export type HeaderResult = { readonly kind: 'header'; readonly header: TraceHead
 
 /** What is known of a log before it is read. */
 export interface TraceSettings {
-  /** Left out, the log begins with its header. */
+  /** Omit this if the log starts with its own header. */
   readonly header?: TraceHeader | undefined;
   /** Takes the place of the parser in the mapping of the header. */
   readonly parser?: readonly string[] | undefined;
@@ -79,8 +79,8 @@ export class TraceReader implements Reader<ReadTrace> {
   /** Files that were joined may each begin with the header. */
   #headerText: string | undefined;
   #hasEvents = false;
-  /** What is wrong with the header that a program has given. */
-  readonly #refusal: Invalid | undefined;
+  /** The error in a header that the caller supplied. */
+  readonly #headerError: Invalid | undefined;
   /** What is wrong with the first record, unless it turns out to precede a trace of etcd. */
   #stray: Invalid | undefined;
   readonly #records = new RecordCutter(
@@ -97,12 +97,12 @@ export class TraceReader implements Reader<ReadTrace> {
     readonly isRecording: boolean,
   ) {
     const wrong = settings.header && headerFault(settings.header);
-    if (wrong) this.#refusal = invalid(wrong.code, undefined, wrong.message);
+    if (wrong) this.#headerError = invalid(wrong.code, undefined, wrong.message);
     else if (settings.header) this.#begin(settings.header);
   }
 
   write(chunk: Uint8Array): ReadTrace | undefined {
-    const ended = this.#refusal ?? this.#lines.write(chunk);
+    const ended = this.#headerError ?? this.#lines.write(chunk);
     // Lines that wait for the parser come before the one that has ended the reading.
     const result = this.#records.flush() ?? ended;
     // Once an event has broken a rule, nothing after it changes the verdict.
@@ -194,7 +194,7 @@ export class TraceReader implements Reader<ReadTrace> {
     }
   }
 
-  /** A trace of etcd needs no header: it tells its servers as they come. */
+  /** An etcd trace needs no header, because servers are added as they appear. */
   #beginEtcd(): void {
     this.#stray = undefined;
     this.#slips = undefined;

@@ -13,7 +13,7 @@ import type { PassedLines } from './passed-lines.js';
 
 export type { LogRecord };
 
-/** Where a field of a record stands. Few places are ever needed, so the text is parsed again. */
+/** The position of a field in a record. This is rarely needed, so it parses the text again. */
 export function placeIn({ line, column, text, parser }: LogRecord, path: Path): Position {
   if (parser !== undefined) {
     const group = new RegExp(parser, 'd').exec(text)?.indices?.groups?.[String(path[0])];
@@ -92,7 +92,7 @@ export class RecordCutter<Result> {
     return undefined;
   }
 
-  /** Passes over an object that is still open, and says what is wrong with it. */
+  /** Skips an unfinished last object, and returns its syntax error. */
   end(): Invalid | undefined {
     this.passed.cutOff = this.#open?.at.line;
     return this.#open && notJson(this.#open);
@@ -202,10 +202,10 @@ const [QUOTE, BACKSLASH, OPEN, CLOSE] = [0x22, 0x5c, 0x7b, 0x7d];
 /** Numbers, `true`, `false`, `null` and punctuation have only these characters. */
 const OUTSIDE_OF_STRINGS = '":,}[]0123456789+-.Eaeflnrstu';
 
-/** Finds where an object of JSON ends, line by line. It does not check the object. */
+/** Finds the end of a JSON object, line by line, without validating it. */
 class ObjectScanner {
   #depth = 0;
-  /** The last sign outside of strings. An object cannot begin right after a value. */
+  /** The last character outside a string. An object cannot start directly after a value. */
   #last = ':';
 
   /**

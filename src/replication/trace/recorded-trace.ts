@@ -12,18 +12,15 @@ export interface RecordedTrace {
   readonly kind: 'recorded';
   readonly verdict: Extract<TraceVerdict, { kind: 'accepted' | 'rejected' }>;
   readonly run: NamedRun;
-  /** Each event, and how far each server has come in the run by then. */
+  /** Each event, with the number of run events that each server has had by then. */
   readonly steps: readonly { readonly event: TraceEvent; readonly kept: readonly number[] }[];
-  /** The event of Multi-Paxos that breaks a rule. */
+  /** The Multi-Paxos event that violates a rule. */
   readonly wrong?: TraceEvent;
-  /** A log of Raft tells no messages: it has this, and a run without events. */
+  /** The history of a Raft log. Raft logs have no messages, so `run` is empty. */
   readonly raft?: RaftHistory;
 }
 
-/**
- * Checks a trace and keeps what happens in it. Without a header that holds, it has no servers, and
- * without events there is nothing to keep.
- */
+/** Checks a trace and records its events. Fails if the header is invalid or there are no events. */
 export async function recordTrace(
   chunks: TextSource,
   settings: TraceSettings = {},

@@ -25,12 +25,12 @@ export const INPUT_FAULTS = [
   'trace.start',
 ] as const satisfies readonly Code[];
 
-/** The rule that an event breaks, or why it cannot be judged. */
+/** The rule that an event violates, or the reason why it cannot be checked. */
 export interface TraceFault {
   readonly code: TraceRule | (typeof INPUT_FAULTS)[number];
   readonly path: Path;
   readonly message: string;
-  /** The fault is not final: a later event of another server could make this one right. */
+  /** True if a later event from another server could still make this event valid. */
   readonly isEarly?: true;
 }
 

@@ -78,7 +78,7 @@ const header = {
 /** The schema of the first line. */
 export const headerSchema = { $schema: DIALECT, ...header } as const;
 
-/** The schema of any line, for others. */
+/** The JSON Schema for any line of a trace. */
 export const replicationTraceSchema = {
   $schema: DIALECT,
   title: 'sameview/replication-trace 1',

@@ -17,7 +17,7 @@ export type Violated = Exploration & {
 
 /** The verdict of an exploration, followed by a shortest counterexample if there is one. */
 export function explorationText(exploration: Exploration, style: Style): string {
-  const verdict = `${instanceText(exploration.instance)}${conclusion(exploration, style)}`;
+  const verdict = `${conclusion(exploration, style)}\n${instanceText(exploration.instance)}`;
   return isViolated(exploration) ? `${verdict}\n${counterexampleText(exploration)}` : verdict;
 }
 
@@ -38,7 +38,7 @@ export function counterexampleName({ instance, outcome }: Violated): string {
 function instanceText(instance: Instance): string {
   const { broken } = instance.cluster;
   const rule = broken ? `Broken rule: ${broken} (${BREAKABLE_RULES[broken]}).\n` : '';
-  return `Multi-Paxos with ${instanceWords(instance)}.\n${rule}\n`;
+  return `Instance: ${instanceWords(instance)}.\n${rule}`;
 }
 
 function counterexampleText(exploration: Violated): string {
@@ -66,37 +66,38 @@ function conclusion({ outcome, states, transitions, depth }: Exploration, style:
   );
 }
 
-/** Whether a stable leader decides under every fair schedule; if not, a run that shows it. */
+/** The liveness verdict, followed by a counterexample if there is one. */
 export function livenessText(liveness: Liveness, style: Style): string {
   const { instance, outcome, states, stable, ends } = liveness;
-  const head = instanceText(instance);
+  const details = `\n${instanceText(instance)}`;
   if (outcome.kind === 'violated')
-    return `${head}${style.bad('not even safe')}: a reachable state violates safety.\n`;
+    return `${style.bad('not even safe')}: a reachable state violates safety.\n${details}`;
   if (outcome.kind === 'limit')
-    return `${head}${style.warning('incomplete')}: reached the state limit.\n`;
+    return `${style.warning('incomplete')}: reached the state limit.\n${details}`;
   const found =
     `In ${grouped(stable)} of ${grouped(states)} states, a leader is stable: it holds the last ` +
     'ballot and no more servers crash.\n';
   if (outcome.kind === 'decides')
     return (
-      `${head}${found}${style.good('live')}: a stable leader decides under every fair schedule.\n` +
-      `Each schedule ends in one of ${grouped(ends)} states where every proposal is chosen and ` +
-      'executed by all servers.\n'
+      `${style.good('live')}: a stable leader decides under every fair schedule.\n` +
+      `All ${grouped(ends)} final states have every proposal chosen and executed by all ` +
+      'servers.\n' +
+      `${details}${found}`
     );
   const problem =
     outcome.kind === 'stuck'
-      ? `${style.bad('stuck')}: after these actions, no messages remain but some slots are ` +
-        'undecided:'
-      : `${style.bad('not live')}: after these actions, deliveries can repeat forever:`;
-  return `${head}${found}${problem}\n${actionList(instance, outcome.actions)}`;
+      ? `${style.bad('stuck')}: no messages remain, but some slots are undecided.`
+      : `${style.bad('not live')}: deliveries can repeat forever.`;
+  const actions = actionList(instance, outcome.actions);
+  return `${problem}\n${details}${found}\nCounterexample:\n${actions}`;
 }
 
-/** Actions from the start of an instance, and what comes of each, numbered from 1. */
+/** A numbered list of actions and their effects, starting from the initial state. */
 function actionList(instance: Instance, actions: readonly Action[]): string {
   return replayed(instance.cluster, startOf(instance), actions).lines(4).join('');
 }
 
-/** Whether random schedules were safe, and how much happened in them. */
+/** The verdict on a batch of random schedules, with totals. */
 export function schedulesText(
   { schedules, crashes, learned, executed, found }: ScheduleTotals,
   style: Style,

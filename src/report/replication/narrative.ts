@@ -10,8 +10,8 @@ import { list } from '../../text/list.js';
 import { ranges, reasonWords, slotsWords, storyEventWords, votesWords } from './words.js';
 
 /**
- * Tells a story as the slides do: who wants to lead and what it knows, what is promised and
- * reported, what is proposed and why, and what is chosen.
+ * Narrates a story: each campaign, the promises, the proposals with their reasons, and the values
+ * that are chosen.
  */
 export function narrative(story: Story, { events }: StoryOutcome): string {
   return new Narrator(story).tell(events);

@@ -17,7 +17,7 @@ const WORDS = {
   executed: 'executed',
 };
 
-/** How many indexes are shown, and how many of them after the one that breaks a rule. */
+/** The number of indexes shown, and how many of them follow the violation. */
 const [SHOWN, AFTER] = [24, 3];
 
 /** The logs of the servers after each of the last events, and the event that breaks a rule. */
@@ -49,7 +49,7 @@ export function raftSlots(
   return { title, names: [...state.servers.keys()], words: legend, steps };
 }
 
-/** What the cells of some indexes show, so that a step needs only those that change. */
+/** Tracks the displayed cells, so that each step records only those that change. */
 class RaftGrid {
   readonly #cells = new Map<string, string>();
   readonly #standings: string[];

@@ -12,9 +12,9 @@ export interface SlotHistory {
 export interface SlotStep {
   readonly words: string;
   readonly learned?: readonly Learned[] | undefined;
-  /** What is said of each server from now on, such as the ballot that it has promised. */
+  /** Each server's status from this step on, such as its promised ballot. */
   readonly standings?: readonly string[] | undefined;
-  /** The slots about which a new leader asks. */
+  /** The slots that a new leader's phase 1 covers. */
   readonly asked?: Slots | undefined;
   /** The cells that break a rule. Without a slot, the server does. */
   readonly broken?:
@@ -32,7 +32,7 @@ export type SlotState =
       readonly ballot?: string | undefined;
     };
 
-/** From now on a server knows this of a slot. */
+/** A change in what a server knows about a slot. */
 export interface Learned {
   readonly server: number;
   readonly slot: number;

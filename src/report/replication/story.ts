@@ -16,9 +16,8 @@ import { storyHistory, storyName } from './story-slots.js';
 import { SAFETY_WORDS, storyEventWords, violationWords } from './words.js';
 
 /**
- * A story in words, between the slots before and after it, with a picture if it is small. With
- * `steps`, every step and the slots that it changes; with `outcomes`, what can still be chosen
- * before them.
+ * Narrates a story between its initial and final slot tables, with a diagram if it is small.
+ * `steps` shows every step, and `outcomes` lists the values that can still be chosen initially.
  */
 export function storyText(
   story: Story,
@@ -82,7 +81,7 @@ function machineWords({ servers }: StoryOutcome): string {
     .join('');
 }
 
-/** A story and its outcome for programs. */
+/** A story and its outcome as JSON data. */
 export function storyData({ title, start: before }: Story, found: StoryOutcome): object {
   const { events, servers, underway, violation } = found;
   const happened = events.map((event) =>
@@ -106,7 +105,7 @@ export function storyData({ title, start: before }: Story, found: StoryOutcome):
   return { title, verdict, violation, before, happened, after, underway };
 }
 
-/** How many slots are shown. The last ones are shown. */
+/** Maximum number of slots shown, counting back from the last. */
 const MANY = 40;
 
 /** What each server knows of each slot. Slots that all servers have executed share a column. */

@@ -1,6 +1,6 @@
 import type { TraceVerdict } from '../../replication/trace/check.js';
 import type { TraceSummary } from '../../replication/trace/judge.js';
-import { grouped, groupedCount, plural } from '../../text/count.js';
+import { groupedCount, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
@@ -41,7 +41,7 @@ function before(summary: TraceSummary | undefined): string {
   if (summary === undefined) return 'no events were checked';
   const { events } = summary;
   if (events === 0) return 'the first event violates a rule';
-  return `event ${grouped(events + 1)} violates a rule`;
+  return `a rule is violated after ${groupedCount(events, 'valid event')}`;
 }
 
 function findingOf(source: string, verdict: TraceVerdict): Finding {

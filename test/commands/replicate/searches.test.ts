@@ -3,13 +3,17 @@ import { sameview } from '../../cli/sameview.js';
 import { refuses } from '../refuses.js';
 
 test.each([
-  ['explore --slots 1 --crashes 0', 0, /1 command each; 1 slot,.*safe: 1,917 states, 4,599 trans/s],
+  [
+    'explore --slots 1 --crashes 0',
+    0,
+    /^safe: checked all 1,917 states and 4,599 trans.*1 command each\), 1 slot,/s,
+  ],
   ['explore --break own-value --format svg', 1, '</svg>'],
   ['live --slots 1 --crashes 0 --break own-value', 1, 'not even safe'],
-  ['live --limit 100', 3, 'incomplete: there are more states'],
+  ['live --limit 100', 3, 'incomplete: reached the state limit'],
   ['duel --format tikz', 0, 'tikzpicture'],
-  ['duel --limit 25', 0, 'An infinite schedule'],
-  ['duel --limit 24', 3, /^incomplete: 24 actions/],
+  ['duel --limit 25', 0, 'repeats the loop forever'],
+  ['duel --limit 24', 3, /^incomplete: no loop was found in 24 actions/],
   ['schedules --count 200 --break skip-phase-1', 1, /^violated with seed \d+: agreement/],
   ['simulate --trials 2 --horizon 30', 0, 'from 0 to 30 delays'],
   ['simulate --trials 2 --format svg', 0, 'message delays'],
@@ -33,7 +37,7 @@ test.each([
   [
     'explore --break skip-phase-1',
     1,
-    'title=replication\\.unsafe::agreement: for slot 1, p0 takes',
+    'title=replication\\.unsafe::agreement: for slot 1, p0 learns',
   ],
   ['explore --limit 10', 3, 'title=replication\\.incomplete::'],
   ['live --slots 1 --ballots 1', 0, 'title=live::a stable leader decides'],
@@ -64,7 +68,7 @@ test('a search is interrupted by Ctrl-C', async () => {
 refuses('replicate explore', '', [
   ['x.json', 'too many arguments'],
   ['--servers 8', 'It must be from 1 to 7.'],
-  ['--servers 2 --leaders 3', '3 of 2 servers cannot lead'],
+  ['--servers 2 --leaders 3', '--leaders 3 exceeds the number of servers (2)'],
   ['--slots 0', 'It must be from 1 to 99.'],
   ['--slots 1 --crashes 0 --format svg', 'no violation was found'],
   ['--break everything', 'Allowed choices are'],
@@ -78,7 +82,7 @@ refuses('replicate live', '', [
 refuses('replicate duel', '', [
   ['--servers 2', 'It must be from 3 to 20.'],
   ['--leaders 1', 'It must be from 2 to 6.'],
-  ['--leaders 4', '4 of 3 servers cannot lead'],
+  ['--leaders 4', '--leaders 4 exceeds the number of servers (3)'],
   ['--limit 24 --format svg', 'no loop was found in 24 actions'],
   ['--no-symmetry', 'unknown option'],
 ]);

@@ -22,8 +22,8 @@ describe('replicate tells a story', () => {
     const { exit, stdout } = await sameview(`replicate '${CRASH}' --steps`);
     expect(exit).toBe(0);
     expect(stdout).toContain(
-      '2. p0 wants to lead: begins ballot 1 for all slots from 1 on\n' +
-        '  slot  1\n  p0    -  leads with 1\n',
+      '2. p0 campaigns: begins ballot 1 for slots 1 and above\n' +
+        '  slot  1\n  p0    -  leads ballot 1\n',
     );
     expect(stdout).toContain('6. p0 crashes\n  slot  1\n  p0    a1 @1  down, promised 1\n');
     expect(stdout).toContain('"1a @1" from p0 to p2 is lost\n');
@@ -54,6 +54,6 @@ describe('replicate tells a story', () => {
 refuses('replicate story', '', [
   ['', "missing required argument 'file'"],
   ['x.json --break own-value', "unknown option '--break'"],
-  ['x.json --steps --format svg', '--steps is for text'],
+  ['x.json --steps --format svg', '--steps requires text output'],
   ['x.json --format trace', 'Allowed choices are text, json, svg, tikz'],
 ]);

@@ -15,17 +15,21 @@ const NONE = 'p0 promises\n';
 
 describe('replicate trace', () => {
   test.each([
-    [GOOD, 0, 'accepted: 1 event of 3 servers in 1 ballot keeps the rules of Multi-Paxos.\n'],
+    [GOOD, 0, 'accepted: 1 event from 3 servers in 1 ballot follows the Multi-Paxos rules.\n'],
     [HEADER, 3, 'incomplete: nothing was checked.\n'],
-    [BAD, 1, 'rejected: the one event before it keeps the rules.\n'],
+    [BAD, 1, 'rejected: a rule is violated after 1 valid event.\n'],
     [
       HEADER + BAD.split('\n').slice(1).reverse().join('\n').replace('"ballot":1', '"ballot":true'),
       2,
-      'not a trace: nothing was judged.\n',
+      'not a trace: no events were checked.\n',
     ],
-    [`${HEADER}{"event":"recover","server":"p0"}`, 1, 'rejected: this is the first event.\n'],
-    [HEADER.replace('"servers"', '"quorum":1,"servers"'), 1, 'rejected: no event was judged.\n'],
-    [NONE, 2, 'not a trace: nothing was judged.\n'],
+    [
+      `${HEADER}{"event":"recover","server":"p0"}`,
+      1,
+      'rejected: the first event violates a rule.\n',
+    ],
+    [HEADER.replace('"servers"', '"quorum":1,"servers"'), 1, 'rejected: no events were checked.\n'],
+    [NONE, 2, 'not a trace: no events were checked.\n'],
   ])(
     'reads standard input, and says in the exit code what came of it (%#)',
     async (stdin, exit, words) => {
@@ -94,7 +98,7 @@ refuses('replicate trace', '', [
   ['', 'usage'],
   ['- --format json', 'usage'],
   ['- --parser (', 'Invalid regular expression'],
-  ['- --parser p0', 'It needs named groups'],
+  ['- --parser p0', 'Use named groups'],
 ]);
 
 describe('a log of Raft in text', () => {

@@ -185,18 +185,18 @@ test('servers may have the names of what every object inherits', async () => {
 describe('a log of which no line is an event is not accepted', () => {
   const mapping = { event: 'msg', events: { promised: 'promise' } } as const;
   test.each([
-    ['it is empty', mapping, [], 'the log has no event'],
+    ['it is empty', mapping, [], 'the log has no events'],
     [
       'another field has the names of events',
       mapping,
       [{ message: 'promised', host: 'a' }],
-      'no line has the field "msg", which is to name its event',
+      'no line has the event field "msg"',
     ],
     [
       'the mapping has other names',
       mapping,
       [{ msg: 'voted' }, { msg: 'ready' }],
-      'no line is an event: the mapping does not know "voted" and "ready"',
+      'no events were found because the mapping does not list "voted" and "ready"',
     ],
   ])('%s', async (_, own, lines, message) => {
     expect(await check({ servers: ['a'], mapping: own }, ...lines)).toMatchObject({

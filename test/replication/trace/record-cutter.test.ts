@@ -62,7 +62,7 @@ test.each([ndjson, LAYOUTS['indented objects']!])(
   async (write) => {
     const bytes = Buffer.from(write(WRONG).trimEnd());
     const before = `${write(RIGHT).trimEnd()}\n`;
-    const remarks = [`Passed over: line ${before.split('\n').length}, which is cut off.`];
+    const remarks = [`Skipped line ${before.split('\n').length}, which is cut off.`];
     for (let end = Buffer.byteLength(before) + 1; end < bytes.length; end++)
       // After a brace, the line looks whole.
       if (bytes[end - 1] !== '}'.charCodeAt(0))
@@ -95,9 +95,9 @@ test('a whole last line that lacks a quote is not taken as cut off', async () =>
   expect(await outcome(ndjson(WRONG).replace('"λ"}', '"λ}'))).toBe('4 format.syntax');
 });
 
-test('a rejection, too, names the lines that were passed over', async () => {
+test('a rejection, too, names the lines that were skipped', async () => {
   expect(await checkTrace(`starting\n\nready\n${ndjson(WRONG)}`)).toMatchObject({
-    remarks: ['Passed over as plain text: line 1 and 1 more line.'],
+    remarks: ['Skipped as plain text: line 1 and 1 more line.'],
   });
 });
 

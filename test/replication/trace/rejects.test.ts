@@ -40,7 +40,7 @@ function rejects(kind: Reject['kind'], traces: Traces): readonly Reject[] {
   return rowsOf(traces).map(([code, row]) => ({ ...row, kind, code }));
 }
 
-/** p0 leads with the promises of p0 and p1. */
+/** p0 leads ballot the promises of p0 and p1. */
 const LED = 'p0 promise 1.p0; p1 promise 1.p0';
 /** … and has a value chosen in a slot. */
 const agreed = (slot: number, value: string) =>

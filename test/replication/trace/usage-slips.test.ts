@@ -32,8 +32,8 @@ const LONG = `${RUN}; ${store(2, 'y')}; ${store(3, 'z')}`;
 test.each<[string, string, Partial<TraceHeader>?]>([
   ['d and e never appear', `${ELECT}; c vote t=1 for=a`, FIVE],
   ['c, d and e never appear', RUN, { ...FIVE, without: ['vote'] }],
-  ['new cluster seems to start in line 6', `${RUN}; === RUN   TestNext; ${OTHER_RUN}`],
-  ['all servers restart from line 6', `${RUN}; ${START}; ${OTHER_RUN}`],
+  ['new cluster seems to start on line 6', `${RUN}; === RUN   TestNext; ${OTHER_RUN}`],
+  ['all servers restart at line 6', `${RUN}; ${START}; ${OTHER_RUN}`],
   ['log a "recover" event', `${LONG}; a execute i=1`],
   ['log a "recover" event', `${RUN}; a vote t=2 for=b; a execute i=1`],
   ['"start":{"index":2,"term":1}', 'a append i=1 t=1 voters=a,b; a append i=2 t=1'],

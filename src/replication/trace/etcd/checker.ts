@@ -10,7 +10,7 @@ import { early, fault, type TraceFault } from '../rule.js';
 import { EtcdDurability } from './durability.js';
 import type { EtcdEvent } from './event.js';
 
-/** Judges a trace of etcd-io/raft as it is written. */
+/** Creates a checker for an etcd-io/raft trace. */
 export function etcdJudge(header: TraceHeader, history?: RaftHistory): TraceJudge<EtcdEvent> {
   const checker = new EtcdChecker(header, history);
   const judge = orderedJudge(header, checker);
@@ -87,8 +87,8 @@ interface EtcdLine {
 }
 
 /**
- * Works out the events of Raft from a trace of etcd, and checks them. A line that has an early
- * fault may be pushed again: what it means follows from the state of the checker.
+ * Derives Raft events from an etcd trace and checks them. A line with an early fault may be pushed
+ * again, because its meaning is derived from the checker's current state.
  */
 class EtcdChecker {
   #checker: RaftChecker;
@@ -244,7 +244,7 @@ function* ofLeader(
 /** A longer jump of a leader's last index is a gap in its log. */
 const MOST_UNTRACED = 8;
 
-/** A follower tells how far it matches the leader, so it has stored what it lacked of that log. */
+/** A follower's acknowledgement shows that it has stored the leader's log through that index. */
 function* acknowledged(
   state: RaftState,
   own: RaftServer,

@@ -15,7 +15,7 @@ import { checkPhaseTwo } from './phase-two.js';
 import { votersOf } from './quorum.js';
 import { beforeFirst, type PaxosContext, TraceState } from './state.js';
 
-/** Checks the events of Multi-Paxos one by one. It must not be used after a fault that is final. */
+/** Checks Multi-Paxos events one at a time. Do not use it after a fault without `isEarly`. */
 export class TraceChecker {
   readonly #state: TraceState;
   #events = 0;

@@ -32,7 +32,7 @@ export function paxosJudge(header: TraceHeader, kept?: TraceEvent[]): TraceJudge
   };
 }
 
-/** The rules that a right system can seem to break if its messages are logged where they arrive. */
+/** The rules that a correct system can appear to violate if messages are logged on arrival. */
 const OF_ORDER: readonly string[] = [
   'trace.ballot-not-higher',
   'trace.ballot-reused',
@@ -79,7 +79,7 @@ function reordering(
   };
 }
 
-/** `report`: no line tells this acceptance, but a promise reports it at this position. */
+/** `report` is set for an acceptance that is known only from this position in a promise. */
 interface Message extends Logged<TraceEvent> {
   readonly report?: number;
 }
@@ -87,10 +87,9 @@ interface Message extends Logged<TraceEvent> {
 const PHASES = ['prepare', 'promise', 'propose', 'accept'];
 
 /**
- * For a log of messages that is written where they arrive. Messages overtake each other, so their
- * lines do not tell in which order a server sent them. But the ballot of a right acceptor never
- * decreases, so a right run is still right when it is sorted by ballots. What servers do on their
- * own follows in the order of the log.
+ * Orders messages that were logged on arrival. Messages can overtake each other, so the log does
+ * not show the order in which they were sent. A correct acceptor's ballot never decreases, so a
+ * correct run stays correct when sorted by ballot. Local events follow in log order.
  */
 class AsReceived implements EventOrder<TraceEvent> {
   readonly #ballots = new Map<BallotName, Message[]>();

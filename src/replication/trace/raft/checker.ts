@@ -22,8 +22,8 @@ import { type RaftContext, RaftState } from './state.js';
 import { checkAppend, checkReconfigure, checkRemove } from './storage.js';
 
 /**
- * Checks the events of a trace of Raft one by one. An event with an early fault changes nothing,
- * and may be pushed again; after any other fault the checker must not be used.
+ * Checks Raft events one at a time. An event with an early fault has no effect and may be pushed
+ * again. Do not use the checker after any other fault.
  */
 export class RaftChecker {
   readonly state: RaftState;

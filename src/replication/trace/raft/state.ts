@@ -13,7 +13,7 @@ export interface RaftContext {
   readonly line: number;
 }
 
-/** All that the checker remembers of a trace of Raft. It grows with entries and terms. */
+/** The checker's state for a Raft log. It grows with the number of entries and terms. */
 export class RaftState {
   readonly servers = new Map<string, RaftServer>();
   readonly hasVotes: boolean;

@@ -10,7 +10,7 @@ import { alwaysMeet, sameVoters, showVoters, type VoterSets, voterSets } from '.
 
 type Append = RaftEventOf<'append'>;
 
-/** A server stores an entry. Another one at this index goes, with all after it. */
+/** A server stores an entry, replacing any conflicting entry and all later ones. */
 export function checkAppend(at: RaftContext, event: Append): TraceFault | undefined {
   const { state, server, line } = at;
   const { index, currentTerm } = event;
@@ -187,7 +187,7 @@ function acknowledge(at: RaftContext, entry: RaftEntry): TraceFault | undefined 
   return entry.voters && countCopies(at);
 }
 
-/** A server counts with other voters from now on, whatever its log says. */
+/** A server switches to new voters, regardless of its log. */
 export function checkReconfigure(
   at: RaftContext,
   event: RaftEventOf<'reconfigure'>,

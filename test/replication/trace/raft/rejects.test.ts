@@ -216,7 +216,7 @@ test.each<[string, string, Partial<TraceHeader>, boolean]>([
 
 test('a rejection says so if it assumes that a crash lost pending writes', async () => {
   expect(await checkTrace(...input(`${STORED}; b recover; b commit 1`, PERSISTS))).toMatchObject({
-    diagnostic: { message: expect.stringContaining('survived the restart in line 5') },
+    diagnostic: { message: expect.stringContaining('survived the restart on line 5') },
   });
 });
 
