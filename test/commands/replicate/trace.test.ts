@@ -101,7 +101,7 @@ refuses('replicate trace', '', [
   ['- --parser p0', 'Use named groups'],
 ]);
 
-describe('a log of Raft in text', () => {
+describe('a Raft log in text format', () => {
   const header = HEADER.replace('"servers"', '"protocol":"raft","voters":["p0"],"servers"');
   const entries = Array.from({ length: 2100 }, (_, i) => `p0,append,1,${i + 1}\n`).join('');
   const stdin = `${header}p0,lead,1\n${entries}p1,append,1,1\np1,append,1,2000\n`;

@@ -37,14 +37,14 @@ test.each([
   ['without Ready', RIGHT.filter(({ event }) => event.name !== 'Ready')],
   ['without the fields of a logger', RIGHT.map(({ event }) => event)],
   ['among other lines', RIGHT.flatMap((it) => [{ level: 'info', msg: 'hello' }, it])],
-])('a trace of etcd is read %s', async (_, lines) => {
+])('an etcd trace is read %s', async (_, lines) => {
   expect(await checkTrace(ndjson(lines))).toMatchObject({
     kind: 'accepted',
     summary: { servers: 3, chosen: 1 },
   });
 });
 
-test('its files may stand one after the other, if a header says so', async () => {
+test('its files may be concatenated if the header says so', async () => {
   const lines = RIGHT.toSorted((a, b) => Number(b.event.nid) - Number(a.event.nid));
   expect(await outcome(lines)).toBe('1 trace.start');
   expect(await outcome(lines, { protocol: 'raft', servers: ['1', '2'], order: 'servers' })).toBe(

@@ -32,7 +32,7 @@ test('the example logs what a correct system does, in its own words', async () =
 
 const round = { n: 1, by: 'n1' };
 
-test('a fault stands where the log has the field', async () => {
+test('a fault points at the field in the original log', async () => {
   const accepted = { node: 'n1', msg: 'accepted', round, index: 1, command: 'x' };
   const verdict = await check(header, accepted);
   expect(verdict).toMatchObject({
@@ -151,7 +151,7 @@ describe('a command', () => {
     expect(await told(command, command)).toMatchObject({ kind: 'accepted' });
   });
 
-  test('that is nested too deep is refused', async () => {
+  test('that is nested too deeply is rejected', async () => {
     const command = '['.repeat(1e5) + ']'.repeat(1e5);
     const line = `{"event":"accept","server":"a","ballot":0,"slot":1,"command":${command}}`;
     expect(await checkTrace([Buffer.from(line)], { servers: ['a'], mapping })).toMatchObject({

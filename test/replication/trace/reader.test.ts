@@ -156,7 +156,7 @@ test('a byte-order mark means nothing, and UTF-16 is read', async () => {
   });
 });
 
-test('U+FFFD may stand in a trace, but bytes that are no UTF-8 may not', async () => {
+test('U+FFFD is allowed in a trace, but invalid UTF-8 is not', async () => {
   const text = (command: string): Buffer =>
     Buffer.concat([
       Buffer.from(

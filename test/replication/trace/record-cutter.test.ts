@@ -73,7 +73,7 @@ test.each([ndjson, LAYOUTS['indented objects']!])(
   },
 );
 
-test('an event that has lost its end or its beginning is refused if another follows', async () => {
+test('an event that has lost its end or its beginning is an error if another follows', async () => {
   const line = JSON.stringify({ time: 1, ...vote('λ') });
   const ends = Array.from(line.slice(1), (_, i) => line.slice(0, i + 1));
   for (const part of [...ends, line.slice(1), line.slice(9), line.replaceAll('"', "'")])

@@ -353,7 +353,7 @@ function placeIn(text: string, at: Position | undefined): string {
   return `${line} #${pointer}`;
 }
 
-test('every rule, and every way to be no trace of it, has a trace that is refused for it', () => {
+test('every rule and input error has a trace that triggers it', () => {
   const codes: readonly string[] = [...Object.keys(TRACE_RULES), ...INPUT_FAULTS];
   expect(codes.filter((code) => !REJECTS.some((reject) => reject.code === code))).toEqual([]);
 });

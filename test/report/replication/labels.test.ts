@@ -11,7 +11,7 @@ const PICTURES = Array.from({ length: 10 }, (_, seed) => {
   return renderPicture(runPicture(run, `seed ${seed}`), { format: 'svg' });
 });
 
-test('no text of a picture stands on another, as Chromium draws them', async (context) => {
+test('no two labels in a figure overlap in Chromium', async (context) => {
   const browser = await launchBrowser(context);
   try {
     const page = await browser.newPage();
