@@ -4,13 +4,13 @@ import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import type { TraceMapping } from './event.js';
 
-/** How many names are kept, to be named in a message. */
+/** Maximum number of skipped event names to remember. */
 const MOST_NAMES = 3;
 
-/** How many names a message has. */
+/** Maximum number of names in one message. */
 const MOST_SHOWN = 9;
 
-/** The lines of a log that tell no event of the protocol. */
+/** Tracks the lines of a log that are not protocol events. */
 export class PassedLines {
   /** How many have a name that the mapping does not know, or none. */
   count = 0;
@@ -41,39 +41,42 @@ export class PassedLines {
     const more = count > 1 ? ` and ${groupedCount(count - 1, 'more line')}` : '';
     const { cutCommand } = this;
     return [
-      ...(count > 0 ? [`Passed over as plain text: line ${first}${more}.`] : []),
-      ...(this.cutOff ? [`Passed over: line ${this.cutOff}, which is cut off.`] : []),
+      ...(count > 0 ? [`Skipped as plain text: line ${first}${more}.`] : []),
+      ...(this.cutOff ? [`Skipped line ${this.cutOff}, which is cut off.`] : []),
       ...(cutCommand
         ? [
-            `The command in line ${cutCommand.line} was read only up to ` +
+            `The command on line ${cutCommand.line} was read only up to ` +
               `${quote(cutCommand.key)}. If that is part of the command, quote the command.`,
           ]
         : []),
     ];
   }
 
-  /** Why a log has been read to its end without an event, as far as can be told. */
+  /** The most likely reason why the log had no events. */
   whyUnchecked({ event = 'event', events = {}, parser }: TraceMapping = {}): Diagnostic {
     const { line, fields } = this.#first ?? { line: this.text.first || 1, fields: [] };
     const because = (message: string, hint: string) =>
       diagnosticOf('trace.unchecked', { line, column: 1 }, message, hint);
     if (this.names.size > 0)
       return because(
-        `no line is an event: the mapping does not know ${some([...this.names])}`,
-        `it knows ${some(Object.keys(events))}`,
+        `no events were found because the mapping does not list ${some([...this.names])}`,
+        `add your event names to "mapping.events", which lists ${some(Object.keys(events))}`,
       );
     if (this.count > 0)
       return because(
-        `no line has the field ${quote(event)}, which is to name its event`,
-        `this line has ${some(fields)}; the mapping says under "event" which field names an event`,
+        `no line has the event field ${quote(event)}`,
+        `set "mapping.event" to the field that names the event; this line has ${some(fields)}`,
       );
     if (this.text.count > 0)
       return because(
-        parser ? 'the parser matches no line' : 'the log is plain text, and has no parser',
-        'a parser is a regular expression whose groups are the fields, as in ' +
+        parser ? 'the parser matches no line' : 'the log is plain text, but no parser is given',
+        'use a regular expression with a named group for each field, such as ' +
           '"mapping":{"parser":"(?<server>[a-z0-9]+) (?<event>[a-z]+)"} in the header',
       );
-    return because('the log has no event', 'does the system write its events, and to this file?');
+    return because(
+      'the log has no events',
+      'check that your system writes its events to this file',
+    );
   }
 }
 

@@ -43,7 +43,7 @@ export type HeaderResult = { readonly kind: 'header'; readonly header: TraceHead
 
 /** What is known of a log before it is read. */
 export interface TraceSettings {
-  /** Left out, the log begins with its header. */
+  /** Omit this if the log starts with its own header. */
   readonly header?: TraceHeader | undefined;
   /** Takes the place of the parser in the mapping of the header. */
   readonly parser?: readonly string[] | undefined;
@@ -53,7 +53,7 @@ export interface TraceSettings {
   readonly mayReadAhead?: boolean;
 }
 
-/** Reads a header that stands in a file of its own. */
+/** Parses a header that is in a separate file. */
 export function parseHeader(bytes: Uint8Array): HeaderResult {
   const json = locateJson(bytes, START);
   if (json.kind === 'invalid') return json;
@@ -61,7 +61,7 @@ export function parseHeader(bytes: Uint8Array): HeaderResult {
   return wrong ? refused(wrong) : { kind: 'header', header: json.value as TraceHeader };
 }
 
-/** Reads a trace of either protocol: lines become records, records events, and these are judged. */
+/** Reads a trace of either protocol: splits it into records, maps them to events, checks those. */
 export class TraceReader implements Reader<ReadTrace> {
   readonly limit = Number.POSITIVE_INFINITY;
   readonly passedOver = new PassedLines();
@@ -79,8 +79,8 @@ export class TraceReader implements Reader<ReadTrace> {
   /** Files that were joined may each begin with the header. */
   #headerText: string | undefined;
   #hasEvents = false;
-  /** What is wrong with the header that a program has given. */
-  readonly #refusal: Invalid | undefined;
+  /** The error in a header that the caller supplied. */
+  readonly #headerError: Invalid | undefined;
   /** What is wrong with the first record, unless it turns out to precede a trace of etcd. */
   #stray: Invalid | undefined;
   readonly #records = new RecordCutter(
@@ -97,12 +97,12 @@ export class TraceReader implements Reader<ReadTrace> {
     readonly isRecording: boolean,
   ) {
     const wrong = settings.header && headerFault(settings.header);
-    if (wrong) this.#refusal = invalid(wrong.code, undefined, wrong.message);
+    if (wrong) this.#headerError = invalid(wrong.code, undefined, wrong.message);
     else if (settings.header) this.#begin(settings.header);
   }
 
   write(chunk: Uint8Array): ReadTrace | undefined {
-    const ended = this.#refusal ?? this.#lines.write(chunk);
+    const ended = this.#headerError ?? this.#lines.write(chunk);
     // Lines that wait for the parser come before the one that has ended the reading.
     const result = this.#records.flush() ?? ended;
     // Once an event has broken a rule, nothing after it changes the verdict.
@@ -119,7 +119,7 @@ export class TraceReader implements Reader<ReadTrace> {
       return this.halt ? this.#verdict(this.halt, true) : { kind: 'complete' };
     }
     const { first } = this.passedOver.text;
-    const message = first ? 'this is text without a header' : 'the input is empty';
+    const message = first ? 'the log is plain text and has no header' : 'the input is empty';
     return invalid(
       'format.syntax',
       { line: first || 1, column: 1 },
@@ -194,7 +194,7 @@ export class TraceReader implements Reader<ReadTrace> {
     }
   }
 
-  /** A trace of etcd needs no header: it tells its servers as they come. */
+  /** An etcd trace needs no header, because servers are added as they appear. */
   #beginEtcd(): void {
     this.#stray = undefined;
     this.#slips = undefined;
@@ -217,7 +217,8 @@ export class TraceReader implements Reader<ReadTrace> {
     const at = placeIn(record, this.#events!.pathOf(event, fault.path));
     if (!isRule(code)) return invalid(code, at, message);
     const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;
-    const also = others.length > 0 ? `; the cause may be at ${lines}, where others wait` : '';
+    const also =
+      others.length > 0 ? `; the cause may be at ${lines}, where other servers are blocked` : '';
     const slip = this.#slips?.hint(event as RaftEvent, fault, record.line, isWhole);
     const hint = slip ?? this.judge!.hint(fault) + also;
     return { kind: 'broken', diagnostic: diagnosticOf(code, at, message, hint) };
@@ -234,7 +235,7 @@ function isOfLogger(line: object): boolean {
 }
 
 const FIRST_LINE =
-  'a trace begins with a line such as ' +
+  'start the trace with a header such as ' +
   '{"format":"sameview/replication-trace","version":1,"servers":["p0","p1","p2"]}';
 const wrongFormat = validator(
   { type: 'object', properties: { format: headerSchema.properties.format }, required: ['format'] },

@@ -17,7 +17,7 @@ const WORDS = {
   executed: 'executed',
 };
 
-/** How many indexes are shown, and how many of them after the one that breaks a rule. */
+/** The number of indexes shown, and how many of them follow the violation. */
 const [SHOWN, AFTER] = [24, 3];
 
 /** The logs of the servers after each of the last events, and the event that breaks a rule. */
@@ -49,7 +49,7 @@ export function raftSlots(
   return { title, names: [...state.servers.keys()], words: legend, steps };
 }
 
-/** What the cells of some indexes show, so that a step needs only those that change. */
+/** Tracks the displayed cells, so that each step records only those that change. */
 class RaftGrid {
   readonly #cells = new Map<string, string>();
   readonly #standings: string[];
@@ -142,7 +142,7 @@ function eventWords(event: RaftEvent, { hasPersists }: RaftState): string {
     case 'persist':
       return `persists its log through entry ${event.index}`;
     case 'remove':
-      return `removes its entries from ${event.index} on`;
+      return `truncates its log from index ${event.index}`;
     case 'commit':
       return `commits through entry ${event.index}`;
     case 'execute':
@@ -158,6 +158,6 @@ function eventWords(event: RaftEvent, { hasPersists }: RaftState): string {
     case 'restore':
       return `loads a snapshot through entry ${event.index} into its state machine`;
     case 'reconfigure':
-      return `counts with the voters ${showVoters(voterSets(event.voters))}`;
+      return `changes its voters to ${showVoters(voterSets(event.voters))}`;
   }
 }

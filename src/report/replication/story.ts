@@ -16,9 +16,8 @@ import { storyHistory, storyName } from './story-slots.js';
 import { SAFETY_WORDS, storyEventWords, violationWords } from './words.js';
 
 /**
- * A story in words, between the slots before and after it, with a picture if it is small. With
- * `steps`, every step and the slots that it changes; with `outcomes`, what can still be chosen
- * before them.
+ * Narrates a story between its initial and final slot tables, with a diagram if it is small.
+ * `steps` shows every step, and `outcomes` lists the values that can still be chosen initially.
  */
 export function storyText(
   story: Story,
@@ -46,7 +45,7 @@ function outcomeWords(servers: readonly Server[]): string {
     const words = values === 'any' ? 'any value' : list(values.map(shortValue), 'or');
     return `    slot ${slot}: ${values.length === 1 ? 'only ' : ''}${words}\n`;
   });
-  return `  What can still be chosen:\n${lines.join('')}    later slots: any value\n`;
+  return `  Values that can still be chosen:\n${lines.join('')}    later slots: any value\n`;
 }
 
 function stepByStep(story: Story, { events }: StoryOutcome, style: Style): string {
@@ -63,7 +62,7 @@ function stepByStep(story: Story, { events }: StoryOutcome, style: Style): strin
 function verdict({ violation, underway }: StoryOutcome, style: Style): string {
   if (violation !== undefined) return `${style.bad('violated')}: ${violationWords(violation)}.\n`;
   const messages = `${count(underway.length, 'message')} ${plural(underway.length, 'is', 'are')}`;
-  const rest = underway.length === 0 ? '' : ` ${messages} still underway.`;
+  const rest = underway.length === 0 ? '' : ` ${messages} still in transit.`;
   return `${style.good('safe')} so far: ${SAFETY_WORDS}.${rest}\n`;
 }
 
@@ -74,7 +73,7 @@ function machineWords({ servers }: StoryOutcome): string {
     const state = Object.entries(machine.store).map(([key, value]) => `${key}=${value}`);
     const words =
       `${count(machine.executed, 'slot')} executed; ` +
-      `${state.length === 0 ? 'nothing is stored' : `stored: ${state.join(' ')}`}`;
+      `${state.length === 0 ? 'state is empty' : `state: ${state.join(' ')}`}`;
     addToGroup(groups, words, id);
   }
   return [...groups]
@@ -82,7 +81,7 @@ function machineWords({ servers }: StoryOutcome): string {
     .join('');
 }
 
-/** A story and its outcome for programs. */
+/** A story and its outcome as JSON data. */
 export function storyData({ title, start: before }: Story, found: StoryOutcome): object {
   const { events, servers, underway, violation } = found;
   const happened = events.map((event) =>
@@ -106,7 +105,7 @@ export function storyData({ title, start: before }: Story, found: StoryOutcome):
   return { title, verdict, violation, before, happened, after, underway };
 }
 
-/** How many slots are shown. The last ones are shown. */
+/** Maximum number of slots shown, counting back from the last. */
 const MANY = 40;
 
 /** What each server knows of each slot. Slots that all servers have executed share a column. */

@@ -32,7 +32,7 @@ test('the example logs what a correct system does, in its own words', async () =
 
 const round = { n: 1, by: 'n1' };
 
-test('a fault stands where the log has the field', async () => {
+test('a fault points at the field in the original log', async () => {
   const accepted = { node: 'n1', msg: 'accepted', round, index: 1, command: 'x' };
   const verdict = await check(header, accepted);
   expect(verdict).toMatchObject({
@@ -151,7 +151,7 @@ describe('a command', () => {
     expect(await told(command, command)).toMatchObject({ kind: 'accepted' });
   });
 
-  test('that is nested too deep is refused', async () => {
+  test('that is nested too deeply is rejected', async () => {
     const command = '['.repeat(1e5) + ']'.repeat(1e5);
     const line = `{"event":"accept","server":"a","ballot":0,"slot":1,"command":${command}}`;
     expect(await checkTrace([Buffer.from(line)], { servers: ['a'], mapping })).toMatchObject({
@@ -185,18 +185,18 @@ test('servers may have the names of what every object inherits', async () => {
 describe('a log of which no line is an event is not accepted', () => {
   const mapping = { event: 'msg', events: { promised: 'promise' } } as const;
   test.each([
-    ['it is empty', mapping, [], 'the log has no event'],
+    ['it is empty', mapping, [], 'the log has no events'],
     [
       'another field has the names of events',
       mapping,
       [{ message: 'promised', host: 'a' }],
-      'no line has the field "msg", which is to name its event',
+      'no line has the event field "msg"',
     ],
     [
       'the mapping has other names',
       mapping,
       [{ msg: 'voted' }, { msg: 'ready' }],
-      'no line is an event: the mapping does not know "voted" and "ready"',
+      'no events were found because the mapping does not list "voted" and "ready"',
     ],
   ])('%s', async (_, own, lines, message) => {
     expect(await check({ servers: ['a'], mapping: own }, ...lines)).toMatchObject({

@@ -40,7 +40,7 @@ function rejects(kind: Reject['kind'], traces: Traces): readonly Reject[] {
   return rowsOf(traces).map(([code, row]) => ({ ...row, kind, code }));
 }
 
-/** p0 leads with the promises of p0 and p1. */
+/** p0 leads ballot the promises of p0 and p1. */
 const LED = 'p0 promise 1.p0; p1 promise 1.p0';
 /** … and has a value chosen in a slot. */
 const agreed = (slot: number, value: string) =>
@@ -353,7 +353,7 @@ function placeIn(text: string, at: Position | undefined): string {
   return `${line} #${pointer}`;
 }
 
-test('every rule, and every way to be no trace of it, has a trace that is refused for it', () => {
+test('every rule and input error has a trace that triggers it', () => {
   const codes: readonly string[] = [...Object.keys(TRACE_RULES), ...INPUT_FAULTS];
   expect(codes.filter((code) => !REJECTS.some((reject) => reject.code === code))).toEqual([]);
 });

@@ -10,14 +10,14 @@ import { early, fault, type TraceFault } from '../rule.js';
 import { EtcdDurability } from './durability.js';
 import type { EtcdEvent } from './event.js';
 
-/** Judges a trace of etcd-io/raft as it is written. */
+/** Creates a checker for an etcd-io/raft trace. */
 export function etcdJudge(header: TraceHeader, history?: RaftHistory): TraceJudge<EtcdEvent> {
   const checker = new EtcdChecker(header, history);
   const judge = orderedJudge(header, checker);
   return {
     ...judge,
     order: new WhenReady(judge.order, checker),
-    unchecked: [...judge.unchecked, 'Not checked in a trace of etcd: commands and executions.'],
+    unchecked: [...judge.unchecked, 'Not checked in an etcd trace: commands and executions.'],
   };
 }
 
@@ -87,8 +87,8 @@ interface EtcdLine {
 }
 
 /**
- * Works out the events of Raft from a trace of etcd, and checks them. A line that has an early
- * fault may be pushed again: what it means follows from the state of the checker.
+ * Derives Raft events from an etcd trace and checks them. A line with an early fault may be pushed
+ * again, because its meaning is derived from the checker's current state.
  */
 class EtcdChecker {
   #checker: RaftChecker;
@@ -132,7 +132,7 @@ class EtcdChecker {
     for (const other of [...told.conf.flat(), told.msg?.to ?? name]) state.join(other);
     const server = state.join(name);
     if (state.servers.size > MAX_SERVERS)
-      return fault('trace.servers', [], `there are at most ${MAX_SERVERS} servers`);
+      return fault('trace.servers', [], `a trace can have at most ${MAX_SERVERS} servers`);
     const own = this.#durabilityOf(server);
     if (told.name === 'InitState') {
       const event = own.restart(told.log, line);
@@ -185,7 +185,7 @@ class EtcdChecker {
     }
     const { index } = this.#checker.state.root;
     if (log > index && !name.startsWith('Send')) {
-      const message = `${nid} starts with ${log} entries, the first candidate with ${index}; `;
+      const message = `${nid} starts with ${log} entries, but the first candidate has ${index}; `;
       return fault('trace.start', [], message + FROM_THE_START);
     }
     this.#active.add(nid);
@@ -193,7 +193,7 @@ class EtcdChecker {
   }
 }
 
-const FROM_THE_START = 'the trace must have all servers, from the start of the cluster on';
+const FROM_THE_START = 'the trace must cover all servers from cluster startup';
 
 function isSetup({ name }: EtcdEvent): boolean {
   return ['InitState', 'BecomeFollower', 'ApplyConfChange', 'Ready'].includes(name);
@@ -244,7 +244,7 @@ function* ofLeader(
 /** A longer jump of a leader's last index is a gap in its log. */
 const MOST_UNTRACED = 8;
 
-/** A follower tells how far it matches the leader, so it has stored what it lacked of that log. */
+/** A follower's acknowledgement shows that it has stored the leader's log through that index. */
 function* acknowledged(
   state: RaftState,
   own: RaftServer,
