@@ -14,6 +14,7 @@ import { range } from '../text/count.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
 import { type DrawOptions, selectionOf } from './draw/options.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import { type InputFile, openFor } from './framework/input.js';
 import { perform } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
@@ -32,62 +33,62 @@ import { firstOption } from './options/naming.js';
 import { bigNumber, processNumber } from './options/number.js';
 import { withPicture } from './options/picture.js';
 
-const EXAMPLES = `
-Examples:
-  sameview draw '0110 p0@1-p3' -r 2
-  sameview draw '0000 p0@1-p3' '0000 p0@1:p1'
-  sameview draw '0120 p0!1-p3' '0120 p3?1-p0'
-  sameview draw -n 4 -f 1 --strip 0..7
-  sameview draw '110 # α^i' --process-names 'p_0,…,p_{i-1},p_i,…' -o alpha.svg
-  sameview draw -n 3 -f 1 --failures lying
-  sameview draw -n 6 -f 4 --link 20000 --format svg
-`;
+const EXAMPLES: readonly HelpExample[] = [
+  ['Draw one execution with two rounds', 'draw "0110 p0@1-p3" -r 2'],
+  ['Compare two executions', 'draw "0000 p0@1-p3" "0000 p0@1:p1"'],
+  ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
+  ['Draw one link of a long chain', 'draw -n 6 -f 4 --link 20000'],
+];
 
 export const declare: Declare = (command, context, answering) => {
-  const ofChain = command
+  const ofChain = withExamples(command, EXAMPLES)
     .description(
-      'Draws one execution, two executions side by side, or a chain: all of it or a part. Of a ' +
-        'long chain it draws the lemmas.',
+      'Draws space-time diagrams of one execution, two executions side by side, or a chain. ' +
+        'A long chain is drawn as an outline of its lemmas.',
     )
     .argument(
       '[what...]',
-      'an execution as in "0000 p0@1-p3", two of them, or a file with a chain; - is standard input',
+      'one or two executions such as "0000 p0@1-p3", or a chain file (- for standard input)',
     )
-    .addOption(processesOption('draw the generated chain for this many processes'))
+    .addOption(processesOption('number of processes in the generated chain'))
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(failuresOrLyingOption())
     .addOption(strategyOption())
     .addOption(firstOption())
     .addOption(
-      new Option('--at <index>', 'only this execution of the chain; 0 is the first')
+      new Option('--at <index>', 'draw only this execution (counted from 0)')
         .argParser(bigNumber)
         .conflicts(['link', 'strip']),
     )
     .addOption(
-      new Option('--link <index>', 'only the link that leads to this execution')
+      new Option('--link <index>', 'draw only this link (counted from 1)')
         .argParser(bigNumber)
         .conflicts('strip'),
     )
-    .option('--strip <from..to>', 'only these executions of the chain, as in 0..7')
+    .option('--strip <from..to>', 'draw only this range of executions, such as 0..7')
     .addOption(
-      new Option('--ends', 'only the first and the last execution, with ≈ between them').conflicts([
+      new Option('--ends', 'draw only the first and last executions, joined by ≈').conflicts([
         'at',
         'link',
       ]),
     );
   withPicture(ofChain, PICTURE_FORMATS)
-    .option('--highlight <process>', 'highlight what this process sees, as in p2', processNumber)
+    .option(
+      '--highlight <process>',
+      'highlight the view of this process, such as p2',
+      processNumber,
+    )
     .addOption(
-      new Option('--lost <how>', 'messages that no process receives')
+      new Option('--lost <how>', 'show or hide lost messages')
         .choices(['show', 'hide'] as const)
         .default('show' as const),
     )
-    .option('--no-labels', 'leave out the names of processes and rounds')
-    .option('--no-values', 'leave out the inputs')
+    .option('--no-labels', 'omit process and round labels')
+    .option('--no-values', 'omit the inputs')
     .option('--no-marks', 'do not mark what changes from one execution to the next')
-    .option('--blank', 'draw only the lines, to be filled in by hand')
-    .addHelpText('after', EXAMPLES)
+    .option('--blank', 'draw only the process lines, for filling in by hand')
+
     .action(
       answering(async (what, options) => {
         const { picture, first } = await draw(context, what, options);
@@ -97,7 +98,7 @@ export const declare: Declare = (command, context, answering) => {
     );
 };
 
-/** A picture counts the processes as its input does: from `first`. */
+/** A diagram numbers processes from `first`, as its input does. */
 interface Drawn {
   readonly picture: Drawable;
   readonly first?: number | undefined;
@@ -110,7 +111,11 @@ async function draw(
 ): Promise<Drawn> {
   const options = withoutLying(given);
   if (options === undefined) {
-    if (what.length > 0) throw usageError('--failures lying is for the proof that -n and -f name');
+    if (what.length > 0)
+      throw usageError(
+        '--failures byzantine cannot be combined with an execution or a file',
+        'use -n and -f to draw the generated proof',
+      );
     return drawWindows(context, given);
   }
   const { processes } = options;
@@ -140,8 +145,13 @@ async function drawGenerated(
   options: DrawOptions & { readonly processes: number },
 ): Promise<Drawn> {
   const { processes, faulty, rounds, failures, strategy = 'textbook' } = options;
-  if (what.length > 0) throw usageError('-n draws a generated chain: give nothing else to draw');
-  if (faulty === undefined) throw usageError('-n needs -f: how many processes may be faulty');
+  if (what.length > 0)
+    throw usageError(
+      '-n cannot be combined with an execution or a file',
+      'remove -n, which selects a generated chain',
+    );
+  if (faulty === undefined)
+    throw usageError('-n requires -f', 'add the maximum number of faulty processes, such as -f 1');
   const selection = selectionOf(options);
   const chain = chainFor(strategy, modelOf({ processes, faulty, rounds, failures }));
   const last = length(chain.derivation);
@@ -161,15 +171,18 @@ async function drawGiven(
   if (first === undefined)
     throw usageError(
       'nothing to draw',
-      "give an execution as in '0000 p0@1-p3', a file with a chain, or -n and -f",
+      'pass an execution such as "0000 p0@1-p3", a chain file, or -n and -f',
     );
   if (isExecution(first)) {
     const arrangement = others.length === 0 ? 'single' : 'link';
     return drawExcerpt(context, givenExecutions(what, options), arrangement, options);
   }
-  if (others.length > 0) throw usageError('cannot draw several files', 'draw them one by one');
+  if (others.length > 0) throw usageError('cannot draw several files', 'draw one file at a time');
   if ((options.faulty ?? options.rounds ?? options.failures) !== undefined)
-    throw usageError('-f, -r and --failures are not for files: a file names its own model');
+    throw usageError(
+      '-f, -r and --failures cannot be used with a file',
+      'remove them, because the file specifies its own model',
+    );
   const selection = selectionOf(options);
   const file = await openFor(context, first, 'draw');
   if (file.input.format?.name === 'windows') return drawWindows(context, options, file);
@@ -201,7 +214,7 @@ async function drawExcerpt(
   if (options.ends) {
     const broken = brokenLink(excerpt);
     if (broken !== undefined)
-      throw usageError(`--ends: link ${broken} does not hold`, 'draw it without --ends to see why');
+      throw usageError(`--ends: link ${broken} is invalid`, 'draw it without --ends to see why');
     return { picture: endsPicture(excerpt, { ...options, highlight }), first };
   }
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };

@@ -1,11 +1,14 @@
 import { Option } from '@commander-js/extra-typings';
 import { explorerPage } from '../explorer/html.js';
 import { generatedChainSubject } from '../explorer/subject/generated-chain.js';
+import type { GeneratedChain } from '../explorer/subject/subject.js';
+import { shellWord } from '../text/shell.js';
 import { fileSubject } from './explore/file-subject.js';
 import type { SubjectOptions } from './explore/options.js';
 import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare, Form } from './framework/question.js';
-import { usageError } from './framework/refusal.js';
+import { type Refusal, usageError } from './framework/refusal.js';
 import { windowsSubject } from './lying.js';
 import { ALGORITHMS, coinOption, withLimits, withProblem } from './options/algorithm.js';
 import { assertBuilt, strategyOption } from './options/chain.js';
@@ -23,101 +26,123 @@ import { offering } from './options/offered.js';
 import { outputOption } from './options/output.js';
 import { headerOption } from './options/trace.js';
 
-const HELP = `
-The page is one file that needs no network. Exit code: 0 if it is written, whatever it shows.
-Without arguments it writes the lesson to sameview.html, and at a terminal opens it in a browser.
+const EXAMPLES: readonly HelpExample[] = [
+  ['Open the proof for 4 processes and 2 crashes', 'explore -n 4 -f 2'],
+  [
+    'Save the page for a send-omission proof',
+    'explore -n 4 -f 2 --failures send-omission -o omission.html',
+  ],
+  ['Step through an algorithm', 'explore --algorithm floodset -n 4 -f 2 -r 2'],
+];
 
-Examples:
-  sameview explore
-  sameview explore -n 5 -f 3 -o proof.html
-  sameview explore --algorithm floodset -n 4 -f 2 -r 2 -o floodset.html
-  sameview explore -n 4 -f 2 --failures send-omission -o omission.html
-  sameview generate -n 4 -f 1 | sameview explore - -o chain.html
+const HELP = `
+The page is a single file that works offline. At a terminal, without -o, it is written to
+sameview.html and opened in a browser. Without arguments, the page opens on the lesson.
+The exit code is 0 once the page is written, even if it shows a rejected chain.
 `;
 
 const OF_ALGORITHM = ['run', 'coin', 'property', 'agreement', 'validity'];
 
 export const declare: Declare = (command, context, answering) => {
-  const ofSubject = command
+  const ofSubject = withExamples(command, EXAMPLES)
     .description(
-      'Writes a web page to explore the proof of the bound, a chain or a proof in a file, a run ' +
-        'and its recovery, a story of replication, or an algorithm.',
+      'Writes an interactive web page for the lower-bound proof, your own chain or proof, ' +
+        'a rollback-recovery run, a replication story or an algorithm.',
     )
     .argument(
       '[file]',
-      'a chain, a proof, a run with checkpoints, or a story of replication; - is standard input',
+      'a chain, a proof, a run with checkpoints or a replication story (- for standard input)',
     )
-    .addOption(processesOption('show the generated chain, or the proof, for this many processes'))
+    .addOption(processesOption('number of processes in the generated chain or the proof'))
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(failuresOrLyingOption())
     .addOption(strategyOption())
     .addOption(
       offering(
-        new Option(
-          '--algorithm <algorithm>',
-          'run this algorithm in the page: step through rounds, lose messages, find failures',
-        ),
+        new Option('--algorithm <algorithm>', 'algorithm to run and debug in the page'),
         ALGORITHMS,
       ),
     )
     .addOption(headerOption())
-    .option('--run <execution>', 'with --algorithm: open the page in this execution')
+    .option('--run <execution>', 'with --algorithm: execution to start from')
     .addOption(coinOption('0.5'))
-    .option('--crash <processes>', 'crash these at the end of a run, as in p1,p2, and no others');
+    .option(
+      '--crash <processes>',
+      'processes to crash at the end of the run instead, such as p1,p2',
+    );
   withLimits(withLogOptions(withProblem(ofSubject)))
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
       answering(async (file, options) => {
         if (file === undefined && options.header !== undefined)
-          throw usageError('--header needs a file with a log');
+          throw usageError('--header requires a log file');
         const given = Object.keys(options).filter(
           (it) => command.getOptionValueSource(it) === 'cli',
         );
         const isLesson = file === undefined && given.every((it) => it === 'output');
         const stray = given.find((it) => OF_ALGORITHM.includes(it));
         if (stray && options.algorithm === undefined)
-          throw usageError(`--${stray} is for --algorithm`);
-        const page =
-          file === undefined
-            ? await generatedPage(
-                context,
-                isLesson ? { ...options, processes: 4, faulty: 2 } : options,
-              )
-            : explorerPage(await fileSubject(context, file, options), await context.pageAssets());
-        const form: Form =
-          isLesson && given.length === 0
-            ? { output: 'sameview.html', afterWriting: 'open' }
-            : { output: options.output, afterWriting: 'mention' };
-        return { outcome: 'holds', page, form };
+          throw usageError(`--${stray} requires --algorithm`);
+        const page = await (isLesson
+          ? generatedPage(context, { ...options, processes: 4, faulty: 2 })
+          : subjectPage(context, file, options));
+        return { outcome: 'holds', page, form: formOf(options.output, given, isLesson) };
       }),
     );
 };
 
-/** The page of a generated chain, or of an algorithm. @throws Refusal */
+/** Without -o the page opens in a browser. The lesson is written to a file even in a pipe. */
+function formOf(output: string, given: readonly string[], isLesson: boolean): Form {
+  if (given.includes('output')) return { output, afterWriting: 'mention' };
+  return { output: isLesson ? 'sameview.html' : output, afterWriting: 'open' };
+}
+
+async function subjectPage(
+  context: Context,
+  file: string | undefined,
+  options: OrLying<SubjectOptions>,
+): Promise<string> {
+  if (file === undefined) return generatedPage(context, options, 'proof');
+  return explorerPage(await fileSubject(context, file, options), await context.pageAssets());
+}
+
+/** The page for a generated chain or an algorithm. @throws Refusal */
 export async function generatedPage(
   context: Context,
   given: OrLying<SubjectOptions>,
+  opensOn: GeneratedChain['opensOn'] = 'lesson',
 ): Promise<string> {
   const options = withoutLying(given);
   if (options === undefined)
     return explorerPage(await windowsSubject(given), await context.pageAssets());
   const { processes, faulty, strategy = 'textbook', algorithm, crash } = options;
-  if (processes === undefined || faulty === undefined)
-    throw usageError(
-      'nothing to explore: give -n and -f, or a file',
-      'as in "sameview explore -n 5 -f 3 -o proof.html"',
-    );
+  if (processes === undefined || faulty === undefined) throw missingSize(context, options);
   const ofRun = logOptionIn(options) ?? (crash === undefined ? undefined : '--crash');
-  if (ofRun !== undefined) throw usageError(`${ofRun} is for a file with a run`);
+  if (ofRun !== undefined) throw usageError(`${ofRun} requires a run file`);
   const size = { ...options, processes, faulty };
   if (algorithm !== undefined)
     return (await import('./explore/algorithm-page.js')).algorithmPage(context, algorithm, size);
   const model = modelOf(size);
   assertBuilt(strategy, model);
   return explorerPage(
-    generatedChainSubject(model, strategy, undefined),
+    { ...generatedChainSubject(model, strategy, undefined), opensOn },
     await context.pageAssets(),
   );
+}
+
+/** Names whichever of -n and -f is missing, and completes the command with a size that works. */
+function missingSize({ shell }: Context, options: SubjectOptions): Refusal {
+  const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
+  const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
+  const f = faulty ?? Math.max(1, (processes ?? 4) - 2);
+  const words = [
+    'sameview explore',
+    algorithm !== undefined && `--algorithm ${shellWord(algorithm, shell)}`,
+    `-n ${processes ?? f + 2} -f ${f}`,
+    rounds !== undefined && `-r ${rounds}`,
+    failures !== 'crash' && `--failures ${failures}`,
+  ];
+  return usageError(`missing ${missing.join(' and ')}`, `try: ${words.filter(Boolean).join(' ')}`);
 }

@@ -1,16 +1,15 @@
 /**
- * The mode of the page that an address leads to. An address begins with the name of the mode, as
- * in `#lesson=trick`; without one it leads into the proof, and an empty address to the first mode.
+ * The mode that a URL fragment selects. A fragment starts with the mode's name, as in
+ * `#lesson=trick`, and an empty one selects `start`. Anything else selects the proof.
  */
-export function modeOf(hash: string, modes: readonly string[]): string {
-  const [name] = new URLSearchParams(hash.replace(/^#/, '')).keys();
-  if (name === undefined) return modes[0]!;
+export function modeOf(hash: string, modes: readonly string[], start = 'proof'): string {
+  const [name = start] = new URLSearchParams(hash.replace(/^#/, '')).keys();
   return modes.includes(name) ? name : 'proof';
 }
 
 /**
  * Where the reader of the proof is: the number of a link, the process whose view is shown (left
- * out: the witness), and the tab. It stands in the address of the page, after `#`.
+ * out: the witness), and the tab. It is stored in the URL fragment.
  */
 export interface PageAddress {
   readonly link: bigint;
@@ -19,7 +18,7 @@ export interface PageAddress {
   readonly tab?: string | undefined;
 }
 
-/** The part of an address from `#` on, as in `#link=77&process=p3&tab=process`. */
+/** The URL fragment, such as `#link=77&process=p3&tab=process`. */
 export function formatAddress({ link, process, tab }: PageAddress): string {
   const parts = [
     `link=${link}`,

@@ -24,7 +24,7 @@ interface Front {
 
 /**
  * A page that needs no other file. Its security policy allows nothing from elsewhere, and no script
- * but its own, which it names by a fingerprint. So nothing that stands in a chain can do any harm.
+ * but its own, which it names by its hash. So text from a chain file cannot run as code.
  */
 export function explorerPage(
   subject: PageSubject | undefined,
@@ -56,9 +56,7 @@ export function escapedScript(script: string): string {
   return ascii(script.trim().replaceAll('</script', '<\\/script'));
 }
 
-const WITHOUT_SCRIPTS =
-  'This page draws its pictures by a script that is part of it; it needs no network. Allow ' +
-  'scripts to see them.';
+const WITHOUT_SCRIPTS = 'Enable JavaScript to see the diagrams. This page works offline.';
 
 /** A document that can send no request. `allowed` are further rules of its security policy. */
 export function htmlPage(

@@ -28,13 +28,9 @@ export function processGroups({
     ...grouped(
       'witness',
       witnesses,
-      (_, size) => `correct in both, and ${plural(size, 'sees', 'see')} the same`,
+      (_, size) => `correct in both, and ${plural(size, 'has', 'have')} the same view`,
     ),
-    ...grouped(
-      'differs',
-      differing,
-      (_, size) => `correct in both, but ${plural(size, 'sees', 'see')} a difference`,
-    ),
+    ...grouped('differs', differing, () => 'correct in both, but can distinguish them'),
     ...grouped('faulty', faulty, (p, size) =>
       faultyWords(p, first.execution, second.execution, size),
     ),

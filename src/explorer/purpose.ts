@@ -4,10 +4,9 @@ import { positionWords } from './position.js';
 
 /**
  * What a link is for, read from the tree of lemmas: a process falls silent for the sake of a later
- * link that it will notice, and speaks again afterwards. Undefined for other links. `noun` is what
- * the sentence calls a link.
+ * link that it will notice, and speaks again afterwards. Undefined for other links.
  */
-export function purposeOf(root: ChainPart, link: bigint, noun: string): string | undefined {
+export function purposeOf(root: ChainPart, link: bigint): string | undefined {
   const path = root.pathTo(link);
   const own = messageOf(path.at(-1)!.derivation);
   if (own === undefined) return undefined;
@@ -18,11 +17,10 @@ export function purposeOf(root: ChainPart, link: bigint, noun: string): string |
       ? noticed.find(({ at }) => at > link)
       : noticed.findLast(({ at }) => at < link);
     if (goal === undefined) return undefined;
-    const where = `${noun} ${positionWords(goal.at)}`;
+    const where = `link ${positionWords(goal.at)}`;
     return own.isLost
-      ? `p${own.from} is falling silent: in ${where} it will ${goal.event}, and must not tell ` +
-          'everybody.'
-      : `p${own.from} may speak again: the change of ${where} is done.`;
+      ? `p${own.from} is being silenced to hide that it ${goal.event} in ${where}.`
+      : `p${own.from} can send again, because the change in ${where} is complete.`;
   }
   return undefined;
 }
@@ -63,8 +61,8 @@ function noticedIn(lemma: ChainPart, own: ChangedMessage): { at: bigint; event: 
 
 function eventOf(part: Derivation, { from, round }: ChangedMessage): string | undefined {
   const [change] = part.kind === 'link' ? part.changes : [];
-  if (change?.kind === 'input' && change.process === from) return `propose ${change.to}`;
+  if (change?.kind === 'input' && change.process === from) return `gets input ${change.to}`;
   const message = messageOf(part);
   if (message?.to !== from || message.round >= round) return undefined;
-  return message.isLost ? `miss p${message.from}` : `hear p${message.from} again`;
+  return `${message.isLost ? 'misses' : 'regains'} p${message.from}’s message`;
 }

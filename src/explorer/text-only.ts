@@ -17,8 +17,8 @@ class NoJson implements ChainReader {
     return invalid(
       'format.syntax',
       { line: 1, column: 1 },
-      'this page reads a chain as text, not as JSON',
-      '"sameview/chain 1" begins such a text',
+      'this page does not support JSON chains',
+      'use the text format, which starts with "sameview/chain 1"',
     );
   }
 }

@@ -27,7 +27,7 @@ export function playgroundPage(parts: PlaygroundParts): string {
     'frame-src blob:',
   ];
   return htmlPage('sameview playground', allowed, `${colours()}\n${parts.style}`, [
-    '<noscript>This page is a program, and needs no network. Allow scripts to use it.</noscript>',
+    '<noscript>Enable JavaScript to use the playground. It works offline.</noscript>',
     ...inert('text/plain', 'examples', packText(JSON.stringify(parts.examples))),
     ...inert('text/plain', 'program', escapedScript(parts.program)),
     ...inert('text/plain', 'editor', escapedScript(editor)),

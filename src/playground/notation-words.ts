@@ -6,25 +6,28 @@ const names = (text: string): string => list(text.split(','));
 
 const CHAIN: readonly Meaning[] = [
   [/^n=(\d+)$/, (n) => `The number of processes is ${n}.`],
-  [/^f=(\d+)$/, (f) => `The limit of faulty processes, or of lost messages per round, is ${f}.`],
+  [
+    /^f=(\d+)$/,
+    (f) => `The maximum number of faulty processes (or lost messages per round) is ${f}.`,
+  ],
   [/^rounds=(\d+)$/, (round) => `The processes decide after round ${round}.`],
-  [/^~(p\d+)$/, (p) => `The claim that ${p} sees the same here as in the execution before.`],
-  [/^(\d+)$/, (inputs) => `In their order, the processes propose ${list([...inputs])}.`],
-  [/^(p\d+)@(\d+)$/, (p, k) => `${p} crashes in round ${k}, and reaches no process in it.`],
-  [/^(p\d+)@(\d+)-$/, (p, k) => `${p} crashes in round ${k}, after it has reached all others.`],
+  [/^~(p\d+)$/, (p) => `Claims that ${p} has the same view here as in the previous execution.`],
+  [/^(\d+)$/, (inputs) => `The inputs, in process order, are ${list([...inputs])}.`],
+  [/^(p\d+)@(\d+)$/, (p, k) => `${p} crashes in round ${k} before sending any message.`],
+  [/^(p\d+)@(\d+)-$/, (p, k) => `${p} crashes in round ${k} after sending all its messages.`],
   [
     /^(p\d+)@(\d+):(.+)$/,
-    (p, k, to) => `${p} crashes in round ${k}, and reaches only ${names(to)} in it.`,
+    (p, k, to) => `${p} crashes in round ${k}, and its message reaches only ${names(to)}.`,
   ],
   [
     /^(p\d+)@(\d+)-(.+)$/,
-    (p, k, to) => `${p} crashes in round ${k}, and reaches all but ${names(to)} in it.`,
+    (p, k, to) => `${p} crashes in round ${k}, and its message reaches everyone but ${names(to)}.`,
   ],
   [/^(p\d+)!(\d+)-(.+)$/, (p, k, to) => `${p} omits to send to ${names(to)} in round ${k}.`],
   [/^(p\d+)\?(\d+)-(.+)$/, (p, k, of) => `${p} omits to receive from ${names(of)} in round ${k}.`],
   [
     /^(p\d+)\/(\d+)-(.+)$/,
-    (p, k, to) => `The network loses what ${p} sends to ${names(to)} in round ${k}.`,
+    (p, k, to) => `The network loses ${p}’s round-${k} message to ${names(to)}.`,
   ],
 ];
 

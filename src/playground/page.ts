@@ -113,16 +113,16 @@ class Playground {
   #header(): HTMLElement {
     // Only the copy on the site knows where the documentation is.
     const docs = document.querySelector<HTMLLinkElement>('link[rel=help]')?.href;
-    const share = textButton('Copy link', () => {
+    const share = textButton('Copy URL', () => {
       void navigator.clipboard?.writeText(location.href).then(() => fill(share, 'Copied'));
-      setTimeout(() => fill(share, 'Copy link'), 1500);
+      setTimeout(() => fill(share, 'Copy URL'), 1500);
     });
     const choose = (it: (typeof CHOSEN)[number]) => this.#start(this.#examples.get(it.example)!);
     return h(
       'header',
       {},
       h('h1', {}, 'sameview'),
-      h('p', {}, 'Everything is checked as you type, and stays on this page.'),
+      h('p', {}, 'Everything is checked as you type. Nothing leaves your browser.'),
       textButton('Lesson', () => void this.#explore([['explore', '-o', '-']])),
       docs && h('a', { href: docs }, 'Documentation'),
       menu('Examples', 'More examples …', CHOSEN, (it) => it.title, choose),
@@ -131,7 +131,7 @@ class Playground {
     );
   }
 
-  /** Shows what the address holds, or else the first tab. */
+  /** Shows the session in the URL, or else the first tab. */
   #follow(): void {
     const packed = location.hash.slice(1);
     if (packed !== '' && packed === formatSession(this.#session)) return;

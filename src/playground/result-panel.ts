@@ -8,7 +8,7 @@ const JUDGEMENTS: Readonly<Record<string, readonly [good: string, bad: string]>>
   check: ['Accepted', 'Rejected'],
   similar: ['Similar', 'Not similar'],
   refute: ['Not refuted', 'Refuted'],
-  run: ['Breaks no property', 'Breaks a property'],
+  run: ['No property violated', 'Property violated'],
   recover: ['Recovered', 'Domino effect'],
   replicate: ['Safe', 'Not safe'],
   graph: ['Connected', 'Not connected'],
@@ -27,9 +27,9 @@ export class ResultPanel {
     hidden: true,
     tabindex: 0,
     role: 'group',
-    'aria-label': 'Picture',
+    'aria-label': 'Diagram',
   });
-  readonly #text = h('pre', { tabindex: 0, 'aria-label': 'What the command prints' });
+  readonly #text = h('pre', { tabindex: 0, 'aria-label': 'Command output' });
   readonly element = h(
     'section',
     { class: 'result', 'aria-label': 'Result' },

@@ -26,7 +26,7 @@ describe('what is drawn', () => {
 
   test('two executions that are not a link', async () => {
     expect(await drawn('000', '000 p0@1')).toMatch(
-      /to pass it on\. No process that is correct\sin\sboth/,
+      /to pass it on\. No\sprocess\sis\scorrect\sin\sboth/,
     );
   });
 
@@ -69,12 +69,12 @@ describe('what is drawn', () => {
   });
 
   test.each(['chain', 'json', 'ndjson'])(
-    'a chain in a file of the format %s, links judged and not believed',
+    'a chain in a file of the format %s, with every link checked',
     async (format) => {
       const chain = (await sameview(`generate -n 3 -f 1 --format ${format}`)).stdout;
       const wrong = chain.replace(/~p1|"witness":1/, format === 'chain' ? '~p2' : '"witness":2');
       const { stdout } = await sameview('draw - --link 1', { stdin: wrong });
-      expect(stdout).toContain('p2 sees a difference.');
+      expect(stdout.replaceAll('\n', ' ')).toContain('p2 can distinguish the executions.');
       const whole = await sameview('draw -', { stdin: chain });
       expect(whole.stdout.match(/~p\d/g)?.length).toBe(15);
     },
@@ -82,7 +82,7 @@ describe('what is drawn', () => {
 });
 
 describe('formats and options', () => {
-  test('a file ending says which format is meant', async () => {
+  test('the file extension selects the format', async () => {
     for (const name of ['a.svg', 'a.tex', 'a.mmd', 'a.txt'])
       await drawn('000 p0@1', '-o', join(folder, name));
     const [svg, tex, mmd, txt] = ['a.svg', 'a.tex', 'a.mmd', 'a.txt'].map((name) =>
@@ -95,7 +95,7 @@ describe('formats and options', () => {
     expect(readdirSync(folder).length).toBe(4);
   });
 
-  test('options of a teacher', async () => {
+  test('options for handouts', async () => {
     expect(await drawn('000 p0@1', '--format', 'ascii')).toMatch(/^[\n -~]*$/);
     expect(await drawn('000 p0@1', '--lost', 'hide')).not.toMatch(/×|◦/);
     expect(await drawn('000 p0@1', '--no-labels')).not.toMatch(/p1|round/);
@@ -115,18 +115,18 @@ describe('formats and options', () => {
     );
   });
 
-  test('on a terminal a picture is as wide as that', async () => {
+  test('a diagram fits the width of the terminal', async () => {
     const { stdout } = await sameview('draw -n 3 -f 1 --strip 0..3', { stdoutIsTerminal: true });
     expect(stripVTControlCharacters(stdout)).not.toMatch(/^.{81}/m);
   });
 });
 
-describe('a chain in a file that cannot be drawn is refused', () => {
+describe('a chain in a file that cannot be drawn is rejected', () => {
   test.each([
     [
       'draw - --at 3',
       'sameview/chain 1\nn=3 f=1 rounds=1\n000\n',
-      'there is no execution 3, nor a link to it: this chain ends with execution 0',
+      'there is no execution 3, because the chain ends at execution 0',
     ],
     [
       'draw -',

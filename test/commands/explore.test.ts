@@ -4,12 +4,28 @@ import { sameview } from '../cli/sameview.js';
 const START = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n';
 
 describe('explore', () => {
-  test('no page is poured out on a terminal', async () => {
-    const { exit, stdout, stderr } = await sameview('explore -n 3 -f 1', {
+  test('-o - does not print a page to a terminal', async () => {
+    const { exit, stdout, stderr } = await sameview('explore -n 3 -f 1 -o -', {
       stdoutIsTerminal: true,
     });
     expect([exit, stdout]).toEqual([2, '']);
     expect(stderr).toContain('-o proof.html');
+  });
+
+  test('the page opens on the proof, unless there are no arguments', async () => {
+    expect((await subject('explore -n 4 -f 2')).opensOn).toBe('proof');
+    expect((await subject('explore -o -')).opensOn).toBe('lesson');
+  });
+
+  test.each([
+    ['--algorithm floodset', '-n and -f', '--algorithm floodset -n 4 -f 2'],
+    ['--algorithm floodset -n 3 -r 1', '-f', '--algorithm floodset -n 3 -f 1 -r 1'],
+    ['-f 1 --failures send-omission', '-n', '-n 3 -f 1 --failures send-omission'],
+  ])('explore %s lacks %s, and suggests a command that works', async (given, missing, complete) => {
+    const { exit, stderr } = await sameview(`explore ${given}`);
+    expect([exit, stderr]).toEqual([2, expect.stringContaining(`missing ${missing}\n`)]);
+    expect(stderr).toContain(`sameview explore ${complete}\n`);
+    expect((await sameview(`explore ${complete}`)).exit).toBe(0);
   });
 
   test.each([
@@ -19,13 +35,13 @@ describe('explore', () => {
     ['sameview/chain 1\nn=3 f=1 rounds=1\n000\n111\n', 'format.syntax'],
     ['{"format":"sameview/chain"', 'format.'],
     ['p0: a?\np1: a? a!\n', 'run.'],
-  ])('what is neither a chain nor a run is refused: %j', async (stdin, code) => {
+  ])('input that is neither a chain nor a run is rejected: %j', async (stdin, code) => {
     const { exit, stdout, stderr } = await sameview('explore -', { stdin });
     expect([exit, stdout]).toEqual([2, '']);
     expect(stderr).toContain(code);
   });
 
-  test('of a very long chain the page holds a part, and says which', async () => {
+  test('the page holds only part of a very long chain, and says which part', async () => {
     const chain = `${START}${'~p1 000 p0@1-p2\n~p1 000\n'.repeat(10_010)}`;
     const accepted = await subject('explore -', chain);
     expect(accepted).toMatchObject({ from: 0, total: 20_021, verdict: { kind: 'accepted' } });
@@ -55,10 +71,10 @@ describe('explore', () => {
     });
   });
 
-  test('of a run with many messages the page says which ones it draws', async () => {
+  test('the page says which messages of a large run it draws', async () => {
     const names = Array.from({ length: 1501 }, (_, i) => `m${i}`);
     const run = `p0: ${names.join('! ')}!\np1: ${names.join('? ')}?\n`;
-    const remark = 'The run has 1,501 messages. A step draws only the one that it is about';
+    const remark = 'The run has 1,501 messages. Each step shows only its own message';
     expect((await sameview('explore -', { stdin: run })).stdout).toContain(remark);
     const smaller = run.replaceAll(/m1500[!?]/g, '');
     expect((await sameview('explore -', { stdin: smaller })).stdout).not.toContain('The run has');
@@ -86,14 +102,14 @@ describe('explore', () => {
     },
   );
 
-  test('--header says how to read a log of replication, and is for nothing else', async () => {
+  test('--header applies only to a replication log', async () => {
     const folder = 'scenarios/trace-of-another-log';
     const [line, log] = [`explore --header ${folder}/header.json`, `${folder}/server.log`];
     const { file, steps } = await subject(`${line} ${log}`);
     expect([file, steps.length > 2]).toEqual(['server.log', true]);
     expect((await sameview(`explore ${log}`)).exit).toBe(2);
-    expect((await sameview(line)).stderr).toContain('--header needs a file');
-    expect((await sameview(`${line} ${log} --log`)).stderr).toContain('--header is not for');
+    expect((await sameview(line)).stderr).toContain('--header requires a log file');
+    expect((await sameview(`${line} ${log} --log`)).stderr).toContain('--header cannot be used');
   });
 });
 

@@ -29,7 +29,8 @@ describe('the address of the page', () => {
     ['#link=7&lesson=view', 'proof'],
     ['#nonsense', 'proof'],
   ])('"%s" leads to the mode %s', (hash, mode) => {
-    expect(modeOf(hash, ['lesson', 'proof'])).toBe(mode);
+    expect(modeOf(hash, ['lesson', 'proof'], 'lesson')).toBe(mode);
+    expect(modeOf(hash, ['lesson', 'proof'], 'proof')).toBe(hash === '' ? 'proof' : mode);
   });
 
   test.each([

@@ -8,8 +8,8 @@ const general = { n: 4, f: 4, rounds: 3, failures: 'general-omission' } as const
 test('the witnesses come first, then those that see a difference, then the faulty', () => {
   const comparison = compare({ n: 4, f: 1, rounds: 1 }, x('0000 p0@1-p3'), x('0000 p0@1'));
   expect(processGroups(comparison)).toEqual([
-    { role: 'witness', processes: [3], words: 'correct in both, and sees the same' },
-    { role: 'differs', processes: [1, 2], words: 'correct in both, but see a difference' },
+    { role: 'witness', processes: [3], words: 'correct in both, and has the same view' },
+    { role: 'differs', processes: [1, 2], words: 'correct in both, but can distinguish them' },
     { role: 'faulty', processes: [0], words: 'crashes in both executions' },
   ]);
 });

@@ -9,24 +9,24 @@ import { compare } from '../../src/lower-bound/link/comparison.js';
 const lemmas = new ChainPart(textbook({ n: 4, f: 2, rounds: 2 }).derivation);
 
 test.each([
-  [4n, 'p3 is falling silent: in link 6 it will miss p0, and must not tell everybody.'],
-  [6n, 'p0 is falling silent: in link 19 it will propose 1, and must not tell everybody.'],
-  [7n, 'p3 may speak again: the change of link 6 is done.'],
+  [4n, 'p3 is being silenced to hide that it misses p0’s message in link 6.'],
+  [6n, 'p0 is being silenced to hide that it gets input 1 in link 19.'],
+  [7n, 'p3 can send again, because the change in link 6 is complete.'],
   [19n, undefined],
 ])('the purpose of link %d is: %s', (link, words) => {
-  expect(purposeOf(lemmas, link, 'link')).toBe(words);
+  expect(purposeOf(lemmas, link)).toBe(words);
 });
 
 test('with three rounds, what a purpose announces happens in the link that it names', () => {
   const chain = textbook({ n: 5, f: 3, rounds: 3 });
-  const events = { miss: 'misses', hear: 'now hears', propose: 'now proposes' };
+  const events = { misses: 'misses', regains: 'now receives', 'gets input': 'now has input' };
   const announced = Array.from({ length: 361 }, (_, i) =>
-    /^(p\d) .* link (\d+) it will (\w+) (\w+)/.exec(
-      purposeOf(new ChainPart(chain.derivation), BigInt(i + 1), 'link') ?? '',
+    /^(p\d) .* that it (gets input|\w+) (\w+).* link (\d+)/.exec(
+      purposeOf(new ChainPart(chain.derivation), BigInt(i + 1)) ?? '',
     ),
   ).filter((it) => it !== null);
   expect(announced).toHaveLength(180);
-  for (const [, process, link, verb, object] of announced) {
+  for (const [, process, verb, object, link] of announced) {
     const [before, after] = [1n, 0n].map((back) => at(chain, BigInt(link!) - back).execution);
     expect(newsOf(compare(chain.model, before!, after!))).toContain(
       `${process} ${events[verb as keyof typeof events]} ${object}`,

@@ -58,14 +58,14 @@ test('shows no old verdict beside a new text', async () => {
 test('explains the notation, offers examples, and opens the lesson', async () => {
   const { page } = await open();
   await page.locator('.cm-line').getByText('~p1').first().hover();
-  await page.getByText('The claim that p1 sees the same').waitFor();
-  await page.getByLabel('Examples').selectOption('A value changes too early');
+  await page.getByText('Claims that p1 has the same view').waitFor();
+  await page.getByLabel('Examples').selectOption('An input changes too early');
   await page.getByRole('button', { name: 'Lesson' }).click();
   const lesson = page.frameLocator('iframe');
   await lesson.getByRole('button', { name: 'Skip' }).click();
-  await lesson.getByText('2. Everybody notices').waitFor();
+  await lesson.getByText('2. Everyone notices').waitFor();
   await lesson.getByRole('link', { name: '7. A second crash' }).click();
-  await lesson.getByText('two of four may crash').waitFor();
+  await lesson.getByText('Two of the four processes may crash').waitFor();
   await page.locator('.verdict', { hasText: 'Rejected' }).waitFor();
 });
 

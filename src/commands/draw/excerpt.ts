@@ -58,15 +58,13 @@ export async function fileExcerpt(
   }
 }
 
-/** A name as a picture keeps it, with processes counted from 0; its writer counts from `first`. */
+/** Renumbers the processes in a user's name for an execution, from `first`-based to 0-based. */
 function givenName(name: string | undefined, first = 0): string | undefined {
   return renameProcesses(name?.trim() ?? '', { first: -first }) || undefined;
 }
 
 function beyondEnd(asked: bigint, last: bigint): Refusal {
-  return usageError(
-    `there is no execution ${asked}, nor a link to it: this chain ends with execution ${last}`,
-  );
+  return usageError(`there is no execution ${asked}, because the chain ends at execution ${last}`);
 }
 
 /**
@@ -77,11 +75,11 @@ export function givenExecutions(lines: readonly string[], options: DrawOptions):
   const parsed = lines.map((line) => textLine(line, 1));
   const texts = parsed.map((it) => it?.text ?? '');
   if ((options.at ?? options.link ?? options.strip) !== undefined)
-    throw usageError('--at, --link and --strip are for chains');
+    throw usageError('--at, --link and --strip require a chain');
   if (texts.length > 2)
     throw usageError(
       `cannot draw ${texts.length} executions`,
-      'write a chain with them into a file',
+      'pass at most two, or put them in a chain file',
     );
   const size = smallestModel(texts, options);
   const read = texts.map((text, i) => {
@@ -135,7 +133,7 @@ function mildestFailures(texts: readonly string[]): Failures {
   return omitted.length === 0 ? 'crash' : (FAILURES.find(isEnough) ?? FAILURES.at(-1)!);
 }
 
-/** How many values a model needs so that these inputs can be proposed in it. */
+/** The number of values that a model needs for these inputs. */
 function valuesIn(text: string): number {
   return 1 + Math.max(...Array.from(/^\d*/.exec(text)?.[0] ?? '', Number));
 }

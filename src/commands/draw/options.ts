@@ -37,7 +37,7 @@ export interface SelectionOptions {
 export function selectionOf({ at, link, strip }: SelectionOptions): Selection | undefined {
   if (at !== undefined) return { arrangement: 'single', from: at, to: at };
   if (link === 0n)
-    throw usageError('--link 0: the first link is link 1, between executions 0 and 1');
+    throw usageError('there is no link 0', 'use --link 1 for the link between executions 0 and 1');
   if (link !== undefined) return { arrangement: 'link', from: link - 1n, to: link };
   return strip === undefined ? undefined : stripOf(strip);
 }
@@ -45,8 +45,11 @@ export function selectionOf({ at, link, strip }: SelectionOptions): Selection | 
 function stripOf(text: string): Selection {
   const [, first, last] = /^(\d{1,1000})\.\.(\d{1,1000})$/.exec(text) ?? [];
   if (first === undefined || last === undefined)
-    throw usageError(`--strip ${JSON.stringify(text)}: write it as in 0..7`);
+    throw usageError(
+      `--strip ${JSON.stringify(text)} is not a range`,
+      'write a range such as 0..7',
+    );
   const [from, to] = [BigInt(first), BigInt(last)];
-  if (from > to) throw usageError(`--strip ${text}: it ends before it begins`);
+  if (from > to) throw usageError(`--strip ${text} ends before it starts`);
   return { arrangement: 'strip', from, to };
 }

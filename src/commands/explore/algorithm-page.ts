@@ -37,7 +37,10 @@ export async function algorithmPage(
   options: Options,
 ): Promise<string> {
   if ((options.strategy ?? 'textbook') !== 'textbook')
-    throw usageError('--strategy is not for --algorithm: it runs along the textbook chain');
+    throw usageError(
+      '--strategy cannot be combined with --algorithm',
+      'remove --strategy, because algorithms always run along the textbook chain',
+    );
   const {
     model,
     execution,
@@ -52,7 +55,7 @@ export async function algorithmPage(
   const code = tooLarge(model) ?? codeOf(reference, context.files.directory);
   if (code instanceof Refusal) {
     if (chain === undefined) throw code;
-    await context.note(`The page shows only the chain: ${visible(code.message)}.\n`);
+    await context.note(`The page shows only the chain, because ${visible(code.message)}.\n`);
     return explorerPage(chain, assets);
   }
   const { timeout } = options;
@@ -106,13 +109,13 @@ function executionIn(model: Model, text: string): Execution {
 function tooLarge(model: Model): Refusal | undefined {
   const { n, rounds } = MOST_EXPLORED;
   if (model.n <= n && model.rounds <= rounds) return undefined;
-  const message = `a page runs an algorithm with at most ${n} processes and ${rounds} rounds`;
+  const message = `a page can run an algorithm with at most ${n} processes and ${rounds} rounds`;
   return new Refusal(
     diagnosticOf(
       'picture.too-large',
       undefined,
       message,
-      '"sameview run --trace" shows larger executions',
+      'use "sameview run --trace" for larger executions',
     ),
   );
 }
@@ -128,7 +131,7 @@ function codeOf(reference: string, directory: string) {
         'algorithm.unloadable',
         undefined,
         message,
-        '"sameview run --trace" runs it in Node',
+        'use "sameview run --trace" to run it in Node',
       ),
       path,
     );
@@ -139,7 +142,7 @@ function codeOf(reference: string, directory: string) {
   );
   if (needed) return refusal(needed.from, `imports ${quote(needed.name)}`);
   const waiting = modules.find(({ code }) => !isFunctionBody(code));
-  if (waiting) return refusal(waiting.file, 'uses import.meta, or await outside of a function');
+  if (waiting) return refusal(waiting.file, 'uses import.meta or top-level await');
   return { modules: modules.map((it) => ({ ...it, file: basename(it.file) })), exported: name };
 }
 

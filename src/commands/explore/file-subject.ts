@@ -38,7 +38,8 @@ export async function fileSubject(
   const result = await subjectOf(context, file, options);
   const { first } = file.input.reading;
   if (result.kind === 'invalid') throw new Refusal(result.diagnostic, file.name);
-  if (first === 1) await context.note('The page counts from 0: p1 of this chain is p0 there.\n');
+  if (first === 1)
+    await context.note('The page numbers processes from 0, so your p1 appears as p0.\n');
   return result.subject;
 }
 
@@ -46,14 +47,19 @@ export async function fileSubject(
 function refuseChainOptions(options: SubjectOptions, isProof: boolean): void {
   const { algorithm, processes, faulty, rounds, strategy, failures, values } = options;
   if (algorithm !== undefined)
-    throw usageError('--algorithm needs -n and -f: it runs along the generated chain');
+    throw usageError(
+      '--algorithm cannot be combined with a file',
+      'pass -n and -f instead of the file',
+    );
   if ((strategy ?? failures ?? values) !== undefined)
     throw usageError(
-      '--strategy, --failures and --values are for the generated chain: a file names its own model',
+      '--strategy, --failures and --values cannot be used with a file',
+      'remove them, because the file specifies its own model',
     );
   if (!isProof && (processes ?? faulty ?? rounds) !== undefined)
     throw usageError(
-      '-n, -f and -r are for the generated chain, or for a proof: such a file names its own model',
+      '-n, -f and -r apply only to a generated chain or a proof file',
+      'remove them, because this file specifies its own model',
     );
 }
 
@@ -65,7 +71,7 @@ async function subjectOf(
   const name = basename(file.name);
   const header = await headerIn(context, options.header);
   if (header && logOptions(options))
-    throw usageError('--header is not for a log with vector clocks');
+    throw usageError('--header cannot be used with a vector-clock log');
   const format = header ? 'replication-trace' : file.input.format?.name;
   if (logOptions(options) || format === 'run' || format === 'spans') {
     const run = await readNamedRun(context, file, options);
@@ -74,7 +80,7 @@ async function subjectOf(
       name,
     );
   }
-  if (options.crash !== undefined) throw usageError('--crash is for a file with a run');
+  if (options.crash !== undefined) throw usageError('--crash requires a run file');
   if (format === 'replication-trace') {
     const trace = await recordTrace(file.input, { header });
     return trace.kind === 'invalid' ? trace : traceSubject(trace, name);
@@ -86,10 +92,10 @@ async function subjectOf(
     : givenChainSubject(file.input, name);
 }
 
-/** A page holds so many executions. */
+/** The maximum number of links on a page. */
 const MOST_LINKS = 19_999n;
 
-/** The chain that a proof stands for, as a file would have it. @throws Refusal */
+/** Expands a proof into the bytes of a chain file. @throws Refusal */
 async function expandedProof(
   context: Context,
   { name, quoted, input }: InputFile,
@@ -105,9 +111,9 @@ async function expandedProof(
 }
 
 function tooLong(links: bigint, source: string, quoted: string): Refusal {
-  const message = `this proof stands for ${groupedCount(links, 'link')}, too many for a page`;
+  const message = `this proof expands to ${groupedCount(links, 'link')}, too many for a page`;
   const hint =
-    'choose fewer processes, as in -n 5 -f 3; or take a part of the chain: ' +
+    'use a smaller model, such as -n 5 -f 3, or explore part of the chain: ' +
     `sameview expand ${quoted} --count 1000 | sameview explore - -o part.html`;
   return new Refusal({ code: 'proof.too-large', at: undefined, message, hint }, source);
 }

@@ -15,7 +15,7 @@ import {
 import { positiveNumber } from './number.js';
 import { formatOption, outputOption } from './output.js';
 
-/** How large pictures are, and where they go: the same for every command that draws. */
+/** The size, theme and naming options that all drawing commands share. */
 export interface PictureSize extends NamingOptions {
   readonly standalone?: true | undefined;
   readonly width?: PictureWidth | undefined;
@@ -24,15 +24,15 @@ export interface PictureSize extends NamingOptions {
   readonly scale?: number | undefined;
 }
 
-/** What a command is told about the pictures that it writes in one of these formats. */
+/** The parsed diagram options of a command that writes one of these formats. */
 type PictureOutput<F extends string> = PictureSize & {
   readonly format?: F;
   readonly output: string;
 };
 
 /**
- * Adds the options of pictures to a command that writes these formats, the default first. The type
- * of the command is given, because the compiler would need minutes to find it.
+ * Adds the diagram options to a command that writes these formats (the first is the default).
+ * The return type is explicit because the compiler takes minutes to infer it.
  */
 export function withPicture<
   A extends unknown[],
@@ -42,17 +42,17 @@ export function withPicture<
 >(command: Command<A, O, G>, formats: readonly [F, ...F[]]): Command<A, O & PictureOutput<F>, G> {
   const options: readonly Option[] = [
     formatOption(formats) as Option,
-    new Option('--standalone', 'with --format tikz or beamer: a whole document'),
+    new Option('--standalone', 'write a complete LaTeX document (tikz and beamer)'),
     new Option(
       '--width <length>',
-      'the greatest width, as in 12cm, 307pt, 80mm or \\textwidth; a number alone counts pixels, ' +
-        'or characters of a text (default for tikz: 345pt, a column of text)',
+      'maximum width, such as 12cm, 307pt or \\textwidth; a bare number means pixels, ' +
+        'or columns for text (default for tikz: 345pt)',
     ).argParser(pictureWidth) as Option,
-    new Option('--scale <factor>', 'draw everything larger or smaller').argParser(
+    new Option('--scale <factor>', 'scale the diagram by this factor').argParser(
       positiveNumber,
     ) as Option,
     themeOption() as Option,
-    new Option('--no-legend', 'leave out the legend below a diagram') as Option,
+    new Option('--no-legend', 'omit the legend') as Option,
     processNamesOption() as Option,
     firstProcessOption() as Option,
     valueNamesOption() as Option,
@@ -66,13 +66,13 @@ export function withPicture<
 export function themeOption() {
   return new Option(
     '--theme <colours>',
-    'with auto, an SVG follows the screen (default: light)',
+    'colour theme; auto makes an SVG follow the system theme (default: light)',
   ).choices(['light', 'dark', 'auto'] as const);
 }
 
 function pictureWidth(text: string): PictureWidth {
   const width = parseWidth(text);
   if (width === undefined)
-    throw new InvalidArgumentError('It must be a length, as in 12cm, 307pt, 560 or \\textwidth.');
+    throw new InvalidArgumentError('Expected a length such as 12cm, 307pt, 560 or \\textwidth.');
   return width;
 }

@@ -58,10 +58,10 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
     message: diagram.arrows.some(({ fate }) => fate === 'lost') ? '' : 'message',
     crash: `${diagram.marks.length} of ${count(comparison.model.f, 'crash', 'crashes')}`,
     cut: 'now',
-    changed: board.marks === 'zero' ? 'brings the 0' : 'differs from before',
+    changed: board.marks === 'zero' ? 'carries the 0' : 'differs from before',
   });
   if (handles?.some(({ kind }) => kind === 'message'))
-    signs.unshift({ items: [dot(MIDDLE, 6)], words: 'tap to take away or give back' });
+    signs.unshift({ items: [dot(MIDDLE, 6)], words: 'tap to drop or restore' });
   if (wrong) signs.push({ items: equality(MIDDLE, '≠', 5), words: `must be ${wrong.demanded}` });
   if (decisions.includes('?'))
     signs.push({ items: [text(MIDDLE, 'middle', '?', 16, 'bold')], words: 'unknown' });

@@ -106,10 +106,10 @@ function button({ comparison }: Board, layout: BoardLayout, handle: Handle): str
       sign,
     );
   if (handle.kind !== 'message') {
-    const name = handle.kind === 'input' ? `Change the value of p${process}` : `Choose p${process}`;
+    const name = handle.kind === 'input' ? `Change p${process}’s input` : `Choose p${process}`;
     return named(name, circle('hoop', spot, 18));
   }
   return comparison.second.pattern.hears(handle.to, process, handle.round)
-    ? named(`Take away ${messageWords(handle)}`, circle('bead solid', spot, 7))
-    : named(`Give back ${messageWords(handle)}`, circle('bead', spot, 7));
+    ? named(`Drop ${messageWords(handle)}`, circle('bead solid', spot, 7))
+    : named(`Restore ${messageWords(handle)}`, circle('bead', spot, 7));
 }

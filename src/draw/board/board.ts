@@ -88,10 +88,10 @@ export function lineEnd({ comparison, marks, wrong }: Board, p: number): LineEnd
     return { sign: '', words: second.crashOf(p) ? 'crashed' : 'faulty' };
   if (wrong?.processes.includes(p)) return { sign: '', words: `must be ${wrong.demanded}` };
   if (marks === 'none') return { sign: '', words: '' };
-  if (marks === 'zero') return { sign: '', words: witness ? 'hears only 1' : 'hears of the 0' };
+  if (marks === 'zero') return { sign: '', words: witness ? 'knows only 1' : 'knows the 0' };
   if (faulty)
     return { sign: '', words: first.crashOf(p) ? 'no crash this time' : 'correct this time' };
-  return witness ? { sign: '=', words: 'sees the same' } : { sign: '≠', words: 'notices' };
+  return witness ? { sign: '=', words: 'same view' } : { sign: '≠', words: 'notices' };
 }
 
 /** The board for a screen reader. */
@@ -102,12 +102,12 @@ export function boardWords(board: Board): string {
     const decides = value === '?' ? 'decision unknown' : `decides ${value}`;
     const crash = second.crashOf(p);
     const end = crash ? [`crashes in round ${crash.round}`] : [decides, lineEnd(board, p).words];
-    return `p${p} proposes ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;
+    return `p${p} has input ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;
   });
   const lost = boardMessages(board).filter(({ arrives }) => !arrives);
   return [...lines, ...lost.map((it) => `Lost: ${messageWords(it)}.`)].join(' ');
 }
 
 export function messageWords({ process, to, round }: MessageHandle): string {
-  return `the message from p${process} to p${to} in round ${round}`;
+  return `p${process}’s round-${round} message to p${to}`;
 }

@@ -23,13 +23,13 @@ export interface ChainStrip {
 
 /** How to read a strip. */
 export const STRIP_KEY =
-  'The proposals in each run of the chain, from the first run to the last. Faint: 0. Filled: 1. ' +
-  'Thinner: messages are lost.';
+  'Each column shows the inputs of one execution: faint for 0, filled for 1. ' +
+  'A thinner bar means lost messages.';
 
 /** Why a whole chain is a proof. */
 export const CONTRADICTION =
-  'Neighbouring runs look the same to a survivor, so all decide 0. But in the last one all ' +
-  'propose 1, so it must decide 1.';
+  'Every link has a witness, so the decision stays 0. But in the last execution all ' +
+  'inputs are 1, so it must be 1.';
 
 const [LEFT, RIGHT] = [48, 28];
 

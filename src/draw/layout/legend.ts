@@ -22,17 +22,17 @@ const SIGNS = {
   crash: ['crash', cross(MIDDLE, 4.5)],
   compute: ['local step', dot(MIDDLE, 3)],
   checkpoint: ['checkpoint', box(MIDDLE, 8, 13, 1, 'checkpoint')],
-  decided: ['on the right: decided', ...disc(MIDDLE, '', { pill: 6.5, small: 0 })],
+  decided: ['decision (right)', ...disc(MIDDLE, '', { pill: 6.5, small: 0 })],
   changed: ['differs', line(LEFT, RIGHT, 'process', 'changed')],
   cause: ['causes this step', arrow(LEFT, RIGHT, 'changed')],
   seen: ['seen by', line(LEFT, RIGHT, 'process', 'lit')],
   kept: ['kept', line(LEFT, RIGHT, 'process', 'lit')],
   cut: ['recovery line', line(LEFT, RIGHT, 'cut')],
-  same: ['sees the same', ...equality(MIDDLE, '=', 5)],
+  same: ['same view', ...equality(MIDDLE, '=', 5)],
   notices: ['notices', ...equality(MIDDLE, '≠', 5)],
 } satisfies Record<string, [string, ...Item[]]>;
 
-/** Other words for the signs of a legend. An empty text leaves a sign out. */
+/** Custom labels for legend symbols. An empty label omits the symbol. */
 export type LegendWords = Readonly<Record<string, string>>;
 
 export interface LegendEntry {
@@ -40,7 +40,7 @@ export interface LegendEntry {
   readonly words: string;
 }
 
-/** The signs that are in these diagrams, and no others. */
+/** The legend entries for the symbols that these diagrams use. */
 export function legendOf(diagrams: readonly Diagram[], own: LegendWords = {}): LegendEntry[] {
   const found = new Set(diagrams.flatMap((it) => [...signsIn(drawnPart(it))]));
   const viewers = diagrams.flatMap(({ rows }) => rows.filter((it) => it.emphasis === 'lit'));

@@ -38,7 +38,7 @@ export function overview(
   const isDeeper = rows.length === depth && rows.at(-1)?.entries.some(isOpened);
   const notes = [
     `${OPENED_NOTE}; widths are not to scale`,
-    ...(isDeeper ? ['the levels below the last row are not drawn'] : []),
+    ...(isDeeper ? ['deeper levels are not shown'] : []),
   ];
   const whole: BarRow = { entries: [outline], opened: 0 };
   const chart = chartOf([whole, ...rows], width - 2 * MARGIN);
@@ -46,8 +46,8 @@ export function overview(
   return {
     title: `${outline.title}: ${linkCount(outline.length)}`,
     description:
-      'The lemmas of the chain as rows of bars, below each row the parts of one of its ' +
-      `bars. ${notes.join('; ')}.`,
+      'The chain’s lemmas as rows of bars. Each row expands one bar from the row ' +
+      `above. Note: ${notes.join('; ')}.`,
     stroke: 1,
     ...padded(block, MARGIN),
     width,

@@ -39,8 +39,7 @@ export function edgesOf({ nodes }: Ring): { from: number; to: number; isMutual: 
     .filter(({ from, to, isMutual }) => !isMutual || from < to);
 }
 
-const RING_LEGEND =
-  'Blue: the correct processes, with their inputs. Dashed: what a liar tells them.';
+const RING_LEGEND = 'Blue: the correct processes, with their inputs. Dashed: Byzantine messages.';
 
 const [MARGIN, NODE, GAP] = [16, 24, 20];
 

@@ -33,7 +33,7 @@ function valueSentence(run: Run): readonly string[] {
   const values = run.events
     .map((log) => log.find((event) => event.kind === 'init'))
     .flatMap((event) => (event === undefined ? [] : [event.value]));
-  return values.length === 0 ? [] : [`Initial values, p0 first: ${values.join(', ')}.`];
+  return values.length === 0 ? [] : [`Inputs, starting with p0: ${values.join(', ')}.`];
 }
 
 /** `lost`: the receivers of the messages that the process loses by its crash. */
@@ -48,7 +48,7 @@ function lossWords(lost: readonly number[]): string {
   if (lost.length === 0) return '';
   return lost.length > MOST_LISTED
     ? `, and ${lost.length} of its messages are lost`
-    : `, and what it sends to ${processWords(lost)} is lost`;
+    : `, and its message to ${processWords(lost)} is lost`;
 }
 
 /** By sender: the receivers that have not crashed themselves. */
@@ -93,7 +93,7 @@ function omissionOf({ from, to, omitted: kind, round }: Message): readonly Omiss
 function omissionSentence(omissions: readonly Omission[]): string {
   const { process, kind, round } = omissions[0]!;
   const peers = processWords(omissions.map(({ peer }) => peer));
-  if (!isFault(kind)) return `What p${process} sends to ${peers} in round ${round} is lost.`;
+  if (!isFault(kind)) return `p${process}’s round-${round} message to ${peers} is lost.`;
   const direction = kind === 'send' ? 'to' : 'from';
   return `p${process} ${omissionWords([kind])} ${direction} ${peers} in round ${round}.`;
 }

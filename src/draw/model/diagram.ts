@@ -286,8 +286,8 @@ function gapNotes(columns: readonly Column[]): readonly string[] {
   return columns.flatMap((column) =>
     column.kind === 'gap'
       ? [
-          `rounds ${column.from} to ${column.to} are not drawn: no process crashes or ` +
-            'decides in them and no message is lost',
+          `rounds ${column.from} to ${column.to} are not shown because they have no crashes, ` +
+            'decisions or lost messages',
         ]
       : [],
   );
@@ -295,5 +295,5 @@ function gapNotes(columns: readonly Column[]): readonly string[] {
 
 function crowdNotes(omitted: number): readonly string[] {
   if (omitted === 0) return [];
-  return [`${omitted} messages are not drawn: those of processes that do not crash in the round`];
+  return [`${omitted} messages are not shown because their senders do not crash in that round`];
 }

@@ -2,7 +2,6 @@ import type { Model } from '../../kernel/model/model.js';
 import type { CausalPast } from '../../lower-bound/link/causal-past.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
 import { type LinkMarks, messageNumber } from '../../lower-bound/link/link-marks.js';
-import { count } from '../../text/count.js';
 import type { Column, Spot } from '../layout/grid.js';
 import type { Arrow, Diagram, Emphasis, Mark, Row } from './diagram.js';
 import type { Viewport } from './viewport.js';
@@ -225,10 +224,8 @@ function notesOf({ model, viewport }: ExecutionDrawing): readonly string[] {
   const hidden = model.n - processes.length;
   const isCut = to - from + 1 < model.rounds;
   return [
-    ...(hidden > 0
-      ? [`${hidden} of ${model.n} processes are not drawn, nor what they send and receive`]
-      : []),
-    ...(isCut ? [`of ${count(model.rounds, 'round')}, ${from} to ${to} are drawn`] : []),
+    ...(hidden > 0 ? [`${hidden} of ${model.n} processes and their messages are not shown`] : []),
+    ...(isCut ? [`showing rounds ${from} to ${to} of ${model.rounds}`] : []),
   ];
 }
 

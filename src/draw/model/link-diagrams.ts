@@ -43,7 +43,7 @@ export function linkDiagrams(drawing: LinkDrawing): readonly [Diagram, Diagram] 
   return [draw('first', decisions?.before), draw('second', decisions?.after)];
 }
 
-const LEFT_OUT = 'messages that have nothing to do with the change are not drawn';
+const LEFT_OUT = 'messages unrelated to the change are not shown';
 
 /**
  * Leaves the messages that are marked, those that the viewer receives, and those that a process

@@ -63,7 +63,7 @@ export function outlineLines(
 }
 
 /** Stands below an outline in which not all parts are opened. */
-export const OPENED_NOTE = 'of parts that are alike only the first is opened';
+export const OPENED_NOTE = 'repeated parts are expanded only once';
 
 /** `1 link`, `26,166 links`. */
 export function linkCount(length: bigint): string {

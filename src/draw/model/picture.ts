@@ -94,9 +94,9 @@ function judgement({ kind, witness }: DrawnLink['relation'], differ: readonly nu
   const name = witness === undefined ? undefined : `p${witness}`;
   if (kind === 'different')
     return name === undefined
-      ? 'no process that is correct in both sees the same'
-      : `${name} sees a difference`;
-  const same = `${name ?? 'a process'} sees the same`;
+      ? 'no process is correct in both and has the same view'
+      : `${name} can distinguish them`;
+  const same = `${name ?? 'a process'} has the same view`;
   return differ.length === 0
     ? same
     : `${same}; ${processWords(differ)} ${plural(differ.length, 'does', 'do')} not`;
@@ -136,7 +136,7 @@ export function stripOf(
   const [first, last] = [steps[0], steps.at(-1)];
   const ends = first?.name && last?.name ? ` from ${first.name} to ${last.name}` : '';
   const title = `${count(steps.length, 'execution')}${ends}`;
-  const description = `${title}. The first: ${first === undefined ? '' : describe(first.run)}`;
+  const description = `${title}. First: ${first === undefined ? '' : describe(first.run)}`;
   return picture(title, description, cells, undefined, options);
 }
 

@@ -50,7 +50,7 @@ function headerWords(column: Column): readonly string[] {
   if (column.kind === 'event') return [];
   return column.kind === 'round'
     ? [`round ${column.round}`]
-    : [`rounds ${column.from} to ${column.to} not drawn`];
+    : [`rounds ${column.from} to ${column.to} not shown`];
 }
 
 function rowLines({ process, value, changed, omits }: Row): readonly string[] {

@@ -126,7 +126,7 @@ function legend({ cells }: Picture, glyphs: Glyphs): readonly string[] {
     ...(marks.some((it) => it.kind === 'crash') ? [`${glyphs.crash} crash`] : []),
     ...(diagrams.some(hasChange) ? [`${glyphs.changed} changed`] : []),
     ...(signs.some((it) => it.hides && !it.changed) ? [`${glyphs.hides} keeps it hidden`] : []),
-    ...(arrows.some((it) => it.tells && !it.changed) ? [`${glyphs.tells} tells of it`] : []),
+    ...(arrows.some((it) => it.tells && !it.changed) ? [`${glyphs.tells} passes it on`] : []),
     ...litMeaning(diagrams, glyphs),
   ];
 }
@@ -190,8 +190,8 @@ export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): strin
     .filter(({ from, to, isMutual }) => !isMutual || ![1, size - 1].includes(to - from))
     .map(({ from, to, isMutual }) =>
       isMutual
-        ? `${names[from]} and ${names[to]} hear each other`
-        : `${names[to]} hears ${names[from]}`,
+        ? `${names[from]} and ${names[to]} hear from each other`
+        : `${names[to]} hears from ${names[from]}`,
     );
   const all = [
     ...ring.windows.flatMap(({ title, note, members }) => [
@@ -203,7 +203,7 @@ export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): strin
       glyphs.text(note),
       '',
     ]),
-    '[ ] correct in this window   ── hear each other',
+    '[ ] correct in this window   ── hear from each other',
     ...others,
   ];
   return `${all.map(glyphs.line).join('\n')}\n`;

@@ -28,7 +28,7 @@ export interface SlotTable {
 interface SlotRow {
   /** What is said of the server, such as the ballot that it has promised. */
   readonly standing: string;
-  /** The server breaks a rule that is about no slot. */
+  /** The server violates a rule that is about no slot. */
   readonly isBroken: boolean;
   readonly cells: readonly SlotCell[];
 }
@@ -43,7 +43,7 @@ export interface SlotCell {
   readonly mark?: keyof typeof MARKS | undefined;
 }
 
-const MARKS = { new: 'changed', broken: 'breaks a rule' } as const;
+const MARKS = { new: 'changed', broken: 'violates a rule' } as const;
 
 /** A sample of each look that the tables have, with its meaning. */
 export function slotLegend({ tables, words }: SlotTables): readonly [SlotCell, string][] {

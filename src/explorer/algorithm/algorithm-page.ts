@@ -52,7 +52,7 @@ export class AlgorithmPage {
       height: `${3 + 4 * model.n}em`,
     });
     const condition = failuresOf(model).condition(model.f);
-    const size = `${count(model.rounds, 'round')} among n=${count(model.n, 'process')}`;
+    const size = `${count(model.rounds, 'round')} with n=${count(model.n, 'process')}`;
     const header = h(
       'header',
       {},
@@ -68,7 +68,7 @@ export class AlgorithmPage {
     const scrolling = (name: string, content: HTMLElement) =>
       h('section', { 'aria-label': name, tabindex: 0 }, content);
     const board = [
-      h('p', { class: 'how' }, 'Click a message to lose or deliver it, or an input to change it.'),
+      h('p', { class: 'how' }, 'Click a message to drop or deliver it, or an input to change it.'),
       scrolling('The execution', this.#board.element),
       this.#board.legend,
     ];
@@ -78,7 +78,7 @@ export class AlgorithmPage {
       button('←', 'Previous round (←)', () => this.#step(-1)),
       this.#round,
       button('→', 'Next round (→)', () => this.#step(1)),
-      textButton('Find a failure from here', () => this.#search('fromHere')),
+      textButton('Find a counterexample from here', () => this.#search('fromHere')),
       textButton('Search all executions', () => this.#search('anywhere')),
       this.#stop,
       this.#notice,
@@ -91,7 +91,7 @@ export class AlgorithmPage {
       controls,
       scrolling('This round', this.#table.element),
       h('label', {}, 'Execution', this.#notation),
-      h('p', { class: 'how' }, 'The address of this page repeats it, and so does ', this.#command),
+      h('p', { class: 'how' }, 'To reproduce this execution, share the URL or run ', this.#command),
     );
   }
 
@@ -155,7 +155,7 @@ export class AlgorithmPage {
     const comparison = compare(model, execution, execution);
     if (model.rounds > 0)
       this.#board.show({ comparison, marks: 'none', decisions, handles, isSent, round });
-    this.#round.textContent = round === 0 ? 'The beginning' : `Round ${round} of ${model.rounds}`;
+    this.#round.textContent = round === 0 ? 'Initial state' : `Round ${round} of ${model.rounds}`;
     this.#table.show(execution, trace[round] ?? { round, steps: [] });
   }
 

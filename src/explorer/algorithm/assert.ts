@@ -2,7 +2,7 @@ import isDeepEqual from 'fast-deep-equal/es6/index.js';
 
 type Reason = string | Error;
 
-function ok(value: unknown, reason: Reason = 'an assertion fails'): void {
+function ok(value: unknown, reason: Reason = 'assertion failed'): void {
   if (value) return;
   throw reason instanceof Error
     ? reason

@@ -28,7 +28,7 @@ const start = {
 let addressBar = new AddressBar();
 const tools = [
   ...(chainScript ? [h('a', { href: TIPPING_POINT, onclick: toChain }, 'Why it must fail')] : []),
-  textButton('Save this run', saveCopy),
+  textButton('Save this execution', saveCopy),
   themeButton(),
 ];
 const page = new AlgorithmPage(subject, ASSETS.worker, start, tools, (place, isEdit) =>
@@ -55,7 +55,7 @@ function follow(): void {
     document.body.append(page.element);
     page.open(typeof place === 'string' ? start : place);
     if (typeof place === 'string')
-      page.tell(`The address names no execution of this model: ${place}.`);
+      page.tell(`The execution in the URL is not valid in this model: ${place}.`);
   }
 }
 

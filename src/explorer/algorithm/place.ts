@@ -54,7 +54,7 @@ export function placeAt(hash: string, model: Model): RunPlace | string {
 export function readRun(text: string, model: Model): Execution | string {
   const read = parseExecution(text.trim());
   if (read.kind === 'parsed') return inModel(read.execution, model);
-  return `column ${read.fault.column} cannot be read; write an execution as in "0111 p0@1:p1"`;
+  return `syntax error at column ${read.fault.column}; write an execution such as "0111 p0@1:p1"`;
 }
 
 /** The execution itself, or why the model does not allow it. */

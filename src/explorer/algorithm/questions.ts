@@ -71,7 +71,7 @@ function* run(
   const { outcome, violations, problem, causes = [] } = result;
   const broken = violations.map(
     (violation) =>
-      `Breaks ${brokenProperty(violation)}: ${explainViolation({ ...outcome, violation })}.`,
+      `Violates ${brokenProperty(violation)}: ${explainViolation({ ...outcome, violation })}.`,
   );
   const holds = broken.length === 0;
   return {
@@ -93,14 +93,14 @@ function* fromHere(
   const coin = coinOf(algorithm, place);
   const simulator = simulatorOf(algorithm, model, coin);
   const found = yield* failureAfter(simulator, problemFor(simulator, demands), execution, round);
-  const past = round === 0 ? 'has these inputs' : `begins like this up to round ${round}`;
+  const past = round === 0 ? 'has these inputs' : `matches this one up to round ${round}`;
   if (found === 'none')
     return {
       words: `No execution that ${past} fails${coinWords(coin === undefined ? {} : { coin })}.`,
     };
   if (found === 'limit')
-    return { words: `No failure in ${grouped(MOST_AFTER)} executions, but there are more.` };
-  return { words: `Found a failure that ${past}.`, place: { ...place, execution: found } };
+    return { words: `No counterexample in the first ${grouped(MOST_AFTER)} executions.` };
+  return { words: `Found a counterexample that ${past}.`, place: { ...place, execution: found } };
 }
 
 function* anywhere(
@@ -109,7 +109,7 @@ function* anywhere(
   _: RunPlace,
 ): Work<SearchReply> {
   const result = yield* refuting(algorithm, { ...demands, ...model });
-  const words = 'Found a failure.';
+  const words = 'Found a counterexample.';
   switch (result.kind) {
     case 'refuted':
       return {

@@ -8,7 +8,7 @@ import { textButton } from '../browser/controls.js';
 import { each, fill, h, headRow } from '../browser/dom.js';
 import { withCrash, withMessageToggled, withNextInput } from './edits.js';
 
-const HEADS = ['Process', 'Sends', 'Receives', 'State afterwards', 'Decides', 'Reaches', 'Change'];
+const HEADS = ['Process', 'Sends', 'Receives', 'New state', 'Decides', 'Reaches', 'Change'];
 
 /** What each process does in one round. A value that the reader opens stays open in the next. */
 export class RoundTable {
@@ -75,7 +75,7 @@ export class RoundTable {
     const offer = (words: string, next: Execution) =>
       textButton(words, () => this.onEdit(next), { id: `change-${p}` });
     const other = withNextInput(run, p, this.model);
-    if (round === 0) return offer(`Let p${p} propose ${other.inputs[p]}`, other);
+    if (round === 0) return offer(`Give p${p} input ${other.inputs[p]}`, other);
     if (failuresOf(this.model).mostFailing(this.model) === 0) return undefined;
     return crashRound(run, p) <= round
       ? offer(`Revive p${p}`, withCrash(run, p))

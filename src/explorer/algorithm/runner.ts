@@ -51,7 +51,7 @@ export class AlgorithmRunner {
     worker.onmessage = ({ data }) => ('steps' in data ? hear : end)(data);
     worker.onerror = ({ message }) => end({ error: message });
     worker.postMessage({ question, subject, place } satisfies RunnerRequest);
-    const error = `it does not end within ${subject.timeout} s`;
+    const error = `it did not finish within ${subject.timeout} s`;
     if (question === 'run')
       this.#timer = window.setTimeout(end, Math.min(1000 * subject.timeout, 2 ** 31 - 1), {
         error,

@@ -41,7 +41,7 @@ function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algori
   const exports = runModules(modules, MODULES, (name) => {
     const found = isSameview(name) ? { always, sometimes, bundled } : assertModule(name);
     if (found) return found;
-    throw new Error(`the page does not have the module ${name}`);
+    throw new Error(`the module ${name} is not bundled with this page`);
   });
   const choice = chooseAlgorithm(exports, exported, modules[0].file);
   if ('reason' in choice) throw new Error(choice.reason);

@@ -141,7 +141,7 @@ export class ChainPage implements Mode, ChainContext {
     return h(
       'div',
       { class: 'mode' },
-      h('a', { class: 'skip', href: '#stage', onclick: skip }, 'To the pictures'),
+      h('a', { class: 'skip', href: '#stage', onclick: skip }, 'Skip to the diagrams'),
       header({
         title: subject.kind === 'generated' ? subject.theorem : subject.file,
         verdict: verdictLine(subject),

@@ -56,7 +56,7 @@ const THEMES = ['auto', 'light', 'dark'] as const;
 type Theme = (typeof THEMES)[number];
 
 const NAMES: Readonly<Record<Theme, string>> = {
-  auto: 'As the system',
+  auto: 'System',
   light: 'Light',
   dark: 'Dark',
 };

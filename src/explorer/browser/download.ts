@@ -26,7 +26,7 @@ const FORMATS: Readonly<Record<string, (name: string, figure: Figure) => void>> 
 };
 
 /** The menu that saves the current picture as a file. */
-export function downloadMenu(current: () => Downloadable, title = 'Picture'): HTMLElement {
+export function downloadMenu(current: () => Downloadable, title = 'Download'): HTMLElement {
   const close = (): void => set(menu, 'open', false);
   const menu = h('details', { class: 'menu', onkeydown: onKeys({ Escape: close }) });
   const entries = Object.entries(FORMATS).map(([format, write]) => {
@@ -38,7 +38,7 @@ export function downloadMenu(current: () => Downloadable, title = 'Picture'): HT
     return textButton(format, onclick);
   });
   menu.append(
-    h('summary', { title: 'Download the picture' }, title),
+    h('summary', { title: 'Download the diagram' }, title),
     h('div', { class: 'entries' }, ...entries),
   );
   document.addEventListener('click', ({ target }) => {

@@ -10,7 +10,7 @@ import { type DomAttributes, fill, h, path, svgElement } from './dom.js';
 export const [SMALLEST, LARGEST] = [0.92, 1.4];
 
 /** On a page, a run is also shown while it goes on. */
-const WORDS: LegendWords = { kept: 'done, and not undone', cut: 'where the processes are now' };
+const WORDS: LegendWords = { kept: 'not rolled back', cut: 'current states' };
 
 /** A diagram with its legend. It is drawn again whenever its room changes. */
 export class Drawing {

@@ -35,7 +35,7 @@ export class EditPage implements Mode {
     const source = h(
       'section',
       { class: 'source', 'aria-label': 'Your chain' },
-      h('p', {}, 'Change the chain: it is checked as you type.', modeLink('proof', 'Done')),
+      h('p', {}, 'The chain is checked as you type.', modeLink('proof', 'Done')),
       this.#editor.element,
       this.#remark,
     );

@@ -6,34 +6,34 @@ type KeyRow = readonly [keys: string, meaning: string];
 
 const CHAIN_KEYS: readonly KeyRow[] = [
   ['← →', 'previous link, next link'],
-  ['⇧← ⇧→', 'to the α^i before, to the next one'],
-  ['Home End', 'to the first link, to the last one'],
+  ['⇧← ⇧→', 'previous α^i, next α^i'],
+  ['Home End', 'first link, last link'],
   ['space', 'play, pause'],
-  ['/', 'jump to a number, to α^2, to 50%'],
-  ['w', 'show what the witness sees'],
-  ['v', 'both executions, or the view of one process'],
-  ['p', 'present: one picture and one sentence'],
+  ['/', 'jump to a link number, α^2 or 50%'],
+  ['w', 'show the witness’s view'],
+  ['v', 'switch between both executions and one process’s view'],
+  ['p', 'presentation mode'],
 ];
 
 const RUN_KEYS: readonly KeyRow[] = [
   ['← →', 'previous step, next step'],
-  ['⇧← ⇧→', 'a twentieth of all steps back, or on'],
-  ['Home End', 'to the first step, to the last one'],
+  ['⇧← ⇧→', 'skip back or forward by 5%'],
+  ['Home End', 'first step, last step'],
   ['space', 'play, pause'],
-  ['/', 'jump to a number, to 50%'],
+  ['/', 'jump to a step number or 50%'],
 ];
 
 const LESSON_KEYS: readonly KeyRow[] = [
-  ['Tab Enter', 'choose a value or a message, change it'],
+  ['Tab Enter', 'select an input or a message, change it'],
   ['← →', 'previous scene, next scene'],
-  ['PageDown', 'show a step, then the next scene; also → while presenting'],
-  ['s u r', 'show a step, undo, restart the scene'],
-  ['p', 'present: one picture and one sentence'],
-  ['b', 'hide the picture, show it again'],
+  ['PageDown', 'show a move, then the next scene (also → when presenting)'],
+  ['s u r', 'show a move, undo, restart the scene'],
+  ['p', 'presentation mode'],
+  ['b', 'hide or show the diagram'],
 ];
 
 const ON_EVERY_PAGE: readonly KeyRow[] = [
-  ['g', 'what the words mean'],
+  ['g', 'glossary'],
   ['?', 'this help'],
 ];
 
@@ -43,12 +43,11 @@ const KEYS = { chain: CHAIN_KEYS, run: RUN_KEYS, lesson: LESSON_KEYS } as const;
 export type HelpPage = keyof typeof KEYS;
 
 const OUTLINE_HELP =
-  'In the outline, the arrow keys go through the tree, and Enter goes to the first link of a ' +
-  'part. ';
+  'In the outline, use the arrow keys to move and Enter to jump to a lemma’s first link. ';
 
 /** The button that says what the keys do on a page. The key ? does the same. */
 export function helpButton(page: HelpPage): HTMLElement {
-  const it = button('?', 'Keys (?)', () => openHelp(page));
+  const it = button('?', 'Keyboard shortcuts (?)', () => openHelp(page));
   listenTo(it, { '?': () => openHelp(page) });
   return it;
 }
@@ -56,15 +55,11 @@ export function helpButton(page: HelpPage): HTMLElement {
 function openHelp(page: HelpPage): void {
   const outline = page === 'chain' ? OUTLINE_HELP : '';
   const onclose = (): void => dialog.remove();
-  const dialog = h('dialog', { class: 'help', 'aria-label': 'Keys', onclose });
+  const dialog = h('dialog', { class: 'help', 'aria-label': 'Keyboard shortcuts', onclose });
   dialog.append(
-    h('h2', {}, 'Keys'),
+    h('h2', {}, 'Keyboard shortcuts'),
     h('dl', {}, [...KEYS[page], ...ON_EVERY_PAGE].map(keyRow)),
-    h(
-      'p',
-      { class: 'minor' },
-      `${outline}The address of the page always leads back to where you are.`,
-    ),
+    h('p', { class: 'minor' }, `${outline}The URL always records your position.`),
     textButton('Close', () => dialog.close()),
   );
   document.body.append(dialog);

@@ -87,7 +87,7 @@ export class OutlinePanel {
     });
     if (line.kind === 'part') this.#fillPart(item, line);
     else {
-      const words = line.kind === 'more' ? 'more' : 'levels between';
+      const words = line.kind === 'more' ? 'more' : 'more levels';
       fill(item, h('span', { class: 'twist' }, '⋯'), `${line.count} ${words}`);
     }
     return item;

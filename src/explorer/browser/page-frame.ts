@@ -44,7 +44,7 @@ export function header({ title, verdict, facts, help, picture, hasLesson }: Head
     ...(hasEditor() ? [modeLink('edit', 'Edit')] : []),
     ...(hasLesson ? [modeLink('lesson', 'Lesson')] : []),
     downloadMenu(picture),
-    button('Words', 'Words: the glossary (g)', toggleGlossary),
+    button('Glossary', 'Glossary (g)', toggleGlossary),
     themeButton(),
     helpButton(help),
   ];

@@ -17,15 +17,16 @@ import { serve } from './verdict-line.js';
 if (typeof document === 'undefined') serve();
 else open();
 
-/** Shows one mode at a time: the one that the address names. It is built when it is first shown. */
+/** Shows one mode at a time: the one that the URL names. Each mode is built on first use. */
 function open(): void {
   const subject = openPage();
   if ('steps' in subject) return;
   const addressBar = new AddressBar((hash) => currentAddress(hash, caughtAt(subject)));
   const builders = modesOf(subject, addressBar);
+  const start = subject.kind === 'generated' ? subject.opensOn : undefined;
   const built = new Map<string, Mode>();
   addressBar.follow(() => {
-    const name = modeOf(addressBar.read(), Object.keys(builders));
+    const name = modeOf(addressBar.read(), Object.keys(builders), start);
     const mode = built.get(name) ?? builders[name]!();
     if (!built.has(name)) document.body.append(mode.element);
     built.set(name, mode);
@@ -34,7 +35,7 @@ function open(): void {
   });
 }
 
-/** A page opens with its first mode: the lesson, if it is about the lower bound. */
+/** The modes that this page has, by the name that selects each one in the URL. */
 function modesOf(subject: ChainSubject, addressBar: AddressBar): Record<string, () => Mode> {
   let page: ChainPage | undefined;
   const links = [modeLink('proof', 'Full proof')];
@@ -48,7 +49,7 @@ function modesOf(subject: ChainSubject, addressBar: AddressBar): Record<string, 
   };
 }
 
-/** The address at which the algorithm of the page breaks a rule. */
+/** The URL fragment that shows where the page's algorithm fails. */
 function caughtAt(subject: ChainSubject): string | undefined {
   if (subject.kind !== 'generated' || subject.algorithm === undefined) return undefined;
   const { tipping } = subject.algorithm;

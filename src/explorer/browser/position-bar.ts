@@ -173,7 +173,7 @@ class JumpForm {
     const isWrong = position === undefined;
     set(this.#input, 'aria-invalid', isWrong ? 'true' : undefined);
     this.#error.textContent = isWrong
-      ? `There is no such ${noun}: ${abbreviated(first)} to ${abbreviated(last)}, α^2, or 50%.`
+      ? `No such ${noun}. Enter ${abbreviated(first)} to ${abbreviated(last)}, α^2 or 50%.`
       : '';
     if (isWrong) return;
     this.#input.blur();

@@ -63,7 +63,7 @@ export class ReasonPanel {
   }
 
   #button(process: number, isPressed: boolean): HTMLElement {
-    const state = { title: `Show what p${process} sees`, 'aria-pressed': String(isPressed) };
+    const state = { title: `Show p${process}’s view`, 'aria-pressed': String(isPressed) };
     return textButton(label(`p${process}`), () => this.onChoose(process), {
       class: 'process',
       ...state,
@@ -73,14 +73,14 @@ export class ReasonPanel {
 
 /** What a link is for, and how deep in the recursion it stands. */
 function purposeBox(lemmas: ChainPart, { after, comparison }: ShownLink): HTMLElement | undefined {
-  const purpose = purposeOf(lemmas, after.index, 'link');
+  const purpose = purposeOf(lemmas, after.index);
   if (purpose === undefined) return undefined;
   const levels = recursionAt(lemmas, after.index);
   const shown = levels.length > MOST_LEMMAS ? [levels[0], '…', ...levels.slice(-3)] : levels;
   return h(
     'div',
     { class: 'purpose' },
-    h('p', {}, h('b', {}, 'What for: '), label(purpose)),
+    h('p', {}, h('b', {}, 'Purpose: '), label(purpose)),
     h('p', { class: 'place minor' }, label(shown.join(' ⊃ '))),
     h(
       'p',
@@ -97,9 +97,11 @@ function paragraph(sentences: readonly string[]): HTMLElement | undefined {
 function conclusionOf({ before, after, comparison, witness, decisions }: ShownLink): HTMLElement {
   if (witness === undefined || comparison.witnesses.length === 0)
     return faultWords(endWords(comparison));
-  const why = comparison.standings[witness]?.faulty ? 'is faulty' : 'sees a difference';
+  const why = comparison.standings[witness]?.faulty
+    ? 'is faulty'
+    : 'can distinguish the executions';
   if (!comparison.witnesses.includes(witness))
-    return faultWords(`p${witness} is not a witness: it ${why}.`);
+    return faultWords(`p${witness} is not a witness, because it ${why}.`);
   if (decisions === undefined) return h('p', {}, explained(conclusion(witness)));
   const [first, second] = [before, after].map(({ index }) => `execution ${positionWords(index)}`);
   const words = brokenConclusion(comparison, witness, [

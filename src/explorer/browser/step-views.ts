@@ -56,15 +56,15 @@ export function runView(subject: AnnotatedRun): StepView {
 /** A saved picture is this much wider than its diagram, which is to break as on the page. */
 const MARGINS = 20;
 
-const LEGEND = { kept: 'done', cut: 'where the servers are now' };
+const LEGEND = { kept: 'done', cut: 'current states' };
 
 const DOUBLES =
-  'A double is a copy of a process with an input. Each runs the algorithm honestly, and hears ' +
-  'one double of every other process.';
+  'A double is a copy of a process with a fixed input. Each double follows the algorithm and ' +
+  'receives messages from one double of every other process.';
 
 const WINDOW =
-  'This is a real execution: the blue doubles are its correct processes. A liar plays all the ' +
-  'others in its head, and sends what they would send (dashed).';
+  'This is a real execution whose correct processes are the blue doubles. The Byzantine ' +
+  'processes simulate all the other doubles and send what those would send (dashed).';
 
 export function ringView({ ring }: RingSubject): StepView {
   const picture = h('figure');
@@ -75,7 +75,8 @@ export function ringView({ ring }: RingSubject): StepView {
       const lit = ring.windows[step - 1];
       const drawing = ringDrawing(ring, lit?.members ?? []);
       const heard = ring.nodes.map(
-        (it) => `${nodeName(it)} hears ${list(it.hears.map((i) => nodeName(ring.nodes[i]!)))}.`,
+        (it) =>
+          `${nodeName(it)} hears from ${list(it.hears.map((i) => nodeName(ring.nodes[i]!)))}.`,
       );
       const name = heard.filter((_, i) => lit?.members.includes(i) ?? true).join(' ');
       const look = { role: 'img', 'aria-label': name, width: '100%', height: 360 };

@@ -28,15 +28,15 @@ export function verdictLine(subject: ChainSubject): HTMLElement {
 
 function progressWords({ checked, of, isWhole, isDone, fault }: CheckProgress): string {
   const [done, all] = [abbreviated(BigInt(checked)), abbreviated(BigInt(of))];
-  if (fault !== undefined) return `✗ Link ${fault} does not hold.`;
+  if (fault !== undefined) return `✗ Link ${fault} is invalid.`;
   if (isWhole && isDone) {
     const links = checked === 1 ? 'The only link was' : `All ${done} links were`;
-    return `✓ ${links} checked just now, on this page, by the kernel.`;
+    return `✓ ${links} just checked in your browser.`;
   }
   if (isWhole) return `Checking: ${done} of ${all} links …`;
-  const some = `${done} links all along the ${all}`;
+  const some = `${done} of the ${all} links`;
   return isDone
-    ? `✓ ${some} were checked just now, on this page, by the kernel; so is every one you look at.`
+    ? `✓ ${some} were just checked in your browser, as is every link you open.`
     : `Checking ${some} …`;
 }
 
@@ -63,7 +63,7 @@ function partOf({ total, executions, from }: GivenChain): readonly HTMLElement[]
   if (executions.length === total) return [];
   const numbers = [total, from, from + executions.length - 1];
   const [all, first, last] = numbers.map((it) => abbreviated(BigInt(it)));
-  const words = `Of ${all} executions ${first} to ${last} are on this page.`;
+  const words = `This page shows executions ${first} to ${last} of ${all}.`;
   return [h('p', { class: 'part' }, words)];
 }
 

@@ -17,7 +17,7 @@ export class ZoomControls {
   readonly element = h('div', {
     class: 'zoom row minor',
     role: 'group',
-    'aria-label': 'What is drawn',
+    'aria-label': 'Zoom',
   });
 
   constructor(readonly onZoom: (zoom: Zoom) => void) {}
@@ -26,7 +26,7 @@ export class ZoomControls {
     const controls = [
       ...this.#roundControls(comparison, zoom, viewport),
       ...this.#processControls(comparison, zoom, viewport),
-      this.#button('centre', 'Back to what differs', defaultZoom(comparison.model)),
+      this.#button('centre', 'Centre on the change', defaultZoom(comparison.model)),
     ];
     const focused = [...this.element.children].indexOf(document.activeElement as Element);
     fill(this.element, ...controls);
@@ -73,11 +73,11 @@ export class Minimap {
     this.#map,
     pathLegend('M6 2h12v12H6z', {
       alive: 'alive',
-      parted: 'has seen a difference',
+      parted: 'has noticed the change',
       witness: 'the witness',
       viewport: 'drawn above',
     }),
-    h('figcaption', {}, 'All processes (down) and rounds (right). Choose a place to look there.'),
+    h('figcaption', {}, 'All processes (rows) and rounds (columns). Click to move the diagram.'),
   );
 
   constructor(onChoose: (round: number, process: number) => void) {
@@ -92,7 +92,7 @@ export class Minimap {
     const { model, processes, second } = comparison;
     const { n, rounds } = model;
     const { processes: drawn, from, to } = viewport;
-    const words = `${drawn.length} of them in rounds ${from} to ${to} are drawn above`;
+    const words = `${drawn.length} processes in rounds ${from} to ${to} are drawn above`;
     this.#map.setAttribute('viewBox', `0 0 ${rounds} ${n}`);
     this.#map.setAttribute('aria-label', `${n} processes in ${rounds} rounds; ${words}`);
     fill(

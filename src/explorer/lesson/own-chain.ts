@@ -38,7 +38,7 @@ export function ownChain(model: Model, turn: MovePlan): Chain {
     const parts = plan.map((it): Derivation => ('kind' in it ? link(it) : lemma(it)));
     const links = parts.reduce((sum, part) => sum + length(part), 0n);
     const effect = changesBetween(before, run);
-    return { kind: 'lemma', title: 'your steps', length: links, effect, parts: () => parts };
+    return { kind: 'lemma', title: 'your moves', length: links, effect, parts: () => parts };
   };
   const turns = start.inputs.map((_, i) => planFor(turn, (p) => (p + i) % model.n));
   return { model, start, derivation: lemma(turns), ...PATH_NAMES };

@@ -26,7 +26,7 @@ export class ChainRide {
     this.strip = {
       model: chain.model,
       executions,
-      words: `${grouped(this.steps)} steps. Every run here decides 0.`,
+      words: `${grouped(this.steps)} links. The decision is 0 in every execution.`,
     };
   }
 
@@ -42,15 +42,14 @@ export class ChainRide {
   words(step: number): string {
     const { model, lemmas } = this.#indexed;
     if (step === this.steps) {
-      const limits = `${count(model.f, 'crash', 'crashes')} in ${count(model.rounds, 'round')}`;
       return (
-        'Still 0, but all propose 1, so it must be 1: a contradiction. No algorithm survives ' +
-        `${limits}.`
+        'The decision is still 0, but all inputs are 1: a contradiction. No algorithm ' +
+        `tolerates ${count(model.f, 'crash', 'crashes')} in ${count(model.rounds, 'round')}.`
       );
     }
     const { comparison } = this.board(step);
     const isLate = firstToNotice(comparison)?.round === model.rounds;
-    const purpose = isLate ? purposeOf(lemmas!, BigInt(step), 'step') : undefined;
+    const purpose = isLate ? purposeOf(lemmas!, BigInt(step)) : undefined;
     return `${stillZero(comparison)} ${purpose ?? newsOf(comparison)}`;
   }
 

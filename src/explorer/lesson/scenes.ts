@@ -12,11 +12,11 @@ export const ENDING: Ride = {
   name: 'end',
   title: 'Your proof',
   task:
-    'One crash needs two rounds, two need three. Each crash hides a change one round longer, ' +
-    'so f crashes need f + 1 rounds.',
+    'Tolerating one crash takes two rounds, and two crashes take three. Each crash hides a ' +
+    'change for one more round, so f crashes take f + 1 rounds.',
   more:
-    'The theorem: if f of at least f + 2 processes may crash, every deterministic algorithm ' +
-    'for consensus takes f + 1 rounds in some run.',
+    'The theorem: with n ≥ f + 2 processes and up to f crashes, every deterministic consensus ' +
+    'algorithm takes at least f + 1 rounds in some execution.',
   chain: wholeChain.chain,
 };
 
@@ -43,13 +43,13 @@ export const LARGER: readonly Ride[] = [3, 4].map((f) => ({
   name: `crashes-${f}`,
   title: `Why ${f} rounds fail with ${f} crashes`,
   task:
-    `With ${f} rounds the trick contains the trick: to silence a process, silence its ` +
-    'receivers first, one at a time. Play it.',
-  more: 'Each level of the recursion begins one round later, and takes one more crash.',
+    `With ${f} rounds the trick is nested: to silence a process, first silence its ` +
+    'receivers, one at a time. Play the chain to see how.',
+  more: 'Each level of the recursion starts one round later and needs one more crash.',
   chain: () => textbook({ n: f + 2, f, rounds: f }),
 }));
 
-/** The lesson tells the proof by crashes, which holds where processes may fail. */
+/** The lesson uses the crash proof, which applies to every model with faulty processes. */
 export function hasLesson(model: Model): boolean {
   return failuresOf(model).blamesProcesses;
 }

@@ -10,7 +10,7 @@ export function subjectAnd(processes: readonly number[], verb: string): string {
 }
 
 export function stillZero({ witnesses }: Comparison): string {
-  return `${subjectAnd(witnesses, 'see')} the same: still 0.`;
+  return `${names(witnesses)} ${plural(witnesses.length, 'has', 'have')} the same view: still 0.`;
 }
 
 /** The process that notices a step first, and after which round. */
@@ -28,14 +28,14 @@ export function newsOf(comparison: Comparison): string {
   const { process, round, cause } = first;
   const event =
     cause.kind === 'only'
-      ? `p${process} ${cause.side === 'first' ? 'misses' : 'now hears'} p${cause.sender} in ` +
-        `round ${round}`
-      : `p${process} now proposes ${second.execution.inputs[process]}`;
-  if (round === model.rounds) return `${event}, too late to tell anybody.`;
+      ? `p${process} ${cause.side === 'first' ? 'misses' : 'now receives'} p${cause.sender}’s ` +
+        `round-${round} message`
+      : `p${process} now has input ${second.execution.inputs[process]}`;
+  if (round === model.rounds) return `${event}, too late to tell anyone.`;
   const told = standings
     .filter(({ difference }) => difference?.cause.kind === 'told' && difference.round === round + 1)
     .map((it) => it.process);
-  if (told.length === 0) return `${event}, but can tell nobody.`;
+  if (told.length === 0) return `${event}, but cannot tell anyone.`;
   return `${event}, ${witnesses.length > 0 ? 'but can tell only' : 'and tells'} ${names(told)}.`;
 }
 

@@ -43,7 +43,7 @@ function refutedAlgorithm(refuted: Refuted): RefutedAlgorithm {
     found.method === 'proof' ? found : { tipping: undefined, samples: [] };
   return {
     name: algorithm,
-    verdict: `${algorithm} breaks ${brokenProperty(counterexample.violation)}`,
+    verdict: `${algorithm} violates ${brokenProperty(counterexample.violation)}`,
     words: explainRefutation(refuted),
     samples: samples.map(({ index, decides }) => ({
       index: String(index),

@@ -38,9 +38,9 @@ const [MOST_STEPS, MOST_MESSAGES] = [1000, 5000];
 
 function tooLarge(steps: number, messages: number): SubjectResult {
   return tooLargeForPage(
-    `cannot show ${groupedCount(messages, 'message')} and ${groupedCount(steps, 'rollback')}: at ` +
-      `most ${grouped(MOST_MESSAGES)} and ${grouped(MOST_STEPS)}`,
-    'the recovery as text or JSON can be of any size',
+    `cannot show ${groupedCount(messages, 'message')} and ${groupedCount(steps, 'rollback')}: ` +
+      `the limits are ${grouped(MOST_MESSAGES)} and ${grouped(MOST_STEPS)}`,
+    'use "sameview recover", whose text and JSON output have no size limit',
   );
 }
 
@@ -49,8 +49,8 @@ function messageRemarks({ run }: NamedRun): readonly string[] {
   return run.messages.length <= MOST_DRAWN_MESSAGES
     ? []
     : [
-        `The run has ${groupedCount(run.messages.length, 'message')}. A step draws only the one ` +
-          'that it is about, and those that are lost.',
+        `The run has ${groupedCount(run.messages.length, 'message')}. Each step shows only its ` +
+          'own message and the lost messages.',
       ];
 }
 
@@ -71,7 +71,7 @@ function stepsOf(subject: NamedRun, recovery: Recovery): readonly RunStep[] {
 
 function orphanWords({ run, names }: NamedRun, orphan: number): string {
   const { from, to } = run.messages[orphan]!;
-  const reason = `${names[to]} has received it, and ${names[from]} has undone its send`;
+  const reason = `${names[to]} has received it, but ${names[from]} has rolled back the send`;
   return `${nameOf(run, orphan)} is an orphan: ${reason}`;
 }
 

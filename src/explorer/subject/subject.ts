@@ -22,6 +22,8 @@ export interface GeneratedChain {
   readonly theorem: string;
   readonly algorithm: RefutedAlgorithm | undefined;
   readonly graph: ExecutionGraph | undefined;
+  /** What the page shows if its URL has no fragment. The default is the proof. */
+  readonly opensOn?: 'lesson' | 'proof';
 }
 
 /**

@@ -31,8 +31,8 @@ export function traceSubject(trace: RecordedTrace, file: string): SubjectResult 
 }
 
 const GUESSED =
-  'The log tells no messages: they are drawn from who promises, accepts and learns what. ' +
-  'Lit is what has happened by now.';
+  'The log does not record messages, so they are inferred from what each server promises, ' +
+  'accepts and learns. Events up to this step are highlighted.';
 
 function verdictOf(verdict: RecordedTrace['verdict']): AnnotatedRun['verdict'] {
   return verdict.kind === 'accepted'
@@ -64,8 +64,8 @@ export function replicationSubject(
 }
 
 const LEGEND =
-  'Lit is what has happened by now. Messages: 1a and 1b are phase 1 and its answer, 2a is a ' +
-  'proposal of phase 2 with its slot and command, and @4 is ballot 4.';
+  'Events up to this step are highlighted. 1a and 1b are the phase-1 request and reply, 2a is ' +
+  'a phase-2 proposal with its slot and command, and @4 means ballot 4.';
 
 function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verdict'] {
   if (violation !== undefined)
@@ -74,7 +74,7 @@ function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verd
     underway.length === 0
       ? 'No message is'
       : `${count(underway.length, 'message')} ${plural(underway.length, 'is', 'are')}`;
-  return { tone: 'good', words: `Safe so far: ${SAFETY_WORDS}. ${rest} still underway.` };
+  return { tone: 'good', words: `Safe so far: ${SAFETY_WORDS}. ${rest} still in transit.` };
 }
 
 /** `lengths`: how many events each server has had after each step but the first. */
@@ -91,6 +91,6 @@ function logSteps(
 const MOST_STEPS = 5000;
 
 function tooLong(steps: number): SubjectResult {
-  const message = `a page cannot show ${grouped(steps)} steps: at most ${grouped(MOST_STEPS)}`;
-  return tooLargeForPage(message, 'cut off what comes after the part in question');
+  const message = `a page cannot show ${grouped(steps)} steps: the limit is ${grouped(MOST_STEPS)}`;
+  return tooLargeForPage(message, 'truncate the file after the part you want to see');
 }

@@ -72,8 +72,8 @@ export interface DecidedExecution {
 /** What follows from a link for every algorithm that solves consensus. */
 export function conclusion(witness: number): string {
   return (
-    `p${witness} is correct in both and sees the same, so it decides the same. ` +
-    `Every correct process must decide like p${witness}.`
+    `p${witness} is correct in both and has the same view, so it decides the same value. ` +
+    `Every correct process must agree with p${witness}.`
   );
 }
 
@@ -88,8 +88,8 @@ export function brokenConclusion(
 ): string {
   const decided = before.decisions[witness]?.value;
   const breaches = [...breachesOf(first, before, witness), ...breachesOf(second, after, witness)];
-  const same = `p${witness} is correct in both and sees the same`;
-  if (decided === undefined) return `${same}, but it never decides: this breaks termination.`;
+  const same = `p${witness} is correct in both and has the same view`;
+  if (decided === undefined) return `${same}, but it never decides, which violates termination.`;
   return [`${same}, so it decides ${decided} in both.`, ...breaches].join(' ');
 }
 
@@ -109,6 +109,6 @@ function breachesOf(
       value === undefined
         ? [`${plural(one, 'does', 'do')} not decide`, 'termination']
         : [`${plural(one, 'decides', 'decide')} ${value}`, 'agreement'];
-    return `But ${processNames(processes)} ${outcome} in ${name}: this breaks ${property}.`;
+    return `But ${processNames(processes)} ${outcome} in ${name}, which violates ${property}.`;
   });
 }

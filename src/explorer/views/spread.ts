@@ -51,11 +51,11 @@ export function spreadWords(comparison: Comparison, round: number): string {
   const { processes, standings } = comparison;
   const known = processes.filter((p) => isInformed(comparison, p, round));
   const when = round === 0 ? 'At the start' : `After round ${round}`;
-  if (known.length === 0) return `${when} no process can tell the executions apart.`;
-  const who = known.length === processes.length ? 'everybody' : processNames(known);
+  if (known.length === 0) return `${when}, no process can distinguish the executions.`;
+  const who = known.length === processes.length ? 'every process' : processNames(known);
   const fresh = known.filter((p) => standings[p]?.difference?.round === round);
   return [
-    `${when} ${who} can tell the executions apart.`,
+    `${when}, ${who} can distinguish the executions.`,
     ...reasons(comparison, fresh),
     ...silenceWords(comparison, known, round),
   ].join(' ');
@@ -74,7 +74,8 @@ function reasons({ standings }: Comparison, processes: readonly number[]): reado
   }
   for (const [sender, receivers] of told)
     sentences.push(
-      `${processNames(receivers)} ${plural(receivers.length, 'hears', 'hear')} it from p${sender}.`,
+      `${processNames(receivers)} ${plural(receivers.length, 'learns', 'learn')} it ` +
+        `from p${sender}.`,
     );
   return sentences.slice(0, MOST_REASONS);
 }
@@ -91,22 +92,22 @@ function silenceWords(
   });
   if (silent.length === 0) return [];
   const isOver = comparison.standings.every(({ difference }) => (difference?.round ?? 0) <= round);
-  const end = isOver && silent.length === known.length ? ', so no other process hears of it' : '';
+  const end = isOver && silent.length === known.length ? ', so no other process finds out' : '';
   return [`${processNames(silent)} ${plural(silent.length, 'is', 'are')} silent afterwards${end}.`];
 }
 
 /** Whether a difference stays hidden from a process that could be the witness, as a title. */
 export function hidingWords({ witnesses }: Comparison): string {
   return witnesses.length === 0
-    ? 'Here it does not stay hidden'
-    : `This link: it stays hidden from p${witnesses[0]}`;
+    ? 'The change does not stay hidden'
+    : `In this link, the change stays hidden from p${witnesses[0]}`;
 }
 
 /** What is left when the rounds are over. */
 export function endWords({ witnesses }: Comparison): string {
   return witnesses.length === 0
-    ? 'No process that is correct in both sees the same: this is not a link.'
-    : `The rounds are over, and p${witnesses[0]} still sees the same.`;
+    ? 'This is not a link, because no process is correct in both and has the same view.'
+    : `After the last round, p${witnesses[0]} still has the same view in both.`;
 }
 
 /**

@@ -91,7 +91,7 @@ export function endsPicture(
     }),
   );
   const title = shown.map(({ name }) => name).join(' ≈ ');
-  const caption = 'A chain of similar executions leads from one to the other.';
+  const caption = 'A chain of similar executions connects the two.';
   return { ...strip(shown, { ...options, remarks: ends.flatMap(longName) }), title, caption };
 }
 
@@ -202,8 +202,10 @@ export function linkPicture(
 }
 
 function judgement({ kind, witness }: PicturedLink['relation']): string {
-  if (witness === undefined) return 'No process that is correct in both sees the same.';
-  return kind === 'similar' ? `p${witness} sees the same.` : `p${witness} sees a difference.`;
+  if (witness === undefined) return 'No process is correct in both and has the same view.';
+  return kind === 'similar'
+    ? `p${witness} has the same view in both.`
+    : `p${witness} can distinguish the executions.`;
 }
 
 function description(execution: Execution, { n, rounds }: Model): string {

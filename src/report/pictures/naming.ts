@@ -8,7 +8,7 @@ import type { Picture, PictureCell } from '../../draw/model/picture.js';
 export interface Naming {
   readonly processes?: readonly string[] | undefined;
   readonly values?: readonly string[] | undefined;
-  /** Dots stand below these processes, for any number of further ones. */
+  /** Processes with an ellipsis drawn below them. */
   readonly dots?: readonly number[] | undefined;
   /** The word for a round. */
   readonly round?: string | undefined;
@@ -79,7 +79,7 @@ function renameDiagram(diagram: Diagram, naming: Naming): Diagram {
 
 export function renameRing({ title, nodes, windows }: Ring, naming: Naming): Ring {
   const renamed = (text: string) =>
-    renameProcesses(text, naming).replace(/(?<=(?:propose|decide) )\d/g, (it) =>
+    renameProcesses(text, naming).replace(/(?<=(?:input|decide) )\d/g, (it) =>
       valueName(naming, it),
     );
   return {

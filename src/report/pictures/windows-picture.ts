@@ -18,7 +18,7 @@ export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring |
   const nodeOf = new Map(groups.flatMap((group, node) => group.map((it) => [it, node] as const)));
   const nodesOf = (all: readonly number[]) => [...new Set(all.map((it) => nodeOf.get(it)!))];
   return {
-    title: `Consensus among n=${n} processes of which f=${f} may lie`,
+    title: `Consensus with n=${n} processes, up to f=${f} of them Byzantine`,
     nodes: groups.map((group, node) => ({
       name: processRanges(group.map((it) => doubles[it]!.process)).join(','),
       value: valueIn(proof, group[0]!),
@@ -64,11 +64,11 @@ function aroundRing({ doubles }: WindowProof, groups: readonly Doubles[]): reado
 
 function reasonOf(proof: WindowProof, index: number): string {
   const { windows } = proof;
-  if (index === 0) return 'All correct processes propose 0, so they decide 0.';
+  if (index === 0) return 'All correct processes have input 0, so they decide 0.';
   const shared = windows[index]!.filter((it) => windows[index - 1]!.includes(it));
-  const sees = `${processesIn(proof, shared)} ${plural(shared.length, 'sees', 'see')}`;
-  const end = index === windows.length - 1 ? ' But they all propose 1.' : '';
-  return `${sees} the same as in window ${index}, so the correct processes decide 0.${end}`;
+  const subject = `${processesIn(proof, shared)} ${plural(shared.length, 'has', 'have')}`;
+  const end = index === windows.length - 1 ? ' But they all have input 1.' : '';
+  return `${subject} the same view as in window ${index}, so the correct processes decide 0.${end}`;
 }
 
 function processesIn({ doubles }: WindowProof, group: Doubles): string {

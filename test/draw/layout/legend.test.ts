@@ -21,7 +21,7 @@ const DRAWN_AS = {
   lost: /"sv lost/,
   crash: /"sv crash/,
   differs: / changed/,
-  'sees the same': /"sv sign lit"/,
+  'same view': /"sv sign lit"/,
   notices: /<path class="sv sign changed"/,
 };
 

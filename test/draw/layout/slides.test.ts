@@ -67,7 +67,7 @@ test('≈ is drawn only if every link between the ends holds', async () => {
   expect((await ends('p1')).stdout).toContain('≈');
   expect(await ends('p2')).toMatchObject({
     stdout: '',
-    stderr: expect.stringContaining('link 1 does not hold'),
+    stderr: expect.stringContaining('link 1 is invalid'),
   });
 });
 

@@ -109,7 +109,7 @@ test('a message to a process that has crashed looks the same if its sender crash
   expect(fates('0000 p0@1 p3@2-p0,p2')).toEqual(Array(6).fill('unseen'));
   expect(fates('0000 p0@1 p3@2-p0,p2')).toEqual(fates('0000 p0@1'));
   expect(describe(run('0000 p0@1 p3@2-p0,p2', 2))).toContain(
-    'p3 crashes in round 2, and what it sends to p2 is lost.',
+    'p3 crashes in round 2, and its message to p2 is lost.',
   );
 });
 
@@ -166,7 +166,7 @@ test('the description has one sentence for each omission, and counts many receiv
   expect(words('0000')).toBe('');
 });
 
-test('the caption of a link says which processes see the same', () => {
+test('the caption of a link says which processes have the same view', () => {
   const shown = (execution: string, name: string) => ({ run: run(execution, 1), name });
   const caption = (differ: readonly number[]) =>
     link({
@@ -175,10 +175,10 @@ test('the caption of a link says which processes see the same', () => {
       relation: { kind: 'similar', witness: 1 },
       differ,
     }).caption;
-  expect(caption([])).toBe('α ~p1 β: p1 sees the same');
-  expect(caption([3])).toBe('α ~p1 β: p1 sees the same; p3 does not');
-  expect(caption([0, 2, 3])).toBe('α ~p1 β: p1 sees the same; p0, p2 and p3 do not');
-  expect(caption([0, 2, 3, 4, 5, 6, 7])).toBe('α ~p1 β: p1 sees the same; 7 others do not');
+  expect(caption([])).toBe('α ~p1 β: p1 has the same view');
+  expect(caption([3])).toBe('α ~p1 β: p1 has the same view; p3 does not');
+  expect(caption([0, 2, 3])).toBe('α ~p1 β: p1 has the same view; p0, p2 and p3 do not');
+  expect(caption([0, 2, 3, 4, 5, 6, 7])).toBe('α ~p1 β: p1 has the same view; 7 others do not');
 });
 
 test('the caption of two executions that are not similar says so', () => {
@@ -190,9 +190,9 @@ test('the caption of two executions that are not similar says so', () => {
       relation: { kind: 'different', witness },
       differ: [1, 2],
     }).caption;
-  expect(caption(2)).toBe('first ≁p2 second: p2 sees a difference');
+  expect(caption(2)).toBe('first ≁p2 second: p2 can distinguish them');
   expect(caption(undefined)).toBe(
-    'first ≁ second: no process that is correct in both sees the same',
+    'first ≁ second: no process is correct in both and has the same view',
   );
 });
 
@@ -201,9 +201,9 @@ test('the picture of a hundred processes says how many messages it leaves out', 
   const { arrows } = picture.cells[0]!.diagram;
   expect(arrows.length).toBe(99);
   expect(picture.notes).toEqual([
-    '19602 messages are not drawn: those of processes that do not crash in the round',
+    '19602 messages are not shown because their senders do not crash in that round',
   ]);
-  expect(svg(layOutPicture(picture))).toContain('19602 messages are not drawn');
+  expect(svg(layOutPicture(picture))).toContain('19602 messages are not shown');
 });
 
 test('a run of a thousand steps is drawn in panels, with all of its messages', () => {

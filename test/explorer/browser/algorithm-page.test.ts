@@ -26,15 +26,15 @@ test('a reader changes a run of a module, finds a failure, and passes it on', as
   await visit.sees('crashed in round 1');
   await visit.click('Crash p1');
   await visit.sees('Not possible');
-  await visit.click('Find a failure from here');
-  await visit.sees('No execution that begins like this up to round 1 fails');
+  await visit.click('Find a counterexample from here');
+  await visit.sees('No execution that matches this one up to round 1 fails');
   await visit.click('p0 reaches p1');
-  await visit.click('Find a failure from here');
+  await visit.click('Find a counterexample from here');
   await visit.sees("p2 decides 1 because p0's 0 never reached it: p1 crashed in round 2");
   expect(await visit.violations()).toEqual([]);
-  const { text } = await visit.saved('Save this run');
+  const { text } = await visit.saved('Save this execution');
   for (const address of [page.url(), chromium.save(text)]) {
     const again = await chromium.visit(address);
-    await again.page.getByText('Breaks agreement').waitFor();
+    await again.page.getByText('Violates agreement').waitFor();
   }
 });

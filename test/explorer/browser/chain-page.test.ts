@@ -21,7 +21,7 @@ describe('the page of a generated chain', () => {
         'them may crash.',
     );
     expect(await visit.executions()).toEqual([nth(0n), nth(1n)]);
-    await visit.sees('All 148 links were checked just now, on this page, by the kernel.');
+    await visit.sees('All 148 links were just checked in your browser.');
     expect(visit.requests.filter((url) => url.startsWith('blob:'))).toHaveLength(1);
   });
 
@@ -32,9 +32,7 @@ describe('the page of a generated chain', () => {
     expect(await visit.executions()).toEqual(
       [19n, 20n].map((index) => formatExecution(at(short(model), index).execution)),
     );
-    await visit.sees(
-      `All ${length(derivation)} links were checked just now, on this page, by the kernel.`,
-    );
+    await visit.sees(`All ${length(derivation)} links were just checked in your browser.`);
     expect(await visit.text('.top')).toContain('short chain');
   });
 
@@ -44,7 +42,7 @@ describe('the page of a generated chain', () => {
       'No algorithm solves consensus among n=4 processes in 2 rounds if up to f=2 of ' +
         'them may crash (no two in the same round).',
     );
-    await visit.sees('All 148 links were checked just now, on this page, by the kernel.');
+    await visit.sees('All 148 links were just checked in your browser.');
   });
 
   test('can be used with the keys alone', async () => {
@@ -59,7 +57,7 @@ describe('the page of a generated chain', () => {
     await visit.jumpTo('α^3');
     expect(await visit.title()).toBe('Link 111');
     await visit.jumpTo('149');
-    expect(await page.getByText('There is no such link').count()).toBe(1);
+    expect(await page.getByText('No such link').count()).toBe(1);
     await visit.jumpTo('42');
     expect(await visit.executions()).toEqual([nth(41n), nth(42n)]);
     await page.locator('[role=treeitem][tabindex="0"]').focus();
@@ -68,7 +66,7 @@ describe('the page of a generated chain', () => {
     await visit.press('?');
     expect(await page.locator('dialog').isVisible()).toBe(true);
     await visit.press('Escape', 'v');
-    expect(await visit.text('.process-view h3')).toMatch(/^What p\d sees/);
+    expect(await visit.text('.process-view h3')).toMatch(/^p\d’s view/);
   });
 
   test('goes back to the place before a jump, but not through every step', async () => {
@@ -129,7 +127,7 @@ describe('the page of a generated chain', () => {
     const visit = await chromium.open(`${address}#link=77&process=p3&tab=process`);
     expect(await visit.title()).toBe('Link 77');
     // Its mark stands beside the heading.
-    expect(await visit.text('.process-view h3')).toBe('What p3 seessees the same in both');
+    expect(await visit.text('.process-view h3')).toBe('p3’s viewsame view in both');
     await visit.press('ArrowRight');
     await visit.page.waitForFunction(() => location.hash === '#link=78&process=p3&tab=process');
     await visit.page.evaluate(() => {
@@ -244,12 +242,16 @@ describe('the page of a hundred processes', () => {
     ]);
     const { crashes } = at(chain, middle).execution;
     expect((await visit.executions())[1]).toContain(`${crashes.length} of 100`);
-    expect(await visit.text('.notes')).toMatch(/95 of 100 processes are not drawn/);
+    expect(await visit.text('.notes')).toMatch(
+      /95 of 100 processes and their messages are not shown/,
+    );
     await visit.click('More processes');
-    expect(await visit.text('.notes')).toMatch(/93 of 100 processes are not drawn/);
+    expect(await visit.text('.notes')).toMatch(
+      /93 of 100 processes and their messages are not shown/,
+    );
     await page.locator('.minimap > svg').click({ position: { x: 2, y: 2 } });
     await visit.sees('Rounds 1 to 3 of 98');
-    await page.getByRole('treeitem', { name: 'levels between' }).waitFor();
+    await page.getByRole('treeitem', { name: 'more levels' }).waitFor();
     expect(await visit.violations()).toEqual([]);
     expect(await visit.overflow()).toBeLessThanOrEqual(0);
   });
@@ -266,13 +268,13 @@ describe('the page of a chain that the user wrote', () => {
     expect(await visit.text('.relation')).toContain('≁');
     expect(await visit.violations()).toEqual([]);
     await visit.press('v');
-    const told = visit.page.getByRole('button', { name: 'p1 only here: unfold what it tells' });
+    const told = visit.page.getByRole('button', { name: 'p1 only here: expand its message' });
     const nested = await visit.count('.nested');
     await told.focus();
     await visit.press('Enter');
     expect(
       await visit.page.evaluate(() => document.activeElement?.getAttribute('aria-label')),
-    ).toMatch(/^p1 only here: fold/);
+    ).toMatch(/^p1 only here: collapse/);
     expect(await visit.count('.nested')).toBe(nested + 1);
     expect(await visit.violations()).toEqual([]);
     await visit.press('v');
@@ -298,10 +300,10 @@ describe('the page of a chain that the user wrote', () => {
       'p0 does not fail any more, but this changes no message. p3 fails, but this changes no',
     );
     expect(why).toContain('omits to send in the first execution');
-    await visit.sees('All 3 links were checked just now, on this page, by the kernel.');
+    await visit.sees('All 3 links were just checked in your browser.');
     await visit.page.getByLabel('as seen by').selectOption('p3');
     await visit.press('v');
-    expect(await visit.text('.process-view h3')).toBe('What p3 seessees the same in both');
+    expect(await visit.text('.process-view h3')).toBe('p3’s viewsame view in both');
     expect(await visit.violations()).toEqual([]);
   });
 
@@ -309,7 +311,7 @@ describe('the page of a chain that the user wrote', () => {
     const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p1 000 p0@1-p2\n';
     const visit = await chromium.explore('-', { stdin });
     expect(await visit.text('.verdict')).toMatch(/^accepted: 1 link from 000 to 000 p0@1-p2/);
-    await visit.sees('The only link was checked just now');
+    await visit.sees('The only link was just checked');
   });
 
   test('shows markup in a file as text', async () => {

@@ -119,7 +119,7 @@ export class Visit {
   }
 
   async savedPicture(format: string) {
-    await this.page.getByText('Picture', { exact: true }).click();
+    await this.page.getByText('Download', { exact: true }).click();
     return this.saved(format);
   }
 

@@ -6,7 +6,7 @@ import { sharedChromium } from './chromium.js';
 
 const chromium = sharedChromium();
 
-const lesson = async (hash = ''): Promise<string> =>
+const lesson = async (hash = '#lesson'): Promise<string> =>
   (await chromium.write('explore -n 4 -f 2')) + hash;
 
 test('a trick that is tapped on a phone survives a reload, and is saved and shared', async () => {
@@ -14,32 +14,37 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   const visit = await chromium.visit(await lesson('#lesson=trick'), phone);
   const { page } = visit;
   const tap = (name: string) => page.getByRole('button', { name }).tap();
-  await tap('Take away the message from p0 to p3');
+  await tap('Drop p0’s round-1 message to p3');
   await tap('Undo');
-  await tap('Take away the message from p3 to p1');
+  await tap('Drop p3’s round-2 message to p1');
   visit.requests.length = 0;
   await page.reload();
-  await tap('Take away the message from p0 to p3');
-  await tap('Give back the message from p3 to p1');
+  await tap('Drop p0’s round-1 message to p3');
+  await tap('Restore p3’s round-2 message to p1');
   await visit.press('End');
   const { stdout } = await sameview('check -', {
     stdin: (await visit.saved('Save as .chain')).text,
   });
   expect(stdout).toContain('accepted: 100 links');
-  expect(parseXml((await visit.saved('Save picture')).text).root!.text).toContain('100 steps');
-  await tap('Copy link');
+  expect(parseXml((await visit.saved('Save diagram')).text).root!.text).toContain('100 links');
+  await tap('Copy URL');
   const note = await visit.text('.ending [role=status]:not(:empty)');
   const friend = await chromium.visit(/file:\S+/.exec(note)![0]);
-  expect(await friend.text('.ending')).toContain('in this link, checked again: 100 steps');
+  expect(await friend.text('.ending')).toContain('shared proof, rechecked: 100 links');
+});
+
+test('a page opens on the proof, or on the lesson if explore had no arguments', async () => {
+  expect(await (await chromium.visit(await lesson(''))).title()).toBe('Link 1');
+  await (await chromium.visit(await chromium.write('explore -o -'))).sees('1. How many rounds');
 });
 
 test('the keyboard alone plays a scene, and the focus is never lost', async () => {
   const visit = await chromium.visit(await lesson('#lesson=witness'));
   await visit.press('Tab', 'Tab', 'Enter', 'Enter');
-  expect(await visit.text('.sentence')).toMatch(/^p1 misses the message/);
+  expect(await visit.text('.sentence')).toMatch(/^p1 misses p0’s message/);
   await visit.press('ArrowRight', 'Space');
   expect(
-    await visit.page.getByRole('img', { name: 'p2 proposes 0, decides 0, sees the same' }).count(),
+    await visit.page.getByRole('img', { name: 'p2 has input 0, decides 0, same view' }).count(),
   ).toBe(1);
   await visit.press('Enter');
   expect(await visit.text('h1:focus')).toMatch(/^4\. /);
@@ -62,7 +67,7 @@ test('the addresses of the tour and the exercises lead to their successors', asy
     ['#try=round', '10. A third round'],
     ['#tour', '1. How many rounds'],
     ['#tour=earlier-message&present', 'A second crash'],
-    ['#tour=tipping-point', 'this breaks agreement'],
+    ['#tour=tipping-point', 'which violates agreement'],
   ] as const) {
     await visit.page.goto(address + hash);
     await visit.page.getByText(words).waitFor();

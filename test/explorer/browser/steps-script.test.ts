@@ -69,7 +69,7 @@ test('the reader walks from window to window, also on a phone', async () => {
     await expect.poll(lit).toBe(correct);
     await visit.press('ArrowRight');
   }
-  expect(await visit.text('main')).toContain('But they all propose 1.');
+  expect(await visit.text('main')).toContain('But they all have input 1.');
   expect(await visit.violations()).toEqual([]);
   expect(await visit.overflow()).toBeLessThanOrEqual(0);
 });

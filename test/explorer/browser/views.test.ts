@@ -9,12 +9,12 @@ describe('the tabs about a link', () => {
     const visit = await chromium.open(`${address}#link=6&tab=who-knows`);
     const { page } = visit;
     expect(await page.locator('.spread p').allTextContents()).toEqual([
-      expect.stringContaining('p3 is silent afterwards, so no other process hears of it.'),
-      expect.stringContaining('p1 and p2 hear it from p3.'),
+      expect.stringContaining('p3 is silent afterwards, so no other process finds out.'),
+      expect.stringContaining('p1 and p2 learn it from p3.'),
     ]);
-    expect(await visit.text('.purpose')).toMatch(/in link 19 .*silence p0crashes used: 2 of 2$/);
+    expect(await visit.text('.purpose')).toMatch(/in link 19\..*silence p0crashes used: 2 of 2$/);
     await page.getByRole('slider', { name: 'Rounds' }).press('Home');
-    expect(await visit.text('.spread p')).toMatch(/^At the start no process can tell/);
+    expect(await visit.text('.spread p')).toMatch(/^At the start, no process can distinguish/);
     expect(await visit.violations()).toEqual([]);
     await visit.click('One process', 'tab');
     expect(await visit.count('.view-trees li.same')).toBeGreaterThan(20);
@@ -33,7 +33,7 @@ describe('the proof in motion', () => {
     const { page } = visit;
     const wrong = page.locator('.motion .clash');
     expect(await visit.text('.motion .sentence')).toMatch(
-      /^p3’s message .* gets through again\. p\d sees the same\.$/,
+      /^p3’s message .* gets through again\. p\d has the same view\.$/,
     );
     expect(await wrong.count()).toBe(0);
     await visit.press('ArrowRight');
@@ -52,7 +52,7 @@ describe('the proof in motion', () => {
 test('the saved picture is that of the open tab', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #link=6');
   for (const [name, words] of [
-    ['In motion', '2 of 2 crashes'],
+    ['Animation', '2 of 2 crashes'],
     ['Who knows', 'It leaks'],
   ] as const) {
     await visit.click(name, 'tab');

@@ -59,10 +59,10 @@ function expectTrueOf(board: Board, words: string): void {
   expect([words, words.split(' ').length <= 27, disagreements(words)]).toEqual([words, true, []]);
   expect(words).not.toMatch(/undefined|NaN/);
   const equal = board.comparison.processes.filter((p) => lineEnd(board, p).sign === '=');
-  const same = /^((?:p\d|, | and )+) sees? the same/.exec(words);
+  const same = /^((?:p\d|, | and )+) ha(?:s|ve) the same view/.exec(words);
   if (same) expect(named(same[1])).toEqual(equal);
-  if (/Everybody notices|Both notice/.test(words)) expect(equal).toEqual([]);
-  const news = /p(\d) (misses|now hears) p(\d) in round (\d), ([^.]*)/.exec(words);
+  if (/Everyone notices|Both notice/.test(words)) expect(equal).toEqual([]);
+  const news = /p(\d) (misses|now receives) p(\d)’s round-(\d) message, ([^.]*)/.exec(words);
   if (!news) return;
   const [to, process, round] = [1, 3, 4].map((i) => Number(news[i]));
   const arrives = news[2] !== 'misses';
@@ -147,7 +147,7 @@ test('only the attempt to stop the process that tells ends the scene of the seco
 
 test('against three rounds, the hint goes on from the way that the reader chose', () => {
   const play = played(enough, '011-021-312');
-  expect(play.words).toContain('p2 tells it in round 3');
+  expect(play.words).toContain('p2 reveals it in round 3');
   expect(handleName(enough.hint(play))).toBe('213');
 });
 

@@ -68,21 +68,21 @@ const conclusionOf = (before: string, after: string) => {
   return brokenConclusion(comparison, 2, [execution('one', before), execution('two', after)]);
 };
 
-const SAME = 'p2 is correct in both and sees the same';
+const SAME = 'p2 is correct in both and has the same view';
 
 test.each([
   [
     '-000',
     '-100',
-    `${SAME}, so it decides 0 in both. But p1 decides 1 in two: this breaks agreement.`,
+    `${SAME}, so it decides 0 in both. But p1 decides 1 in two, which violates agreement.`,
   ],
   ['-000', '1000', `${SAME}, so it decides 0 in both.`],
   [
     '-00-',
     '-000',
-    `${SAME}, so it decides 0 in both. But p3 does not decide in one: this breaks termination.`,
+    `${SAME}, so it decides 0 in both. But p3 does not decide in one, which violates termination.`,
   ],
-  ['-0-0', '-0-0', `${SAME}, but it never decides: this breaks termination.`],
+  ['-0-0', '-0-0', `${SAME}, but it never decides, which violates termination.`],
 ])('if the processes decide %s and then %s: %s', (before, after, expected) => {
   expect(conclusionOf(before, after)).toBe(expected);
 });

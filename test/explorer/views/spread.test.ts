@@ -46,19 +46,19 @@ describe('the spread of a difference', () => {
       const round = asked % (model.rounds + 1);
       const words = spreadWords(compare(model, a, b), round);
       const later = firstDifferences(model, a, b).filter((it) => (it ?? 0) > round);
-      if (words.includes('no other process hears')) expect(later).toEqual([]);
+      if (words.includes('no other process finds out')) expect(later).toEqual([]);
     },
   );
 
   test('is hidden only from a witness', () => {
     const model = { n: 4, f: 1, rounds: 2 };
     const link = compare(model, x('0000'), x('0000 p0@2-p3'));
-    expect(hidingWords(link)).toBe('This link: it stays hidden from p1');
-    expect(endWords(link)).toBe('The rounds are over, and p1 still sees the same.');
+    expect(hidingWords(link)).toBe('In this link, the change stays hidden from p1');
+    expect(endWords(link)).toBe('After the last round, p1 still has the same view in both.');
     const leaking = compare(model, x('0000'), x('0000 p0@1-p3'));
-    expect(hidingWords(leaking)).toBe('Here it does not stay hidden');
+    expect(hidingWords(leaking)).toBe('The change does not stay hidden');
     expect(endWords(leaking)).toBe(
-      'No process that is correct in both sees the same: this is not a link.',
+      'This is not a link, because no process is correct in both and has the same view.',
     );
     expect(leakOf(leaking)).toBeUndefined();
   });
@@ -66,14 +66,14 @@ describe('the spread of a difference', () => {
   test('is told in words: which processes notice it, how, and which are silent then', () => {
     const model = { n: 4, f: 2, rounds: 2 };
     const hidden = compare(model, x('0000 p0@2 p3@2'), x('0000 p0@1-p3 p3@2'));
-    expect(spreadWords(hidden, 0)).toBe('At the start no process can tell the executions apart.');
+    expect(spreadWords(hidden, 0)).toBe('At the start, no process can distinguish the executions.');
     expect(spreadWords(hidden, 1)).toBe(
-      'After round 1 p3 can tell the executions apart. p3 hears p0 in round 1 only in the first ' +
-        'execution. p3 is silent afterwards, so no other process hears of it.',
+      'After round 1, p3 can distinguish the executions. p3 hears p0 in round 1 only in the first ' +
+        'execution. p3 is silent afterwards, so no other process finds out.',
     );
     const leaking = compare(model, x('0000 p0@2'), x('0000 p0@1-p3'));
     expect(spreadWords(leaking, 2)).toBe(
-      'After round 2 p1–p3 can tell the executions apart. p1 and p2 hear it from p3.',
+      'After round 2, p1–p3 can distinguish the executions. p1 and p2 learn it from p3.',
     );
   });
 });

@@ -10,7 +10,7 @@ import { type Child, h } from '../dom.js';
 import { save, svgBlob } from '../download.js';
 import { type LessonStage, type SceneView, StripView } from './stage.js';
 
-const CLAIM = 'No algorithm agrees in 2 rounds if 2 of 4 processes may crash';
+const CLAIM = 'No algorithm solves consensus in 2 rounds with 4 processes and up to 2 crashes';
 
 /** The reader's proof: to look at, to save and to share; and the ways on. */
 export function endingView(
@@ -25,12 +25,12 @@ export function endingView(
   const tools = h(
     'div',
     { class: 'row' },
-    textButton('Copy link', () => void copy(`#lesson=end&${moves}`, note)),
-    textButton('Save picture', () => save('my-proof.svg', svgBlob(stripPoster(strip, CLAIM)))),
+    textButton('Copy URL', () => void copy(`#lesson=end&${moves}`, note)),
+    textButton('Save diagram', () => save('my-proof.svg', svgBlob(stripPoster(strip, CLAIM)))),
     textButton('Save as .chain', () => save('my-proof.chain', new Blob([chainFile(chain)]))),
     link(`lesson=chain&${moves}`, 'Walk through it'),
   );
-  const summary = `${origin(progress, isShared)}: ${steps} steps, each with a witness. ${CLAIM}.`;
+  const summary = `${origin(progress, isShared)}: ${steps} links, each with a witness. ${CLAIM}.`;
   const proof = [h('p', {}, summary), poster.element, h('p', {}, CONTRADICTION)];
   return {
     content: [h('div', { class: 'ending' }, proof, tools, note, waysOn(steps))],
@@ -44,8 +44,10 @@ export function endingView(
 
 function origin(progress: LessonProgress, isShared: boolean): string {
   if (progress.play(trick).isDone)
-    return isShared ? 'The proof in this link, checked again' : 'The proof from your trick';
-  return isShared ? 'This link holds no proof. Here is the textbook’s' : 'The textbook’s proof';
+    return isShared ? 'The shared proof, rechecked' : 'The proof from your trick';
+  return isShared
+    ? 'This URL contains no proof, so here is the textbook proof'
+    : 'The textbook proof';
 }
 
 /** A browser may refuse the clipboard, so the address is shown, too. */
@@ -55,7 +57,7 @@ async function copy(hash: string, note: HTMLElement): Promise<void> {
     await navigator.clipboard.writeText(address);
     note.textContent = `Copied: ${address}`;
   } catch {
-    note.textContent = `Copy this address: ${address}`;
+    note.textContent = `Copy this URL: ${address}`;
   }
   if (!address.startsWith('http')) note.append(' (It works only on this computer.)');
 }
@@ -68,24 +70,24 @@ function waysOn(steps: number): HTMLElement {
     {},
     way(
       'More crashes.',
-      'The chain grows, the trick stays.',
+      'The chain gets longer, but the trick is the same.',
       LARGER.map(({ name, title }) => link(`lesson=${name}`, title)),
     ),
     way(
       'Shorter?',
-      `The textbook takes 148 steps, ${steps > 100 ? 'the best' : 'this'} trick 100. ` +
-        'The shortest chain has 43, and changes several things at once.',
+      `The textbook chain has 148 links, and ${steps > 100 ? 'the best' : 'this'} trick gives ` +
+        '100. The shortest chain has 43, because its links change several things at once.',
       steps > 100 ? link('lesson=trick', 'Try another trick') : undefined,
       h('code', {}, 'sameview generate -n 4 -f 2 --strategy shortest'),
     ),
     way(
       'As in the lecture.',
-      'The textbook’s chain. There a run is an execution, a step a link, a survivor correct.',
+      'Explore the textbook chain, with its lemmas and the view of every process.',
       link('proof', 'The proof, link by link'),
     ),
     way(
       'Your own algorithm.',
-      'The program that wrote this page finds where it fails. In a clone of sameview:',
+      'sameview can find an execution in which it fails. In a clone of the repository, run:',
       h('code', {}, 'npm ci && npx sameview help refute'),
     ),
   );

@@ -92,8 +92,8 @@ export class LessonPage implements Mode, LessonStage {
     if (words !== this.#sentence.textContent) fill(this.#sentence, withNames(words));
     this.#isDone = isDone;
     const onward = isDone ? 'Next' : 'Skip';
-    const anew = this.#shared ? 'Do it yourself' : 'Start again';
-    this.#next.textContent = this.#scene === ENDING ? anew : onward;
+    const restart = this.#shared ? 'Do it yourself' : 'Start again';
+    this.#next.textContent = this.#scene === ENDING ? restart : onward;
     set(this.#next, 'data-main', isDone);
     // The handle that has the focus is about to go.
     if (isDone && document.activeElement?.closest('.board')) this.#next.focus();

@@ -69,13 +69,13 @@ export class PuzzleView implements SceneView {
     const mustUndo = this.game.mustUndo(this.#play);
     set(this.#undo, 'data-main', mustUndo);
     set(this.#undo, 'aria-disabled', String(previous === undefined));
-    this.#help.textContent = isDone ? 'Again' : 'Show a step';
+    this.#help.textContent = isDone ? 'Replay' : 'Show a move';
     this.stage.say(words, isDone);
   }
 
   #draw(play: Play, motion: Parameters<BoardView['show']>[1]): void {
     const { model, columns } = this.game.puzzle;
-    const words = 'Every run here decides 0.';
+    const words = 'The decision is 0 in every execution.';
     if (columns)
       this.#strip.show({ model, columns, executions: play.runs, isTorn: play.isBroken, words });
     this.#board.show(this.game.board(play), motion);

@@ -26,8 +26,8 @@ export class RideView implements SceneView {
     h('div', { class: 'carry' }, this.#slider, this.#knob),
   ];
   readonly buttons = [
-    button('‹', 'One step back', () => this.undo()),
-    button('›', 'One step on', () => this.#go(this.#step + 1)),
+    button('‹', 'Previous link', () => this.undo()),
+    button('›', 'Next link', () => this.#go(this.#step + 1)),
     this.#player,
   ];
   #step: number;
@@ -65,10 +65,10 @@ export class RideView implements SceneView {
     stage.keep([String(step), ...(isDone ? ['done'] : [])]);
     if (this.#isPlaying) {
       this.#player.textContent = 'Pause';
-      stage.say('At each step a survivor sees the same: still 0, still 0, still 0 …', false);
+      stage.say('Every link has a witness, so the decision is still 0, still 0, still 0 …', false);
       stage.later(() => this.#go(step + Math.ceil(ride.steps / PICTURES), true), PAUSE);
     } else {
-      this.#player.textContent = isDone ? 'Again' : 'Play the rest';
+      this.#player.textContent = isDone ? 'Replay' : 'Play the rest';
       stage.say(step === 0 ? this.task : ride.words(step), isDone);
     }
     this.#draw(step);
@@ -82,7 +82,7 @@ export class RideView implements SceneView {
     this.#strip.show({
       ...strip,
       place,
-      words: `Step ${grouped(step)} of ${grouped(steps)}. Every run here decides 0.`,
+      words: `Link ${grouped(step)} of ${grouped(steps)}. The decision is 0 in every execution.`,
     });
     this.#board.show(this.ride.board(step));
   }

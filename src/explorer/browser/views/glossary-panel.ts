@@ -10,7 +10,7 @@ const GROUPS = parseGlossary(source);
 /** The glossary, which stays open while the reader goes on. */
 class GlossaryPanel {
   readonly #entries = new Map<string, HTMLElement>();
-  readonly #title = h('h2', { tabindex: -1 }, 'What the words mean');
+  readonly #title = h('h2', { tabindex: -1 }, 'Glossary');
   readonly #element: HTMLElement;
   #opener: Element | null = null;
 

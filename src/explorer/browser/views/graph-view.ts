@@ -38,10 +38,10 @@ export class GraphView implements Panel {
       { class: 'graph' },
       this.#picture,
       pathLegend('M5 8h14', {
-        chain: 'the chain of this page',
+        chain: 'this chain',
         shortest: 'a shortest chain',
         here: 'this link',
-        spokes: 'to a view that executions share',
+        spokes: 'edge to a shared view',
       }),
       this.#words,
       h('p', { class: 'notes' }, label(summary)),
@@ -52,7 +52,7 @@ export class GraphView implements Panel {
   show({ after: { index: link } }: ShownLink): void {
     const { nodes, chain } = this.graph;
     const [from, to] = [chain[Math.max(0, Number(link) - 1)]!, chain[Number(link)]!];
-    const target = from === to ? 'the same class: no process tells them apart' : nodes[to];
+    const target = from === to ? 'an execution in the same class' : nodes[to];
     fill(this.#words, label(`This link leads from ${nodes[from]} to ${target}.`));
     this.#layout ??= this.#draw();
     set(this.#here, 'd', way(this.#layout.nodes[from]!, this.#layout.nodes[to]!));
@@ -91,10 +91,10 @@ export class GraphView implements Panel {
 function summaryOf({ nodes, of, chain, shortest }: ExecutionGraph): string {
   const links = (path: readonly number[]) => linkCount(BigInt(path.length - 1));
   return (
-    `${grouped(of)} classes of executions that no correct process tells apart; ` +
-    `${grouped(nodes.length)} of them are connected with α^0 and drawn. The chain of this page ` +
-    `goes ${links(chain)} through ${grouped(new Set(chain).size)} of these; a shortest chain ` +
-    `has ${links(shortest)}. From left to right: the distance from α^0.`
+    `There are ${grouped(of)} classes of executions that no correct process can distinguish. ` +
+    `The graph shows the ${grouped(nodes.length)} connected to α^0. This chain has ` +
+    `${links(chain)} and visits ${grouped(new Set(chain).size)} classes; a shortest chain ` +
+    `has ${links(shortest)}. Distance from α^0 increases from left to right.`
   );
 }
 

@@ -56,8 +56,8 @@ function explanation(levels: readonly ChainPart[]): string {
   const parts = levels.reduce((sum, level) => sum + level.firsts.length, 0);
   const links = abbreviated(levels[0]?.length ?? 1n);
   return (
-    `The chain has ${links} links, but they need not be listed. It is made of lemmas inside ` +
+    `The chain has ${links} links, but there is no need to list them. It consists of nested ` +
     `lemmas: ${count(levels.length, 'level')} with ${grouped(parts)} parts lead to this link. ` +
-    'Choose a part to zoom into it.'
+    'Select a part to zoom in.'
   );
 }

@@ -20,7 +20,7 @@ export function motionPanel(page: ChainContext): Panel | undefined {
  */
 class MotionView implements Panel {
   readonly name = 'motion';
-  readonly title = 'In motion';
+  readonly title = 'Animation';
   readonly hasViewer = true;
   readonly #sentence = h('p', { class: 'sentence' });
   readonly #board = new BoardView();
@@ -31,7 +31,7 @@ class MotionView implements Panel {
   constructor(readonly page: ChainContext) {
     const { subject } = page;
     const isOpen = subject.kind === 'generated' && subject.algorithm === undefined;
-    const words = 'In the first execution of the chain, let all processes decide ';
+    const words = 'Suppose that in the first execution all processes decide ';
     const choice = isOpen ? h('label', { class: 'choice' }, words, this.#choice) : undefined;
     const picture = [this.#board.element, this.#board.legend];
     this.element = h('section', { class: 'motion' }, this.#sentence, ...picture, choice);
@@ -65,10 +65,10 @@ class MotionView implements Panel {
   }
 }
 
-/** What changes in a link, and who sees the same. */
+/** What changes in a link, and which process has the same view. */
 export function linkSentence({ comparison, reason, witness }: ShownLink): string {
   const change = changeSentences(reason).join(' ');
   return witness !== undefined && comparison.witnesses.includes(witness)
-    ? `${change} p${witness} sees the same.`
+    ? `${change} p${witness} has the same view.`
     : change;
 }

@@ -55,7 +55,7 @@ export class ViewPanel implements Panel {
     tag.textContent = verdictWords(round);
     fill(
       this.element,
-      h('h3', {}, label(`What p${process} sees`), tag),
+      h('h3', {}, label(`p${process}’s view`), tag),
       this.#table(comparison, process, comparison.model.rounds, String(process)),
       viewTrees(comparison, process),
     );
@@ -69,7 +69,7 @@ export class ViewPanel implements Panel {
     return h(
       'table',
       { class: 'view' },
-      h('caption', { class: 'hidden' }, `The view of p${process}`),
+      h('caption', { class: 'hidden' }, `p${process}’s view`),
       h('thead', {}, headRow([h('span', { class: 'hidden' }, 'when'), 'first', 'second'])),
       h('tbody', {}, startRow(comparison, process), ...rows),
     );
@@ -98,11 +98,11 @@ export class ViewPanel implements Panel {
     round: number,
     path: string,
   ): HTMLElement {
-    const note = side === 'both' ? '' : ` (only in the ${side} execution does it say so)`;
+    const note = side === 'both' ? '' : ` (${side} execution only)`;
     const cell = h(
       'td',
       { colspan: 3, class: 'nested' },
-      h('p', { class: 'minor' }, label(`What p${process} tells in round ${round}${note}:`)),
+      h('p', { class: 'minor' }, label(`What p${process} reports in round ${round}${note}:`)),
       this.#table(comparison, process, round - 1, path),
     );
     return h('tr', {}, cell);
@@ -111,7 +111,7 @@ export class ViewPanel implements Panel {
   #heard({ heard, missed }: ViewRow, side: 'first' | 'second', at: string): Child {
     const isHeard = (it: HeardProcess): boolean => it.side === 'both' || it.side === side;
     const here = heard.filter(isHeard);
-    if (here.length === 0) return 'hears no process';
+    if (here.length === 0) return 'receives no messages';
     const isFew = heard.length <= MOST_BUTTONS;
     const isTelling = (it: HeardProcess): boolean => isFew || it.side !== 'both' || it.differs;
     const buttons = here.filter(isTelling).map((it) => this.#button(it, at));
@@ -119,10 +119,10 @@ export class ViewPanel implements Panel {
     const silent = heard.filter((it) => !isHeard(it)).map((it) => it.process);
     const absent = [...silent, ...missed];
     return [
-      'hears ',
+      'hears from ',
       buttons.map((it) => [it, ' ']),
       ...(others.length === 0 ? [] : [this.#select(others, at, buttons.length > 0)]),
-      ...(absent.length === 0 || isFew ? [] : label(`, but not ${processNames(absent)}`)),
+      ...(absent.length === 0 || isFew ? [] : label(`, but not from ${processNames(absent)}`)),
     ];
   }
 
@@ -130,15 +130,15 @@ export class ViewPanel implements Panel {
   #select(processes: readonly number[], at: string, isMore: boolean): HTMLElement {
     const title = isMore ? `and ${processes.length} more` : count(processes.length, 'other');
     const unfold = (p: number): void => this.#toggle(`${at}:${p}`);
-    return menu('Unfold what a process tells', title, processes, (p) => `p${p}`, unfold);
+    return menu('Expand a process’s message', title, processes, (p) => `p${p}`, unfold);
   }
 
   #button({ process, side, differs }: HeardProcess, at: string): HTMLElement {
     const key = `${at}:${process}`;
     const isUnfolded = this.#unfolded.has(key);
     const sign = side !== 'both' ? ' only here' : differs ? ' ≠' : '';
-    const act = `${isUnfolded ? 'fold' : 'unfold'} what it tells`;
-    const name = `p${process}${sign}: ${act}${differs ? ', which is not the same in both' : ''}`;
+    const act = `${isUnfolded ? 'collapse' : 'expand'} its message`;
+    const name = `p${process}${sign}: ${act}${differs ? ', which differs between the two' : ''}`;
     return textButton([label(`p${process}`), sign], () => this.#toggle(key), {
       class: `process${side !== 'both' ? ' only' : differs ? ' differs' : ''}`,
       title: name,
@@ -157,22 +157,22 @@ export class ViewPanel implements Panel {
 }
 
 function verdictWords(round: number | undefined): string {
-  if (round === undefined) return 'sees the same in both';
-  return round === 0 ? 'knows it from the start' : `can tell after round ${round}`;
+  if (round === undefined) return 'same view in both';
+  return round === 0 ? 'differs from the start' : `differs after round ${round}`;
 }
 
 const SIGNS = { same: '=', parts: '≠', after: '' } as const;
 const MEANINGS = {
   same: 'the same in both',
   parts: 'the first difference',
-  after: 'it has seen a difference before',
+  after: 'already differs',
 } as const;
 
 function startRow(comparison: Comparison, process: number): HTMLElement {
   const isDifferent = proposesDifferently(comparison, process);
   const executions = [comparison.first, comparison.second].slice(0, isDifferent ? 2 : 1);
-  const cells = executions.map(({ execution }) => [`proposes ${execution.inputs[process]}`]);
-  return tableRow('start', isDifferent ? 'parts' : 'same', 'in the beginning', cells);
+  const cells = executions.map(({ execution }) => [`has input ${execution.inputs[process]}`]);
+  return tableRow('start', isDifferent ? 'parts' : 'same', 'initial state', cells);
 }
 
 /** A single cell stands for both executions. */
@@ -210,8 +210,8 @@ function viewTrees(comparison: Comparison, process: number): Child {
 }
 
 const EXPLANATION =
-  'On the left stands the process after its last round. To the right of each process stands what ' +
-  'it knows it from: itself and those that it hears, one round earlier, down to the inputs.';
+  'The root, on the left, is the process after its last round. Each node’s children are the ' +
+  'process itself and those it heard from, one round earlier. The leaves are the inputs.';
 
 function nodeElement(node: ViewNode, side: 'first' | 'second'): HTMLElement {
   const { process, inputs, parts, differs, isFolded } = node;
@@ -222,7 +222,7 @@ function nodeElement(node: ViewNode, side: 'first' | 'second'): HTMLElement {
     label(`p${process}`),
     value === undefined ? undefined : h('b', {}, String(value)),
     isFolded ? ' …' : undefined,
-    isAbsent ? h('span', { class: 'hidden' }, ' is not heard') : undefined,
+    isAbsent ? h('span', { class: 'hidden' }, ' (no message received)') : undefined,
   ];
   const kind = isAbsent ? 'absent' : isNews ? 'news' : 'same';
   const below = parts.map((part) => nodeElement(part, side));

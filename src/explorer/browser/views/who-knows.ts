@@ -37,7 +37,7 @@ export class WhoKnows implements Panel {
       this.#go(this.#round.valueAsNumber);
     },
   });
-  readonly #player = new Player('Show it step by step', {
+  readonly #player = new Player('Play round by round', {
     begin: () => {
       if (this.#round.value === this.#round.max) this.#go(Number(this.#round.min));
       return true;
@@ -89,7 +89,7 @@ export class WhoKnows implements Panel {
   }
 }
 
-const LEAD = 'Something changes. Who notices it, and whom do they tell?';
+const LEAD = 'Something changes. Which processes notice, and how does the news spread?';
 
 const LEAKS: Readonly<Record<Leak['kind'], string>> = {
   unhidden: 'It leaks if no other process is silent',

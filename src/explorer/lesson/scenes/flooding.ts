@@ -4,7 +4,7 @@ import { crashIn, moved } from '../move.js';
 import type { Play, Puzzle } from '../scene.js';
 import { subjectAnd } from '../step-words.js';
 
-/* The reader plays against FloodSet: and wins in two rounds, but not in three. */
+/* The reader plays against FloodSet, and wins in two rounds but not in three. */
 
 const FLOODING = {
   start: { inputs: [0, 1, 1, 1], crashes: [] },
@@ -17,22 +17,22 @@ const FLOODING = {
       comparison.processes.filter((p) => !crashIn(play.run, p) && decisions[p] === value);
     const [zero, one] = [deciding('0'), deciding('1')];
     if (zero.length === 0)
-      return 'No survivor hears of the 0, so they agree on 1. Give a message back.';
+      return 'No correct process learns of the 0, so they all decide 1. Restore a message.';
     const last = carriers(play).find(({ round }) => round === 3);
     if (last)
       return (
-        `The 0 stayed hidden from p${last.to} for two rounds, but p${last.process} tells it in ` +
+        `The 0 stayed hidden from p${last.to} for two rounds, but p${last.process} reveals it in ` +
         'round 3. Try to stop that!'
       );
     const [first, second] = carriers(play).filter(({ round }) => round === 1);
     if (one.length === 0)
       return second
-        ? 'All survivors still hear of the 0. Let p0 reach only one of them in round 1.'
-        : `Good: only p${first!.to} hears the 0 in round 1. Now let it tell only one other.`;
+        ? 'Every correct process still learns of the 0. Let p0 reach only one process in round 1.'
+        : `Good: only p${first!.to} receives the 0 in round 1. Now let it reach just one more.`;
     return {
       done:
-        `${subjectAnd(zero, 'decide')} 0, ${subjectAnd(one, 'decide')} 1: you broke it, with a ` +
-        'crash in each round. By your chain, every two-round algorithm breaks somewhere.',
+        `${subjectAnd(zero, 'decide')} 0 but ${subjectAnd(one, 'decide')} 1. One crash per ` +
+        'round broke FloodSet, and your chain shows that every two-round algorithm fails.',
     };
   },
   hint(play) {
@@ -53,7 +53,7 @@ function carriers(play: Play): readonly BoardMessage[] {
   return boardMessages(board(play)).filter(({ isNews }) => isNews);
 }
 
-/** A process hears of the 0 if it can tell the execution from the one in which all propose 1. */
+/** A process learns of the 0 if it can distinguish the execution from the all-1 execution. */
 function board({ run, comparison: { model } }: Play): Board {
   const comparison = compare(model, { ...run, inputs: run.inputs.with(0, 1) }, run);
   const decisions = comparison.standings.map(({ difference }) => (difference ? '0' : '1'));
@@ -65,30 +65,31 @@ export const breakIt: Puzzle = {
   name: 'break',
   title: 'A real algorithm, two rounds',
   task:
-    'New game, no witnesses. Whoever hears of a 0 passes it on and decides 0; others decide 1. ' +
-    'With two crashes, make two survivors disagree.',
+    'No witnesses this time. A process that learns of a 0 forwards it and decides 0; the rest ' +
+    'decide 1. Use two crashes to make two correct processes disagree.',
   more:
-    'This is FloodSet: tell everybody all values that you know, and decide the smallest in the ' +
-    'end. Here it stops after two rounds, so your chain says that it must fail. Orange now ' +
-    'shows the way of the 0.',
+    'This is FloodSet: each process broadcasts every value it knows and finally decides the ' +
+    'smallest. Here it stops after two rounds, so your chain shows that it must fail. Orange ' +
+    'traces the path of the 0.',
   model: { n: 4, f: 2, rounds: 2 },
   refusal: () =>
-    'Only two may crash. Let p0 reach just one process in round 1, and crash that one in round 2.',
+    'Only two crashes are allowed. Let p0 reach just one process in round 1, then crash that ' +
+    'process in round 2.',
 };
 
 export const enough: Puzzle = {
   ...FLOODING,
   name: 'enough',
   title: 'The same algorithm, three rounds',
-  task: 'It gets a third round. Try again: can two crashes still make two survivors disagree?',
+  task: 'FloodSet now gets a third round. Can two crashes still make correct processes disagree?',
   more:
-    'f crashes spoil at most f rounds. After a round without a crash everybody knows the same ' +
-    'values, whatever was proposed. One algorithm that works is enough: a chain would break ' +
-    'this one, too, so there is no chain for f + 1 rounds.',
+    'With f crashes, one of f + 1 rounds is crash-free. After that round, every process knows ' +
+    'the same values, whatever the inputs. A chain would break this algorithm too, so no ' +
+    'chain exists for f + 1 rounds.',
   model: { n: 4, f: 2, rounds: 3 },
   refusal: () => ({
     done:
-      'No third crash! One round always has no crash: there, any process that knows the 0 tells ' +
-      'everybody. So three rounds are enough.',
+      'You have no third crash! In the crash-free round, any process that knows the 0 tells ' +
+      'everyone. So three rounds are enough.',
   }),
 };

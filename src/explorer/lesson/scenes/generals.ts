@@ -8,26 +8,26 @@ export const generals: Puzzle = {
   name: 'generals',
   title: 'Bonus: two generals',
   task:
-    'Two generals agree to wait (0) or attack (1). Each round may lose one message. End with ' +
-    'both proposing 1 and nothing lost. Steps need witnesses.',
+    'Two generals must agree to wait (0) or attack (1). One message per round may be lost. ' +
+    'Make both inputs 1 with nothing lost. Every link needs a witness.',
   more:
-    'Crashes get used up, but here every round may lose a message. So the trick works for any ' +
-    'number of rounds, and the generals can never be sure to agree.',
+    'Crashes run out, but here a message can be lost in every round. So the trick works for ' +
+    'any number of rounds, and the generals can never be sure of agreeing.',
   model: { n: 2, f: 1, rounds: 1, failures: 'message-loss' },
   start: { inputs: [0, 0], crashes: [] },
   columns: 7,
   handles: () => [input(0), input(1), message(0, 1, 1), message(1, 0, 1)],
   reply({ run, comparison, isBroken }) {
-    if (isBroken) return `${newsOf(comparison)} Both notice, so this step is undone.`;
+    if (isBroken) return `${newsOf(comparison)} Both notice, so this move is undone.`;
     return isUnanimous(run, 1)
       ? {
           done:
-            'Still 0, but both propose 1: a contradiction. More rounds do not help here, since ' +
-            'every round may lose another message.',
+            'They still decide 0, but both inputs are 1: a contradiction. More rounds do not ' +
+            'help, because each round can lose another message.',
         }
-      : `${stillZero(comparison)} Go on, until both propose 1 and nothing is lost.`;
+      : `${stillZero(comparison)} Continue until both inputs are 1 and nothing is lost.`;
   },
-  refusal: () => 'Only one message may get lost. Give the other one back first.',
+  refusal: () => 'Only one message can be lost. Restore the other one first.',
   hint({ run: { inputs, omissions = [] } }) {
     const unheard = omissions[0]?.process;
     const p = unheard ?? inputs.indexOf(0);

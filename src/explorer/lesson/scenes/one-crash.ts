@@ -15,24 +15,28 @@ export const validity: Puzzle = {
   name: 'validity',
   title: 'How many rounds to agree?',
   task:
-    'Three computers tell each other all they know: one round. Then they must agree on a ' +
-    'proposed value. Change proposals until only one decision is possible.',
+    'Three processes exchange messages for one round. Then they must agree on one of their ' +
+    'inputs. Change the inputs until only one decision is possible.',
   more:
-    'All must decide the same (agreement), a value that a process ' +
-    'proposed (validity). You play bad luck against an unknown algorithm, and will prove: if f ' +
-    'processes may crash, it needs f + 1 rounds.',
+    'All processes must decide the same value (agreement), and it must be some process’s input ' +
+    '(validity). You play the adversary against an unknown algorithm, and will prove that ' +
+    'tolerating f crashes takes f + 1 rounds.',
   model,
   start: { inputs: [0, 1, 0], crashes: [] },
   isFree: true,
   handles: () => [0, 1, 2].map(input),
   reply(play) {
     if (hasSeenAll(play, 0) && hasSeenAll(play, 1))
-      return { done: 'All 0 gives 0, all 1 gives 1. In between, only the algorithm knows.' };
+      return {
+        done:
+          'All-0 inputs force 0, and all-1 inputs force 1. With mixed inputs, the decision ' +
+          'depends on the algorithm.',
+      };
     const value = forcedValue(play);
     return value === undefined
-      ? 'Both values are proposed, so they may choose either. Tap until only one value is left.'
-      : `All propose ${value}, so they must decide ${value}. Now force them to decide ` +
-          `${1 - value}.`;
+      ? 'The inputs are mixed, so either decision is allowed. Tap until all inputs are equal.'
+      : `All inputs are ${value}, so the processes must decide ${value}. Now force them to ` +
+          `decide ${1 - value}.`;
   },
   hint: (play) => input(play.run.inputs.indexOf(hasSeenAll(play, 0) ? 0 : 1)),
   board: (play) => ({
@@ -51,51 +55,51 @@ function forcedValue({ run }: Play): number | undefined {
 
 export const noticed: Puzzle = {
   name: 'noticed',
-  title: 'Everybody notices',
+  title: 'Everyone notices',
   task:
-    'Somebody claims one round is enough, even with a crash. Your plan: reach all 1 while ' +
-    'they still decide 0. First try: tap p0’s value.',
+    'Someone claims that one round is enough, even with a crash. Your plan: make all inputs 1 ' +
+    'while the processes still decide 0. First, tap p0’s input.',
   more:
-    'Each picture is a whole run, from the start. A step leads to another run, and orange is ' +
-    'what differs. A process notices the step if its own value differs, or what it hears.',
+    'Each diagram shows a whole execution. A move leads to another execution, and orange marks ' +
+    'the difference. A process notices if its input or the messages it receives change.',
   model,
   start,
   handles: () => [input(0)],
   reply: () => ({
     done:
-      'Everybody notices, so all may switch to 1. You need a smaller step: a process that ' +
-      'does not notice must still decide 0.',
+      'Everyone notices, so they could all switch to 1. You need a smaller change, because a ' +
+      'process that does not notice must still decide 0.',
   }),
   hint: () => input(0),
 };
 
 export const witness: Puzzle = {
   name: 'witness',
-  title: 'One process does not',
+  title: 'One process does not notice',
   task:
-    'One computer, or process, may crash while it sends: then some of its messages get lost. ' +
-    'Tap a message of p0 to take it away.',
+    'One process may crash while sending, so that some of its messages are lost. ' +
+    'Tap one of p0’s messages to drop it.',
   more:
-    'A crashed process stops for good, and need not decide. A witness crashes in neither run, ' +
-    'and sees the same in both. In a lecture, a run is an execution, what a process sees is ' +
-    'its view, and two runs with a witness are similar. Here all still propose 0, but soon ' +
-    'the proposals are mixed: so from now on, only a witness removes a question mark.',
+    'A crashed process stops for good and need not decide; the others are correct. A process’s ' +
+    'view is its input and the messages it receives. A witness is correct in both executions ' +
+    'and has the same view in both. Two executions with a witness are similar, and form a ' +
+    'link. The inputs will soon be mixed, so from now on only a witness tells you the decision.',
   model,
   start,
   handles: ({ moves }) => (moves.length === 0 ? MESSAGES : [1, 2].map(decision)),
   reply({ comparison }, { kind, process }) {
     if (kind === 'message')
       return (
-        'This is a new run: a replay without that message. Who receives exactly what it did ' +
-        'before? Tap its question mark.'
+        'This is a new execution, without that message. Which process receives exactly what it ' +
+        'did before? Tap its question mark.'
       );
     return comparison.witnesses.includes(process)
       ? {
           done:
-            `p${process} is the witness: it sees the same, so it still decides 0. ` +
+            `p${process} is the witness: it has the same view, so it still decides 0. ` +
             `p${3 - process} notices, but must agree with p${process}.`,
         }
-      : `p${process} misses the message of p0, so it notices. Who does not?`;
+      : `p${process} misses p0’s message, so it notices. Which process does not?`;
   },
   hint: ({ moves, comparison }) =>
     moves.length === 0 ? message(0, 2, 1) : decision(comparison.witnesses[0]!),
@@ -109,11 +113,11 @@ function decision(process: number): Handle {
 
 export const firstValue: Puzzle = {
   name: 'first-value',
-  title: 'The first value changes',
+  title: 'The first input changes',
   task:
-    'Now make p0 propose 1, with nothing lost in the end. After each tap, at least one ' +
-    'survivor must see what it saw before.',
-  more: 'Each run is compared only with the one before, so the witness may change.',
+    'Now change p0’s input to 1, and finish with no messages lost. After each tap, at least ' +
+    'one correct process must have the same view as before.',
+  more: 'Each execution is compared only with the previous one, so the witness may change.',
   model,
   start,
   continues: witness,
@@ -121,18 +125,15 @@ export const firstValue: Puzzle = {
   handles: () => [input(0), ...MESSAGES],
   reply({ run, comparison, isBroken, moves }) {
     if (isBroken)
-      return (
-        `${newsOf(comparison)} Everybody notices, so this step is undone. Lose a ` +
-        'message first.'
-      );
+      return `${newsOf(comparison)} Everyone notices, so this move is undone. Drop a message first.`;
     if (run.inputs[0] === 0)
-      return `${stillZero(comparison)} Can p0 change its value now, without everybody noticing?`;
+      return `${stillZero(comparison)} Can you change p0’s input now without everyone noticing?`;
     return failureCount(run) > 0
-      ? `${stillZero(comparison)} p0 proposes 1. Now give back what is lost.`
+      ? `${stillZero(comparison)} p0 has input 1. Now restore the lost messages.`
       : {
           done:
-            'p0 proposes 1, nothing is lost, and still they decide 0. Without detours, that ' +
-            `took ${moves.length} steps.`,
+            'p0 has input 1, nothing is lost, and they still decide 0. Not counting detours, ' +
+            `that took ${moves.length} links.`,
         };
   },
   hint: ({ run }) => MESSAGES.find((it) => isSent(run, it) === (run.inputs[0] === 0)) ?? input(0),
@@ -142,10 +143,10 @@ export const contradiction: Ride = {
   name: 'contradiction',
   title: 'A contradiction',
   task:
-    'Your steps, repeated for p1 and p2, lead to all 1. Drag the slider at the bottom: ' +
-    'it carries the decision 0 along.',
+    'Repeating your moves for p1 and p2 makes all inputs 1. Drag the slider at the bottom to ' +
+    'carry the decision 0 along the chain.',
   more:
-    'You never asked how the algorithm works. So this chain of runs beats every algorithm that ' +
-    'decides after one round and tosses no coins: in one of these runs it breaks a rule.',
+    'You never looked at how the algorithm works. So this chain defeats every deterministic ' +
+    'one-round algorithm: it must fail in one of these executions.',
   chain: (solutions) => ownChain(model, solutions(firstValue)),
 };

@@ -8,17 +8,17 @@ export const secondRound: Puzzle = {
   name: 'second-round',
   title: 'A second round',
   task:
-    'Now the processes get a second round, and p0 crashes at its start. Let it crash earlier: ' +
-    'take away a message of round 1.',
+    'Now there is a second round, and p0 crashes at the start of it. Make p0 crash earlier ' +
+    'by dropping one of its round-1 messages.',
   more:
-    'Messages of the last round go one by one, as before. But in round 2 everybody passes on ' +
-    'what it heard in round 1, and what it missed.',
+    'You can drop last-round messages one at a time, as before. But in round 2, every process ' +
+    'reports which round-1 messages it received and which it missed.',
   model: { n: 3, f: 1, rounds: 2 },
   start: { inputs: [0, 0, 0], crashes: [{ process: 0, round: 2, reaches: [] }] },
   ...leak(
     0,
     1,
-    'a second crash, and only one may crash. You are stuck: the second round lets the news out.',
+    'a second crash, but only one is allowed. You are stuck: round 2 spreads the news.',
   ),
 };
 
@@ -26,11 +26,11 @@ export const thirdRound: Puzzle = {
   name: 'third-round',
   title: 'A third round',
   task:
-    'Three rounds, still two crashes. Before p3 can miss p0 in round 1, it must be ' +
-    'silent in round 2. Remove a message it sends there.',
+    'There are now three rounds, but still two crashes. Before p3 can miss p0’s round-1 ' +
+    'message, it must be silent in round 2. Drop one of its round-2 messages.',
   more:
-    'Each crash hides the news for one round. So f crashes hide it for f rounds, and then it ' +
-    'gets out. This shows only that your chain breaks, not that every chain does.',
+    'Each crash hides a change for one round, so f crashes hide it for only f rounds. ' +
+    'This shows that your chain breaks, but not yet that every chain does.',
   model: { n: 4, f: 2, rounds: 3 },
   start: {
     inputs: [0, 0, 0, 0],
@@ -47,7 +47,7 @@ export const thirdRound: Puzzle = {
   ),
 };
 
-/** A message of the last round but one gets lost, and no crash is left to silence its receiver. */
+/** A message in the second-to-last round is lost, and no crash is left to silence its receiver. */
 function leak(
   sender: number,
   round: number,
@@ -61,11 +61,11 @@ function leak(
         ? run.inputs.flatMap((_, p) => (crashIn(run, p) ? [] : messagesOf(run, p, round + 1)))
         : messagesOf(run, sender, round),
     reply: (play) =>
-      `${newsOf(play.comparison)} Everybody notices. Try to stop p${teller(play)} from telling!`,
+      `${newsOf(play.comparison)} Everyone notices. Try to silence p${teller(play)}!`,
     refusal: (play, { process }) =>
       process === teller(play)
-        ? { done: `Stopping p${process} takes ${cost}` }
-        : `p${process} has no news to tell. Try the orange message of p${teller(play)} in ` +
+        ? { done: `Silencing p${process} takes ${cost}` }
+        : `p${process} has nothing new to report. Try p${teller(play)}’s orange message in ` +
           `round ${round + 1}.`,
     hint: (play) =>
       (play.isBroken

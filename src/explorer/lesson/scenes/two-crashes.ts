@@ -14,12 +14,12 @@ export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
   task:
-    'The heart of the proof: two of four may crash. Goal: lose p0’s message to p3 in round 1. ' +
-    'What must happen first?',
+    'This is the heart of the proof. Two of the four processes may crash. Your goal is to drop ' +
+    'p0’s round-1 message to p3. What must happen first?',
   more:
-    'A message of the last round can go unseen: its receiver has no time to tell anybody. To ' +
-    'lose an earlier message, first silence its receiver. It ' +
-    'takes four processes: two crash, one notices, and one is the witness.',
+    'A last-round message can be dropped safely, because its receiver has no time to tell ' +
+    'anyone. To drop an earlier message, first silence its receiver. This takes four ' +
+    'processes: two crash, one notices, and one is the witness.',
   model,
   start,
   columns: 8,
@@ -28,15 +28,15 @@ export const trick: Puzzle = {
     const { run, comparison, isBroken, moves } = play;
     if (isBroken)
       return (
-        `${newsOf(comparison)} Everybody notices, so this step is undone. Who must be ` +
-        'silent beforehand?'
+        `${newsOf(comparison)} Everyone notices, so this move is undone. Who must be ` +
+        'silenced first?'
       );
     if (isSent(run, TARGET) || run.crashes.length > 1)
       return `${stillZero(comparison)} ${advice(play)}`;
     return {
       done:
-        'In this run the message is gone, and p3 does not crash: the second crash is free ' +
-        `again. That is your trick, in ${moves.length} steps.`,
+        'The message is gone and p3 is correct, so you can use the second crash ' +
+        `again. That is your trick, in ${moves.length} links.`,
     };
   },
   refusal: (play) => `No third crash is allowed. ${advice(play)}`,
@@ -52,12 +52,12 @@ export const trick: Puzzle = {
 function advice({ run, mistakes }: Play): string {
   const helper = run.crashes[1]?.process;
   if (!isSent(run, TARGET))
-    return `You need the second crash again later: give p${helper} its messages back.`;
-  if (helper === 3) return 'p3 cannot tell everybody now. Take away the message from p0 to p3.';
-  if (helper !== undefined) return `It is p3 that will miss p0. Give p${helper} its messages back.`;
+    return `You will need the second crash again, so restore p${helper}’s messages.`;
+  if (helper === 3) return 'Now p3 cannot tell everyone. Drop p0’s message to p3.';
+  if (helper !== undefined) return `It is p3 that will notice. Restore p${helper}’s messages.`;
   return mistakes > 1
-    ? 'First take away a message of p3 in round 2, then the one from p0 to p3.'
-    : 'The message from p0 to p3 has to go. Who would tell the others in round 2? Silence that ' +
+    ? 'First drop one of p3’s round-2 messages, then p0’s message to p3.'
+    : 'You need to drop p0’s message to p3. Who would tell the others in round 2? Silence that ' +
         'process first.';
 }
 
@@ -65,12 +65,12 @@ export const shortcut: Puzzle = {
   name: 'shortcut',
   title: 'Your trick in one tap',
   task:
-    'Each tap now does your whole trick. Take away the other messages of p0 in round 1, then ' +
-    'change its value.',
+    'Each tap now performs your whole trick. Drop p0’s other round-1 messages, then ' +
+    'change its input.',
   more:
-    'This is the recursion: to silence p0 from round 1, others fall silent for a moment from ' +
-    'round 2. With more rounds the trick contains the trick, and each level takes one more ' +
-    'crash.',
+    'This is the recursion: to silence p0 from round 1, you temporarily silence other ' +
+    'processes from round 2. With more rounds the trick is nested, and each level needs one ' +
+    'more crash.',
   model,
   start,
   continues: trick,
@@ -80,18 +80,18 @@ export const shortcut: Puzzle = {
   reply(play, move) {
     if (play.isBroken)
       return (
-        `${newsOf(play.comparison)} After round 2 everybody knows, so this step is ` +
+        `${newsOf(play.comparison)} After round 2 everyone knows, so this move is ` +
         'undone. Silence p0 first.'
       );
     if (move.kind !== 'message')
       return {
-        done: 'p0 is silent, so no other process notices. p0 proposes 1, and they still decide 0.',
+        done: 'p0 is silent, so no other process notices. Its input is 1, and they still decide 0.',
       };
     const next =
-      crashIn(play.run, 0)!.reaches.length > 0 ? 'take away the last message' : 'change the value';
+      crashIn(play.run, 0)!.reaches.length > 0 ? 'drop p0’s last message' : 'change p0’s input';
     return (
-      `Your trick, run by run: silence p${move.to}, let it miss p0, cancel its crash. Next, ` +
-      `${next} of p0.`
+      `Your trick silences p${move.to}, drops p0’s message to it, then undoes its crash. ` +
+      `Next, ${next}.`
     );
   },
   hint: (play) => remaining(play).at(-1) ?? input(0),
@@ -111,11 +111,12 @@ export const wholeChain: Ride = {
   name: 'chain',
   title: 'The whole chain',
   task:
-    'The whole chain, from all 0: your trick silences p0 and brings it back as 1. Then the ' +
-    'others follow. Drag the slider right.',
+    'The chain starts with all inputs 0. Your trick silences p0 and brings it back with ' +
+    'input 1, then does the same for the others. Drag the slider to the right.',
   more:
     'In the strip, each process fades out as 0 and comes back as 1. The small dips are your ' +
-    'trick: a process crashes for a moment to hide something. No run has more than two crashes.',
+    'trick, in which a process crashes temporarily to hide a change. No execution has more ' +
+    'than two crashes.',
   chain(solutions) {
     const receivers = [3, 2, 1];
     const moves = solutions(trick);
