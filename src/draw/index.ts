@@ -1,5 +1,5 @@
 /**
- * Pictures of runs as text, SVG, TikZ and Mermaid, from one layout.
+ * Space-time diagrams as text, SVG, TikZ and Mermaid, all from one layout.
  *
  * @module sameview/draw
  */

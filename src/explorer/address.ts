@@ -14,7 +14,7 @@ export function modeOf(hash: string, modes: readonly string[], start = 'proof'):
 export interface PageAddress {
   readonly link: bigint;
   readonly process?: number | undefined;
-  /** Left out: both executions. */
+  /** Defaults to the tab with both executions. */
   readonly tab?: string | undefined;
 }
 
@@ -58,8 +58,8 @@ const SUCCESSORS = new Map([
 ]);
 
 /**
- * Where `#tour=…` and `#try=…` lead today; other addresses stay. `caught` is the address at which
- * the algorithm of the page fails.
+ * Redirects the old `#tour=…` and `#try=…` fragments, and leaves others unchanged. `caught` is the
+ * fragment that shows where the page's algorithm fails.
  */
 export function currentAddress(hash: string, caught: string | undefined): string {
   const [, mode, name = '', rest] = /^#(tour|try)(?:=([^&]*))?(&.*)?$/.exec(hash) ?? [];

@@ -56,7 +56,7 @@ export function indexSteps(model: Model, first: bigint, steps: readonly Step[]):
   return { model, first, last, milestones, lemmas: undefined, at };
 }
 
-/** α^i, if no process fails and exactly p0 … p(i−1) propose 1. */
+/** α^i, if no process fails and exactly p0 … p(i−1) have input 1. */
 function nameOf({ inputs, crashes, omissions = [] }: Execution): string | undefined {
   const ones = inputs.includes(0) ? inputs.indexOf(0) : inputs.length;
   const isSorted = inputs.every((input, p) => input === (p < ones ? 1 : 0));
@@ -64,8 +64,8 @@ function nameOf({ inputs, crashes, omissions = [] }: Execution): string | undefi
 }
 
 /**
- * Where α^0, α^1 … stand between the outermost lemmas. The effects of the lemmas lead from one to
- * the next: to look each execution up would take seconds for a hundred processes.
+ * The positions of α^0, α^1 … between the outermost lemmas. They are found by applying each lemma's
+ * effect, because looking up each execution takes seconds for a hundred processes.
  */
 function milestonesOf({ start, derivation }: Chain): readonly Milestone[] {
   const parts = derivation.kind === 'lemma' ? children(derivation) : [derivation];

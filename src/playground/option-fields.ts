@@ -7,7 +7,7 @@ const NUMBERS = [
   { option: '-r', name: 'Rounds' },
 ] as const;
 
-/** Fields for the model in a command line: they show what stands there, and change it. */
+/** Form fields that show and edit the model options in a command line. */
 export class OptionFields {
   readonly element = h('div', { class: 'options' });
   #line = '';
@@ -45,7 +45,7 @@ export class OptionFields {
   }
 }
 
-/** The value of an option in a command line; undefined where it does not stand there. */
+/** The value of an option in a command line, or undefined if it is absent. */
 function optionIn(line: string, option: string): string | undefined {
   return patternOf(option).exec(line)?.[1];
 }

@@ -13,10 +13,7 @@ import { ExplorerDialog, ResultPanel } from './result-panel.js';
 import { type Example, formatSession, parseSession, type Session } from './session.js';
 import { CHOSEN, QUESTIONS, STARTS } from './starts.js';
 
-/*
- * The script of the page. The program and the examples stand in elements of their own, which the
- * browser does not run.
- */
+/* The playground's script. The program and the examples are stored in separate, inert elements. */
 
 const { Editor, languageOf, codeMirror } = editorParts();
 

@@ -11,7 +11,7 @@ export interface Example extends Session {
   readonly name: string;
 }
 
-/** The part of an address behind `#` that brings a session back. */
+/** The URL fragment that restores a session. */
 export function formatSession({ line, files }: Session): string {
   return packText(JSON.stringify({ line, files }));
 }

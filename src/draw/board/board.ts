@@ -75,7 +75,7 @@ export function boardMessages({
     .filter(isSent);
 }
 
-/** What stands at the end of a process's line. */
+/** The label at the end of a process's line. */
 export interface LineEnd {
   readonly sign: '' | '=' | '≠';
   readonly words: string;

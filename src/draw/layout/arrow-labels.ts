@@ -43,7 +43,7 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   ];
 }
 
-/** A letter has a circle around it, and a name covers the lines behind it. */
+/** A single letter is circled, and a longer name hides the lines underneath it. */
 function written(
   { content, hidden, near }: Writing,
   { at, width, height }: CentredBox,
@@ -64,7 +64,7 @@ interface Stretch {
   readonly to: Point;
 }
 
-/** Something that stands at an arrow. */
+/** A label attached to an arrow. */
 export interface Label {
   readonly arrow: Stretch;
   readonly width: number;
@@ -117,8 +117,8 @@ export function placeLabels(
 }
 
 /**
- * What stands near an end stands on the arrow. Other labels stand there if enough of the arrow can
- * be seen, else beside it, or where it comes from, on the other side of the line.
+ * A label near an end goes on the arrow. So do other labels if enough of the arrow stays visible;
+ * otherwise they go next to it, or at its source on the other side of the line.
  */
 function* placesFor({ arrow, width, height, near }: Label): Generator<CentredBox> {
   const { from, to } = arrow;

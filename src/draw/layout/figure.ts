@@ -6,9 +6,7 @@ export interface Point {
   readonly y: number;
 }
 
-/**
- * What a line or a shape stands for. Each role has a look, which is never told by colour alone.
- */
+/** What a line or shape represents. Roles never differ by colour alone. */
 export type Role =
   | 'paper'
   | 'process'
@@ -35,7 +33,7 @@ export type Role =
   | 'sign'
   | `tint${0 | 1 | 2 | 3 | 4 | 5}`;
 
-/** What a text stands for. `bold` is set as it is written, without subscripts. */
+/** What a text item represents. `bold` is typeset verbatim, without subscripts. */
 export type TextRole =
   | 'name'
   | 'process'
@@ -61,7 +59,7 @@ export interface LineItem {
   readonly to: Point;
   readonly role: Role;
   readonly emphasis: Emphasis;
-  /** It ends in an arrow head. */
+  /** Whether the line ends in an arrowhead. */
   readonly head: boolean;
 }
 
@@ -77,7 +75,7 @@ interface RoundItem {
 /** A rectangle, by its centre. */
 export type CentredBox = Pick<BoxItem, 'at' | 'width' | 'height'>;
 
-/** A rectangle around the point `at`, with round corners. */
+/** A rounded rectangle centred on `at`. */
 export interface BoxItem {
   readonly kind: 'box';
   readonly at: Point;
@@ -88,7 +86,7 @@ export interface BoxItem {
   readonly emphasis: Emphasis;
 }
 
-/** Text whose middle line goes through `at`; `anchor` says which end of it is there. */
+/** Text centred vertically on `at`; `anchor` sets its horizontal alignment. */
 export interface TextItem {
   readonly kind: 'text';
   readonly at: Point;
@@ -99,7 +97,7 @@ export interface TextItem {
   readonly emphasis: Emphasis;
 }
 
-/** An item that does not consist of others. */
+/** Any item except a group. */
 export type SimpleItem = LineItem | RoundItem | BoxItem | TextItem;
 
 export type Item = ItemGroup | SimpleItem;
@@ -112,8 +110,8 @@ export interface Block {
 }
 
 /**
- * A whole picture, with a title and a description for readers who do not see it. `stroke`
- * multiplies the width of all lines.
+ * A complete figure, with a title and a description for screen readers. `stroke` scales the width
+ * of all lines.
  */
 export interface Figure extends Block {
   readonly title: string;

@@ -45,7 +45,7 @@ export class Geometry {
     this.width = this.end + Math.max(signs, metrics.tail) + edge;
   }
 
-  /** The width of all that is not a column. */
+  /** The total width outside the columns. */
   get margin(): number {
     return this.width - this.edges.at(-1)! + this.edges[0]!;
   }
@@ -130,7 +130,7 @@ export class Geometry {
     return along(from, to, arrow.reach ?? (arrow.to.side === 'end' ? 0.64 : 0.8));
   }
 
-  /** A crash stands after the messages that the process still sends. */
+  /** A crash is drawn after the last messages that the process sends. */
   crash(at: Spot): Point {
     const width = this.endOf(at.column) - this.edges[at.column]!;
     return moved(this.point(at), this.metrics.pad + (at.side === 'start' ? width / 10 : 0));
@@ -162,7 +162,7 @@ export class Geometry {
     return Math.max(2 * pill, measure(text, small) + pill);
   }
 
-  /** In a run without rounds, the next event of a process stands right of its last decision. */
+  /** In a run without rounds, a process's next event is drawn to the right of its last decision. */
   #edgesFrom(start: number): readonly number[] {
     const { columns, rows, arrows, marks } = this.diagram;
     const busy = columns.map((): Set<number> => new Set());

@@ -6,16 +6,16 @@ import { type ItemCache, layOut } from './layout.js';
 import { type LegendWords, legendBlock, legendOf } from './legend.js';
 import { METRICS, type Size } from './metrics.js';
 
-/** How a picture is fitted into the plane. */
+/** Layout options for `layOutPicture`. */
 export interface SheetOptions {
   /**
-   * How wide the picture may become, in units, before diagrams go to the next line; default 900. A
-   * diagram is at least one column wide.
+   * The width in pixels at which diagrams wrap to the next row (default 900). A diagram is always
+   * at least one column wide.
    */
   readonly width?: number | undefined;
-  /** Default: compact for more than two diagrams, or for more than two dozen processes. */
+  /** Defaults to compact for more than two diagrams or more than 24 processes. */
   readonly size?: Size | undefined;
-  /** False: no legend. Else other words for its signs, as in `{ lost: 'verloren' }`. */
+  /** `false` omits the legend. An object overrides its labels, as in `{ lost: 'verloren' }`. */
   readonly legend?: LegendWords | boolean | undefined;
 }
 
@@ -28,8 +28,8 @@ const FONTS = {
 } as const;
 
 /**
- * Lays out the diagrams of a picture in lines, with the relations between them, and the caption and
- * the notes below.
+ * Lays out a picture's diagrams in rows, with the relations between them and the caption and notes
+ * below.
  */
 export function layOutPicture(picture: Picture, options: SheetOptions = {}): Figure {
   const size = options.size ?? (isLarge(picture) ? 'compact' : 'full');
@@ -68,7 +68,7 @@ function indented([first, ...others]: readonly Block[], size: Size): readonly Bl
   return [row([room, first], 0), ...others];
 }
 
-/** What stands below the diagrams: the legend, the caption, the notes. */
+/** The legend, caption and notes below the diagrams. */
 export function remarks(
   { cells, caption, notes }: Picture,
   width: number,
@@ -103,7 +103,7 @@ function cellBlock(
     : row([relationBlock(relation, size, panels.height), named], 0);
 }
 
-/** The sign with the witness below it, or with a line to write the witness on. */
+/** The relation symbol, above the witness or a blank line for filling in the witness. */
 export function relationBlock(relation: DrawnRelation, size: Size, height: number): Block {
   const { slot, relation: font, witness } = FONTS[size];
   const [x, y] = [slot / 2, height / 2];

@@ -113,7 +113,7 @@ function byWeight(a: Arrow, b: Arrow): number {
   return Number(a.emphasis === 'lit') - Number(b.emphasis === 'lit');
 }
 
-/** The band behind the process whose view is shown, unless it notices a difference. */
+/** The band that highlights the process whose view is shown, unless it notices a difference. */
 function band(geometry: Geometry, { emphasis, sign, notices }: Row, y: number): readonly Item[] {
   if (emphasis !== 'lit' || sign === '≠' || notices) return [];
   const { width, metrics, rowHeight } = geometry;
@@ -171,7 +171,7 @@ function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] 
   ];
 }
 
-/** What stands left of a line: the name, the initial value, and dots for further processes. */
+/** The labels to the left of a line: the name, the input and an optional ellipsis. */
 function start(geometry: Geometry, row: Row, y: number): readonly Item[] {
   const { valueWidth, metrics, diagram, rowHeight } = geometry;
   const { font, pill, names } = metrics;

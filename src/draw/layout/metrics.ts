@@ -15,7 +15,7 @@ export interface Metrics {
   readonly pill: number;
   /** The height of the line with the rounds. */
   readonly header: number;
-  /** Around the diagram, and between the end of a column and what stands there. */
+  /** The padding around the diagram and at the end of a column. */
   readonly edge: number;
   readonly pad: number;
   /** How wide a round is for its height, so that its arrows are not too steep; and its limits. */

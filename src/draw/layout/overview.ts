@@ -13,9 +13,9 @@ import type { Block, Figure, Item, Point } from './figure.js';
 import { box, line, text } from './items.js';
 
 export interface OverviewOptions {
-  /** In units; default 900. */
+  /** The width in pixels (default 900). */
   readonly width?: number | undefined;
-  /** How many levels below the whole chain; default 10. */
+  /** The number of lemma levels to draw (default 10). */
   readonly depth?: number | undefined;
 }
 
@@ -26,9 +26,9 @@ const FONT = 12;
 const LINE = 1.5 * FONT;
 
 /**
- * The lemmas of a chain that is too long to be listed: a bar for the whole chain, below it a row
- * with its parts, below that the parts of one of them, and so on. A longer part is wider, but the
- * widths are not to scale, or else a single link could not be seen beside a million.
+ * Draws a long chain as rows of bars. The first row is the whole chain, and each further row
+ * expands one lemma from the row above. Longer parts are wider, but not to scale, because a single
+ * link would be invisible next to a million.
  */
 export function overview(
   outline: ChainOutline,

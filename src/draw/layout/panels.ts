@@ -44,9 +44,8 @@ function latestEnds(edges: readonly number[], room: number): readonly number[] {
 }
 
 /**
- * The columns of a diagram from `from` up to, but not including, `to`. Messages that cross an edge
- * are cut there, and those that cross both edges are left out. Initial values stand only in the
- * first panel.
+ * The columns from `from` (inclusive) to `to` (exclusive). Messages that cross one edge are
+ * clipped, and those that cross both are omitted. Inputs appear only in the first panel.
  */
 export function slice(diagram: Diagram, from: number, to: number): Diagram {
   const isWithin = (spot: Spot) => spot.column >= from && spot.column < to;

@@ -48,7 +48,7 @@ export function pictureSlides(
   const width = isBeside ? half : room.width;
   const headingOf = (cell: PictureCell): Block => heading(cell, width, isBeside);
   const words = steps.map((it) => wordsBlock(it, room.width, legend));
-  // Each part has one height in all steps, so that the diagrams stand still.
+  // Each part has the same height in every step, so that the diagrams do not move.
   const [top, bottom] = [highest(cells.map(headingOf)), highest(words) + GAP];
   const rows = Math.max(...cells.map(({ diagram }) => diagram.rows.length));
   const areWordsApart = top + SLIDE.header + SLIDE.edge + rows * LEAST_ROW + bottom > room.height;
@@ -80,7 +80,7 @@ function wordsBlock(picture: Picture, width: number, legend: SheetOptions['legen
   return { ...words, width, items: [group(words.items, { x: (width - words.width) / 2, y: 0 })] };
 }
 
-/** An execution that does not stand beside the one before has its relation in its heading. */
+/** If an execution is not next to the previous one, its heading shows the relation. */
 function heading({ name, relation }: PictureCell, width: number, isBeside: boolean): Block {
   const { sign = '', witness = '' } = relation && !isBeside ? signOf(relation) : {};
   const words = `${sign}${witness} ${name ?? ''}`.trim();

@@ -6,7 +6,7 @@ export interface Changes {
   readonly values: ReadonlySet<number>;
   readonly messages: ReadonlySet<number>;
   readonly crashes: ReadonlySet<number>;
-  /** Processes that omit something else. Left out: none. */
+  /** Processes whose omissions differ. Defaults to none. */
   readonly omitters?: ReadonlySet<number>;
 }
 

@@ -28,9 +28,9 @@ export interface Row {
   readonly omits?: ShownOmissions | undefined;
   /** From where on the process can tell this execution from the other one. */
   readonly notices?: Spot | 'before' | undefined;
-  /** Whether a process that is correct in both executions sees the same in the end. */
+  /** Whether a process that is correct in both executions has the same final view. */
   readonly sign?: '=' | '≠' | undefined;
-  /** Dots below the line stand for any number of further processes. */
+  /** Whether to draw an ellipsis below the line. */
   readonly dots?: boolean | undefined;
 }
 
@@ -76,7 +76,7 @@ export interface Mark {
   readonly hidden?: boolean | undefined;
 }
 
-/** A space-time diagram on a grid: what stands where. Renderers give it a shape. */
+/** A space-time diagram on an abstract grid. Renderers choose the coordinates. */
 export interface Diagram {
   readonly columns: readonly Column[];
   readonly rows: readonly Row[];
@@ -111,7 +111,7 @@ export interface DiagramOptions {
 
 /** If there are more messages than this, only the interesting ones are drawn. */
 export const MOST_MESSAGES = 1500;
-/** A text with more characters than this is shortened, and stands in full below the picture. */
+/** Longer text is truncated, and printed in full below the diagram. */
 const LONGEST_TEXT = 16;
 
 /** The diagram of a run, synchronous or not. */

@@ -239,7 +239,7 @@ export function comparedRows(
   until = model.rounds,
 ): readonly Row[] {
   return rows.map((it, row): Row => {
-    // Such a line stands for several processes.
+    // A named line represents several processes.
     if (it.name !== undefined) return it;
     const { difference, faulty } = standings[it.process]!;
     const sign = faulty || until < model.rounds ? undefined : difference ? '≠' : '=';

@@ -20,8 +20,8 @@ function scripts(bare: string): string {
 }
 
 /**
- * A Greek letter, maybe with scripts; a Latin letter with short scripts, so that `a_name` stays a
- * word; a process. The sign of a relation can stand before it: ~p2.
+ * Matches a Greek letter with optional scripts, a Latin letter with short scripts (so that `a_name`
+ * stays a word), or a process. A relation symbol may precede it, as in ~p2.
  */
 const SYMBOL = new RegExp(
   '(?<![\\p{L}\\p{N}])([~≁]?)' +

@@ -1,8 +1,7 @@
 import { groupedCount } from '../../text/count.js';
 
 /**
- * A part of a chain, with the title of its lemma, so that a chain can be shown without listing it.
- * `length` counts links. A single link has no parts.
+ * A part of a chain, titled by its lemma. `length` counts links, and a single link has no parts.
  */
 export interface ChainOutline {
   readonly title: string;
@@ -10,7 +9,7 @@ export interface ChainOutline {
   readonly parts: () => readonly ChainOutline[];
 }
 
-/** A part that is shown. `isRest`: it stands for several parts in a row that are left out. */
+/** A visible part. If `isRest` is set, it replaces several omitted parts. */
 export interface OutlineEntry extends ChainOutline {
   readonly isRest?: true;
 }
@@ -62,7 +61,7 @@ export function outlineLines(
   return [own, ...below];
 }
 
-/** Stands below an outline in which not all parts are opened. */
+/** The note below an outline in which some parts are collapsed. */
 export const OPENED_NOTE = 'repeated parts are expanded only once';
 
 /** `1 link`, `26,166 links`. */

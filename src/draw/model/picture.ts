@@ -4,44 +4,44 @@ import { changes } from './changes.js';
 import { describe, processWords } from './describe.js';
 import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';
 
-/** A run to be drawn, and its name. */
+/** A run to draw, with its name. */
 export interface DrawnRun {
   readonly run: Run;
   readonly name?: string | undefined;
-  /** Only the lines are drawn, to be filled in by hand. */
+  /** Draw only the process lines, for filling in by hand. */
   readonly blank?: boolean | undefined;
 }
 
-/** A diagram of a picture with its name, and its relation to the one before. */
+/** One diagram in a picture, with its name and its relation to the previous diagram. */
 export interface PictureCell {
   readonly diagram: Diagram;
   readonly name: string | undefined;
   readonly relation: DrawnRelation | undefined;
 }
 
-/** Diagrams in a row, which goes on in the next line if it has to. */
+/** A sequence of diagrams that wraps into rows. */
 export interface Picture {
   readonly kind: 'diagrams';
   readonly title: string;
   readonly description: string;
   readonly cells: readonly PictureCell[];
   readonly caption: string | undefined;
-  /** Everything that the picture leaves out is said here. */
+  /** Notes that list everything the picture omits. */
   readonly notes: readonly string[];
-  /** Of a part of a chain: a picture of each link with few words, for slides. */
+  /** For part of a chain: one briefly captioned picture per link, for slides. */
   readonly links?: (() => readonly Picture[]) | undefined;
 }
 
-/** Options of every picture. */
+/** Options that all pictures share. */
 export interface PictureOptions
   extends Pick<DiagramOptions, 'labels' | 'values' | 'highlight' | 'lost'> {
-  /** Mark what is different from the execution before; default true. */
+  /** Whether to mark differences from the previous execution (default true). */
   readonly marks?: boolean | undefined;
-  /** Lines below the picture. */
+  /** Extra lines of text below the picture. */
   readonly remarks?: readonly string[] | undefined;
 }
 
-/** One run by itself. */
+/** A picture of a single run. */
 export function single({ run, name, blank }: DrawnRun, options: PictureOptions = {}): Picture {
   const cell = { diagram: diagram(run, { ...options, blank }), name, relation: undefined };
   return picture(name ?? 'A run', describe(run), [cell], undefined, options);
@@ -52,13 +52,13 @@ export interface DrawnLink {
   readonly first: DrawnRun;
   readonly second: DrawnRun;
   readonly relation: Exclude<DrawnRelation, { kind: 'asked' }>;
-  /** The processes that are correct in both and see a difference. */
+  /** The processes that are correct in both executions and can distinguish them. */
   readonly differ: readonly number[];
 }
 
 /**
- * Both executions of a link. What is different between them is marked, and everything that the
- * witness sees is lit (slides, Similarity).
+ * A picture of a link's two executions. It marks their differences and highlights the witness's
+ * view.
  */
 export function link(
   { first, second, relation, differ }: DrawnLink,
@@ -102,21 +102,21 @@ function judgement({ kind, witness }: DrawnLink['relation'], differ: readonly nu
     : `${same}; ${processWords(differ)} ${plural(differ.length, 'does', 'do')} not`;
 }
 
-/** An execution of a strip, with its relation to the one before. */
+/** An execution in a chain, with its relation to the previous one. */
 export interface DrawnStep extends DrawnRun {
   readonly relation: DrawnRelation | undefined;
 }
 
 /**
- * Several executions of a chain in a row. In each one, its difference from the one before is marked
- * (slides, Indistinguishability).
+ * A picture of consecutive executions in a chain. Each one marks its differences from the previous
+ * one.
  */
 export function strip(steps: readonly DrawnStep[], options: PictureOptions = {}): Picture {
   const cells = steps.map((step, i) => stripCell(step, steps[i - 1], options));
   return stripOf(steps, cells, options);
 }
 
-/** The diagram of one execution of a strip; `before` is the one before. */
+/** The diagram of one execution in a strip; `before` is the previous execution. */
 export function stripCell(
   { run, name, relation, blank }: DrawnStep,
   before: DrawnStep | undefined,
@@ -127,7 +127,7 @@ export function stripCell(
   return { diagram: diagram(run, { ...options, blank, changes: changed }), name, relation };
 }
 
-/** The strip of these executions, of which the diagrams are known. */
+/** Builds a strip from diagrams that have already been made. */
 export function stripOf(
   steps: readonly DrawnStep[],
   cells: readonly PictureCell[],
@@ -140,7 +140,7 @@ export function stripOf(
   return picture(title, description, cells, undefined, options);
 }
 
-/** A picture of these cells; everything that their diagrams leave out is said in its notes. */
+/** Builds a picture from cells, with a note for everything that their diagrams omit. */
 export function picture(
   title: string,
   description: string,
@@ -158,22 +158,24 @@ export function picture(
 }
 
 /**
- * How an execution relates to the one before. Similar: the witness sees the same in both.
- * Different: the named process sees a difference, or, if none is named, all correct ones. Asked:
- * there is room to write the witness down. Connected: a chain of links leads there.
+ * How an execution relates to the previous one.
+ * - `similar`: the witness has the same view in both.
+ * - `different`: the named process (or else every correct process) can distinguish them.
+ * - `asked`: a blank is left for the witness.
+ * - `connected`: a chain connects them.
  */
 export type DrawnRelation =
   | {
       readonly kind: 'similar' | 'different' | 'connected';
       readonly witness: number | undefined;
-      /** What the witness is called, if not p0, p1 … */
+      /** A custom name for the witness. */
       readonly name?: string | undefined;
     }
   | { readonly kind: 'asked' };
 
 const SIGNS = { similar: '~', different: '≁', connected: '≈' } as const;
 
-/** The sign between two executions, and the process below it. */
+/** The symbol between two executions, and the process below it. */
 export function signOf(relation: DrawnRelation): {
   readonly sign: '~' | '≁' | '≈';
   readonly witness: string;

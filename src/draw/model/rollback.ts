@@ -8,14 +8,14 @@ import { type Picture, type PictureOptions, picture } from './picture.js';
 export interface RollbackStage {
   /** The events that each process keeps. */
   readonly kept: Prefix;
-  /** The message whose send was undone, which is the reason for this stage. */
+  /** The orphan message that causes this stage. */
   readonly orphan?: number | undefined;
   readonly name?: string | undefined;
 }
 
 /**
- * A rollback, stage by stage (slides, The Domino Effect). The events that are kept are lit, those
- * that are undone are muted, and the message that is the reason is marked.
+ * A picture of a rollback, stage by stage. Surviving events are highlighted, undone events are
+ * dimmed, and the orphan is marked.
  */
 export function rollback(
   run: Run,

@@ -121,8 +121,8 @@ function overlay<T>(cells: (T | undefined)[][], others: (T | undefined)[][], x: 
 }
 
 /**
- * Letters of Latin, punctuation, arrows, signs of mathematics and lines. None of them joins what
- * stands beside it.
+ * Latin letters, punctuation, arrows, mathematical symbols and box drawing. None of these combines
+ * with a neighbouring character.
  */
 const SINGLE = /^[ -~\u00a0-\u02ff\u2010-\u2027\u2070-\u20cf\u2100-\u2bff]*$/;
 

@@ -8,8 +8,8 @@ import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../mode
 import { type Picture, type PictureCell, signOf } from '../model/picture.js';
 
 /**
- * A picture as a Mermaid sequence diagram, for issues and wikis. Time runs downwards there, so the
- * executions of a picture stand below each other. What is lit or changed is said in words.
+ * Renders a picture as a Mermaid sequence diagram. Time runs downwards, so executions are stacked
+ * vertically. Highlights and changes are described in words.
  */
 export function mermaid({ title, description, cells, caption, notes }: Picture): string {
   const processes = Math.max(0, ...cells.map((cell) => cell.diagram.rows.length));
@@ -104,8 +104,8 @@ function markWords({ kind, text, changed }: Mark): string {
 }
 
 /**
- * Everything that could end a statement, a block or a code fence stands as its code, in the way of
- * Mermaid: all characters that are not plain text, and the word `end`.
+ * Replaces anything that could end a statement, block or code fence with a Mermaid entity code.
+ * This covers all special characters and the word `end`.
  */
 function escapeMermaid(text: string): string {
   return visible(text).replace(
@@ -114,7 +114,7 @@ function escapeMermaid(text: string): string {
   );
 }
 
-/** The lemmas of a chain as a Mermaid flowchart, from the whole chain to its parts. */
+/** Renders a chain's lemmas as a Mermaid flowchart. */
 export function mermaidOutline(outline: ChainOutline): string {
   const lines = outlineLines(outline, 5);
   const parents: number[] = [];

@@ -2,7 +2,7 @@ import type { SimpleItem } from '../layout/figure.js';
 import { COLOURS, type ColourName, lookName, lookOf } from '../layout/looks.js';
 import { decimal } from '../layout/plane.js';
 
-/** The colours of a picture; `auto`: as the screen of its reader. */
+/** A colour theme; `auto` follows the reader's system theme. */
 export type PictureTheme = 'light' | 'dark' | 'auto';
 
 const TAGS = { line: 'path', cross: 'path', dot: 'circle', box: 'rect', text: 'text' };

@@ -15,16 +15,16 @@ import { labelParts, scriptWidth } from '../model/label.js';
 import { type PictureTheme, pageLook, style } from './svg-style.js';
 
 export interface SvgOptions {
-  /** How much larger than one unit per 96 dpi pixel; default 1. */
+  /** The scale factor (default 1, at which one unit is one pixel at 96 dpi). */
   readonly scale?: number | undefined;
   /** Default: light. */
   readonly theme?: PictureTheme | undefined;
 }
 
 /**
- * A figure as an SVG document that needs no other file, with a title and a description. Equal
- * groups are written once and used again, because a chain shows the same few rounds again and
- * again. An id is the fingerprint of its content, so that several documents can stand on one page.
+ * Renders a figure as a self-contained SVG document with a title and a description. Identical
+ * groups are defined once and reused, because a chain repeats the same few rounds. Ids are content
+ * hashes, so several documents can share a page.
  */
 export function svg(figure: Figure, { scale = 1, theme = 'light' }: SvgOptions = {}): string {
   const id = fingerprint(figure.title + figure.description);

@@ -58,7 +58,7 @@ const SPECIAL: Readonly<Record<string, string>> = {
   '≠': '$\\ne$',
 };
 
-/** Other characters stand as they are, as the nearest that every document can show, or as codes. */
+/** Other characters are kept, replaced by the closest portable one, or written as code points. */
 function escapeTex(text: string): string {
   return text.normalize('NFC').replace(/[^A-Za-z0-9 .,:;!?()[\]*+/=@]/gu, (character) => {
     if (SPECIAL[character] !== undefined) return SPECIAL[character];

@@ -11,7 +11,7 @@ export interface TextBlock {
   readonly canvas: Canvas;
   readonly width: number;
   readonly height: number;
-  /** The line at which a relation stands beside it. */
+  /** The line on which a relation symbol is printed. */
   readonly middle: number;
 }
 
@@ -140,7 +140,7 @@ export class TextDiagram {
     const [x, target] = [this.#lanes.x(arrow.from), this.#targetX(arrow)];
     const [from, to] = [this.#y(arrow.from.row), this.#y(arrow.to.row)];
     const isDown = to > from;
-    // In a run without rounds, another event can stand at the end of an unreceived message.
+    // In a run without rounds, another event can occupy the end of an unreceived message.
     const isBeside = fate !== 'received' && arrow.to.side === 'middle';
     const end = isBeside ? to + (isDown ? -1 : 1) : to;
     this.#canvas.put(x, from, glyphs.send);
@@ -174,7 +174,7 @@ function nameOf(row: Row, glyphs: Glyphs): string {
   return `${glyphs.text(rowName(row))}${row.omits === undefined ? '' : markOf(row.omits, glyphs)}`;
 }
 
-/** What stands beside a change, or beside what spreads or hides it. */
+/** The marker for a change, or for whatever spreads or hides it. */
 function markOf(
   { changed, hides, tells }: Pick<Mark, 'changed' | 'hides'> & Pick<Arrow, 'tells'>,
   glyphs: Glyphs,

@@ -18,11 +18,11 @@ import { ASCII, type Glyphs, UNICODE } from './glyphs.js';
 import { type TextBlock, TextDiagram } from './text-diagram.js';
 
 export interface TextOptions {
-  /** The columns of the terminal; default 80. */
+  /** The maximum width in columns (default 80). */
   readonly width?: number | undefined;
-  /** Only ASCII characters; default false. */
+  /** Whether to use only ASCII characters (default false). */
   readonly ascii?: boolean | undefined;
-  /** Say what the signs mean; default true. */
+  /** Whether to print a legend (default true). */
   readonly legend?: boolean | undefined;
 }
 
@@ -32,10 +32,7 @@ const GAP = 2;
 /** The name of a diagram may be at least this wide, even if the diagram is not. */
 const NARROWEST_NAME = 16;
 
-/**
- * A picture in characters, for a terminal or a comment in a program. Below it stands what its signs
- * mean, and what it leaves out.
- */
+/** Renders a picture as plain text, followed by its legend and notes. */
 export function text(picture: Picture, options: TextOptions = {}): string {
   const { width = 80, ascii = false } = options;
   const glyphs = ascii ? ASCII : UNICODE;
@@ -150,7 +147,7 @@ function hasChange({ rows, arrows, marks }: Diagram): boolean {
 /** Deeper levels would not fit on a line. */
 const DEPTH = 10;
 
-/** The lemmas of a chain as an indented list, with the number of links of each. */
+/** Renders a chain's lemmas as an indented list, with the number of links in each. */
 export function textOutline(
   outline: ChainOutline,
   { width = 80, ascii = false }: TextOptions = {},

@@ -5,22 +5,20 @@ import type { PictureTheme } from './svg-style.js';
 import { tex } from './tex.js';
 
 export interface TikzOptions {
-  /**
-   * A whole document, with one page as large as the picture; default false: only a `tikzpicture`.
-   */
+  /** Whether to write a complete, cropped document instead of a `tikzpicture` (default false). */
   readonly standalone?: boolean | undefined;
-  /** How much larger; default 1, where one unit is 0.75 pt. */
+  /** The scale factor (default 1, at which one unit is 0.75 pt). */
   readonly scale?: number | undefined;
-  /** A length of TeX, as in `0.8\textwidth`: a picture that is wider is made smaller. */
+  /** The maximum width as a TeX length, such as `0.8\textwidth`. Wider figures are scaled down. */
   readonly within?: string | undefined;
-  /** Default, and for `auto`: light. A dark picture brings its own background. */
+  /** Defaults to light, as does `auto`. A dark figure includes its own background. */
   readonly theme?: PictureTheme | undefined;
 }
 
 /** TeX points per unit. */
 export const UNIT = 0.75;
 
-/** A figure as TikZ. The names of executions and processes are set as mathematics. */
+/** Renders a figure as TikZ, typesetting execution and process names as mathematics. */
 export function tikz(
   figure: Figure,
   { standalone = false, scale = 1, within, theme }: TikzOptions = {},

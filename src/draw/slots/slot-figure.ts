@@ -34,7 +34,7 @@ export function slotFrames(
       `cannot fit a table of ${grouped(cells)} cells on a slide: the limit is ${MAX_SLIDE_CELLS}`,
       'use --format svg or --format pdf',
     );
-  // The tables are much alike, so the last one is enough to choose the width.
+  // The tables have similar widths, so it is enough to measure the last one.
   const sample = { ...tables, tables: tables.tables.slice(-1) };
   let best = { width, scale: 0 };
   for (let wider = 1; best.scale < 1 / wider; wider *= 1.15) {

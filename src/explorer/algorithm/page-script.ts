@@ -8,8 +8,8 @@ import { AlgorithmPage } from './algorithm-page.js';
 import { type AlgorithmSubject, hashOf, placeAt, readRun } from './place.js';
 
 /*
- * The script of an algorithm's page. If the proof refutes the algorithm, the file also has the page
- * of the chain, whose script is started for every address but those of a run.
+ * The script of an algorithm's page. If the proof refutes the algorithm, the file also contains the
+ * chain page, whose script handles every URL that does not name an execution.
  */
 
 /** Put in by the build. */

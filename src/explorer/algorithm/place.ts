@@ -38,7 +38,7 @@ export function hashOf({ execution, round, coin }: RunPlace): string {
   return `#run=${run}&round=${round}${coin === undefined ? '' : `&coin=${coin}`}`;
 }
 
-/** The place of an address, or why its execution is not one of the model. */
+/** Parses a URL fragment into a place, or returns why its execution is invalid. */
 export function placeAt(hash: string, model: Model): RunPlace | string {
   const fields = new URLSearchParams(hash.slice(1));
   const execution = readRun(fields.get('run') ?? '', model);

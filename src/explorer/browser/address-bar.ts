@@ -1,19 +1,16 @@
-/** Browsers refuse to change the address more often; in milliseconds. */
+/** The minimum time between URL updates in milliseconds, because browsers rate-limit them. */
 const PAUSE = 150;
 
 /** How the reader came to a place: `write` is a step on, `push` a jump, which Back undoes. */
 export type Movement = 'write' | 'push';
 
-/**
- * The part of the browser's address from `#` on. It always leads back to where the reader is, also
- * in another copy of the page.
- */
+/** The URL fragment. It records the reader's position and works in any copy of the page. */
 export class AddressBar {
   #timer: number | undefined;
   #written = location.hash;
   #latest = location.hash;
 
-  /** `current` translates the addresses of earlier releases. */
+  /** `current` translates fragments from earlier releases. */
   constructor(readonly current = (hash: string): string => hash) {}
 
   read(): string {
@@ -42,7 +39,7 @@ export class AddressBar {
     history.replaceState(null, '', this.#written);
   }
 
-  /** Calls `show` now, after Back and Forward, and when the reader types or chooses an address. */
+  /** Calls `show` now, and again whenever the reader navigates. */
   follow(show: () => void): void {
     // In the frame of a playground that was opened as a file, the browser refuses to follow links.
     document.addEventListener('click', (event) => {

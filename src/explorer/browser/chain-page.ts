@@ -35,7 +35,7 @@ export class ChainPage implements Mode, ChainContext {
   readonly #tabs: Tabs;
   readonly #linkView = new LinkView();
   readonly #linkTitle = h('h2', { class: 'link-title' });
-  /** Where the reason stands below the pictures, its gist stands above them. */
+  /** A summary above the diagrams, for layouts that put the explanation below them. */
   readonly #gist = h('p', { class: 'gist' });
   readonly #announcement = h('p', { class: 'hidden', role: 'status' });
   /** Chooses the process whose view is lit. */
@@ -88,7 +88,7 @@ export class ChainPage implements Mode, ChainContext {
     return this.#address.link;
   }
 
-  /** An address without a link leaves the link as it is. */
+  /** A URL without a link number keeps the current link. */
   follow(): void {
     document.title = this.#title;
     const { link = this.link, process, tab } = parseAddress(this.addressBar.read());
@@ -157,7 +157,7 @@ export class ChainPage implements Mode, ChainContext {
     );
   }
 
-  /** Shows the place of an address, or the nearest one that exists. */
+  /** Shows the requested position, or the nearest one that exists. */
   #show(asked: PageAddress): void {
     const link = clamp(asked.link, this.#links.range);
     const process = (asked.process ?? 0) < this.chain.model.n ? asked.process : undefined;

@@ -63,8 +63,8 @@ export function set(element: Element, name: string, value: Value): void {
 }
 
 /**
- * Replaces the content of an element. What stands there already stays, and keeps the focus; the
- * browser need not lay it out again.
+ * Replaces an element's content. Children that are already in place are kept, so they retain focus
+ * and need no new layout.
  */
 export function fill(element: Element, ...children: readonly Child[]): void {
   const wanted = nodes(children);

@@ -84,7 +84,7 @@ export class EditPage implements Mode {
   /** A chain that is rejected opens at its fault. */
   #open(subject: GivenChain, link: bigint | undefined): void {
     const place = subject.verdict.kind === 'accepted' ? `#link=${link ?? ''}` : '';
-    // The page beside the editor has no address of its own.
+    // The page next to the editor does not update the URL.
     this.#page = new ChainPage(subject, { read: () => place, write() {}, push() {} });
     set(this.#result, 'data-old', undefined);
     fill(this.#result, this.#page.element);

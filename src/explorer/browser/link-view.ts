@@ -21,7 +21,7 @@ import { legendItem, legendList, panelElements } from './drawing.js';
 import type { Panel, ShownLink } from './panel.js';
 import { Minimap, ZoomControls } from './zoom-controls.js';
 
-/** A longer name of an execution stands only in the reason. */
+/** Longer execution names appear only in the explanation. */
 export const LONGEST_NAME = 24;
 
 /** The height of the legend below the diagrams, and that of the notes, in pixels. */

@@ -186,7 +186,7 @@ function idOf(line: TreeLine): string {
   return line.kind === 'part' ? line.key : `${line.key} ${line.kind} ${line.position}`;
 }
 
-/** Does what can wait once the browser has shown the next frame, with all that changes now. */
+/** Defers work until the browser has painted the next frame. */
 function afterFrame(act: () => void): void {
   window.requestAnimationFrame(() => window.setTimeout(act));
 }

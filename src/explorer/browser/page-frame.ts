@@ -16,7 +16,7 @@ export function openPage(): PageSubject {
 /** A part of the page that fills the window, like the lesson and the proof. */
 export interface Mode {
   readonly element: HTMLElement;
-  /** Shows what the address of the page asks for. */
+  /** Shows whatever the URL selects. */
   readonly follow: () => void;
 }
 

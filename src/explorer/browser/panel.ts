@@ -10,7 +10,7 @@ import { arrowKeys, onKeys } from './keys.js';
 
 /** One tab of the page of a chain, and what it shows of the current link. */
 export interface Panel {
-  /** Stands in the address of the page. */
+  /** The tab's name in the URL. */
   readonly name: string;
   /** Stands on the tab. */
   readonly title: string;
@@ -18,7 +18,7 @@ export interface Panel {
   /** Whether the panel lights the view of one process, which the reader then can choose. */
   readonly hasViewer: boolean;
   show(link: ShownLink): void;
-  /** The picture to save, as it is shown. Left out: both executions. */
+  /** The figure to download. Defaults to both executions. */
   figure?(): Figure;
 }
 

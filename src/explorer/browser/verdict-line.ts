@@ -14,7 +14,7 @@ const AFTER_FIRST_PICTURE = 400;
 export function verdictLine(subject: ChainSubject): HTMLElement {
   if (rejectionOf(subject))
     return h('div', { class: 'verdict', 'data-tone': 'bad' }, verdictOf(subject));
-  // The text stands there from the start, so that the page does not move when the check begins.
+  // The text is present from the start, so that the layout does not shift when the check begins.
   const check = h('p', { class: 'check', role: 'status' }, 'Checking …');
   const line = h('div', { class: 'verdict', 'data-tone': 'good' }, verdictOf(subject), check);
   const show = (progress: CheckProgress): void => {

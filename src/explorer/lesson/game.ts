@@ -136,7 +136,7 @@ export class LessonProgress {
     return this.#actions.get(name)?.match(/\w+/g) ?? [];
   }
 
-  /** A puzzle that continues this scene begins anew. */
+  /** Resets any puzzle that continues this scene. */
   keep(scene: Scene, actions: readonly string[]): void {
     this.#actions.set(scene.name, actions.join('-'));
     for (const other of SCENES)

@@ -8,11 +8,11 @@ import type { Comparison } from '../../lower-bound/link/comparison.js';
 export type Scene = Puzzle | Ride;
 
 interface SceneWords {
-  /** Stands in the address. */
+  /** The scene's name in the URL. */
   readonly name: string;
   readonly title: string;
   readonly task: string;
-  /** The text behind "More". */
+  /** The text that the "More" button reveals. */
   readonly more: string;
 }
 
@@ -34,10 +34,10 @@ export interface Puzzle extends SceneWords {
   readonly columns?: number;
   /** True if a step needs no witness. */
   readonly isFree?: boolean;
-  /** True if the reader is asked to mend a step that all notice, not to take it back. */
+  /** True if the reader must repair a move that everyone notices, instead of undoing it. */
   readonly insists?: boolean;
   readonly handles: (play: Play) => readonly Handle[];
-  /** The small steps that one touch stands for; `given` solves the puzzle before. */
+  /** Expands one tap into several moves; `given` is the solution to the previous puzzle. */
   readonly shortcut?: (move: Handle, given: readonly Handle[]) => readonly Handle[];
   readonly reply: (play: Play, move: Handle) => SceneReply;
   /** The answer to a move that takes one failure too many. */

@@ -7,8 +7,8 @@ import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { SlotHistory, SlotStep } from '../../report/replication/slot-grid.js';
 
 /**
- * What a page is about. The page holds it as plain JSON, so long numbers are their decimal digits,
- * and executions stand in their notation.
+ * What a page shows. It is embedded as plain JSON, so big integers are decimal strings and
+ * executions are written in their notation.
  */
 export type PageSubject = ChainSubject | AnnotatedRun | RingSubject;
 
@@ -108,7 +108,7 @@ export interface SteppedSubject {
   readonly steps: readonly { readonly words: string }[];
 }
 
-/** A proof about liars. Step 0 shows all doubles, and step i window i. */
+/** A Byzantine proof. Step 0 shows all doubles, and step i shows window i. */
 export interface RingSubject extends SteppedSubject {
   readonly kind: 'ring';
   readonly ring: Ring;
@@ -119,9 +119,9 @@ export interface AnnotatedRun extends SteppedSubject {
   readonly run: Run;
   readonly steps: readonly RunStep[];
   readonly remarks: readonly string[];
-  /** What pictures call the processes. Left out: p0, p1 … */
+  /** The process names in diagrams. Defaults to p0, p1 … */
   readonly names?: readonly string[] | undefined;
-  /** For the table of a replicated log. Left out: the words of Multi-Paxos. */
+  /** The labels for a replicated log's table. Defaults to Multi-Paxos terms. */
   readonly slotWords?: SlotHistory['words'] | undefined;
 }
 

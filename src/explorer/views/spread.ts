@@ -23,7 +23,7 @@ function isInformed({ standings }: Comparison, process: number, round: number): 
   return difference !== undefined && difference.round <= round;
 }
 
-/** How a difference spreads until the end of a round (theory: D_k). Later rounds are empty. */
+/** How far a difference has spread by the end of a round. Later rounds are empty. */
 export function spreadDiagram(comparison: Comparison, round: number, viewport: Viewport): Diagram {
   const { model, second } = comparison;
   const marks = marksOf(comparison);
@@ -120,8 +120,8 @@ export interface Leak {
 }
 
 /**
- * What would happen to a link if its change could spread, until no process sees the same any more.
- * Undefined if the change does not spread in either way, or if it does so already.
+ * What would happen to a link if its change could spread to every process. Undefined if the change
+ * cannot spread in either way, or already does.
  */
 export function leakOf({ model, first, second, witnesses }: Comparison): Leak | undefined {
   if (witnesses.length === 0) return undefined;

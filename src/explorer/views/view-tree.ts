@@ -2,9 +2,9 @@ import type { Comparison } from '../../lower-bound/link/comparison.js';
 import { viewRows } from './view-table.js';
 
 /**
- * What a process has seen by the end of a round, as a tree (theory: view(p,k) is view(p,k−1) and
- * the views (q,k−1) of all q that p hears). Both executions have the same tree; `side` says in
- * which of them a part exists.
+ * A process's view at the end of a round, as a tree: view(p,k) consists of view(p,k−1) and
+ * view(q,k−1) for every q that p hears from. Both executions share one tree, and `side` says which
+ * of them contains each part.
  */
 export interface ViewNode {
   readonly process: number;
@@ -15,7 +15,7 @@ export interface ViewNode {
   readonly differs: boolean;
   /** The inputs in the first and in the second execution; only at round 0. */
   readonly inputs: readonly [number, number] | undefined;
-  /** First the process itself, one round earlier, and then all that it hears. */
+  /** The process itself one round earlier, followed by the processes it hears from. */
   readonly parts: readonly ViewNode[];
   /** Whether parts are left out because the tree would be too large. */
   readonly isFolded: boolean;

@@ -38,8 +38,8 @@ export interface ChainPictureOptions extends PictureOptions {
 }
 
 /**
- * Longer names, such as paths through the lemmas, stand below the picture. The number of the
- * execution takes their place.
+ * Longer names, such as lemma paths, move below the diagram and are replaced by the execution's
+ * number.
  */
 const LONGEST_NAME = 20;
 
@@ -95,7 +95,7 @@ export function endsPicture(
   return { ...strip(shown, { ...options, remarks: ends.flatMap(longName) }), title, caption };
 }
 
-/** The captions do not repeat the names, which stand above the diagrams. */
+/** The captions omit the names, which already appear above the diagrams. */
 function linksOf({ model, steps }: Excerpt, options: PictureOptions): readonly Picture[] {
   return steps.slice(1).map((step, i) => {
     const it = linkOf({ model, steps: [steps[i]!, step] }, options);

@@ -2,9 +2,7 @@ import type { Ring } from '../../draw/layout/ring.js';
 import type { Diagram, Row } from '../../draw/model/diagram.js';
 import type { Picture, PictureCell } from '../../draw/model/picture.js';
 
-/**
- * Other names for processes, p0 first, and for values, 0 first. What is left out keeps its name.
- */
+/** Custom names for processes (from p0) and values (from 0). The rest keep their defaults. */
 export interface Naming {
   readonly processes?: readonly string[] | undefined;
   readonly values?: readonly string[] | undefined;
@@ -24,14 +22,14 @@ function valueName({ values }: Naming, value: string): string {
   return (/^\d$/.test(value) ? values?.[Number(value)] : undefined) ?? value;
 }
 
-/** A text in which processes are called p0, p1 …, with their other names. */
+/** Replaces p0, p1 … in a text with their custom names. */
 export function renameProcesses(text: string, naming: Naming): string {
   return text.replace(/(?<![\p{L}\p{N}])p(\d{1,4})(?![\p{L}\p{N}])/gu, (_, process) =>
     processName(naming, Number(process)),
   );
 }
 
-/** A picture with other names, also in the words around it. */
+/** Applies custom names to a picture, including its title, caption and notes. */
 export function renamePicture(picture: Picture, naming: Naming): Picture {
   const renamed = (text: string) => renameProcesses(text, naming);
   return {

@@ -25,19 +25,19 @@ export const PICTURE_FORMATS = ['text', 'ascii', ...FIGURE_FORMATS, 'mermaid'] a
 export type PictureFormat = (typeof PICTURE_FORMATS)[number];
 
 /**
- * How to write a picture. A PNG or a PDF is made from an SVG document, which is what it is here.
- * `width` is the greatest width after scaling; by default TikZ fits a text column.
+ * Rendering options. PNG and PDF are rendered as SVG here and converted later. `width` is the
+ * maximum width after scaling; by default TikZ fits a text column.
  */
 export interface Rendering {
   readonly format: PictureFormat;
   readonly width?: PictureWidth | undefined;
   readonly scale?: number | undefined;
   readonly standalone?: boolean | undefined;
-  /** Default: light. TeX cannot ask the screen, so there `auto` is light. */
+  /** Defaults to light. In TeX, `auto` also means light. */
   readonly theme?: PictureTheme | undefined;
   readonly legend?: SheetOptions['legend'];
   readonly naming?: Naming | undefined;
-  /** The greatest height of TikZ, in points; default: a page. */
+  /** The maximum height of TikZ output in points. Defaults to one page. */
   readonly height?: number | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The greatest width of a picture. A plain number counts characters in a text, else pixels at 96
- * dpi. TeX knows the length of a `tex` width, such as `0.8\textwidth`.
+ * The maximum width of a diagram. A bare number means columns for text, and otherwise pixels at 96
+ * dpi. A `tex` width, such as `0.8\textwidth`, is resolved by TeX.
  */
 export type PictureWidth =
   | { readonly kind: 'plain'; readonly value: number }
@@ -18,7 +18,7 @@ const POINTS: Readonly<Record<string, number>> = {
   in: INCH,
 };
 
-/** The width that a text such as `560`, `12cm`, `307pt` or `\textwidth` means, if it means one. */
+/** Parses a width such as `560`, `12cm`, `307pt` or `\textwidth`. */
 export function parseWidth(text: string): PictureWidth | undefined {
   if (/^(\d?(\.\d{1,4})?)?\\(text|line|column)width$/.test(text))
     return { kind: 'tex', length: text };

@@ -6,9 +6,10 @@ import { plural } from '../../text/count.js';
 import { processNames, processRanges } from '../../text/list.js';
 
 /**
- * A proof about liars as a ring. Doubles that hear the same and are in the same windows are one
- * node, so the textbook's proof is a hexagon for any n. Undefined if it is too large to draw.
- * @param isAccepted only then the notes say what is decided
+ * Draws a Byzantine proof as a ring. Doubles that hear from the same doubles and share the same
+ * windows form one node, so the textbook proof is a hexagon for any n. Returns undefined if the
+ * ring is too large to draw.
+ * @param isAccepted whether the notes may say what is decided
  */
 export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring | undefined {
   const { n, f, doubles, windows } = proof;

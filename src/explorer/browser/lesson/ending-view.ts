@@ -50,7 +50,7 @@ function origin(progress: LessonProgress, isShared: boolean): string {
     : 'The textbook proof';
 }
 
-/** A browser may refuse the clipboard, so the address is shown, too. */
+/** A browser may deny clipboard access, so the URL is also shown. */
 async function copy(hash: string, note: HTMLElement): Promise<void> {
   const address = location.href.split('#')[0] + hash;
   try {

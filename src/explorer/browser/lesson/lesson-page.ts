@@ -26,7 +26,7 @@ export class LessonPage implements Mode, LessonStage {
   readonly #footer = h('footer', { class: 'row' });
   readonly #next = textButton('', () => this.#leave());
   #progress = new LessonProgress(stored());
-  /** The proof in the address. It leaves the reader's own progress alone. */
+  /** The proof shared in the URL, kept separate from the reader's own progress. */
   #shared: LessonProgress | undefined;
   #scene = SCENES[0]!;
   #view: SceneView | undefined;

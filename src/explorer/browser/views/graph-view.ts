@@ -116,8 +116,8 @@ const SWEEPS = 6;
 const DOT = 5;
 
 /**
- * A column for each distance from α^0, which is on the left. A view stands amid its nodes. Each
- * column is sorted by the height of its nodes' views, a few times, so that few lines cross.
+ * Lays out one column per distance from α^0, with each view centred among its nodes. To reduce
+ * crossings, each column is repeatedly sorted by the height of its nodes' views.
  */
 function layOutGraph(graph: ExecutionGraph): GraphLayout {
   const { distances } = graph;

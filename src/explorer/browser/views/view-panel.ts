@@ -191,10 +191,7 @@ function tableRow(
 /** A tree with more leaves than this does not fit on the screen. */
 const MOST_LEAVES = 18;
 
-/**
- * The views of a process in both executions as trees beside each other. The same part stands at the
- * same height in both.
- */
+/** A process's views in both executions as two trees, with matching nodes at the same height. */
 function viewTrees(comparison: Comparison, process: number): Child {
   const tree = viewTree(comparison, process, MOST_LEAVES);
   // Among many processes not even the first branches fit.

@@ -65,8 +65,8 @@ export const breakIt: Puzzle = {
   name: 'break',
   title: 'A real algorithm, two rounds',
   task:
-    'No witnesses this time. A process that learns of a 0 forwards it and decides 0; the rest ' +
-    'decide 1. Use two crashes to make two correct processes disagree.',
+    'Forget witnesses. Processes that learn of a 0 forward it and decide 0; the rest ' +
+    'decide 1. Use two crashes to make correct processes disagree.',
   more:
     'This is FloodSet: each process broadcasts every value it knows and finally decides the ' +
     'smallest. Here it stops after two rounds, so your chain shows that it must fail. Orange ' +

@@ -8,8 +8,8 @@ export const generals: Puzzle = {
   name: 'generals',
   title: 'Bonus: two generals',
   task:
-    'Two generals must agree to wait (0) or attack (1). One message per round may be lost. ' +
-    'Make both inputs 1 with nothing lost. Every link needs a witness.',
+    'Two generals must agree to wait (0) or attack (1). Each round may lose one message. ' +
+    'Make both inputs 1, with nothing lost. Links need witnesses.',
   more:
     'Crashes run out, but here a message can be lost in every round. So the trick works for ' +
     'any number of rounds, and the generals can never be sure of agreeing.',

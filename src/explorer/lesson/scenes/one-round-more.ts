@@ -26,8 +26,8 @@ export const thirdRound: Puzzle = {
   name: 'third-round',
   title: 'A third round',
   task:
-    'There are now three rounds, but still two crashes. Before p3 can miss p0’s round-1 ' +
-    'message, it must be silent in round 2. Drop one of its round-2 messages.',
+    'Now try three rounds with two crashes. Before p3 can miss p0’s round-1 message, it must ' +
+    'go silent. Drop one of its round-2 messages.',
   more:
     'Each crash hides a change for one round, so f crashes hide it for only f rounds. ' +
     'This shows that your chain breaks, but not yet that every chain does.',
