@@ -125,7 +125,7 @@ export const firstValue: Puzzle = {
   handles: () => [input(0), ...MESSAGES],
   reply({ run, comparison, isBroken, moves }) {
     if (isBroken)
-      return `${newsOf(comparison)} Everyone notices, so this move is undone. Drop a message first.`;
+      return `${newsOf(comparison)} Everyone notices, so this move is undone. Drop a message.`;
     if (run.inputs[0] === 0)
       return `${stillZero(comparison)} Can you change p0’s input now without everyone noticing?`;
     return failureCount(run) > 0

@@ -14,8 +14,8 @@ export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
   task:
-    'This is the heart of the proof. Two of the four processes may crash. Your goal is to drop ' +
-    'p0’s round-1 message to p3. What must happen first?',
+    'Here is the key idea. Two of the four processes may crash. Try to drop p0’s round-1 ' +
+    'message to p3. What must happen first?',
   more:
     'A last-round message can be dropped safely, because its receiver has no time to tell ' +
     'anyone. To drop an earlier message, first silence its receiver. This takes four ' +
