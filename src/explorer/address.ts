@@ -1,25 +1,24 @@
 /**
- * The mode of the page that an address leads to. An address begins with the name of the mode, as
- * in `#lesson=trick`; without one it leads into the proof, and an empty address to the first mode.
+ * The mode that a URL fragment selects. A fragment starts with the mode's name, as in
+ * `#lesson=trick`, and an empty one selects `start`. Anything else selects the proof.
  */
-export function modeOf(hash: string, modes: readonly string[]): string {
-  const [name] = new URLSearchParams(hash.replace(/^#/, '')).keys();
-  if (name === undefined) return modes[0]!;
+export function modeOf(hash: string, modes: readonly string[], start = 'proof'): string {
+  const [name = start] = new URLSearchParams(hash.replace(/^#/, '')).keys();
   return modes.includes(name) ? name : 'proof';
 }
 
 /**
  * Where the reader of the proof is: the number of a link, the process whose view is shown (left
- * out: the witness), and the tab. It stands in the address of the page, after `#`.
+ * out: the witness), and the tab. It is stored in the URL fragment.
  */
 export interface PageAddress {
   readonly link: bigint;
   readonly process?: number | undefined;
-  /** Left out: both executions. */
+  /** Defaults to the tab with both executions. */
   readonly tab?: string | undefined;
 }
 
-/** The part of an address from `#` on, as in `#link=77&process=p3&tab=process`. */
+/** The URL fragment, such as `#link=77&process=p3&tab=process`. */
 export function formatAddress({ link, process, tab }: PageAddress): string {
   const parts = [
     `link=${link}`,
@@ -59,8 +58,8 @@ const SUCCESSORS = new Map([
 ]);
 
 /**
- * Where `#tour=…` and `#try=…` lead today; other addresses stay. `caught` is the address at which
- * the algorithm of the page fails.
+ * Redirects the old `#tour=…` and `#try=…` fragments, and leaves others unchanged. `caught` is the
+ * fragment that shows where the page's algorithm fails.
  */
 export function currentAddress(hash: string, caught: string | undefined): string {
   const [, mode, name = '', rest] = /^#(tour|try)(?:=([^&]*))?(&.*)?$/.exec(hash) ?? [];

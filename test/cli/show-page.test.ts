@@ -26,6 +26,15 @@ test('explore alone writes the lesson and names the file, even if no browser sta
   expect(readFileSync(path, 'utf8')).toContain('"n":4,"f":2');
 });
 
+test('at a terminal, the page of a proof goes to a file too', async () => {
+  const { exit, stdout } = await sameview('explore -n 3 -f 1', {
+    stdoutIsTerminal: true,
+    env: { BROWSER: 'none' },
+  });
+  expect([exit, stdout]).toEqual([0, expect.stringContaining(resolve('sameview.html'))]);
+  expect(readFileSync('sameview.html', 'utf8')).toContain('"n":3,"f":1');
+});
+
 posixTest('the browser gets the path of the page', async () => {
   writeFileSync('browser', '#!/bin/sh\nprintf %s "$1" > opened\n', { mode: 0o755 });
   await sameview('explore', { stdoutIsTerminal: true, env: { BROWSER: './browser' } });

@@ -22,7 +22,8 @@ export async function writeAnswer(
   notes: readonly object[] = [],
   sources = new Sources(host.files),
 ): Promise<void> {
-  const { answer, form } = answered;
+  const { answer } = answered;
+  const form = withPageFile(answered.form, host);
   const { output = '-', reporter = 'human' } = form;
   const content =
     reporter === 'human'
@@ -38,6 +39,12 @@ export async function writeAnswer(
     answer.error?.({ ...screen, style }),
   );
   if (error !== undefined) await writeContent(host, host.stderr, error);
+}
+
+/** A terminal cannot show a page, so one that is meant to be opened goes to a file. */
+function withPageFile(form: Form, { stdout }: CommandHost): Form {
+  const needsFile = form.afterWriting === 'open' && form.output === '-' && stdout.isTerminal;
+  return needsFile ? { ...form, output: 'sameview.html' } : form;
 }
 
 async function reportOf(

@@ -18,11 +18,11 @@ import { ASCII, type Glyphs, UNICODE } from './glyphs.js';
 import { type TextBlock, TextDiagram } from './text-diagram.js';
 
 export interface TextOptions {
-  /** The columns of the terminal; default 80. */
+  /** The maximum width in columns (default 80). */
   readonly width?: number | undefined;
-  /** Only ASCII characters; default false. */
+  /** Whether to use only ASCII characters (default false). */
   readonly ascii?: boolean | undefined;
-  /** Say what the signs mean; default true. */
+  /** Whether to print a legend (default true). */
   readonly legend?: boolean | undefined;
 }
 
@@ -32,10 +32,7 @@ const GAP = 2;
 /** The name of a diagram may be at least this wide, even if the diagram is not. */
 const NARROWEST_NAME = 16;
 
-/**
- * A picture in characters, for a terminal or a comment in a program. Below it stands what its signs
- * mean, and what it leaves out.
- */
+/** Renders a picture as plain text, followed by its legend and notes. */
 export function text(picture: Picture, options: TextOptions = {}): string {
   const { width = 80, ascii = false } = options;
   const glyphs = ascii ? ASCII : UNICODE;
@@ -126,7 +123,7 @@ function legend({ cells }: Picture, glyphs: Glyphs): readonly string[] {
     ...(marks.some((it) => it.kind === 'crash') ? [`${glyphs.crash} crash`] : []),
     ...(diagrams.some(hasChange) ? [`${glyphs.changed} changed`] : []),
     ...(signs.some((it) => it.hides && !it.changed) ? [`${glyphs.hides} keeps it hidden`] : []),
-    ...(arrows.some((it) => it.tells && !it.changed) ? [`${glyphs.tells} tells of it`] : []),
+    ...(arrows.some((it) => it.tells && !it.changed) ? [`${glyphs.tells} passes it on`] : []),
     ...litMeaning(diagrams, glyphs),
   ];
 }
@@ -150,7 +147,7 @@ function hasChange({ rows, arrows, marks }: Diagram): boolean {
 /** Deeper levels would not fit on a line. */
 const DEPTH = 10;
 
-/** The lemmas of a chain as an indented list, with the number of links of each. */
+/** Renders a chain's lemmas as an indented list, with the number of links in each. */
 export function textOutline(
   outline: ChainOutline,
   { width = 80, ascii = false }: TextOptions = {},
@@ -190,8 +187,8 @@ export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): strin
     .filter(({ from, to, isMutual }) => !isMutual || ![1, size - 1].includes(to - from))
     .map(({ from, to, isMutual }) =>
       isMutual
-        ? `${names[from]} and ${names[to]} hear each other`
-        : `${names[to]} hears ${names[from]}`,
+        ? `${names[from]} and ${names[to]} hear from each other`
+        : `${names[to]} hears from ${names[from]}`,
     );
   const all = [
     ...ring.windows.flatMap(({ title, note, members }) => [
@@ -203,7 +200,7 @@ export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): strin
       glyphs.text(note),
       '',
     ]),
-    '[ ] correct in this window   ── hear each other',
+    '[ ] correct in this window   ── hear from each other',
     ...others,
   ];
   return `${all.map(glyphs.line).join('\n')}\n`;

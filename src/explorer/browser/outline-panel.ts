@@ -87,7 +87,7 @@ export class OutlinePanel {
     });
     if (line.kind === 'part') this.#fillPart(item, line);
     else {
-      const words = line.kind === 'more' ? 'more' : 'levels between';
+      const words = line.kind === 'more' ? 'more' : 'more levels';
       fill(item, h('span', { class: 'twist' }, '⋯'), `${line.count} ${words}`);
     }
     return item;
@@ -186,7 +186,7 @@ function idOf(line: TreeLine): string {
   return line.kind === 'part' ? line.key : `${line.key} ${line.kind} ${line.position}`;
 }
 
-/** Does what can wait once the browser has shown the next frame, with all that changes now. */
+/** Defers work until the browser has painted the next frame. */
 function afterFrame(act: () => void): void {
   window.requestAnimationFrame(() => window.setTimeout(act));
 }

@@ -16,7 +16,7 @@ export function openPage(): PageSubject {
 /** A part of the page that fills the window, like the lesson and the proof. */
 export interface Mode {
   readonly element: HTMLElement;
-  /** Shows what the address of the page asks for. */
+  /** Shows whatever the URL selects. */
   readonly follow: () => void;
 }
 
@@ -44,7 +44,7 @@ export function header({ title, verdict, facts, help, picture, hasLesson }: Head
     ...(hasEditor() ? [modeLink('edit', 'Edit')] : []),
     ...(hasLesson ? [modeLink('lesson', 'Lesson')] : []),
     downloadMenu(picture),
-    button('Words', 'Words: the glossary (g)', toggleGlossary),
+    button('Glossary', 'Glossary (g)', toggleGlossary),
     themeButton(),
     helpButton(help),
   ];

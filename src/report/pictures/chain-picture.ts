@@ -38,8 +38,8 @@ export interface ChainPictureOptions extends PictureOptions {
 }
 
 /**
- * Longer names, such as paths through the lemmas, stand below the picture. The number of the
- * execution takes their place.
+ * Longer names, such as lemma paths, move below the diagram and are replaced by the execution's
+ * number.
  */
 const LONGEST_NAME = 20;
 
@@ -91,11 +91,11 @@ export function endsPicture(
     }),
   );
   const title = shown.map(({ name }) => name).join(' ≈ ');
-  const caption = 'A chain of similar executions leads from one to the other.';
+  const caption = 'A chain of similar executions connects the two.';
   return { ...strip(shown, { ...options, remarks: ends.flatMap(longName) }), title, caption };
 }
 
-/** The captions do not repeat the names, which stand above the diagrams. */
+/** The captions omit the names, which already appear above the diagrams. */
 function linksOf({ model, steps }: Excerpt, options: PictureOptions): readonly Picture[] {
   return steps.slice(1).map((step, i) => {
     const it = linkOf({ model, steps: [steps[i]!, step] }, options);
@@ -202,8 +202,10 @@ export function linkPicture(
 }
 
 function judgement({ kind, witness }: PicturedLink['relation']): string {
-  if (witness === undefined) return 'No process that is correct in both sees the same.';
-  return kind === 'similar' ? `p${witness} sees the same.` : `p${witness} sees a difference.`;
+  if (witness === undefined) return 'No process is correct in both and has the same view.';
+  return kind === 'similar'
+    ? `p${witness} has the same view in both.`
+    : `p${witness} can distinguish the executions.`;
 }
 
 function description(execution: Execution, { n, rounds }: Model): string {

@@ -6,9 +6,10 @@ import { plural } from '../../text/count.js';
 import { processNames, processRanges } from '../../text/list.js';
 
 /**
- * A proof about liars as a ring. Doubles that hear the same and are in the same windows are one
- * node, so the textbook's proof is a hexagon for any n. Undefined if it is too large to draw.
- * @param isAccepted only then the notes say what is decided
+ * Draws a Byzantine proof as a ring. Doubles that hear from the same doubles and share the same
+ * windows form one node, so the textbook proof is a hexagon for any n. Returns undefined if the
+ * ring is too large to draw.
+ * @param isAccepted whether the notes may say what is decided
  */
 export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring | undefined {
   const { n, f, doubles, windows } = proof;
@@ -18,7 +19,7 @@ export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring |
   const nodeOf = new Map(groups.flatMap((group, node) => group.map((it) => [it, node] as const)));
   const nodesOf = (all: readonly number[]) => [...new Set(all.map((it) => nodeOf.get(it)!))];
   return {
-    title: `Consensus among n=${n} processes of which f=${f} may lie`,
+    title: `Consensus with n=${n} processes, up to f=${f} of them Byzantine`,
     nodes: groups.map((group, node) => ({
       name: processRanges(group.map((it) => doubles[it]!.process)).join(','),
       value: valueIn(proof, group[0]!),
@@ -64,11 +65,11 @@ function aroundRing({ doubles }: WindowProof, groups: readonly Doubles[]): reado
 
 function reasonOf(proof: WindowProof, index: number): string {
   const { windows } = proof;
-  if (index === 0) return 'All correct processes propose 0, so they decide 0.';
+  if (index === 0) return 'All correct processes have input 0, so they decide 0.';
   const shared = windows[index]!.filter((it) => windows[index - 1]!.includes(it));
-  const sees = `${processesIn(proof, shared)} ${plural(shared.length, 'sees', 'see')}`;
-  const end = index === windows.length - 1 ? ' But they all propose 1.' : '';
-  return `${sees} the same as in window ${index}, so the correct processes decide 0.${end}`;
+  const subject = `${processesIn(proof, shared)} ${plural(shared.length, 'has', 'have')}`;
+  const end = index === windows.length - 1 ? ' But they all have input 1.' : '';
+  return `${subject} the same view as in window ${index}, so the correct processes decide 0.${end}`;
 }
 
 function processesIn({ doubles }: WindowProof, group: Doubles): string {

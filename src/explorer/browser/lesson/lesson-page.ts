@@ -26,7 +26,7 @@ export class LessonPage implements Mode, LessonStage {
   readonly #footer = h('footer', { class: 'row' });
   readonly #next = textButton('', () => this.#leave());
   #progress = new LessonProgress(stored());
-  /** The proof in the address. It leaves the reader's own progress alone. */
+  /** The proof shared in the URL, kept separate from the reader's own progress. */
   #shared: LessonProgress | undefined;
   #scene = SCENES[0]!;
   #view: SceneView | undefined;
@@ -92,8 +92,8 @@ export class LessonPage implements Mode, LessonStage {
     if (words !== this.#sentence.textContent) fill(this.#sentence, withNames(words));
     this.#isDone = isDone;
     const onward = isDone ? 'Next' : 'Skip';
-    const anew = this.#shared ? 'Do it yourself' : 'Start again';
-    this.#next.textContent = this.#scene === ENDING ? anew : onward;
+    const restart = this.#shared ? 'Do it yourself' : 'Start again';
+    this.#next.textContent = this.#scene === ENDING ? restart : onward;
     set(this.#next, 'data-main', isDone);
     // The handle that has the focus is about to go.
     if (isDone && document.activeElement?.closest('.board')) this.#next.focus();
