@@ -3,8 +3,8 @@ import { mkdtemp, readlink, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve as resolvePath } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
+import { usageError } from '../commands/framework/command-error.js';
 import { reasonOf, unwritable } from '../commands/framework/files.js';
-import { usageError } from '../commands/framework/refusal.js';
 import { findBrowser } from './find-browser.js';
 import type { Surroundings } from './io.js';
 
@@ -150,7 +150,7 @@ interface Answer {
 
 /**
  * Gives `use` a temporary folder and removes it afterwards, even after Ctrl-C, which aborts
- * `io.signal`. @throws Refusal if the folder cannot be created
+ * `io.signal`. @throws CommandError if the folder cannot be created
  */
 async function withTemporaryFolder<T>(
   io: Surroundings,

@@ -14,6 +14,7 @@ import {
   stat,
 } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { CommandError } from '../commands/framework/command-error.js';
 import {
   type Files,
   type FolderEntry,
@@ -23,7 +24,6 @@ import {
   unreadable,
   unwritable,
 } from '../commands/framework/files.js';
-import { Refusal } from '../commands/framework/refusal.js';
 import type { Io, Surroundings } from './io.js';
 import { assertMayRun, assertMayWrite } from './scenario-guard.js';
 
@@ -201,7 +201,7 @@ async function opened(
     try {
       return await step;
     } catch (error) {
-      throw error instanceof Refusal ? error : unwritable(path, reasonOf(error));
+      throw error instanceof CommandError ? error : unwritable(path, reasonOf(error));
     }
   };
   const file: FileHandle = await attempt(open(actual, flags));
@@ -255,7 +255,7 @@ class GuardedResultFile implements ResultFile {
     return bytes;
   }
 
-  /** @throws Refusal if another command has written the file since this one began */
+  /** @throws CommandError if another command has written the file since this one began */
   async write(text: string): Promise<void> {
     const age = this.began === undefined ? 0 : Date.now() - this.began;
     await this.replace(text, (temporary) => this.#assertMine(temporary, age));

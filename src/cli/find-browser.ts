@@ -1,6 +1,6 @@
 import { accessSync, constants } from 'node:fs';
 import { posix, win32 } from 'node:path';
-import { usageError } from '../commands/framework/refusal.js';
+import { usageError } from '../commands/framework/command-error.js';
 import type { Io } from './io.js';
 
 const COMMANDS = [
@@ -17,7 +17,7 @@ const WINDOWS_PROGRAMS = [
 ];
 const MACOS_APPS = ['Google Chrome', 'Chromium', 'Microsoft Edge'];
 
-/** The path of a Chromium-based browser. @throws Refusal if none is installed */
+/** The path of a Chromium-based browser. @throws CommandError if none is installed */
 export function findBrowser(env: Io['env']): string {
   const found = browserCandidates(env, process.platform).find(isExecutable);
   if (found !== undefined) return found;

@@ -1,5 +1,5 @@
 import * as inspector from 'node:inspector';
-import { usageError } from '../commands/framework/refusal.js';
+import { usageError } from '../commands/framework/command-error.js';
 import { loadForDebugger } from '../isolation/load/load.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { COINS, withCoin } from '../refute/algorithm/coin.js';

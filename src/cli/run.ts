@@ -1,8 +1,8 @@
 import { COMMANDS } from '../commands/command-list.js';
+import type { CommandError } from '../commands/framework/command-error.js';
 import { Interrupted } from '../commands/framework/context.js';
 import { reasonOf, unreadable, unwritable } from '../commands/framework/files.js';
 import { EXIT, type Exit } from '../commands/framework/host.js';
-import type { Refusal } from '../commands/framework/refusal.js';
 import { refuse, respond } from '../commands/framework/respond.js';
 import { yieldToEventLoop } from './interrupts.js';
 import { BrokenOutput, ClosedPipe, type Io } from './io.js';
@@ -24,13 +24,13 @@ export async function run(argv: readonly string[], world: Io): Promise<Exit> {
   } catch (error) {
     if (error instanceof ClosedPipe) return EXIT.holds;
     if (error instanceof Interrupted) return EXIT.interrupted;
-    const refusal = refusalOf(error);
-    return refusal ? EXIT[(await refuse(argv, host, refusal)).outcome] : admitBug(error, io);
+    const known = commandErrorOf(error);
+    return known ? EXIT[(await refuse(argv, host, known)).outcome] : admitBug(error, io);
   }
 }
 
 /** Recognises system failures, such as a full disk or a deleted working directory. */
-function refusalOf(error: unknown): Refusal | undefined {
+function commandErrorOf(error: unknown): CommandError | undefined {
   if (error instanceof BrokenOutput) return unwritable('standard output', reasonOf(error.cause));
   const isFolderGone = error instanceof Error && 'syscall' in error && error.syscall === 'uv_cwd';
   return isFolderGone ? unreadable('the current folder', reasonOf(error)) : undefined;

@@ -1,18 +1,18 @@
 import { realpath } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { Refusal } from '../commands/framework/refusal.js';
+import { CommandError } from '../commands/framework/command-error.js';
 import { isWithin, rightsIn } from '../scenario/rights.js';
 import type { Io } from './io.js';
 
 const TRUST = 'add --trust if you trust the author of the scenario';
 
-/** @throws Refusal if a scenario runs this command, and is not trusted to run user code */
+/** @throws CommandError if a scenario runs this command, and is not trusted to run user code */
 export function assertMayRun({ env }: Pick<Io, 'env'>, program: string): void {
   if (rightsIn(env)?.isTrusted === false)
     throw forbidden(`this scenario runs the program ${program}`, TRUST);
 }
 
-/** @throws Refusal if a scenario runs this command, and may not write there */
+/** @throws CommandError if a scenario runs this command, and may not write there */
 export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Promise<void> {
   const rights = rightsIn(env);
   if (rights === undefined) return;
@@ -30,13 +30,13 @@ async function realPlace(path: string): Promise<string> {
   return realpath(path).catch(() => (dirname(path) === path ? path : realPlace(dirname(path))));
 }
 
-/** @throws Refusal if a scenario runs this command, which could recurse forever */
+/** @throws CommandError if a scenario runs this command, which could recurse forever */
 export function assertNoScenario({ env }: Pick<Io, 'env'>): void {
   if (rightsIn(env)) throw forbidden('a scenario cannot replay scenarios');
 }
 
-function forbidden(message: string, hint?: string): Refusal {
-  return new Refusal({
+function forbidden(message: string, hint?: string): CommandError {
+  return new CommandError({
     code: 'scenario.forbidden',
     at: undefined,
     message,

@@ -13,12 +13,12 @@ import { type Drawable, PICTURE_FORMATS } from '../report/pictures/render.js';
 import { range } from '../text/count.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
 import { type DrawOptions, selectionOf } from './draw/options.js';
+import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { type InputFile, openFor } from './framework/input.js';
 import { perform } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
-import { usageError } from './framework/refusal.js';
 import { chainFor, strategyOption } from './options/chain.js';
 import {
   failuresOrLyingOption,

@@ -4,11 +4,11 @@ import { readProof } from '../lower-bound/proof/format/read.js';
 import type { Answer } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { chainText } from './chain/chain-text.js';
+import { CommandError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { openFor } from './framework/input.js';
 import type { Declare } from './framework/question.js';
-import { Refusal } from './framework/refusal.js';
 import { type ExecutionOptions, withExecutions } from './options/chain.js';
 import { faultyOption, processesOption, roundsOption } from './options/model.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
@@ -56,7 +56,7 @@ const MOST_MESSAGES = 200_000_000;
 
 function assertExpandable({ n, f, rounds }: Model): void {
   if (rounds * n ** 2 <= MOST_MESSAGES) return;
-  throw new Refusal({
+  throw new CommandError({
     code: 'proof.too-large',
     at: undefined,
     message: `the chain for n=${n}, f=${f}, rounds=${rounds} is too large to expand`,
@@ -68,7 +68,7 @@ async function expandFile(context: Context, path: string, options: ExpandOptions
   const format = formatOf(FORMATS, options);
   const { name, input } = await openFor(context, path, 'expand');
   const read = await readProof(input);
-  if (read.kind === 'invalid') throw new Refusal(read.diagnostic, name);
+  if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const model = proofModel(read.model, options, name);
   assertExpandable(model);
   const result = await checkProof(context, name, read, model);

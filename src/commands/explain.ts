@@ -7,10 +7,10 @@ import { RAFT_RULES } from '../replication/trace/raft/reasons.js';
 import type { Answer } from '../report/answer.js';
 import { renderCodeList, renderExplanation } from '../report/explanation.js';
 import { closest } from '../text/closest.js';
+import { usageError } from './framework/command-error.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Files } from './framework/files.js';
 import type { Declare } from './framework/question.js';
-import { usageError } from './framework/refusal.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Explain an error, with an example and a fix', 'explain link.view-differs'],

@@ -5,10 +5,10 @@ import type { GeneratedChain } from '../explorer/subject/subject.js';
 import { shellWord } from '../text/shell.js';
 import { fileSubject } from './explore/file-subject.js';
 import type { SubjectOptions } from './explore/options.js';
+import { type CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare, Form } from './framework/question.js';
-import { type Refusal, usageError } from './framework/refusal.js';
 import { windowsSubject } from './lying.js';
 import { ALGORITHMS, coinOption, withLimits, withProblem } from './options/algorithm.js';
 import { assertBuilt, strategyOption } from './options/chain.js';
@@ -108,7 +108,7 @@ async function subjectPage(
   return explorerPage(await fileSubject(context, file, options), await context.pageAssets());
 }
 
-/** The page for a generated chain or an algorithm. @throws Refusal */
+/** The page for a generated chain or an algorithm. @throws CommandError */
 export async function generatedPage(
   context: Context,
   given: OrLying<SubjectOptions>,
@@ -133,7 +133,7 @@ export async function generatedPage(
 }
 
 /** Names whichever of -n and -f is missing, and completes the command with a size that works. */
-function missingSize({ shell }: Context, options: SubjectOptions): Refusal {
+function missingSize({ shell }: Context, options: SubjectOptions): CommandError {
   const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
   const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
   const f = faulty ?? Math.max(1, (processes ?? 4) - 2);

@@ -15,11 +15,11 @@ import type { Content } from '../report/answer.js';
 import { grouped } from '../text/count.js';
 import { LimitReached } from '../work.js';
 import { chainText } from './chain/chain-text.js';
+import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { performWithin } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
-import { Refusal, usageError } from './framework/refusal.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
 import { assertBuilt, withExecutions } from './options/chain.js';
 import {
@@ -98,7 +98,7 @@ async function generate(context: Context, given: OrLying<GenerateOptions>): Prom
 /** This many states take some gigabytes. */
 const LIMIT = 40_000_000;
 
-/** A shortest chain of a model that has one. @throws Refusal if the search takes too much memory */
+/** A shortest chain of a model that has one. @throws CommandError if the search takes too much memory */
 async function shortestChain(context: Context, model: Model): Promise<Chain> {
   if (model.n > MOST_PROCESSES) throw tooLarge(model, `n exceeds ${MOST_PROCESSES}`);
   const search = shortest(model, { isRenamed: canBeRenamed(model), limit: LIMIT });
@@ -108,8 +108,8 @@ async function shortestChain(context: Context, model: Model): Promise<Chain> {
   return chainFromSteps(model, steps);
 }
 
-function tooLarge(model: Model, why: string): Refusal {
-  return new Refusal({
+function tooLarge(model: Model, why: string): CommandError {
+  return new CommandError({
     code: 'chain.too-large',
     at: undefined,
     message: `too many executions to search for a shortest chain for ${modelWords(model)}: ${why}`,
@@ -119,7 +119,7 @@ function tooLarge(model: Model, why: string): Refusal {
   });
 }
 
-/** The textbook's proof of the bound. @throws Refusal for options that only a chain has */
+/** The textbook's proof of the bound. @throws CommandError for options that only a chain has */
 async function proofText(
   model: Model,
   format: 'proof' | 'proof-json',
@@ -156,7 +156,7 @@ function refuseChainOptions(model: Model, { strategy, from, count, shard }: Gene
 /** The kinds of failures that formal/Model.v does not have. */
 const UNPROVEN = FAILURES.filter((failures) => failuresOf({ failures }).coq === undefined);
 
-/** @throws Refusal if Coq could not prove the theorem from what the options ask for */
+/** @throws CommandError if Coq could not prove the theorem from what the options ask for */
 function refusePart(model: Model, { from, count, shard }: GenerateOptions): void {
   if (!isProvenInCoq(model))
     throw usageError(

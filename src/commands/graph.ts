@@ -15,11 +15,11 @@ import { graphJson, graphText, sizesJson, sizesText } from '../report/similarity
 import type { Style } from '../report/style.js';
 import { grouped } from '../text/count.js';
 import { LimitReached } from '../work.js';
+import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { performWithin } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
-import { usageError } from './framework/refusal.js';
 import { type ModelOptions, modelArguments, modelOf, withModel } from './options/model.js';
 import { wholeNumber } from './options/number.js';
 import { jsonOption, outputOption } from './options/output.js';

@@ -12,8 +12,8 @@ import { type CheckedWindows, checkWindows, formatWindows } from '../lower-bound
 import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
 import { MOST_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';
+import { CommandError, usageError } from './framework/command-error.js';
 import type { InputFile } from './framework/input.js';
-import { Refusal, usageError } from './framework/refusal.js';
 import { FORMATS } from './generate/options.js';
 import { modelOf } from './options/model.js';
 import { formatOf } from './options/output.js';
@@ -31,11 +31,11 @@ interface LyingOptions {
   readonly hints?: Hints;
 }
 
-/** The proof in a file, or else the generated one, with the kernel's verdict. @throws Refusal */
+/** The proof in a file, or else the generated one, with the kernel's verdict. @throws CommandError */
 export async function windowsOf(options: LyingOptions, file?: InputFile): Promise<CheckedWindows> {
   refuseChainOptions(options, file ? ['strategy'] : []);
   const read = await checkWindows(file?.input ?? [bytesOf(generated(options))]);
-  if (read.kind === 'invalid') throw new Refusal(read.diagnostic, file?.name);
+  if (read.kind === 'invalid') throw new CommandError(read.diagnostic, file?.name);
   return { ...read, fault: otherModel(read.proof, options) ?? read.fault };
 }
 
@@ -63,21 +63,22 @@ export async function check(opened: InputFile | undefined, options: LyingOptions
     return acceptedAnswer(file, sentences, { claim: 'bound', model, windows, conclusion });
   } catch (error) {
     // A file that cannot be read does not stop the check of others.
-    if (!(error instanceof Refusal) || error.source === undefined) throw error;
+    if (!(error instanceof CommandError) || error.source === undefined) throw error;
     const { diagnostic } = error;
     return faultAnswer({ kind: 'invalid', file, expected: 'a Byzantine proof', diagnostic });
   }
 }
 
-/** Lays out a proof, even an invalid one, if it has doubles and windows. @throws Refusal */
+/** Lays out a proof, even an invalid one, if it has doubles and windows. @throws CommandError */
 export function ringOf({ proof, fault }: CheckedWindows, source?: string): Ring {
   const { doubles, names, windows } = proof;
   const isWhole = names.length === doubles.length && doubles.length > 0 && windows.length > 0;
-  if (fault && (!isWhole || fault.code.startsWith('double.'))) throw new Refusal(fault, source);
+  if (fault && (!isWhole || fault.code.startsWith('double.')))
+    throw new CommandError(fault, source);
   const ring = windowsPicture(proof, fault === undefined);
   if (ring) return ring;
   const message = `cannot draw more than ${MOST_ON_RING} windows or distinct doubles`;
-  throw new Refusal(diagnosticOf('picture.too-large', undefined, message), source);
+  throw new CommandError(diagnosticOf('picture.too-large', undefined, message), source);
 }
 
 export async function windowsSubject(
@@ -104,7 +105,7 @@ function generated({ processes, faulty, strategy = 'textbook' }: LyingOptions): 
   if (proof) return formatWindows(proof);
   const message = `consensus is solvable with ${byzantineModel({ n, f })}`;
   const hint = 'choose 2 ≤ n ≤ 3f, for example -n 3 -f 1';
-  throw new Refusal(diagnosticOf('bound.not-provable', undefined, message, hint));
+  throw new CommandError(diagnosticOf('bound.not-provable', undefined, message, hint));
 }
 
 function otherModel({ n, f }: WindowProof, options: LyingOptions): Diagnostic | undefined {

@@ -11,11 +11,11 @@ import { judgementAnswer } from '../report/refute/answer.js';
 import { isVacuous } from '../report/refute/judgement.js';
 import { trialsPlot } from '../report/refute/trials.js';
 import { judge, refusedAlgorithm } from './algorithm/judgement.js';
+import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import type { Declare, Reply } from './framework/question.js';
-import { Refusal, usageError } from './framework/refusal.js';
 import {
   algorithmArgument,
   coinOption,
@@ -151,7 +151,7 @@ async function refute(context: Context, reference: string, options: RefuteOption
   const source = sourceOf(reference, context.files.directory);
   if (judgement.kind === 'faulty') throw refusedAlgorithm(context, reference, judgement, options);
   if (judgement.kind === 'too-slow')
-    throw new Refusal(withoutChain(context, reference, judgement, options), source);
+    throw new CommandError(withoutChain(context, reference, judgement, options), source);
   return reply(context, reference, judgement, options);
 }
 
@@ -212,7 +212,7 @@ interface MethodOptions extends ProblemOptions {
 
 /**
  * How to look for a counterexample; undefined if no option selects a method.
- * @throws Refusal for conflicting options
+ * @throws CommandError for conflicting options
  */
 function methodOf(options: MethodOptions): Method | undefined {
   const { exhaustive, random, seed = anySeed(), limit, trials, plot } = options;

@@ -11,11 +11,11 @@ import { replayAnswer } from '../report/refute/answer.js';
 import { sentRun } from '../report/refute/decisions.js';
 import { coinWords } from '../report/refute/judgement.js';
 import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
+import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import type { Declare } from './framework/question.js';
-import { usageError } from './framework/refusal.js';
 import {
   algorithmArgument,
   coinOption,
@@ -134,7 +134,7 @@ async function replay(
     throw usageError('--seed requires --trials');
   const shown = { isTraced: options.trace, explain: options.why };
   const coins = { coin, trials, seed: options.seed ?? anySeed() };
-  const { execution, refusal } = parseArgument(text, 'the execution', options.first);
+  const { execution, errorAt } = parseArgument(text, 'the execution', options.first);
   const setting = { execution, f, rounds, failures, ...shown, ...coins, ...demandsOf(options) };
   if (options.inspect) {
     if (!context.developerTools) throw needsShell('--inspect');
@@ -147,7 +147,7 @@ async function replay(
     case 'no-model':
       throw refusedSetting(result, { ...setting, n: execution.inputs.length });
     case 'no-execution':
-      throw refusal(result.fault, result.model);
+      throw errorAt(result.fault, result.model);
     case 'faulty':
       throw refusedAlgorithm(context, reference, result, options);
     default:

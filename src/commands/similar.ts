@@ -4,9 +4,9 @@ import type { Answer } from '../report/answer.js';
 import { renderStandings, similarityWords } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';
 import { visible } from '../text/escape.js';
+import { CommandError } from './framework/command-error.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare } from './framework/question.js';
-import { Refusal } from './framework/refusal.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
@@ -81,8 +81,8 @@ function withParting(standing: ProcessComparison): object {
   return { ...rest, difference, parting: difference, witness };
 }
 
-function otherSize(first: number, second: number, source: string): Refusal {
+function otherSize(first: number, second: number, source: string): CommandError {
   const message = `this execution has ${count(second, 'process')}, but the first has ${first}`;
   const at = { line: 1, column: 1 };
-  return new Refusal({ code: 'execution.inputs-length', at, message }, source);
+  return new CommandError({ code: 'execution.inputs-length', at, message }, source);
 }

@@ -8,11 +8,11 @@ import {
 } from '../report/chain/process-view.js';
 import { grouped, groupedCount, range } from '../text/count.js';
 import { jsonPieces } from '../text/json.js';
+import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { perform } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
-import { Refusal, usageError } from './framework/refusal.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
@@ -81,7 +81,7 @@ function assertReadable({ n, rounds }: Model, processes: number): void {
   const names = 2 * n * rounds * processes;
   const most = grouped(MOST_NAMES);
   if (names > MOST_NAMES)
-    throw new Refusal({
+    throw new CommandError({
       code: 'view.too-large',
       at: undefined,
       message: `the views would list ${groupedCount(names, 'process name')}; the limit is ${most}`,

@@ -222,7 +222,8 @@ export {
 } from '../replication/index.js';
 export {
   /** @deprecated Moved to sameview/recovery. */ type Checkpoint,
-  /** @deprecated Use CheckpointPattern from sameview/recovery. */ type CheckpointPattern as Pattern,
+  /** @deprecated Use CheckpointPattern from sameview/recovery. */
+  type CheckpointPattern as Pattern,
   /** @deprecated Moved to sameview/recovery. */ type ComparisonOptions,
   /** @deprecated Moved to sameview/recovery. */ type Consistency,
   /** @deprecated Moved to sameview/recovery. */ type CrashOutcome,

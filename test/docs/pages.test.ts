@@ -65,28 +65,25 @@ test('every page is linked from the list of all pages, or from the index of code
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-test(
-  'every lemma that the kernel is tagged with is in the table of lemmas, with its file',
-  () => {
-    const kernel = readdirSync(`${ROOT}src/kernel`, { recursive: true, encoding: 'utf8' });
-    const tagged = kernel
-      .filter((file) => file.endsWith('.ts'))
-      .flatMap((file) =>
-        [...readFileSync(`${ROOT}src/kernel/${file}`, 'utf8').matchAll(/@lemma (L\d)/g)].map(
-          (tag) => ({
-            file,
-            lemma: tag[1]!,
-          }),
-        ),
-      );
-    const rows = textOf('docs/explanation/trust.md')
-      .split('\n')
-      .filter((line) => /^\| L\d /.test(line));
-    const missing = tagged.filter(
-      ({ file, lemma }) =>
-        !rows.some((row) => row.startsWith(`| ${lemma} `) && row.includes(`src/kernel/${file}`)),
+test('every lemma that the kernel is tagged with is in the table of lemmas, with its file', () => {
+  const kernel = readdirSync(`${ROOT}src/kernel`, { recursive: true, encoding: 'utf8' });
+  const tagged = kernel
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) =>
+      [...readFileSync(`${ROOT}src/kernel/${file}`, 'utf8').matchAll(/@lemma (L\d)/g)].map(
+        (tag) => ({
+          file,
+          lemma: tag[1]!,
+        }),
+      ),
     );
-    expect(tagged.length).toBeGreaterThan(4);
-    expect(missing).toEqual([]);
-  },
-);
+  const rows = textOf('docs/explanation/trust.md')
+    .split('\n')
+    .filter((line) => /^\| L\d /.test(line));
+  const missing = tagged.filter(
+    ({ file, lemma }) =>
+      !rows.some((row) => row.startsWith(`| ${lemma} `) && row.includes(`src/kernel/${file}`)),
+  );
+  expect(tagged.length).toBeGreaterThan(4);
+  expect(missing).toEqual([]);
+});

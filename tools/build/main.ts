@@ -23,7 +23,9 @@ type Step = keyof typeof STEPS;
  */
 function stepsOfInstall(): readonly Step[] {
   const isCi = process.env['npm_command'] === 'ci';
-  return isCi ? ['clean', 'code', 'pages'] : ['clean', 'code', 'playground', 'man', 'reference', 'types'];
+  return isCi
+    ? ['clean', 'code', 'pages']
+    : ['clean', 'code', 'playground', 'man', 'reference', 'types'];
 }
 
 const given = process.argv.slice(2);

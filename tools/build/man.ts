@@ -1,26 +1,17 @@
 import { writeFileSync } from 'node:fs';
-import { Command, type CommandUnknownOpts } from '@commander-js/extra-typings';
-import { nodeIo } from '../../src/cli/io.js';
-import { shellHost } from '../../src/cli/node-host.js';
-import { COMMANDS } from '../../src/commands/command-list.js';
-import { declareProgram } from '../../src/commands/framework/ask.js';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { examplesSection } from '../../src/commands/framework/examples.js';
 import { GET_STARTED } from '../../src/commands/framework/help.js';
 import { NOTATION_HELP } from '../../src/commands/framework/notation-help.js';
-import { contextOf } from '../../src/commands/framework/respond.js';
 import { version } from '../../src/commands/framework/version.js';
+import { declaredProgram } from './program.js';
 
 /*
  * Builds the man page from the commands' help. View it with `man dist/sameview.1`.
  */
 
 export async function buildManual(): Promise<void> {
-  const program = new Command('sameview');
-  const names = COMMANDS.map(({ name }) => name);
-  const host = await shellHost(nodeIo());
-  await declareProgram(program, names, host.commands, (question, command) =>
-    question(command, contextOf(host), () => async () => undefined),
-  );
+  const program = await declaredProgram();
   writeFileSync('dist/sameview.1', `${page(program).join('\n')}\n`);
 }
 

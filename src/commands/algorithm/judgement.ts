@@ -8,14 +8,14 @@ import type { Request } from '../../refute/refute.js';
 import { type Repetition, runCommand } from '../../report/refute/again.js';
 import { faultDiagnostic } from '../../report/refute/judgement.js';
 import { groupedCount } from '../../text/count.js';
+import { CommandError } from '../framework/command-error.js';
 import { type Context, Interrupted } from '../framework/context.js';
 import { Supervisor } from '../framework/perform.js';
-import { Refusal } from '../framework/refusal.js';
 import { UserOutputSanitizer } from '../framework/user-output-sanitizer.js';
 import { ALGORITHMS, type LimitOptions } from '../options/algorithm.js';
 import { refusedModel } from '../options/model.js';
 
-/** Tries to refute an algorithm. @throws Refusal if the request has no model */
+/** Tries to refute an algorithm. @throws CommandError if the request has no model */
 export async function judge(
   context: Context,
   reference: string,
@@ -44,7 +44,7 @@ export async function judge(
 }
 
 /** Rejects an n, f or number of rounds that is out of range. */
-export function refusedSetting({ fault }: NoModel, setting: Setting): Refusal {
+export function refusedSetting({ fault }: NoModel, setting: Setting): CommandError {
   const { n, f, rounds = 0, failures = 'crash' } = setting;
   return refusedModel(fault, { n, f, rounds, failures });
 }
@@ -55,10 +55,10 @@ export function refusedAlgorithm(
   reference: string,
   { fault }: Unjudged,
   options: LimitOptions & { readonly first?: number | undefined },
-): Refusal {
+): CommandError {
   const again = (it: Repetition) => runCommand(reference, it, shell, options);
   const diagnostic = faultDiagnostic(fault, files.directory, again, options.first);
-  return new Refusal(diagnostic, sourceOf(reference, files.directory));
+  return new CommandError(diagnostic, sourceOf(reference, files.directory));
 }
 
 /** What is known when the search is interrupted. */

@@ -5,7 +5,7 @@ import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import { type ChainFormat, chainWriter } from '../../lower-bound/chain/format/write.js';
 import { type Shard, type Stretch, stretchOf } from '../../lower-bound/chain/shard/shard.js';
 import type { Pieces } from '../../report/answer.js';
-import { usageError } from '../framework/refusal.js';
+import { usageError } from '../framework/command-error.js';
 import type { ExecutionOptions } from '../options/chain.js';
 
 /** The executions to write, and how to write them. */
@@ -14,7 +14,7 @@ interface ChainOutput extends ExecutionOptions {
   readonly shard?: Shard | undefined;
 }
 
-/** A chain, or a part of it, as a text. @throws Refusal if the chain does not have the part */
+/** A chain, or a part of it, as a text. @throws CommandError if the chain does not have the part */
 export function chainText(chain: Chain, options: ChainOutput): Pieces {
   const range = rangeOf(chain, options);
   const task = { doing: 'generated', unit: 'links', total: Number(range.to - range.from) };

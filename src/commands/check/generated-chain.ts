@@ -21,11 +21,11 @@ import type { ProvenChain } from '../../report/chain/conclusion.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
 import type { AsyncWork } from '../../work.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { ResultFile } from '../framework/files.js';
 import { openFile } from '../framework/input.js';
 import { perform } from '../framework/perform.js';
-import { Refusal, usageError } from '../framework/refusal.js';
 import { version } from '../framework/version.js';
 import { chainFor } from '../options/chain.js';
 import { modelOf, type OrLying, withoutLying } from '../options/model.js';
@@ -145,7 +145,7 @@ function proven(
 /**
  * Loads the progress of an earlier check of this shard. If the result is unusable, explains why and
  * returns undefined.
- * @throws Refusal if the file belongs to another shard, which must not be overwritten
+ * @throws CommandError if the file belongs to another shard, which must not be overwritten
  */
 async function earlierResult(
   context: Context,
@@ -178,5 +178,5 @@ function assertSameShard(read: ReadShard, origin: Origin, file: string): void {
   if (found === expected) return;
   const message = `this is the result for ${found}, not for ${expected}`;
   const hint = 'use a separate result file for each shard';
-  throw new Refusal({ code: 'shard.other', at: read.at('shard'), message, hint }, file);
+  throw new CommandError({ code: 'shard.other', at: read.at('shard'), message, hint }, file);
 }

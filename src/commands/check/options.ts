@@ -4,9 +4,9 @@ import type { CheckPool } from '../../lower-bound/chain/parallel/task.js';
 import type { Shard } from '../../lower-bound/chain/shard/shard.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { Answer } from '../../report/answer.js';
+import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';
-import { usageError } from '../framework/refusal.js';
 import type { DemandOptions } from '../options/demands.js';
 import type { ModelOptions, OrLying } from '../options/model.js';
 
@@ -29,7 +29,7 @@ export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
   readonly jobs?: number | undefined;
 }
 
-/** Checks a file of one format. @throws Refusal for options that do not apply to it */
+/** Checks a file of one format. @throws CommandError for options that do not apply to it */
 export type CheckFile = (
   file: InputFile,
   options: CheckOptions,
@@ -44,7 +44,7 @@ export async function poolFor(
   return context.checkPool?.(jobs ?? (shard === undefined ? undefined : 1));
 }
 
-/** @throws Refusal for options about shards and results that do not go together */
+/** @throws CommandError for options about shards and results that do not go together */
 export function assertShardOptions(options: OrLying<CheckOptions>): void {
   const { claim, shard, result, resume } = options;
   if (result === '-')
@@ -63,7 +63,7 @@ export function assertShardOptions(options: OrLying<CheckOptions>): void {
   if (resume && result === undefined) throw usageError('--resume requires --result');
 }
 
-/** @throws Refusal for options that apply only to chains */
+/** @throws CommandError for options that apply only to chains */
 export function refuseDemands(options: CheckOptions): void {
   const demanded = demandedOf(options);
   if (demanded !== undefined) throw usageError(`${demanded} applies only to chains`);

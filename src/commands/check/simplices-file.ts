@@ -7,7 +7,7 @@ import { readSimplices, type SimplexSink } from '../../lower-bound/set-agreement
 import { faultAnswer } from '../../report/chain/check-answer.js';
 import { simplicesAnswer } from '../../report/set-agreement/conclusion.js';
 import { grouped } from '../../text/count.js';
-import { usageError } from '../framework/refusal.js';
+import { usageError } from '../framework/command-error.js';
 import { type CheckFile, type CheckOptions, refuseDemands } from './options.js';
 
 /** This many views and faces take some gigabytes. */

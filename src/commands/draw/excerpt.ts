@@ -12,15 +12,15 @@ import {
   OMISSION_SIGNS,
 } from '../../lower-bound/failures/omissions.js';
 import { renameProcesses } from '../../report/pictures/naming.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import { assertChainDrawable, MOST_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
-import { Refusal, usageError } from '../framework/refusal.js';
 import { executionArgument } from '../options/execution.js';
 import type { DrawOptions } from './options.js';
 
 /**
  * The executions `from` to `to` of a generated chain.
- * @throws Refusal if one picture cannot show them
+ * @throws CommandError if one picture cannot show them
  */
 export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerpt {
   const last = length(chain.derivation);
@@ -31,7 +31,7 @@ export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerp
 
 /**
  * The executions `from` to `to` of a chain in a file, to its end where `to` is left out.
- * @throws Refusal if the file does not have them, or if one picture cannot show them
+ * @throws CommandError if the file does not have them, or if one picture cannot show them
  */
 export async function fileExcerpt(
   { name, input }: InputFile,
@@ -41,7 +41,7 @@ export async function fileExcerpt(
   const read = await readExcerpt(input, from, to, MOST_EXECUTIONS);
   switch (read.kind) {
     case 'invalid':
-      throw new Refusal(read.diagnostic, name);
+      throw new CommandError(read.diagnostic, name);
     case 'too-long':
       throw tooManyExecutions();
     case 'beyond-end':
@@ -63,7 +63,7 @@ function givenName(name: string | undefined, first = 0): string | undefined {
   return renameProcesses(name?.trim() ?? '', { first: -first }) || undefined;
 }
 
-function beyondEnd(asked: bigint, last: bigint): Refusal {
+function beyondEnd(asked: bigint, last: bigint): CommandError {
   return usageError(`there is no execution ${asked}, because the chain ends at execution ${last}`);
 }
 

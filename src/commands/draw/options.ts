@@ -1,7 +1,7 @@
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
 import type { PictureFormat } from '../../report/pictures/render.js';
-import { usageError } from '../framework/refusal.js';
+import { usageError } from '../framework/command-error.js';
 import type { ModelOptions } from '../options/model.js';
 import type { PictureSize } from '../options/picture.js';
 
@@ -32,7 +32,7 @@ export interface SelectionOptions {
 
 /**
  * The part that the options select; undefined: the whole chain.
- * @throws Refusal if no chain has such a part
+ * @throws CommandError if no chain has such a part
  */
 export function selectionOf({ at, link, strip }: SelectionOptions): Selection | undefined {
   if (at !== undefined) return { arrangement: 'single', from: at, to: at };

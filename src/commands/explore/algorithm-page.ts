@@ -18,8 +18,8 @@ import { type Repetition, repetitionOf } from '../../report/refute/again.js';
 import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import { judge, refusedAlgorithm } from '../algorithm/judgement.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import { Refusal, usageError } from '../framework/refusal.js';
 import { demandsOf } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
 import type { ModelOptions } from '../options/model.js';
@@ -30,7 +30,7 @@ type Options = SubjectOptions & ModelOptions;
 /** The number of executions along the chain in which the algorithm runs. */
 const SAMPLES = 160;
 
-/** The page that runs an algorithm; with the chain, if that refutes it. @throws Refusal */
+/** The page that runs an algorithm; with the chain, if that refutes it. @throws CommandError */
 export async function algorithmPage(
   context: Context,
   reference: string,
@@ -53,7 +53,7 @@ export async function algorithmPage(
   );
   const assets = await context.pageAssets();
   const code = tooLarge(model) ?? codeOf(reference, context.files.directory);
-  if (code instanceof Refusal) {
+  if (code instanceof CommandError) {
     if (chain === undefined) throw code;
     await context.note(`The page shows only the chain, because ${visible(code.message)}.\n`);
     return explorerPage(chain, assets);
@@ -100,17 +100,17 @@ async function firstLook(
 }
 
 function executionIn(model: Model, text: string): Execution {
-  const { execution, refusal } = parseArgument(text, 'the execution');
+  const { execution, errorAt } = parseArgument(text, 'the execution');
   const fault = new PackedExecution(model).load(execution);
-  if (fault) throw refusal(fault, model);
+  if (fault) throw errorAt(fault, model);
   return execution;
 }
 
-function tooLarge(model: Model): Refusal | undefined {
+function tooLarge(model: Model): CommandError | undefined {
   const { n, rounds } = MOST_EXPLORED;
   if (model.n <= n && model.rounds <= rounds) return undefined;
   const message = `a page can run an algorithm with at most ${n} processes and ${rounds} rounds`;
-  return new Refusal(
+  return new CommandError(
     diagnosticOf(
       'picture.too-large',
       undefined,
@@ -124,9 +124,9 @@ function codeOf(reference: string, directory: string) {
   if (bundled.has(reference)) return { modules: [], exported: undefined };
   const { path, name } = readReference(reference, directory);
   const { modules, missing } = moduleGraph(platform, path, directory);
-  const refusal = (file: string, what: string) => {
+  const errorAt = (file: string, what: string) => {
     const message = `${basename(file)} ${what}, so it cannot run in a page`;
-    return new Refusal(
+    return new CommandError(
       diagnosticOf(
         'algorithm.unloadable',
         undefined,
@@ -140,9 +140,9 @@ function codeOf(reference: string, directory: string) {
   const needed = missing.find(
     ({ name, from }) => !assertModule(name) && !from.includes('node_modules'),
   );
-  if (needed) return refusal(needed.from, `imports ${quote(needed.name)}`);
+  if (needed) return errorAt(needed.from, `imports ${quote(needed.name)}`);
   const waiting = modules.find(({ code }) => !isFunctionBody(code));
-  if (waiting) return refusal(waiting.file, 'uses import.meta or top-level await');
+  if (waiting) return errorAt(waiting.file, 'uses import.meta or top-level await');
   return { modules: modules.map((it) => ({ ...it, file: basename(it.file) })), exported: name };
 }
 

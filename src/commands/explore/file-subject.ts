@@ -9,9 +9,9 @@ import { expand } from '../../lower-bound/proof/expand.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { recordTrace } from '../../replication/trace/recorded-trace.js';
 import { groupedCount } from '../../text/count.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type InputFile, openFile, openFor } from '../framework/input.js';
-import { Refusal, usageError } from '../framework/refusal.js';
 import { windowsSubject } from '../lying.js';
 import { logOptions } from '../options/log.js';
 import { type OrLying, withoutLying } from '../options/model.js';
@@ -22,7 +22,7 @@ import { readNamedRun } from '../recover/run-file.js';
 import { playStoryFile } from '../replicate/story.js';
 import type { SubjectOptions } from './options.js';
 
-/** What a file describes, as the subject of a page. @throws Refusal if the page cannot show it */
+/** What a file describes, as the subject of a page. @throws CommandError if the page cannot show it */
 export async function fileSubject(
   context: Context,
   path: string,
@@ -37,7 +37,7 @@ export async function fileSubject(
   refuseChainOptions(options, file.input.format?.name === 'proof');
   const result = await subjectOf(context, file, options);
   const { first } = file.input.reading;
-  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, file.name);
+  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
   if (first === 1)
     await context.note('The page numbers processes from 0, so your p1 appears as p0.\n');
   return result.subject;
@@ -95,27 +95,27 @@ async function subjectOf(
 /** The maximum number of links on a page. */
 const MOST_LINKS = 19_999n;
 
-/** Expands a proof into the bytes of a chain file. @throws Refusal */
+/** Expands a proof into the bytes of a chain file. @throws CommandError */
 async function expandedProof(
   context: Context,
   { name, quoted, input }: InputFile,
   options: ProofModelOptions,
 ): Promise<Iterable<Uint8Array>> {
   const read = await readProof(input);
-  if (read.kind === 'invalid') throw new Refusal(read.diagnostic, name);
+  if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const result = await checkProof(context, name, read, proofModel(read.model, options, name));
-  if (result.kind !== 'accepted') throw new Refusal(result.diagnostic, name);
+  if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
   const { links } = result.verdict;
   if (links > MOST_LINKS) throw tooLong(links, name, quoted);
   return written(expand(read.proof, result.verdict));
 }
 
-function tooLong(links: bigint, source: string, quoted: string): Refusal {
+function tooLong(links: bigint, source: string, quoted: string): CommandError {
   const message = `this proof expands to ${groupedCount(links, 'link')}, too many for a page`;
   const hint =
     'use a smaller model, such as -n 5 -f 3, or explore part of the chain: ' +
     `sameview expand ${quoted} --count 1000 | sameview explore - -o part.html`;
-  return new Refusal({ code: 'proof.too-large', at: undefined, message, hint }, source);
+  return new CommandError({ code: 'proof.too-large', at: undefined, message, hint }, source);
 }
 
 function* written(chain: Chain): Generator<Uint8Array> {

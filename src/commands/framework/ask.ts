@@ -3,6 +3,7 @@ import type { Answer } from '../../report/answer.js';
 import { quote } from '../../text/json.js';
 import { COMMANDS } from '../command-list.js';
 import { checkExtension, formatIn } from '../options/output.js';
+import { usageError } from './command-error.js';
 import type { Context } from './context.js';
 import { quotedFor } from './examples.js';
 import { exists } from './files.js';
@@ -10,13 +11,12 @@ import { GET_STARTED, HELP_LAYOUT } from './help.js';
 import { type CommandHost, needsShell } from './host.js';
 import { groupOptions } from './option-groups.js';
 import type { Answered, Answering, Declare, Form, Reply } from './question.js';
-import { usageError } from './refusal.js';
 import { versionText } from './version.js';
 
 /**
  * Parses a command line and runs its command. Returns the answers to write, with the main answer
  * last. Help text is also returned as an answer.
- * @throws Refusal
+ * @throws CommandError
  */
 export async function ask(
   argv: readonly string[],
@@ -123,7 +123,7 @@ function loadedFor(argv: readonly string[]): readonly string[] {
   return ['help', 'completion'].includes(first) ? argv : [first];
 }
 
-/** Rewrites `help recover cut` to `recover cut --help`. @throws Refusal for an unknown command */
+/** Rewrites `help recover cut` to `recover cut --help`. @throws CommandError for an unknown command */
 async function withoutHelpCommand(
   argv: readonly string[],
   program: CommandUnknownOpts,

@@ -1,7 +1,7 @@
 import type { Run } from '../../events/run.js';
 import type { Model } from '../../kernel/model/model.js';
 import { grouped, groupedCount } from '../../text/count.js';
-import { Refusal } from './refusal.js';
+import { CommandError } from './command-error.js';
 
 /** Beyond these numbers of messages or diagrams, a drawing of a run is unreadable. */
 const [MOST_MESSAGES, MOST_PICTURES] = [1500, 400];
@@ -12,7 +12,7 @@ const MOST_DRAWN = 100_000;
 export const MOST_EXECUTIONS = 5000;
 const MOST_CHAIN_MESSAGES = 2_500_000;
 
-/** Throws Refusal if the run is too large to draw this many times. */
+/** Throws CommandError if the run is too large to draw this many times. */
 export function assertDrawable(
   { messages }: Run,
   pictures = 1,
@@ -29,14 +29,14 @@ export function assertDrawable(
     );
 }
 
-/** Throws Refusal if this many executions do not fit in one diagram. */
+/** Throws CommandError if this many executions do not fit in one diagram. */
 export function assertChainDrawable({ n, rounds }: Model, executions: number): void {
   if (executions > MOST_EXECUTIONS) throw tooManyExecutions();
   const messages = executions * n * (n - 1) * rounds;
   assertAtMost(MOST_CHAIN_MESSAGES, messages, 'message', 'draw fewer or smaller executions');
 }
 
-export function tooManyExecutions(): Refusal {
+export function tooManyExecutions(): CommandError {
   const hint = 'draw part of the chain with --strip, --link or --at';
   return tooLarge(`cannot draw more than ${MOST_EXECUTIONS} executions`, hint);
 }
@@ -49,6 +49,6 @@ function assertAtMost(most: number, found: number, noun: string, hint: string): 
     );
 }
 
-export function tooLarge(message: string, hint: string): Refusal {
-  return new Refusal({ code: 'picture.too-large', at: undefined, message, hint });
+export function tooLarge(message: string, hint: string): CommandError {
+  return new CommandError({ code: 'picture.too-large', at: undefined, message, hint });
 }

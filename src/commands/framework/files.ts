@@ -1,10 +1,10 @@
 import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Chunks } from '../../input/input.js';
-import { Refusal } from './refusal.js';
+import { CommandError } from './command-error.js';
 
 /**
  * A command's file system, on disk or in memory. Methods that read throw an error for `reasonOf`;
- * all others throw Refusal.
+ * all others throw CommandError.
  */
 export interface Files {
   /** The base directory for relative paths. */
@@ -53,8 +53,8 @@ export function exists(files: Files, path: string): Promise<boolean> {
   );
 }
 
-export function unreadable(path: string, reason: string): Refusal {
-  return new Refusal({
+export function unreadable(path: string, reason: string): CommandError {
+  return new CommandError({
     code: 'file.unreadable',
     at: undefined,
     message: `cannot read ${path}: ${reason}`,
@@ -76,7 +76,7 @@ export function reasonOf(error: unknown): string {
   return reasons[code] ?? (error instanceof Error ? error.message : String(error));
 }
 
-export function unwritable(path: string, reason: string, hint?: string): Refusal {
+export function unwritable(path: string, reason: string, hint?: string): CommandError {
   const message = `cannot write ${path}: ${reason}`;
-  return new Refusal(diagnosticOf('file.unwritable', undefined, message, hint));
+  return new CommandError(diagnosticOf('file.unwritable', undefined, message, hint));
 }

@@ -1,9 +1,9 @@
 import type { Chunks } from '../../input/input.js';
 import type { Screen } from '../../report/answer.js';
+import { type CommandError, usageError } from './command-error.js';
 import type { System } from './context.js';
 import type { Sink } from './files.js';
 import type { Declare } from './question.js';
-import { type Refusal, usageError } from './refusal.js';
 
 /** What a command line runs in: a shell, a program that uses the library, or the playground. */
 export interface CommandHost extends System {
@@ -28,7 +28,7 @@ export interface Stream extends Sink {
 }
 
 /** The error for a feature that this host lacks. */
-export function needsShell(what: string): Refusal {
+export function needsShell(what: string): CommandError {
   return usageError(`${what} is not available here`, 'run sameview from a terminal instead');
 }
 

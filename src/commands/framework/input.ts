@@ -3,10 +3,10 @@ import { FORMATS, type Format } from '../../input/format.js';
 import { type Chunks, type Input, openInput } from '../../input/input.js';
 import { visible } from '../../text/escape.js';
 import { shellWord } from '../../text/shell.js';
+import { CommandError } from './command-error.js';
 import type { Context } from './context.js';
 import { reasonOf, unreadable } from './files.js';
 import { performOn } from './perform.js';
-import { Refusal } from './refusal.js';
 
 /** What diagnostics call standard input. */
 export const STDIN = '<stdin>';
@@ -28,7 +28,7 @@ export interface InputFile {
 
 /**
  * Opens a file, or standard input for `-`, and reads just enough to detect its format.
- * Throws Refusal.
+ * Throws CommandError.
  */
 export async function openFile(
   context: Context,
@@ -41,7 +41,7 @@ export async function openFile(
 }
 
 /**
- * Like `openFile`, but throws Refusal if the file's format belongs to another command. If no
+ * Like `openFile`, but throws CommandError if the file's format belongs to another command. If no
  * command is given, it throws for every known format.
  */
 export async function openFor(
@@ -53,7 +53,7 @@ export async function openFor(
   const fault = otherCommand(file, command);
   if (fault === undefined) return file;
   await file.input.close();
-  throw new Refusal(fault, file.name);
+  throw new CommandError(fault, file.name);
 }
 
 /** Streams a file. `isLent` is faster, but each chunk may be overwritten by the next. */
@@ -70,7 +70,7 @@ export async function* readFrom(
     yield* performOn(context, bytes, kind === 'file' ? size : undefined);
   } catch (error) {
     context.signal.throwIfAborted();
-    throw error instanceof Refusal ? error : unreadable(path, reasonOf(error));
+    throw error instanceof CommandError ? error : unreadable(path, reasonOf(error));
   }
 }
 

@@ -1,7 +1,7 @@
 import { basename, dirname, resolve, sep } from 'node:path';
 import { bytesOf, GrowingBuffer } from '../../input/bytes.js';
+import { usageError } from './command-error.js';
 import { type Files, type FolderEntry, type ResultFile, type Sink, unwritable } from './files.js';
-import { usageError } from './refusal.js';
 
 /** Files that exist only in memory. A folder exists if a file is in it. */
 export class MemoryFiles implements Files {

@@ -2,12 +2,12 @@ import { Reading, type ReadingNote } from '../../input/reading.js';
 import type { Answer } from '../../report/answer.js';
 import { visible } from '../../text/escape.js';
 import { ask } from './ask.js';
+import { CommandError } from './command-error.js';
 import type { Context } from './context.js';
 import { todaysArguments } from './earlier-arguments.js';
 import type { CommandHost } from './host.js';
 import { STDIN } from './input.js';
 import { performOn } from './perform.js';
-import { Refusal } from './refusal.js';
 import { Sources } from './sources.js';
 import { writeAnswer } from './write-answer.js';
 
@@ -22,7 +22,7 @@ interface Responded {
 }
 
 /**
- * Runs a command line, given without the program name, and writes its answer. A `Refusal` is also
+ * Runs a command line, given without the program name, and writes its answer. A `CommandError` is also
  * written and returned as an answer.
  * @throws the reason of the host's signal
  */
@@ -39,7 +39,7 @@ export async function respond(given: readonly string[], host: CommandHost): Prom
     return { answer: all.at(-1)!.answer, notes };
   } catch (error) {
     host.signal.throwIfAborted();
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     return { answer: await refuse(argv, host, error, sources), notes: [] };
   }
 }
@@ -48,12 +48,12 @@ export async function respond(given: readonly string[], host: CommandHost): Prom
 export async function refuse(
   argv: readonly string[],
   host: CommandHost,
-  refusal: Refusal,
+  error: CommandError,
   sources = new Sources(host.files),
 ): Promise<Answer> {
-  const { refusalAnswer } = await import('../reporters/refusal.js');
-  const answered = refusalAnswer(argv, refusal);
-  if (refusal.source && refusal.text) sources.add(refusal.source, refusal.text);
+  const { errorAnswer } = await import('../reporters/error-answer.js');
+  const answered = errorAnswer(argv, error);
+  if (error.source && error.text) sources.add(error.source, error.text);
   await writeAnswer(host, answered, [], sources);
   return answered.answer;
 }

@@ -1,8 +1,8 @@
 import { CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { closest } from '../../text/closest.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
+import { CommandError, usageError } from './command-error.js';
 import { examplesOf, quotedFor } from './examples.js';
-import { Refusal, usageError } from './refusal.js';
 
 /**
  * Returns the error to report for a command line that has failed. Guessing at mistakes only after a
@@ -14,7 +14,7 @@ export function explainFailure(
   argv: readonly string[],
   shell: UserShell | undefined,
 ): unknown {
-  if (error instanceof Refusal) return splitExecution(command, argv, shell) ?? error;
+  if (error instanceof CommandError) return splitExecution(command, argv, shell) ?? error;
   if (!(error instanceof CommanderError)) return error;
   return splitExecution(command, argv, shell) ?? usageOf(command, error, shell);
 }
@@ -31,7 +31,7 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The error for a name that is not a subcommand of `parent`. */
-export function unknownCommand(parent: CommandUnknownOpts, name: string): Refusal {
+export function unknownCommand(parent: CommandUnknownOpts, name: string): CommandError {
   const names = parent.commands.map((it) => it.name());
   const synonym = parent.parent === null ? SYNONYMS.get(name) : undefined;
   const meant = synonym ?? closest(name, names);
@@ -47,7 +47,7 @@ function usageOf(
   command: CommandUnknownOpts,
   { code, message }: CommanderError,
   shell: UserShell | undefined,
-): Refusal {
+): CommandError {
   if (code === 'commander.unknownCommand') return unknownCommand(command, command.args[0] ?? '');
   const seeHelp = `run "${pathOf(command)} --help" for usage`;
   const reason = message.replace(/^error: /, '');
@@ -93,7 +93,7 @@ function splitExecution(
   command: CommandUnknownOpts,
   argv: readonly string[],
   shell: UserShell | undefined,
-): Refusal | undefined {
+): CommandError | undefined {
   const expectsExecution = (previous: string): boolean => {
     const option = command.options.find(({ long, short }) => [long, short].includes(previous));
     if (option?.required) return option.flags.endsWith('<execution>');

@@ -7,12 +7,12 @@ import { jsonDocument } from '../../text/json.js';
 import type { AsyncWork } from '../../work.js';
 import { namingOf } from '../options/naming.js';
 import type { Reporter } from '../reporters/report.js';
+import { usageError } from './command-error.js';
 import { tooLarge } from './drawable.js';
 import type { Sink } from './files.js';
 import { type CommandHost, needsShell, type Stream } from './host.js';
 import { perform } from './perform.js';
 import type { Answered, Form } from './question.js';
-import { usageError } from './refusal.js';
 import { Sources } from './sources.js';
 
 /** The one place that writes answers: text, reports, documents and diagrams. */

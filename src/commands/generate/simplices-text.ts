@@ -9,14 +9,14 @@ import { notProvable } from '../../lower-bound/set-agreement/provable.js';
 import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
 import type { Pieces } from '../../report/answer.js';
 import { LimitReached } from '../../work.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { performWithin } from '../framework/perform.js';
-import { Refusal, usageError } from '../framework/refusal.js';
 import type { GenerateOptions } from './options.js';
 
 /**
  * Simplices that prove that k-set agreement takes more than the given number of rounds, by
- * default ⌊f/k⌋. @throws Refusal if the bound does not hold
+ * default ⌊f/k⌋. @throws CommandError if the bound does not hold
  */
 export async function simplicesText(
   context: Context,
@@ -26,10 +26,14 @@ export async function simplicesText(
   refuseChainOptions(options);
   const model = modelOf(agreement, options);
   const refused = notProvable(model);
-  if (refused) throw new Refusal(refused);
+  if (refused) throw new CommandError(refused);
   const simplices = await performWithin(context, { doing: 'generating' }, subdivision(model));
   if (simplices instanceof LimitReached)
-    throw new Refusal({ code: 'simplices.too-large', at: undefined, message: simplices.message });
+    throw new CommandError({
+      code: 'simplices.too-large',
+      at: undefined,
+      message: simplices.message,
+    });
   const task = { doing: 'written', unit: 'simplices', total: simplices.length };
   return { task, pieces: linesOf(model, simplices) };
 }
@@ -57,7 +61,7 @@ function modelOf(agreement: number, options: GenerateOptions): SetAgreementModel
   const model = failures === undefined || failures === 'crash' ? size : { ...size, failures };
   const fault = setAgreementModelFault(model);
   if (fault)
-    throw new Refusal({
+    throw new CommandError({
       code: fault.code,
       at: undefined,
       ...explainSetAgreementModelFault(fault, model),

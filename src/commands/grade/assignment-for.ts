@@ -8,14 +8,14 @@ import {
 } from '../../exercises/grading/sheet-assignment.js';
 import { LANGUAGES } from '../../exercises/texts/languages.js';
 import { isAbout, USUAL } from '../../exercises/worksheet.js';
+import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { exists } from '../framework/files.js';
 import { openFor } from '../framework/input.js';
-import { usageError } from '../framework/refusal.js';
 import { unlessInvalid } from '../options/roster.js';
 import { type SheetChoice, sheetsFor } from '../options/sheet.js';
 
-/** Reads an assignment file, or rebuilds the assignment from a worksheet seed. @throws Refusal */
+/** Reads an assignment file, or rebuilds the assignment from a worksheet seed. @throws CommandError */
 export async function assignmentFor(
   context: Context,
   sheet: string,

@@ -3,17 +3,17 @@ import type { SubmittedBytes, SubmittedFile } from '../../exercises/handed-in/su
 import { GrowingBuffer } from '../../input/bytes.js';
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { grouped } from '../../text/count.js';
+import { CommandError } from '../framework/command-error.js';
 import { type Files, type FolderEntry, reasonOf, unreadable } from '../framework/files.js';
-import { Refusal } from '../framework/refusal.js';
 import { type ZipEntry, zipEntries } from './zip.js';
 
-/** The files in a folder or an archive. Throws Refusal if it is neither. */
+/** The files in a folder or an archive. Throws CommandError if it is neither. */
 export async function submittedIn(files: Files, path: string): Promise<readonly SubmittedFile[]> {
   try {
     const { kind } = await files.status(path);
     return await (kind === 'folder' ? filesIn : filesInArchive)(files, path);
   } catch (error) {
-    throw error instanceof Refusal ? error : unreadable(path, reasonOf(error));
+    throw error instanceof CommandError ? error : unreadable(path, reasonOf(error));
   }
 }
 

@@ -10,10 +10,10 @@ import {
   similarityGraph,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
 import type { Work } from '../../work.js';
-import { Refusal } from '../framework/refusal.js';
+import { CommandError } from '../framework/command-error.js';
 import { modelArguments } from '../options/model.js';
 
-/** Exports a similarity graph in the given format. @throws Refusal if no algorithm exists */
+/** Exports a similarity graph in the given format. @throws CommandError if no algorithm exists */
 export function* graphExport(
   model: Model,
   format: 'dot' | 'graphml' | 'csv' | 'dimacs' | 'algorithm',
@@ -35,7 +35,7 @@ function decisionsOf(graph: SimilarityGraph): Uint8Array {
   const [from, to] = rule.ends.map(
     ({ facet, value }) => `${notationOf(graph, facet)} (must decide ${value})`,
   );
-  throw new Refusal({
+  throw new CommandError({
     code: 'graph.connected',
     at: undefined,
     message: `no algorithm exists for ${modelWords(model)}: a chain joins ${from} and ${to}`,

@@ -7,7 +7,7 @@ import {
   STRATEGY_NAMES,
   type Strategy,
 } from '../../lower-bound/chain/strategy.js';
-import { Refusal } from '../framework/refusal.js';
+import { CommandError } from '../framework/command-error.js';
 import { modelArguments } from './model.js';
 import { bigNumber } from './number.js';
 
@@ -35,17 +35,17 @@ export function withExecutions<A extends unknown[], O extends OptionValues, G ex
     .option('--no-names', 'omit execution names');
 }
 
-/** The chain of a strategy. @throws Refusal if the strategy builds none in this model */
+/** The chain of a strategy. @throws CommandError if the strategy builds none in this model */
 export function chainFor(strategy: Strategy, model: Model): Chain {
   assertBuilt(strategy, model);
   return STRATEGIES[strategy](model);
 }
 
-/** @throws Refusal if the strategy builds no chain in this model */
+/** @throws CommandError if the strategy builds no chain in this model */
 export function assertBuilt(strategy: Strategy | 'shortest', model: Model): void {
   const refused = notBuilt(strategy, model);
   if (refused === undefined) return;
   const needsSearch = notBuilt('textbook', model) && !notBuilt('shortest', model);
   const hint = `search with "sameview generate ${modelArguments(model)} --strategy shortest"`;
-  throw new Refusal(needsSearch ? { ...refused, hint } : refused);
+  throw new CommandError(needsSearch ? { ...refused, hint } : refused);
 }

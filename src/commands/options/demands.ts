@@ -32,7 +32,7 @@ export function withDemands<A extends unknown[], O extends OptionValues, G exten
     );
 }
 
-/** Converts the options. @throws Refusal if `--from` or `--to` is invalid in the model */
+/** Converts the options. @throws CommandError if `--from` or `--to` is invalid in the model */
 export function demandsFrom(options: DemandOptions & Partial<ModelOptions>): ChainDemands {
   const { from, to, requireWitnesses: witnesses, minLinks: links } = options;
   const model = modelDemand(options);
@@ -62,11 +62,11 @@ function endOf(
   model: Partial<Model> = {},
 ): Execution | undefined {
   if (text === undefined) return undefined;
-  const { execution, refusal } = parseArgument(text, source, first);
+  const { execution, errorAt } = parseArgument(text, source, first);
   const { n, f, rounds } = model;
   if (n === undefined || f === undefined || rounds === undefined) return execution;
   const whole = { ...model, n, f, rounds };
   const fault = new PackedExecution(whole).load(execution);
-  if (fault) throw refusal(fault, whole);
+  if (fault) throw errorAt(fault, whole);
   return execution;
 }

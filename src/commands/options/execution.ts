@@ -5,36 +5,36 @@ import { explainExecutionFault } from '../../lower-bound/chain/explain-execution
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import { type Notation, parseExecution } from '../../lower-bound/chain/notation.js';
 import { asMeant } from '../../text/lookalike.js';
-import { Refusal } from '../framework/refusal.js';
+import { CommandError } from '../framework/command-error.js';
 import { type ModelOptions, modelOf } from './model.js';
 
 /**
- * An execution given as an argument. `refusal` builds an error that points at the part of the
+ * An execution given as an argument. `errorAt` builds an error that points at the part of the
  * argument that is invalid in a model.
  */
 export interface ExecutionArgument {
   readonly execution: Execution;
-  readonly refusal: (fault: ExecutionFault, model: Model | undefined) => Refusal;
+  readonly errorAt: (fault: ExecutionFault, model: Model | undefined) => CommandError;
 }
 
 /** Parses an argument without checking it against a model. Diagnostics call it `source`. */
 export function parseArgument(text: string, source: string, first = 0): ExecutionArgument {
   const notation = parseAsMeant(text, first);
-  const refusal = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
-    new Refusal(
+  const errorAt = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
+    new CommandError(
       { code: fault.code, at: { line: 1, column }, ...explainExecutionFault(fault, model, first) },
       source,
       text,
     );
   if (notation.kind === 'parsed') {
     const { execution, columnOf } = notation;
-    return { execution, refusal: (fault, model) => refusal(columnOf(fault.path), fault, model) };
+    return { execution, errorAt: (fault, model) => errorAt(columnOf(fault.path), fault, model) };
   }
   const { fault } = notation;
   const n = text.search(/\D|$/);
-  if (fault.kind === 'execution') throw refusal(fault.column, fault.fault, { n });
+  if (fault.kind === 'execution') throw errorAt(fault.column, fault.fault, { n });
   const at = { line: 1, column: fault.column };
-  throw new Refusal(unexpected(fault, text, at, HINT), source, text);
+  throw new CommandError(unexpected(fault, text, at, HINT), source, text);
 }
 
 /** Reads look-alike characters in pasted text as their plain equivalents. */
@@ -59,9 +59,9 @@ export function executionArgument(
   source: string,
   options: Omit<ModelOptions, 'processes'> & { readonly first?: number | undefined },
 ): { readonly execution: Execution; readonly model: Model } {
-  const { execution, refusal } = parseArgument(text, source, options.first);
+  const { execution, errorAt } = parseArgument(text, source, options.first);
   const model = modelOf({ ...options, processes: execution.inputs.length });
   const fault = new PackedExecution(model).load(execution);
-  if (fault) throw refusal(fault, model);
+  if (fault) throw errorAt(fault, model);
   return { execution, model };
 }

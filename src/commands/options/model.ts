@@ -10,7 +10,7 @@ import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
 import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
 import { normalizeModel } from '../../lower-bound/chain/variant.js';
 import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
-import { Refusal } from '../framework/refusal.js';
+import { CommandError } from '../framework/command-error.js';
 import { processCount, wholeNumber } from './number.js';
 
 /** What the command line says about a model. */
@@ -103,7 +103,7 @@ export function agreementOption() {
   ).argParser(wholeNumber);
 }
 
-/** The model that the options describe. @throws Refusal if there is no such model */
+/** The model that the options describe. @throws CommandError if there is no such model */
 export function modelOf(options: ModelOptions): Model {
   const { processes: n, faulty: f, rounds = f, failures = 'crash', values = 2 } = options;
   const model = normalizeModel({ n, f, rounds, failures, values });
@@ -112,8 +112,8 @@ export function modelOf(options: ModelOptions): Model {
   return model;
 }
 
-export function refusedModel(fault: ModelFault, model: Model): Refusal {
-  return new Refusal({ code: fault.code, at: undefined, ...explainModelFault(fault, model) });
+export function refusedModel(fault: ModelFault, model: Model): CommandError {
+  return new CommandError({ code: fault.code, at: undefined, ...explainModelFault(fault, model) });
 }
 
 /** The options that describe a model, as in `-n 4 -f 2 --values 3`. Defaults are left out. */

@@ -2,8 +2,8 @@ import { extname } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
+import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import { usageError } from '../framework/refusal.js';
 
 /** The formats that each file extension selects. A command supports at most one of them. */
 const EXTENSIONS: Readonly<Record<string, string | readonly string[]>> = {
@@ -114,7 +114,7 @@ interface OutputOptions {
 /**
  * Checks the output file's extension, unless an option names the format. An unknown extension gets
  * the default format, with a note.
- * @throws Refusal for a well-known extension that the command cannot write
+ * @throws CommandError for a well-known extension that the command cannot write
  */
 export async function checkExtension(
   { note }: Context,

@@ -3,14 +3,14 @@ import { readTable, type SavedTable } from '../../exercises/class/table.js';
 import { GrowingBuffer } from '../../input/bytes.js';
 import type { Invalid } from '../../input/diagnostic.js';
 import { tooLong } from '../../input/lines.js';
+import { CommandError } from '../framework/command-error.js';
 import { type Files, reasonOf, unreadable } from '../framework/files.js';
-import { Refusal } from '../framework/refusal.js';
 import type { SheetChoice } from './sheet.js';
 
 /** Maximum table size in bytes. Moodle's grading worksheet includes online text submissions. */
 const LARGEST = 1 << 24;
 
-/** The class of `--roster`. @throws Refusal */
+/** The class of `--roster`. @throws CommandError */
 export async function rosterFor(
   files: Files,
   { roster, variants }: SheetChoice,
@@ -19,7 +19,7 @@ export async function rosterFor(
   return unlessInvalid(rosterOf(await tableIn(files, roster), variants), roster);
 }
 
-/** Reads a CSV file. Only with `mayBeReplaced` can the command write over it. @throws Refusal */
+/** Reads a CSV file. Only with `mayBeReplaced` can the command write over it. @throws CommandError */
 export async function tableIn(
   files: Files,
   path: string,
@@ -36,12 +36,13 @@ export async function tableIn(
   } catch (error) {
     throw unreadable(path, reasonOf(error));
   }
-  if (buffer.length > LARGEST) throw new Refusal(tooLong({ line: 1, column: 1 }, LARGEST), path);
+  if (buffer.length > LARGEST)
+    throw new CommandError(tooLong({ line: 1, column: 1 }, LARGEST), path);
   return unlessInvalid(await readTable(buffer.bytes), path);
 }
 
-/** @throws Refusal for what is wrong with the file `source` */
+/** @throws CommandError for what is wrong with the file `source` */
 export function unlessInvalid<T extends object>(result: T | Invalid, source: string): T {
-  if ('diagnostic' in result) throw new Refusal(result.diagnostic, source);
+  if ('diagnostic' in result) throw new CommandError(result.diagnostic, source);
   return result;
 }

@@ -17,9 +17,9 @@ import {
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
+import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { perform } from '../framework/perform.js';
-import { usageError } from '../framework/refusal.js';
 import { chainFor } from './chain.js';
 import { type ModelOptions, modelOf } from './model.js';
 import { numberBetween } from './number.js';
@@ -104,7 +104,7 @@ function pointsOf(listed: string): readonly number[] {
 /** Maximum number of exercises across all worksheets of a class. */
 const MOST_EXERCISES = 20_000;
 
-/** The worksheet with this seed, and its variants. @throws Refusal */
+/** The worksheet with this seed, and its variants. @throws CommandError */
 export function sheetsFor(
   context: Context,
   seed: number,

@@ -1,9 +1,9 @@
 import { Option } from '@commander-js/extra-typings';
 import { readTraceHeader } from '../../replication/trace/check.js';
 import type { TraceHeader } from '../../replication/trace/event.js';
+import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { openFile } from '../framework/input.js';
-import { Refusal } from '../framework/refusal.js';
 
 export function headerOption() {
   return new Option(
@@ -12,7 +12,7 @@ export function headerOption() {
   );
 }
 
-/** The header that `--header` names. Throws Refusal. */
+/** The header that `--header` names. Throws CommandError. */
 export async function headerIn(
   context: Context,
   path: string | undefined,
@@ -20,6 +20,6 @@ export async function headerIn(
   if (path === undefined) return undefined;
   const { name, input } = await openFile(context, path);
   const result = await readTraceHeader(input);
-  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, name);
+  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, name);
   return result.header;
 }

@@ -4,9 +4,9 @@ import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { checkingProof, explainVerdict } from '../../lower-bound/proof/check.js';
 import type { ReadProof } from '../../lower-bound/proof/format/result.js';
 import type { NotAccepted } from '../../report/chain/check-answer.js';
+import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { perform } from '../framework/perform.js';
-import { Refusal } from '../framework/refusal.js';
 import { modelOf } from '../options/model.js';
 
 /** Checks a proof in a model, one case at a time. `file` is its name in diagnostics. */
@@ -33,7 +33,7 @@ export interface ProofModelOptions {
   readonly rounds?: number | undefined;
 }
 
-/** The model from the options, else the one that the proof names. @throws Refusal without either */
+/** The model from the options, else the one that the proof names. @throws CommandError without either */
 export function proofModel(
   written: Model | undefined,
   { processes, faulty, rounds }: ProofModelOptions,
@@ -43,7 +43,7 @@ export function proofModel(
   if (n === undefined || f === undefined) {
     const message = 'the proof does not declare a model';
     const hint = 'pass -n and -f, for example -n 7 -f 5';
-    throw new Refusal({ code: 'proof.no-model', at: undefined, message, hint }, source);
+    throw new CommandError({ code: 'proof.no-model', at: undefined, message, hint }, source);
   }
   // The declared rounds apply only to the declared n and f.
   const isAsWritten = processes === undefined && faulty === undefined;

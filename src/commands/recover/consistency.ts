@@ -2,11 +2,11 @@ import { cutAnswer, zigzagAnswer } from '../../report/rollback-recovery/consiste
 import { type Checkpoint, patternOf } from '../../rollback-recovery/pattern.js';
 import { findZigzagPaths } from '../../rollback-recovery/zigzag.js';
 import { quote } from '../../text/json.js';
+import { usageError } from '../framework/command-error.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
-import { usageError } from '../framework/refusal.js';
 import { numberBetween } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { reporterOption } from '../reporters/report.js';

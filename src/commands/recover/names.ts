@@ -4,7 +4,7 @@ import { type Checkpoint, withCrashes } from '../../rollback-recovery/pattern.js
 import { count } from '../../text/count.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
-import { usageError } from '../framework/refusal.js';
+import { usageError } from '../framework/command-error.js';
 
 /** The run in which these processes, listed as in `p1,p2`, crash at the end, and no others. */
 export function crashedRun(named: NamedRun, listed: string): NamedRun {

@@ -4,9 +4,9 @@ import type { NamedRun } from '../../events/named-run.js';
 import type { Code } from '../../input/codes.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { visible } from '../../text/escape.js';
+import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type InputFile, openFor } from '../framework/input.js';
-import { Refusal } from '../framework/refusal.js';
 import { type LogFileOptions, logOptions, withLogOptions } from '../options/log.js';
 
 /** A subcommand that takes a run from a file, which may be a log with vector clocks. */
@@ -18,7 +18,7 @@ export function runCommand(recover: Command, name: string, isDefault = false) {
   );
 }
 
-/** Reads a run from a file; `-` is standard input. Throws Refusal. */
+/** Reads a run from a file; `-` is standard input. Throws CommandError. */
 export async function readRunFile(
   context: Context,
   path: string,
@@ -28,7 +28,7 @@ export async function readRunFile(
   return readNamedRun(context, await openFor(context, path, command), source);
 }
 
-/** Reads a run, and writes on standard error how it was understood. Throws Refusal. */
+/** Reads a run, and writes on standard error how it was understood. Throws CommandError. */
 export async function readNamedRun(
   context: Context,
   { name, input }: InputFile,
@@ -36,7 +36,8 @@ export async function readNamedRun(
 ): Promise<NamedRun> {
   const result = await readRun(input, logOptions(source));
   const mayBeLog = input.format === undefined && logOptions(source) === undefined;
-  if (result.kind === 'invalid') throw new Refusal(withOption(result.diagnostic, mayBeLog), name);
+  if (result.kind === 'invalid')
+    throw new CommandError(withOption(result.diagnostic, mayBeLog), name);
   for (const note of result.notes) await context.note(`${visible(`${name}: ${note}`)}\n`);
   return result;
 }

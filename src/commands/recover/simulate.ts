@@ -10,11 +10,11 @@ import {
 import { type ComparisonOptions, compare } from '../../rollback-recovery/compare.js';
 import { POLICIES, type PolicyName, simulate } from '../../rollback-recovery/simulate.js';
 import { workload } from '../../rollback-recovery/workload.js';
+import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
-import { usageError } from '../framework/refusal.js';
 import { numberBetween, wholeNumber } from '../options/number.js';
 import { offering } from '../options/offered.js';
 import { formatOf, formatOption, outputOption } from '../options/output.js';

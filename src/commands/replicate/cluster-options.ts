@@ -1,7 +1,7 @@
 import { type Command, Option } from '@commander-js/extra-typings';
 import { type Instance, usualInstance } from '../../replication/protocol/instance.js';
 import { BREAKABLE_RULES, type BreakableRule } from '../../replication/protocol/rule.js';
-import { usageError } from '../framework/refusal.js';
+import { usageError } from '../framework/command-error.js';
 import { numberBetween, wholeNumber } from '../options/number.js';
 
 export function serversOption(least: number, most: number) {
@@ -29,7 +29,7 @@ export function breakOption() {
   );
 }
 
-/** Throws Refusal if there are more leaders than servers. */
+/** Throws CommandError if there are more leaders than servers. */
 export function assertLeaders(leaders: number, servers: number): void {
   if (leaders > servers)
     throw usageError(`--leaders ${leaders} exceeds the number of servers (${servers})`);
@@ -64,7 +64,7 @@ export function instanceCommand(replicate: Command, name: string) {
 
 type InstanceOptions = ReturnType<ReturnType<typeof instanceCommand>['opts']>;
 
-/** The default instance with the options applied. Throws Refusal. */
+/** The default instance with the options applied. Throws CommandError. */
 export function instanceOf(options: InstanceOptions): Instance {
   const { cluster, ...usual } = usualInstance(options.break);
   const { servers = cluster.servers, slots = cluster.slots, fill = cluster.fill } = options;

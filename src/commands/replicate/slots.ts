@@ -6,8 +6,8 @@ import { renameProcesses } from '../../report/pictures/naming.js';
 import { MOST_TABLES, type SlotHistory, slotTables } from '../../report/replication/slot-grid.js';
 import { slotColours } from '../../report/replication/story.js';
 import { groupedCount, plural } from '../../text/count.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import type { Form } from '../framework/question.js';
-import { Refusal, usageError } from '../framework/refusal.js';
 import { namingOf } from '../options/naming.js';
 import { wholeNumber } from '../options/number.js';
 
@@ -17,7 +17,7 @@ export function tableOption() {
     .implies({ slots: true });
 }
 
-/** The tables after these steps, or the chosen one, as text and as a picture. Throws Refusal. */
+/** The tables after these steps, or the chosen one, as text and as a picture. Throws CommandError. */
 export function slotsAnswer(
   history: SlotHistory,
   steps: readonly number[],
@@ -43,7 +43,7 @@ function chosenTables(all: readonly number[], table: number | undefined): readon
     return [all[table - 1]!];
   }
   if (all.length <= MOST_TABLES) return all;
-  throw new Refusal({
+  throw new CommandError({
     code: 'picture.too-large',
     at: undefined,
     message: `${has}, but a figure can hold at most ${MOST_TABLES}`,

@@ -12,11 +12,11 @@ import { changingSteps } from '../../report/replication/slot-grid.js';
 import { storyData, storyText } from '../../report/replication/story.js';
 import { slotsByEvent, slotsByStage, storyName } from '../../report/replication/story-slots.js';
 import { count, groupedCount } from '../../text/count.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { type InputFile, openFor, sourceName } from '../framework/input.js';
 import type { Declare, Form } from '../framework/question.js';
-import { Refusal, usageError } from '../framework/refusal.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
@@ -120,7 +120,7 @@ function assertShort({ events, servers }: StoryOutcome): void {
   const told = `${groupedCount(events.length, 'event')} with ${count(slots, 'slot')} each`;
   const cells = events.length * servers.length * slots;
   if (cells > MOST_CELLS)
-    throw new Refusal({
+    throw new CommandError({
       code: 'story.too-large',
       at: undefined,
       message: `the story is too large to show step by step (${told})`,
@@ -128,12 +128,12 @@ function assertShort({ events, servers }: StoryOutcome): void {
     });
 }
 
-/** Reads a story and plays it. Throws Refusal. */
+/** Reads a story and plays it. Throws CommandError. */
 export async function playStoryFile({ name, input }: InputFile): Promise<PlayedStory> {
   const result = await readStory(input);
-  if (result.kind === 'invalid') throw new Refusal(result.diagnostic, name);
+  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, name);
   const { story, impossible } = result;
   const found = playStory(story);
-  if (found.impossible !== undefined) throw new Refusal(impossible(found.impossible), name);
+  if (found.impossible !== undefined) throw new CommandError(impossible(found.impossible), name);
   return { story, found };
 }

@@ -9,12 +9,12 @@ import { runPicture } from '../../report/replication/picture.js';
 import { changingSteps } from '../../report/replication/slot-grid.js';
 import { traceAnswer } from '../../report/replication/trace-answer.js';
 import { traceSlots } from '../../report/replication/trace-slots.js';
+import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { openFile, otherCommand } from '../framework/input.js';
 import type { Declare, Form } from '../framework/question.js';
-import { Refusal } from '../framework/refusal.js';
 import { withPicture } from '../options/picture.js';
 import { headerIn, headerOption } from '../options/trace.js';
 import { reporterOption } from '../reporters/report.js';
@@ -92,7 +92,7 @@ async function answerTo(
   const other = isOwn ? undefined : otherCommand(file, 'replicate trace');
   if (!other && (picture.slots || picture.format !== undefined || picture.output !== '-')) {
     const trace = await recordTrace(file.input, settings);
-    if (trace.kind === 'invalid') throw new Refusal(trace.diagnostic, file.name);
+    if (trace.kind === 'invalid') throw new CommandError(trace.diagnostic, file.name);
     return { ...drawing(trace, file.name, picture), form: picture };
   }
   const verdict = other ? refused(other) : await judgeTrace(file.input, settings);
@@ -112,7 +112,7 @@ function oneMoreParser(source: string, before: readonly string[] = []): readonly
 /** How many of the last changes become slides. */
 const MOST_SLIDES = 30;
 
-/** Draws the events up to the first violation. Throws Refusal. */
+/** Draws the events up to the first violation. Throws CommandError. */
 function drawing(trace: RecordedTrace, title: string, options: TraceOptions): Answer {
   const outcome = trace.verdict.kind === 'accepted' ? 'holds' : 'fails';
   if (options.slots || trace.raft) {

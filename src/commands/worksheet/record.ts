@@ -22,7 +22,7 @@ export interface RecordedRoster {
   readonly isContinued: boolean;
 }
 
-/** The class of `--roster`. Students keep the variants of an earlier run. @throws Refusal */
+/** The class of `--roster`. Students keep the variants of an earlier run. @throws CommandError */
 export async function recordedRoster(
   files: Files,
   options: RecordOptions,

@@ -83,13 +83,13 @@ export class RunGrammar implements TextGrammar<RunResult> {
     }
     if (first === 1) this.#countFromZero();
     const run: Run = { events: this.#events, messages: this.#messages };
-    const refusal = refuseRun(run, (it) => this.#place(it) ?? end, first) ?? this.#unaddressed();
+    const error = refuseRun(run, (it) => this.#place(it) ?? end, first) ?? this.#unaddressed();
     const placeOf = (event: EventPosition): Position => this.#placeOf(event);
     const counting = first === 1 && {
       first,
       notes: ['there is no p0, so processes are numbered from 1'],
     };
-    return refusal ?? { ...complete(run, this.#names), placeOf, ...counting };
+    return error ?? { ...complete(run, this.#names), placeOf, ...counting };
   }
 
   /** A message to p0 then goes to a process that does not exist. */

@@ -56,10 +56,10 @@ export class Game {
     if (action === 'undo') return this.#undo(play);
     const move = this.#handles(play).find((it) => handleName(it) === action);
     if (move === undefined) return play;
-    const { model, refusal } = this.puzzle;
+    const { model, whenForbidden } = this.puzzle;
     const next = moved(model, play.run, move);
     if (next === undefined && !this.mustUndo(play))
-      return replied({ ...play, isRefused: true, film: [] }, refusal!(play, move));
+      return replied({ ...play, isRefused: true, film: [] }, whenForbidden!(play, move));
     if (!play.isBroken) return this.#move(play, move);
     // A touch after a broken step takes that step back, and then counts as usual.
     const back = this.#undo(play);

@@ -41,7 +41,7 @@ export interface Puzzle extends SceneWords {
   readonly shortcut?: (move: Handle, given: readonly Handle[]) => readonly Handle[];
   readonly reply: (play: Play, move: Handle) => SceneReply;
   /** The answer to a move that takes one failure too many. */
-  readonly refusal?: (play: Play, move: Handle) => SceneReply;
+  readonly whenForbidden?: (play: Play, move: Handle) => SceneReply;
   /** What to say after a step was taken back; left out: what was said before it. */
   readonly retry?: (play: Play) => string;
   /** A move that leads on towards the goal. */

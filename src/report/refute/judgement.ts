@@ -201,16 +201,7 @@ export function executionScope(model: Model): string {
 /** For example, "1 round with n=3 processes and up to 1 crash". */
 export function modelWords(model: Model): string {
   const processes = count(model.n, 'process', 'processes');
-  return `${count(model.rounds, 'round')} with n=${processes} and ${failureBudget(model)}`;
-}
-
-function failureBudget(model: Model): string {
-  const { f, failures = 'crash' } = model;
-  if (f === 0) return 'no failures';
-  if (failures === 'crash') return `up to ${count(f, 'crash', 'crashes')}`;
-  return failuresOf(model).blamesProcesses
-    ? `up to ${count(f, 'faulty process', 'faulty processes')} (${failures.replace('-', ' ')})`
-    : `up to ${count(f, 'lost message')} per round`;
+  return `${count(model.rounds, 'round')} with n=${processes} and ${failuresOf(model).budget(model.f)}`;
 }
 
 export function propertyNames({ properties, agreement }: Judgement['problem']): string {

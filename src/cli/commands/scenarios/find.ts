@@ -2,10 +2,10 @@ import { existsSync, readdirSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, relative } from 'node:path';
+import { CommandError } from '../../../commands/framework/command-error.js';
 import type { Context } from '../../../commands/framework/context.js';
 import { reasonOf, unreadable } from '../../../commands/framework/files.js';
 import { openFor } from '../../../commands/framework/input.js';
-import { Refusal } from '../../../commands/framework/refusal.js';
 import { diagnosticOf } from '../../../input/diagnostic.js';
 import type { BrokenScenario, FoundScenario } from '../../../scenario/replay.js';
 import { readScenario } from '../../../scenario/scenario.js';
@@ -46,7 +46,7 @@ async function manifests(paths: readonly string[]): Promise<readonly string[]> {
   const found = await Promise.all(paths.map(manifestsIn));
   const all = [...new Set(found.flat())].sort();
   if (all.length > 0) return all;
-  throw new Refusal({
+  throw new CommandError({
     code: 'file.unreadable',
     at: undefined,
     message: `no ${MANIFEST} in ${paths.join(', ')}`,
@@ -101,7 +101,7 @@ async function scenarioIn(
       scenario: result.scenario,
     };
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     return { manifest, diagnostic: error.diagnostic };
   }
 }

@@ -106,8 +106,8 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   };
   const drafts = logs.map((log) => eventsOfRun(log, found, kinds));
   const run = assembled(drafts, found);
-  const refusal = refuseRun(run, (it) => placeIn(whole, blamedEvent(it, drafts)?.entry.start ?? 0));
-  if (refusal) return refusal;
+  const error = refuseRun(run, (it) => placeIn(whole, blamedEvent(it, drafts)?.entry.start ?? 0));
+  if (error) return error;
   const checkpoints = drafts.flatMap((log) =>
     log.flatMap(({ event, entry }) => (event.kind === 'checkpoint' ? [entry] : [])),
   );

@@ -158,8 +158,8 @@ export class SpansReader implements Reader<RunResult> {
   #resultOf(found: RunOfSpans): RunResult {
     const { run, names, events } = found;
     const notes = [...notesOn(found), ...this.#passedNotes()];
-    const refusal = refuseRun(run, (fault) => this.#placeOf(blamedEvent(fault, events)!.span));
-    return refusal ?? { kind: 'run', run, names, notes };
+    const error = refuseRun(run, (fault) => this.#placeOf(blamedEvent(fault, events)!.span));
+    return error ?? { kind: 'run', run, names, notes };
   }
 
   /** The place of a span. Of most documents only the line is known still. */

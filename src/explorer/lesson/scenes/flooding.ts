@@ -72,7 +72,7 @@ export const breakIt: Puzzle = {
     'smallest. Here it stops after two rounds, so your chain shows that it must fail. Orange ' +
     'traces the path of the 0.',
   model: { n: 4, f: 2, rounds: 2 },
-  refusal: () =>
+  whenForbidden: () =>
     'Only two crashes are allowed. Let p0 reach just one process in round 1, then crash that ' +
     'process in round 2.',
 };
@@ -87,7 +87,7 @@ export const enough: Puzzle = {
     'the same values, whatever the inputs. A chain would break this algorithm too, so no ' +
     'chain exists for f + 1 rounds.',
   model: { n: 4, f: 2, rounds: 3 },
-  refusal: () => ({
+  whenForbidden: () => ({
     done:
       'You have no third crash! In the crash-free round, any process that knows the 0 tells ' +
       'everyone. So three rounds are enough.',

@@ -27,7 +27,7 @@ export const generals: Puzzle = {
         }
       : `${stillZero(comparison)} Continue until both inputs are 1 and nothing is lost.`;
   },
-  refusal: () => 'Only one message can be lost. Restore the other one first.',
+  whenForbidden: () => 'Only one message can be lost. Restore the other one first.',
   hint({ run: { inputs, omissions = [] } }) {
     const unheard = omissions[0]?.process;
     const p = unheard ?? inputs.indexOf(0);

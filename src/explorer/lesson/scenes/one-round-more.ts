@@ -52,7 +52,7 @@ function leak(
   sender: number,
   round: number,
   cost: string,
-): Pick<Puzzle, 'insists' | 'handles' | 'reply' | 'refusal' | 'hint'> {
+): Pick<Puzzle, 'insists' | 'handles' | 'reply' | 'whenForbidden' | 'hint'> {
   const teller = ({ comparison }: Play): number => firstToNotice(comparison)!.process;
   return {
     insists: true,
@@ -62,7 +62,7 @@ function leak(
         : messagesOf(run, sender, round),
     reply: (play) =>
       `${newsOf(play.comparison)} Everyone notices. Try to silence p${teller(play)}!`,
-    refusal: (play, { process }) =>
+    whenForbidden: (play, { process }) =>
       process === teller(play)
         ? { done: `Silencing p${process} takes ${cost}` }
         : `p${process} has nothing new to report. Try p${teller(play)}’s orange message in ` +

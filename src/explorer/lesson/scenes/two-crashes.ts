@@ -39,7 +39,7 @@ export const trick: Puzzle = {
         `again. That is your trick, in ${moves.length} links.`,
     };
   },
-  refusal: (play) => `No third crash is allowed. ${advice(play)}`,
+  whenForbidden: (play) => `No third crash is allowed. ${advice(play)}`,
   retry: advice,
   hint({ run, mistakes, moves }) {
     if (mistakes + moves.length === 0) return TARGET;

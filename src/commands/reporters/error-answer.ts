@@ -2,18 +2,21 @@ import { isIncomplete } from '../../input/incomplete-codes.js';
 import type { Answer } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { REFUTATION, RUN_RESULT } from '../../report/refute/formats.js';
+import type { CommandError } from '../framework/command-error.js';
 import type { Answered } from '../framework/question.js';
-import type { Refusal } from '../framework/refusal.js';
 import { isReporter, type Reporter } from './report.js';
 
 /** The JSON headers of the commands for which `--json` is short for `--reporter json`. */
 const HEADERS: Readonly<Record<string, object>> = { refute: REFUTATION, run: RUN_RESULT };
 
 /**
- * Turns a `Refusal` into an answer for the requested reporter. The reporter is read from the raw
+ * Turns a `CommandError` into an answer for the requested reporter. The reporter is read from the raw
  * arguments, because parsing them may be what failed.
  */
-export function refusalAnswer(argv: readonly string[], { diagnostic, source }: Refusal): Answered {
+export function errorAnswer(
+  argv: readonly string[],
+  { diagnostic, source }: CommandError,
+): Answered {
   const [command = ''] = argv;
   const answer: Answer = {
     outcome: isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid',

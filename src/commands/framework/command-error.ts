@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../input/diagnostic.js';
  * Thrown for invalid input, invalid usage or work that exceeds a limit. The command ends without a
  * verdict. `source` is the file or argument that the diagnostic is about.
  */
-export class Refusal extends Error {
+export class CommandError extends Error {
   constructor(
     readonly diagnostic: Diagnostic,
     readonly source?: string,
@@ -16,8 +16,8 @@ export class Refusal extends Error {
 }
 
 /** The error for invalid or conflicting options and arguments. */
-export function usageError(message: string, hint?: string): Refusal {
-  return new Refusal({
+export function usageError(message: string, hint?: string): CommandError {
+  return new CommandError({
     code: 'usage',
     at: undefined,
     message,
