@@ -35,7 +35,7 @@ Exercise types by subject:${[...groupBy(EXERCISE_NAMES, (it) => EXERCISES[it].su
   .map(([subject, names]) => `\n  ${subject.padEnd(9)} ${names.join(', ')}`)
   .join('')}
 
-Markdown output writes its diagrams to SVG files next to it. PDF output requires Chromium.
+With Markdown, diagrams are saved as SVG files next to the output file. PDF requires Chromium.
 The "form" format is a single text file in which students fill in all their answers.
 `;
 

@@ -43,7 +43,7 @@ export const question =
         ),
       )
       .option('--timeout <seconds>', 'time limit per scenario', numberBetween(1, 86_400), 120)
-      .option('--trust', 'allow scenarios to run code and to write files in their folders')
+      .option('--trust', 'allow scenarios to run code and write files in their folders')
       .addOption(reporterOption())
       .addHelpText('after', HELP)
       .action(

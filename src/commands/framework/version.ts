@@ -19,6 +19,6 @@ export function versionText(): string {
 }
 
 function origin({ commit, isClean }: Build): string {
-  if (commit === undefined) return 'built from sources without git';
+  if (commit === undefined) return 'built from source without git';
   return `built from commit ${commit}${isClean ? '' : ', with changes'}`;
 }

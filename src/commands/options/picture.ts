@@ -65,7 +65,7 @@ export function withPicture<
 
 export function themeOption() {
   return new Option(
-    '--theme <colours>',
+    '--theme <theme>',
     'colour theme; auto makes an SVG follow the system theme (default: light)',
   ).choices(['light', 'dark', 'auto'] as const);
 }

@@ -54,7 +54,10 @@ export const declareStory: Declare = (replicate, context, answering) => {
       ]),
     )
     .addOption(tableOption())
-    .option('--outcomes', 'list the values that can still be chosen in the initial state');
+    .option(
+      '--outcomes',
+      'list the values that can still be chosen, starting from the initial state',
+    );
   withPicture(withExamples(ofStory, EXAMPLES), FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)

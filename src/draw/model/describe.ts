@@ -71,7 +71,7 @@ function omissionSentences({ messages, omitters = [] }: Run): readonly string[] 
   for (const [first] of omissions.values()) faulty.delete(first!.process);
   return [
     ...[...omissions.values()].map(omissionSentence),
-    ...[...faulty].map((p) => `p${p} is faulty, but omits nothing.`),
+    ...[...faulty].map((p) => `p${p} is faulty, but omits no messages.`),
   ];
 }
 

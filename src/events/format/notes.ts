@@ -1,4 +1,4 @@
-import { count, plural } from '../../text/count.js';
+import { count } from '../../text/count.js';
 import { quote } from '../../text/json.js';
 
 /** The word "checkpoint" or "checkpointed", but not "checkpointer" or "checkpoint-interval". */
@@ -7,9 +7,8 @@ export const CHECKPOINT = /(?<![\w-])checkpoint(?:ed)?(?!\w|-[a-z])/i;
 /** Which events are checkpoints: how many, and their texts, each once. */
 export function checkpointNote(texts: readonly string[]): string {
   if (texts.length === 0) return 'no checkpoint events found';
-  const are = plural(texts.length, 'is a checkpoint', 'are checkpoints');
   const different = new Set(texts.map((text) => quote(text.trim())));
-  return `${count(texts.length, 'event')} ${are}: ${firstOf([...different])}`;
+  return `found ${count(texts.length, 'checkpoint event')}: ${firstOf([...different])}`;
 }
 
 /** The most lines or texts that a note shows; the others are counted. */

@@ -2,7 +2,7 @@ import { join } from 'node:path/posix';
 import type { Answer, Finding } from '../../report/answer.js';
 import type { Style } from '../../report/style.js';
 import { type Cell, columns } from '../../report/table.js';
-import { count, plural } from '../../text/count.js';
+import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import type { Student } from '../class/student.js';
@@ -83,8 +83,7 @@ function verdictOf(everyone: readonly StudentGrades[]): string {
   const open = everyone.flatMap(openGrades).length;
   const all = `${count(grades.length, 'submission')} from ${count(students.length, 'student')}`;
   const left = open > 0 ? ` ${count(open, 'needs', 'need')} review.` : '';
-  const verb = plural(grades.length === 1 ? 1 : right, 'is', 'are');
-  return `${right} of ${all} ${verb} correct.${left}`;
+  return `Graded ${all}: ${right} correct.${left}`;
 }
 
 function row(student: Student, grade: Grade): readonly Cell[] {

@@ -39,9 +39,8 @@ function reasonForConsensus({ n, f, rounds }: Model, solved: string, few: string
   if (rounds > f)
     return `${count(f + 1, 'round is', 'rounds are')} enough to solve consensus ${solved}`;
   return (
-    `with n ≤ f+1, n−1 = ${count(n - 1, 'round is', 'rounds are')} enough to solve ` +
-    'consensus, because two processes can disagree only if both are correct, so at most ' +
-    `n−2 others ${few}`
+    `when n ≤ f+1, n−1 = ${count(n - 1, 'round is', 'rounds are')} enough to solve ` +
+    `consensus (disagreement needs two correct processes, so at most n−2 others ${few})`
   );
 }
 

@@ -10,7 +10,7 @@ const MOST = 12;
 
 /** Describes each change in the second execution in one sentence. A long list is truncated. */
 export function changeSentences({ changes }: LinkReason): readonly string[] {
-  if (changes.length === 0) return ['Nothing that a process could notice.'];
+  if (changes.length === 0) return ['No process could notice the change.'];
   return shortened(changes.map(changeWords), 'changes');
 }
 

@@ -3,12 +3,12 @@ import { count, plural, range } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import type { NamedWindows } from './construction.js';
 
-/** Names the processes that have no double in a window, as in "p0 lies". */
+/** Names the processes that have no double in a window, as in "p0 is Byzantine". */
 export function liarWords({ n, doubles }: WindowProof, members: readonly number[]): string {
   const correct = new Set(members.map((it) => doubles[it]!.process));
-  const liars = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.has(p));
-  if (liars.length === 0) return 'no process lies';
-  return `${processNames(liars)} ${plural(liars.length, 'lies', 'lie')}`;
+  const byzantine = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.has(p));
+  if (byzantine.length === 0) return 'no process is Byzantine';
+  return `${processNames(byzantine)} ${plural(byzantine.length, 'is Byzantine', 'are Byzantine')}`;
 }
 
 /** As in "n=3 processes and up to 1 Byzantine failure". */

@@ -8,9 +8,9 @@ export function textbookProof({ n, f, rounds }: Model): string {
   return `sameview/proof 1
 n=${n} f=${f} rounds=${rounds}
 
-# Once p's messages of the later rounds are gone, those of round k go one by one. Whoever is to
-# miss one falls silent first: then nobody else can tell. After the last round there is nothing
-# left to take away.
+# Remove p's messages in later rounds first, then its round-k messages one by one. Silence each
+# receiver before it misses a message, so that no other process can notice. After the last round
+# there is nothing left to remove.
 lemma silence(p) from round k:
   from: nobody fails
   to: p is silent from round k
@@ -21,7 +21,7 @@ lemma silence(p) from round k:
       remove p→q in round k
       undo silence(q) from round k+1
 
-# While nobody hears p, nobody can tell what it proposes.
+# While p is silent, no other process can notice that its input changes.
 theorem:
   for each other p, lowest first:
     silence(p) from round 1

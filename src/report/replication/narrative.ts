@@ -95,7 +95,7 @@ class Narrator {
   #answer(message: PaxosMessage, { events, sent }: Transition): readonly string[] {
     const { to, from } = message;
     const promise = sent.find((it) => it.kind === 'promise');
-    if (promise) return [`  p${to} promises and ${votesWords(promise.votes)}.`];
+    if (promise) return [`  p${to} promises, reporting that it ${votesWords(promise.votes)}.`];
     if (message.kind === 'prepare' || (message.kind === 'accept' && events.length === 0))
       return [
         `  p${to} ignores p${from} because it has promised ballot ${this.#servers[to]?.promised}.`,

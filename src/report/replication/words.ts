@@ -29,7 +29,7 @@ export function slotsWords({ listed, onward }: Slots): string {
 
 /** What an acceptor has accepted in the slots of a promise. */
 export function votesWords(votes: readonly Vote[]): string {
-  if (votes.length === 0) return 'reports no accepted values';
+  if (votes.length === 0) return 'has accepted no values';
   const words = votes.map(
     ({ slot, ballot, value }) => `${shortValue(value)} for slot ${slot} (ballot ${ballot})`,
   );

@@ -55,8 +55,8 @@ export function rollbackWords(
   // The description of a replayed state already names the message at which the replay stops.
   const isNamed =
     kind === 'replayed' && next?.kind === 'receive' && nameOf(subject.run, next.message) === name;
-  const before = isNamed ? '' : `, before receiving ${name}`;
-  return `${back}${before}, because ${subject.names[reason.sender]} undid the send`;
+  const before = isNamed ? '' : ` (before it received ${name})`;
+  return `${back}${before} because ${subject.names[reason.sender]} undid the send`;
 }
 
 /** How far the rollback spreads, and how much is undone. */

@@ -161,7 +161,7 @@ test('the description has one sentence for each omission, and counts many receiv
   expect(words('0000 p0!1 p3?2:p1')).toBe(
     'p0 omits to send to p1, p2 and p3 in round 1. p3 omits to receive from p0 and p2 in round 2.',
   );
-  expect(words('0000 p2?1-')).toBe('p2 is faulty, but omits nothing.');
+  expect(words('0000 p2?1-')).toBe('p2 is faulty, but omits no messages.');
   expect(words('000000000 p0!1')).toBe('p0 omits to send to 8 others in round 1.');
   expect(words('0000')).toBe('');
 });

@@ -23,7 +23,7 @@ describe('what is different in the second execution', () => {
       '0000 p2@3:p3',
       'p2 crashes in round 3, reaching p3; previously it crashes in round 1, reaching p0 and p1.',
     ],
-    ['0110', '0110', 'Nothing that a process could notice.'],
+    ['0110', '0110', 'No process could notice the change.'],
   ])('%s to %s: %s', (first, second, expected) => {
     expect(words(first, second)).toBe(expected);
   });

@@ -110,5 +110,5 @@ const misspelled = diagnosticOf(
   'file.unreadable',
   undefined,
   `this file is not named ${MANIFEST}`,
-  'rename the file to have it replayed',
+  'rename the file to replay it',
 );

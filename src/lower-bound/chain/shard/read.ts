@@ -141,7 +141,7 @@ function linksFault(
   const message =
     length < 0n
       ? `the shard begins with execution ${generated.from}, but ends with ${generated.to}`
-      : `${links} links, but from execution ${generated.from} to ${generated.to} there are ` +
-        `${length}`;
+      : `expected ${length} links between executions ${generated.from} and ${generated.to}, ` +
+        `found ${links}`;
   return { code: 'shard.links', at: json.at(['links']), message };
 }

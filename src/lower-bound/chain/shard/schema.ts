@@ -23,12 +23,12 @@ export const shardSchema = {
     shard: {
       type: 'string',
       pattern: '^[1-9][0-9]{0,999}/[1-9][0-9]{0,999}$',
-      description: 'Which shard of how many, from 1, as in 3/8.',
+      description: 'The shard number (from 1) and the number of shards, as in 3/8.',
     },
     generated: {
       type: 'object',
       description:
-        "Which stretch of which of sameview's own chains it is, from execution to " +
+        'The generated chain that the shard belongs to, and its first and last ' +
         'execution; omitted if the shard came from a file.',
       properties: {
         strategy: { type: 'string', minLength: 1, maxLength: 100 },

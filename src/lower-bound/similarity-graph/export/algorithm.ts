@@ -21,17 +21,17 @@ export function* algorithmModule(
   const size = `n=${n}, f=${f}, ${time}${failures === 'crash' ? '' : `, ${failures}`}`;
   yield `/*
  * Consensus${values === 2 ? '' : ` on ${values} values`} among n=${n} processes in ${time}
- * if ${failuresOf(tree.model).condition(f)}. sameview has read this rule off the similarity graph.
+ * if ${failuresOf(tree.model).condition(f)}. sameview derived this rule from the similarity graph.
  *
- * Two executions are connected if they look the same to a process that is correct in both.
- * Connected executions must have the same decision, and here they have. In every round each
- * process sends the number of its view to all others. A view is what a process has heard: the
- * numbers of the others' views, and of its own.
+ * Two executions are connected if a process that is correct in both cannot distinguish them. This
+ * rule gives connected executions the same decision. In every round, each process broadcasts the
+ * number of its view. A view consists of the numbers of the views that a process has received,
+ * including its own.
  */
 
 /**
- * The views after each round but the last: the number of a view is its place. Whose it is stands
- * last; nothing between two commas: not heard.
+ * The views after each round except the last, indexed by their numbers. The last field is the
+ * process, and an empty field is a missing message.
  */
 const VIEWS = [\n`;
   for (const level of tree.views.slice(0, -1)) {
@@ -39,7 +39,7 @@ const VIEWS = [\n`;
   }
   yield `].map((views) => new Map(views.map((view, number) => [view, number])));
 
-/** For each value the views after the last round whose component decides it. */
+/** For each value, the final views whose component decides it. */
 const DECIDED = [\n`;
   for (let value = 0; value < values; value++) {
     yield '  [\n';
@@ -67,7 +67,7 @@ export const algorithm = {
     const key = [...heard, process].join();
     return { process, input, view: round < ${rounds} ? VIEWS[round - 1].get(key) : key };
   },
-  // A process with a view that no correct one can have is faulty: its decision does not matter.
+  // Only a faulty process can have any other view, so its decision does not matter.
   decide: ({ input, view }) => DECISIONS.get(String(view)) ?? input,
 };
 `;
