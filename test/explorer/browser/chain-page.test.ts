@@ -17,8 +17,7 @@ describe('the page of a generated chain', () => {
   test('needs no other file, and checks the whole chain in a worker', async () => {
     const visit = await chromium.explore('-n 4 -f 2');
     expect(await visit.text('h1')).toBe(
-      'No algorithm solves consensus among n=4 processes in 2 rounds if up to f=2 of ' +
-        'them may crash.',
+      'No algorithm solves consensus in 2 rounds with n=4 processes and up to 2 crashes.',
     );
     expect(await visit.executions()).toEqual([nth(0n), nth(1n)]);
     await visit.sees('All 148 links were just checked in your browser.');
@@ -39,8 +38,8 @@ describe('the page of a generated chain', () => {
   test('says what can fail, and checks the chain in this model', async () => {
     const visit = await chromium.explore('-n 4 -f 2 --failures one-per-round');
     expect(await visit.text('h1')).toBe(
-      'No algorithm solves consensus among n=4 processes in 2 rounds if up to f=2 of ' +
-        'them may crash (no two in the same round).',
+      'No algorithm solves consensus in 2 rounds with n=4 processes and up to 2 crashes ' +
+        '(at most one per round).',
     );
     await visit.sees('All 148 links were just checked in your browser.');
   });
@@ -250,7 +249,7 @@ describe('the page of a hundred processes', () => {
       /93 of 100 processes and their messages are not shown/,
     );
     await page.locator('.minimap > svg').click({ position: { x: 2, y: 2 } });
-    await visit.sees('Rounds 1 to 3 of 98');
+    await page.getByText('Rounds 1 to 3 of 98', { exact: true }).waitFor();
     await page.getByRole('treeitem', { name: 'more levels' }).waitFor();
     expect(await visit.violations()).toEqual([]);
     expect(await visit.overflow()).toBeLessThanOrEqual(0);
@@ -297,7 +296,7 @@ describe('the page of a chain that the user wrote', () => {
     expect(await visit.text('.board-legend')).toContain('! omits to send? omits to receive');
     const why = await visit.text('.reason');
     expect(why).toContain(
-      'p0 does not fail any more, but this changes no message. p3 fails, but this changes no',
+      'p0 no longer fails, but this changes no message. p3 fails, but this changes no message.',
     );
     expect(why).toContain('omits to send in the first execution');
     await visit.sees('All 3 links were just checked in your browser.');
@@ -310,7 +309,9 @@ describe('the page of a chain that the user wrote', () => {
   test('says what an accepted chain proves', async () => {
     const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p1 000 p0@1-p2\n';
     const visit = await chromium.explore('-', { stdin });
-    expect(await visit.text('.verdict')).toMatch(/^accepted: 1 link from 000 to 000 p0@1-p2/);
+    expect(await visit.text('.verdict')).toMatch(
+      /^accepted: 1 link, but not the lower bound \(a valid chain from 000 to 000 p0@1-p2\)/,
+    );
     await visit.sees('The only link was just checked');
   });
 

@@ -25,7 +25,7 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   const { stdout } = await sameview('check -', {
     stdin: (await visit.saved('Save as .chain')).text,
   });
-  expect(stdout).toContain('accepted: 100 links');
+  expect(stdout).toContain('accepted: a valid chain of 100 links');
   expect(parseXml((await visit.saved('Save diagram')).text).root!.text).toContain('100 links');
   await tap('Copy URL');
   const note = await visit.text('.ending [role=status]:not(:empty)');

@@ -8,7 +8,7 @@ describe('the page of a run', () => {
     const visit = await chromium.explore('scenarios/recover-domino/domino.run');
     expect(await visit.title()).toBe('What happened');
     await visit.press('End');
-    expect(await visit.title()).toMatch(/goes back to its initial state/);
+    expect(await visit.title()).toMatch(/rolls back to its initial state/);
     expect(await visit.count('.dominoes [data-fallen]')).toBe(10);
     await visit.press('ArrowLeft');
     expect(await visit.title()).toMatch(/^a is an orphan/);
@@ -18,7 +18,7 @@ describe('the page of a run', () => {
     await visit.press('Escape');
     expect(await visit.violations()).toEqual([]);
     await visit.press('Home', 'ArrowRight');
-    expect(await visit.title()).toMatch(/it has crashed$/);
+    expect(await visit.title()).toMatch(/because it crashed$/);
   });
 
   test('moves the recovery line, but not for a reader who wants no motion', async () => {
@@ -53,7 +53,7 @@ describe('the page of a run', () => {
     const visit = await chromium.explore('scenarios/replicate-slides/slides.json');
     expect(await visit.title()).toBe('Before');
     await visit.press('ArrowRight');
-    expect(await visit.title()).toMatch(/^p0 wants to lead/);
+    expect(await visit.title()).toMatch(/^p0 campaigns: begins ballot 4/);
     await visit.press('End');
     expect(await visit.count('.slots td.executed')).toBe(3 * 7);
     expect(await visit.count('.slots td.new')).toBe(5);

@@ -33,7 +33,7 @@ describe('the proof in motion', () => {
     const { page } = visit;
     const wrong = page.locator('.motion .clash');
     expect(await visit.text('.motion .sentence')).toMatch(
-      /^p3’s message .* gets through again\. p\d has the same view\.$/,
+      /^p3’s round-2 message to p1 gets through again\. p\d has the same view\.$/,
     );
     expect(await wrong.count()).toBe(0);
     await visit.press('ArrowRight');

@@ -100,7 +100,7 @@ describe('whatever the reader touches', () => {
       for (const scene of [contradiction, wholeChain]) {
         const ride = new ChainRide(scene.chain(progress.solutions));
         const { stdout } = await sameview('check - --strict', { stdin: chainFile(ride.chain) });
-        expect(stdout).toContain(`accepted: ${ride.steps} links`);
+        expect(stdout).toContain(`accepted: a valid chain of ${ride.steps} links`);
         for (let i = 1; i <= ride.steps; i++) expectTrueOf(ride.board(i), ride.words(i));
       }
     },

@@ -68,8 +68,8 @@ describe('the spread of a difference', () => {
     const hidden = compare(model, x('0000 p0@2 p3@2'), x('0000 p0@1-p3 p3@2'));
     expect(spreadWords(hidden, 0)).toBe('At the start, no process can distinguish the executions.');
     expect(spreadWords(hidden, 1)).toBe(
-      'After round 1, p3 can distinguish the executions. p3 hears p0 in round 1 only in the ' +
-        'first execution. p3 is silent afterwards, so no other process finds out.',
+      "After round 1, p3 can distinguish the executions. p3 receives p0's round-1 message " +
+        'only in the first execution. p3 is silent afterwards, so no other process finds out.',
     );
     const leaking = compare(model, x('0000 p0@2'), x('0000 p0@1-p3'));
     expect(spreadWords(leaking, 2)).toBe(
