@@ -42,12 +42,16 @@ test.each([
 });
 
 test.each([
-  [' first=1\n000\n~p0 000', '4:2: format.syntax: expected p1 or a later process'],
-  [' first=1\n000 p1@1-p0', '3:10: format.syntax: expected p1 or a later process'],
+  [' first=1\n000\n~p0 000', '4:2: format.syntax: expected p1 or higher'],
+  [' first=1\n000 p1@1-p0', '3:10: format.syntax: expected p1 or higher'],
   [' first=2\n000', '2:18: format.schema: first must be 0 or 1'],
-  ['\n000 p1@1-p3', 'if you call them p1 to p3, add first=1'],
+  ['\n000 p1@1-p3', 'to number the processes p1 to p3, add first=1'],
 ])('%j is answered with its cause', async (rest, words) => {
   expect(await printed('check -', HEAD + rest)).toContain(words);
+});
+
+test('the hint does not suggest p0 when processes are numbered from 1', async () => {
+  expect(await printed('check -', `${HEAD} first=1\n000 p1@1-p0`)).not.toMatch(/hint:.*p0/);
 });
 
 test('grading uses the numbering of the worksheet, and can be strict', async () => {
@@ -84,11 +88,7 @@ test.each([
   [`similar ${TEN} '${TEN} p9@1-p2' -f 1 --first 1`, '', /(?<=^ {2}p\d+ +)[a-z]/],
   [`view '${TEN} p9@1 p10@2' -f 2 -r 2 -p p1 --first 1`, '', /misses/],
   ['check -', `${TEN_FROM_ONE}~p9 ${TEN} p9@1-p2\n`, /(?<=^ {2}p\d+ +)[a-z]/],
-  [
-    'check -',
-    `${TEN_FROM_ONE}~p2 ${TEN} p9@1-p2\n`,
-    /(?<=(proposes|hears) .* {2})(proposes|hears)/,
-  ],
+  ['check -', `${TEN_FROM_ONE}~p2 ${TEN} p9@1-p2\n`, /(?<=(input|hears) .* {2})(input|hears)/],
 ])('columns stay aligned when p9 becomes p10: %s %j', async (line, stdin, cell) => {
   expect(columnsOf(await printed(line, stdin), cell)).toHaveLength(1);
 });

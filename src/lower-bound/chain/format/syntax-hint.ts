@@ -2,7 +2,7 @@ import { type Diagnostic, diagnosticOf, type Position } from '../../../input/dia
 import { quote } from '../../../text/json.js';
 import { lookalikeIn, withoutLookalikes } from '../../../text/lookalike.js';
 import { FAILURE_SIGN as SIGN } from '../../failures/omissions.js';
-import { type NotationFault, parseExecution } from '../notation.js';
+import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
 
 /**
  * Describes a syntax error, naming the slip if it is a common one. The hint is the corrected line
@@ -16,6 +16,8 @@ export function unexpected(
   format: string,
   typed = text,
 ): Diagnostic {
+  // The notation itself is valid here, so a corrected line would only repeat the p0.
+  if (expected === FROM_ONE) return diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`);
   const slip = syntaxHintAt(text, column - 1);
   const instead = corrected(text, column > 1);
   const hint = instead && `write "${instead}"`;
