@@ -74,7 +74,7 @@ export function etcdReader(passed: PassedLines): EventReader {
 }
 
 function vocabulary(shapes: EventShapes) {
-  const hint = '"sameview schema replication-trace" prints the schema';
+  const hint = 'run "sameview schema replication-trace" to see the schema';
   return { shapes, validate: validator(eventSchema(shapes), hint) };
 }
 

@@ -31,7 +31,7 @@ const headerFaults = [
   formatValidator('chain', firstHeaderSchema),
   formatValidator('chain', headerSchema),
 ] as const;
-const executionFault = validator(executionSchema, '"sameview schema chain" prints the schema');
+const executionFault = validator(executionSchema, 'run "sameview schema chain" to see the schema');
 
 /** Maximum number of bytes of executions to buffer until the model is known. */
 const MAX_PENDING = 256 * 1024 * 1024;
