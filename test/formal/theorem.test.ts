@@ -45,6 +45,6 @@ test.each(['--from 3', '--count 3', '--shard 1/2', '--values 3', '--failures one
   async (option) => {
     const { exit, stderr } = await sameview(`generate -n 4 -f 2 --format coq ${option}`);
     expect(exit).toBe(EXIT.invalid);
-    expect(stderr).toContain('the theorem in Coq');
+    expect(stderr).toContain('the Coq theorem');
   },
 );

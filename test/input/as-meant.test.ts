@@ -145,9 +145,9 @@ test('signs in a name stay as they are, and get no note', async () => {
 test.each([
   ['rich text', 'check -', `{\\rtf1\\ansi ${CHAIN}}`, 'save the file as plain text'],
   ['JSON below a comment', 'check -', '// today\n{}', 'delete this comment'],
-  ['a list without a header', 'replicate trace -', '[\n  {}\n]', 'a trace begins with'],
-  ['a log without a header', 'replicate trace -', '{"a":1}\n', '; --header takes it from'],
-  ['plain text as a log', 'replicate trace -', 'started\n', '; --header takes it from'],
+  ['a list without a header', 'replicate trace -', '[\n  {}\n]', 'start the trace with a header'],
+  ['a log without a header', 'replicate trace -', '{"a":1}\n', '; use --header if it is in'],
+  ['plain text as a log', 'replicate trace -', 'started\n', '; use --header if it is in'],
 ])('%s is rejected with the real cause', async (_, command, stdin, cause) => {
   const stdout = expect.stringContaining(cause);
   expect(await sameview(command, { stdin })).toEqual({ exit: 2, stdout, stderr: '' });

@@ -160,10 +160,10 @@ test('answers while it checks a large proof, and stops when the text changes', a
 });
 
 test.each([
-  ['a.proof', TEXTBOOK, 12, 8, /miss one falls.*to: p is silent/s],
-  ['a.run', 'p0: [] a!\np1: a? []\n', 0, 0, /^If p0 crashes:.*p1 goes back.*domino effect/s],
+  ['a.proof', TEXTBOOK, 12, 8, /Silence each.*to: p is silent/s],
+  ['a.run', 'p0: [] a!\np1: a? []\n', 0, 0, /^If p0 crashes:.*p1 rolls back.*domino effect/s],
   ['cr.proof', TEXTBOOK.replaceAll('\n', '\r'), 12, 8, /to: p is silent/],
-  ['a.windows', WINDOWS, 9, 6, /^p0=1 hears p1=1 p2=0\nIn this window, p1 lies/],
+  ['a.windows', WINDOWS, 9, 6, /^p0=1 hears p1=1 p2=0\nIn this window, p1 is Byzantine/],
   ['b.windows', WINDOWS, 3, 12, /^p0=1 hears p1=1 p2=0\n`/],
 ])('explains in %s the word that is pointed at', async (name, text, line, at, words) => {
   const editor = await Editor.open(name);

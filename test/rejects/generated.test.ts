@@ -108,7 +108,7 @@ test('a line of a million crashes is judged, not choked on', async () => {
 
 test.each([
   ['a folder', dirname(fileURLToPath(import.meta.url)), 'it is a folder'],
-  ['a file that is not there', 'no-such-file.chain', 'there is no such file or folder'],
+  ['a file that is not there', 'no-such-file.chain', 'no such file or folder'],
 ])('%s is no input: file.unreadable', async (_, path, reason) => {
   const io = testIo();
   expect(await run(['check', path], io)).toBe(EXIT.invalid);

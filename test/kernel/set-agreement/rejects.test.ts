@@ -152,7 +152,9 @@ test('in JSON there are no simplices, and it is said how to write them', async (
   const { exit, stdout } = await sameview('check -', { stdin: '{"format":"sameview/simplices"}' });
   expect({ exit, stdout }).toEqual({
     exit: 2,
-    stdout: expect.stringMatching(/only as text\n {2}hint: .*"sameview\/simplices 1"/),
+    stdout: expect.stringMatching(
+      /as text, not JSON\n\n.*\n.*\^\n\n {2}hint: .*"sameview\/simplices 1"/,
+    ),
   });
 });
 

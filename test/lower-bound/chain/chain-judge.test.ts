@@ -83,7 +83,7 @@ test('JSON is read past an invalid execution, but not past a malformed one', asy
     faults: [
       '3:27 #/executions/1/witness link.view-differs',
       '4:28 #/executions/2/witness link.witness-range',
-      '5:11 #/executions/3/inputs inputs must be a text in quotes',
+      '5:11 #/executions/3/inputs inputs must be a string',
     ],
     links: 3,
   });
@@ -93,7 +93,7 @@ test('executions that stand before their model are read like all others', async 
   const head = '"format":"sameview/chain","model":{"n":3,"f":1,"rounds":1},"version":1';
   const text = `{"executions":[{"inputs":"000"},{"inputs":0},{"inputs":1}],${head}}`;
   expect((await faultsOf(text)).faults).toEqual([
-    '1:43 #/executions/1/inputs inputs must be a text in quotes',
+    '1:43 #/executions/1/inputs inputs must be a string',
   ]);
 });
 

@@ -160,5 +160,7 @@ test('an editor is told that the sender of a lost message is the witness', async
   await editor.askAt('hover', 3, 8);
   await editor.askAt('codeAction', 3, 1);
   await editor.close();
-  expect(editor.transcript).toMatch(/view-differs.*to p1 in round 1 is lost.*its witness is p0/s);
+  expect(editor.transcript).toMatch(
+    /view-differs.*loses its round-1 message to p1.*Use p0 as the witness/s,
+  );
 });

@@ -11,15 +11,15 @@ import { sameview } from '../../cli/sameview.js';
 
 test.each([
   ['check -n 3 -f 1 --why', /probability at least 1\/16,/],
-  ['graph -n 4 -f 2', /at least 1\/44,.*at least 1\/42 apart.*Both bounds are tight/s],
+  ['graph -n 4 -f 2 --why', /at least 1\/44,.*at least 1\/42 apart.*Both bounds are tight/s],
 ])('%s says what the length means', async (line, words) => {
   expect((await sameview(line)).stdout).toMatch(words);
 });
 
 test.each([
   ['check -n 3 -f 1 --shard 1/2 --why', /randomised|chance/],
-  ['graph -n 3 -f 1 -r 2', /randomised|chance|approximate/],
-  ['graph -n 3 -f 1 --values 3', /are tight|true/],
+  ['graph -n 3 -f 1 -r 2 --why', /randomised|chance|approximate/],
+  ['graph -n 3 -f 1 --values 3 --why', /are tight|true/],
 ])('%s claims no more than it shows', async (line, words) => {
   for (const form of ['', line.startsWith('check') ? ' --reporter json' : ' --json']) {
     const { exit, stdout } = await sameview(line + form);

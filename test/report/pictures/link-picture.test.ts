@@ -51,12 +51,12 @@ function namedIn(sentence: string, diagrams: readonly Diagram[]): readonly strin
   const names = '((?:p\\d+(?:–p\\d+)?(?:, | and )?)+)';
   const read = (pattern: string) =>
     new RegExp(`^${pattern.replaceAll('P', names).replaceAll('R', '(\\d+)')}`).exec(sentence);
-  const [, proposer] = read('P proposes') ?? [];
-  if (proposer !== undefined) return [`input ${proposer.trim()}`];
-  const [, sender, receivers, round] = read('P’s messages? to P ?of round R') ?? [];
+  const [, owner] = read('P has input') ?? [];
+  if (owner !== undefined) return [`input ${owner.trim()}`];
+  const [, sender, round, receivers] = read('P’s round-R messages? to P') ?? [];
   if (receivers !== undefined)
     return processesIn(receivers).map((p) => `message ${sender}→${p}@${round}`);
-  const omission = read('P ?(?:omits|does not omit) to (send to|receive from) P ?in round R');
+  const omission = read('P ?(?:omits|no longer omits) to (send to|receive from) P ?in round R');
   if (omission !== null) {
     const [, process = '', verb, peers = '', when] = omission;
     return processesIn(peers).map((p) =>
@@ -65,12 +65,12 @@ function namedIn(sentence: string, diagrams: readonly Diagram[]): readonly strin
         : `message ${p}→${process.trim()}@${when}`,
     );
   }
-  const [, failing] = read('P ?(?:fails|does not fail)') ?? [];
+  const [, failing] = read('P ?(?:fails|no longer fails)') ?? [];
   if (failing !== undefined) return [`fault ${failing.trim()}`];
-  const [, crashing] = read('P ?(?:crashes|is silent|does not crash)') ?? [];
+  const [, crashing] = read('P ?(?:crashes|is silent|no longer crashes)') ?? [];
   if (crashing !== undefined)
     return [`fault ${crashing.trim()}`, ...changedBy(crashing.trim(), diagrams)];
-  const [, teller, listeners, told] = read('P ?tells P ?of it in round R') ?? [];
+  const [, teller, listeners, told] = read('P ?tells P ?about it in round R') ?? [];
   if (listeners !== undefined)
     return processesIn(listeners).map((p) => `news ${teller?.trim()}→${p}@${told}`);
   const [, silent] = read('(?:Only )?P ?(?:knows?|notices?) it, but no process hears') ?? [];

@@ -9,16 +9,16 @@ import { law } from '../../../law.js';
 
 /** A line that follows the execution 000, the column of its error, and the message. */
 const SLIPS: readonly (readonly [line: string, column: number, message: string])[] = [
-  ['∼p1 000 p0@1-p2', 1, '∼ is a tilde operator (U+223C): write ~'],
-  ['˜p1 000 p0@1-p2', 1, '˜ is a small tilde (U+02DC): write ~'],
-  ['～p1 000 p0@1-p2', 1, '～ is a full-width character (U+FF5E): write ~'],
-  ['~p1 000 p0@1–p2', 13, '– is an en dash (U+2013): write -'],
-  ['~p1 000 p0@1−p2', 13, '− is a minus sign (U+2212): write -'],
-  ['~p1 000\u00a0p0@1-p2', 8, 'here is a non-breaking space (U+00A0): write a space'],
-  ['~p1 000\u200b p0@1-p2', 8, 'here is a zero-width space (U+200B): delete it'],
-  ['~p₁ 000 p0@1-p2', 3, '₁ is a subscript (U+2081): write 1'],
-  ['~p1 000 p₀@1-p2', 10, '₀ is a subscript (U+2080): write 0'],
-  ['~р1 000 p0@1-p2', 2, 'р is a Cyrillic letter (U+0440): write p'],
+  ['∼p1 000 p0@1-p2', 1, '∼ is a tilde operator (U+223C); replace it with ~'],
+  ['˜p1 000 p0@1-p2', 1, '˜ is a small tilde (U+02DC); replace it with ~'],
+  ['～p1 000 p0@1-p2', 1, '～ is a full-width character (U+FF5E); replace it with ~'],
+  ['~p1 000 p0@1–p2', 13, '– is an en dash (U+2013); replace it with -'],
+  ['~p1 000 p0@1−p2', 13, '− is a minus sign (U+2212); replace it with -'],
+  ['~p1 000\u00a0p0@1-p2', 8, 'found a non-breaking space (U+00A0); replace it with a space'],
+  ['~p1 000\u200b p0@1-p2', 8, 'found a zero-width space (U+200B); delete it'],
+  ['~p₁ 000 p0@1-p2', 3, '₁ is a subscript (U+2081); replace it with 1'],
+  ['~p1 000 p₀@1-p2', 10, '₀ is a subscript (U+2080); replace it with 0'],
+  ['~р1 000 p0@1-p2', 2, 'р is a Cyrillic letter (U+0440); replace it with p'],
   ['~P12 000 p0@1-p2', 2, 'P12 must be lower case: p12'],
   ['~p1 000 P0@1-p2', 9, 'P0 must be lower case: p0'],
   ['~p_{12} 000 p0@1-p2', 2, 'p_{12} must be written without the underscore: p12'],
@@ -108,7 +108,7 @@ test('too few inputs are blamed, not the process without one', async () => {
 
 test('a blank that is not one is named in the first line, where it cannot be seen', async () => {
   const { stdout } = await sameview('check - --strict', { stdin: 'sameview/chain\u00a01\n' });
-  expect(stdout).toContain('<stdin>:1:15: format.syntax: here is a non-breaking space (U+00A0)');
+  expect(stdout).toContain('<stdin>:1:15: format.syntax: found a non-breaking space (U+00A0)');
 });
 
 test('a comment may be in any encoding, but the rest of a line may not', async () => {
@@ -118,7 +118,7 @@ test('a comment may be in any encoding, but the rest of a line may not', async (
   const { exit, stdout } = await sameview('check - --strict', { stdin: chain('~p1 000 ü # für') });
   expect([exit, stdout.split('\n')[0]]).toEqual([
     2,
-    '<stdin>:4:9: format.encoding: this is not UTF-8 text',
+    '<stdin>:4:9: format.encoding: the input is not valid UTF-8',
   ]);
 });
 
