@@ -23,7 +23,8 @@ test.each([
   const files = { [`in/ada/${name}`]: ONE.replace('-p', '–p'), [`in/bob-${name}`]: '111\n' };
   const { points, text } = await graded(files, `grade 7 in ${SHEET} --feedback out`);
   expect(points).toEqual({ ada: [1, 0], bob: [0, 0] });
-  expect(text('out/ada.md')).toMatch(/Note: answer1 was read from .*; – was read as -/);
+  expect(text('out/ada.md')).toMatch(/Note: answer1 was read from .*; read – as -/);
+  expect(text('out/ada.md')).toContain('Correct: a valid chain of 3 links from 100 p0@1 to ');
 });
 
 test.each<[string, FileTree, (number | null)[]]>([

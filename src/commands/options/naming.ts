@@ -55,6 +55,6 @@ export function valueNamesOption() {
 function namesOf(text: string): readonly string[] {
   const names = text.split(',').map((name) => name.trim());
   if (names.some((name) => !/^[^\p{C}\p{Zl}\p{Zp}]{1,12}$/u.test(name)))
-    throw new InvalidArgumentError('It must be a list such as λ,q,r (12 characters per name).');
+    throw new InvalidArgumentError('It must be a list such as λ,q,r (1 to 12 characters each).');
   return names;
 }

@@ -17,7 +17,7 @@ import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink } from '../../lower-bound/chain/format/result.js';
 import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
 import { hasSameMessages, isSame } from '../../lower-bound/chain/same-execution.js';
-import { conclusion } from '../../report/chain/conclusion.js';
+import { exerciseConclusion } from '../../report/chain/conclusion.js';
 import { count } from '../../text/count.js';
 import type { Attempt } from '../handed-in/attempt.js';
 import { LONGEST_TEXT } from '../handed-in/sections.js';
@@ -39,7 +39,7 @@ export async function markChain(
       status: 'right',
       faults: () => [],
       tally: { unit: 'links', right: links, of: links },
-      proven: conclusion(judged.verdict),
+      proven: exerciseConclusion(judged.verdict),
       content: contentOf(text),
     };
   }

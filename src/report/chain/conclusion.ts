@@ -37,6 +37,14 @@ export function conclusion(
   return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven)];
 }
 
+/** Like `conclusion`, for an exercise, which may ask for only part of the lower bound. */
+export function exerciseConclusion(chain: Accepted): readonly string[] {
+  const { start, end } = chain;
+  if (claimOf(start, end) === 'bound') return conclusion(chain);
+  const ends = `from ${briefExecution(start)} to ${briefExecution(end)}`;
+  return [`a valid chain of ${lengthWords(chain)} ${ends}.`];
+}
+
 /** The argument for a verdict, one sentence per line. */
 export function reasoning(proven: ProvenChain): readonly string[] {
   const { model, links, start, end } = proven;
