@@ -49,7 +49,8 @@ describe('check', () => {
     const { stdout } = await sameview('check -', { stdin: chain });
     expect(stdout).toMatch(/… {2,}18 more/);
     expect(stdout).toMatch(/round 21 .*← first difference/);
-    expect(stdout.split('\n').length).toBeLessThan(20);
+    expect(stdout.match(/^ {2}round \d+ /gm)).toHaveLength(5);
+    expect(stdout.split('\n').length).toBeLessThan(23);
   });
 
   test.each([

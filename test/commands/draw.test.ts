@@ -44,7 +44,7 @@ describe('what is drawn', () => {
 
   test('a link of a generated chain, by its number, however long the chain is', async () => {
     expect(await drawn('-n', '3', '-f', '1', '--link', '1')).toContain(
-      'α^0 ~p1 α_1^0: p0’s message to p2 of round 1 is lost. Only p2 notices it, but no',
+      'α^0 ~p1 α_1^0: p0’s round-1 message to p2 is lost. Only p2 notices it, but no',
     );
     const far = await drawn('-n', '6', '-f', '4', '--link', '20000');
     expect(far).toContain('execution 19999 ~p2 execution 20000: ');

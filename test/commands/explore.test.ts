@@ -9,7 +9,7 @@ describe('explore', () => {
       stdoutIsTerminal: true,
     });
     expect([exit, stdout]).toEqual([2, '']);
-    expect(stderr).toContain('-o proof.html');
+    expect(stderr).toContain('add -o FILE.html');
   });
 
   test('the page opens on the proof, unless there are no arguments', async () => {

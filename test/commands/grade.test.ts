@@ -225,7 +225,9 @@ describe('feedback', () => {
       await table('--feedback', join(root, hints), '--hints', hints);
       return readFileSync(join(root, hints, 'john.md'), 'utf8');
     };
-    expect(await told('all')).toContain('has no witness: p0 hears p2 in round 1');
+    expect(await told('all')).toContain(
+      'has no witness: p0 receives a different round-1 message from p2',
+    );
     expect(await told('few')).toMatch(/^- Line 5, column 1: link 1, .* has no witness\n/m);
     expect(await told('none')).toContain('- at least one link is invalid\n');
     expect(await told('none')).not.toContain('Line');

@@ -73,7 +73,7 @@ describe('check', () => {
       const { exit, stderr } = await sameview(`check - --result ${at('no/1.json')}`, { stdin });
       expect([exit, stderr]).toEqual([
         2,
-        expect.stringMatching(/^sameview: file\.unwritable: .*there is no such file or folder/),
+        expect.stringMatching(/^sameview: file\.unwritable: .*: no such file or folder/),
       ]);
       expect((await sameview(`check -n 9 -f 7 --result ${at('no/1.json')}`)).stderr).toMatch(
         /file\.unwritable/,
@@ -255,7 +255,7 @@ describe('check --resume', () => {
       const merged = await sameview(`merge ${at('2.json')}`);
       expect([merged.exit, merged.stdout]).toEqual([
         3,
-        expect.stringContaining('; of 1 more there is only a part'),
+        expect.stringContaining('; 1 more only partly checked'),
       ]);
       const resumed = await sameview(big('--resume'));
       expect(resumed.stderr).toBe(`${at('2.json')}: ${batch(7)} links already checked.\n`);

@@ -140,7 +140,7 @@ a|{"a":1}|alone
     expect(stdout).toBe('sameview/run 1\np0 a: . m1!\np1 b: m1? [] x\n');
     expect(stderr.split('\n')).toEqual([
       '<stdin>: layout: the given expression (5 events)',
-      '<stdin>: 1 event is a checkpoint: "SAVED"',
+      '<stdin>: found 1 checkpoint event: "SAVED"',
       '<stdin>: ignored 1 line outside any event: line 5 "and something else"',
       '',
     ]);

@@ -143,7 +143,7 @@ test('a file is for the part with the longest fitting name, in any order of part
 
 test.each([
   [[{ to: '000 p3@1' }], 'execution.process-range: there is no p3'],
-  [[{ to: '000 p0@1–p2' }], '– is an en dash (U+2013): write -'],
+  [[{ to: '000 p0@1–p2' }], '– is an en dash (U+2013); replace it with -'],
   [[{}, {}], 'format.duplicate-key: two parts are named a'],
   [[{ model: { n: 0, f: 1, rounds: 1 } }], 'model.processes'],
   [[{ name: '../a' }], 'format.schema: name '],
@@ -162,7 +162,9 @@ const THREE = {
 test('the report ends with points per exercise, frequent mistakes and equal answers', async () => {
   const { stdout } = await graded(THREE);
   expect(stdout).toContain('answer1  mean 0.33 of 1  1 of 3 correct  2 distinct answers');
-  expect(stdout).toMatch(/mistakes:\n {2}3× {2}answer2.*\n {2}2× {2}answer1 {2}the witness sees/);
+  expect(stdout).toMatch(
+    /mistakes:\n {2}3× {2}answer2.*\n {2}2× {2}answer1 {2}the witness can distinguish/,
+  );
   expect(stdout).toContain('Identical wrong answers:\n  answer1  bob and cem\n\n');
   expect(stdout).not.toContain('salt');
 });

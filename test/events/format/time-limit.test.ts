@@ -55,7 +55,7 @@ test('the limit starts again between events, and each is searched once', () => {
 test('no checkpoint is lost between two batches of spans', async () => {
   vi.restoreAllMocks();
   expect(await told(spans(1100, 'save'), { checkpoint: /save/g })).toContain(
-    '550 events are checkpoints',
+    'found 550 checkpoint events',
   );
 });
 

@@ -19,7 +19,7 @@ test.each(SAMPLES)('$name: tells the run, the layout and the checkpoints', async
   expect(result.names).toEqual(['bank', 'shop']);
   expect(result.notes.slice(0, 2)).toEqual([
     `layout: ${layout} (7 events)`,
-    `2 events are checkpoints: ${checkpoints}`,
+    `found 2 checkpoint events: ${checkpoints}`,
   ]);
 });
 
@@ -78,7 +78,7 @@ test('a checkpoint is an event with this word, not with a longer one', async () 
     kind: 'run',
     notes: [
       `layout: ${TEXT_FIRST} (4 events)`,
-      '2 events are checkpoints: "Checkpoint 3", "checkpointed"',
+      'found 2 checkpoint events: "Checkpoint 3", "checkpointed"',
     ],
   });
 });

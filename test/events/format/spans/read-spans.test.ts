@@ -24,7 +24,7 @@ const STORY = {
   run: 'p0 web: m1! m2?\np1 shop: m1? [] m3! m4? m2!\np2 bank: m3? [] . m4!\n',
   notes: [
     'read spans from 3 processes, with 4 messages',
-    '2 events are checkpoints: "checkpoint written"',
+    'found 2 checkpoint events: "checkpoint written"',
   ],
 };
 
