@@ -52,7 +52,7 @@ function verdictParagraphs(verdict: VerdictWords): readonly HTMLElement[] {
     return [h('p', {}, h('strong', {}, 'accepted: '), label(verdict.words.join(' ')))];
   const { place, code, message, hint } = verdict;
   const at = h('code', {}, `${place}: ${code}`);
-  const reason = h('p', {}, h('strong', {}, 'rejected: '), at, ' ', label(message));
+  const reason = h('p', {}, h('strong', {}, 'rejected: '), at, ': ', label(message));
   return hint === undefined
     ? [reason]
     : [reason, h('p', { class: 'hint' }, label(`hint: ${hint}`))];

@@ -263,7 +263,9 @@ describe('the page of a chain that the user wrote', () => {
   test('opens at the link that does not hold, with the diagnostic', async () => {
     const visit = await chromium.explore('-', { stdin: bad });
     expect(await visit.title()).toBe('Link 4');
-    expect(await visit.text('.verdict')).toMatch(/^rejected: <stdin>:8:2: link\.view-differs/);
+    expect(await visit.text('.verdict')).toMatch(
+      /^rejected: <stdin>:8:2: link\.view-differs: link 4/,
+    );
     expect(await visit.text('.relation')).toContain('≁');
     expect(await visit.violations()).toEqual([]);
     await visit.press('v');
