@@ -194,7 +194,7 @@ function reasonsAfter(
     for (const q of processes)
       if (q !== p && pattern.computes(q, next))
         reasons.add(lossOf({ from: p, to: q, round: next }, execution));
-    if (!pattern.computes(p, next)) break;
+    if (!pattern.computes(p, next) && reasons.has('crash')) break;
   }
   return reasons.size === 0 ? new Set(['unheard']) : reasons;
 }

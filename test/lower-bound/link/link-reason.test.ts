@@ -1,4 +1,4 @@
-import { describe, expect } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
@@ -53,6 +53,17 @@ describe('what is said of two executions is true of their views', () => {
       expect(named.length).toBe(changed.length);
     },
   );
+});
+
+test('a process that omits to send and then crashes has no single reason for its silence', () => {
+  const model = { n: 2, f: 1, rounds: 2, failures: 'send-omission' } as const;
+  const a: Execution = {
+    inputs: [0, 0],
+    crashes: [{ process: 0, round: 1, reaches: [1] }],
+    omissions: [{ process: 0, round: 1, kind: 'send', peers: [1] }],
+  };
+  const { informed } = linkReason(compare(model, a, { ...a, inputs: [1, 0] }));
+  expect(informed).toEqual([{ process: 0, since: 0, silence: undefined }]);
 });
 
 const keyOf = (message: object): string => JSON.stringify(message);
