@@ -14,7 +14,8 @@ const TOKEN = /^(?:"(?:[^"\\]|\\.)*"|[^\s,:;(){}[\]]+|.)/su;
 
 /**
  * Quotes the line at `at`, and the line before it, with a caret under the column. Returns
- * undefined if `lineAt` does not have the line. The result has no final line break.
+ * undefined if `lineAt` does not have the line, or if both lines are blank. The result has no final
+ * line break.
  */
 export function renderExcerpt(
   at: Position,
@@ -22,7 +23,7 @@ export function renderExcerpt(
   style: Style,
 ): string | undefined {
   const [previous = '', line] = [lineAt(at.line - 1), lineAt(at.line)];
-  if (line === undefined) return undefined;
+  if (line === undefined || (previous + line).trim() === '') return undefined;
   const [head, tail] = windowOf(line, at.column - 1);
   const carets = '^'.repeat(Math.max(1, widthOf(TOKEN.exec(tail)?.[0] ?? '')));
   const row = (label: number | '', text: string): string =>
