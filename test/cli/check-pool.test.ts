@@ -34,7 +34,7 @@ slowTest('a large file gets the same answers with two jobs as with one', async (
     expect(split).toEqual(await sameview(['check', file, '--jobs', '1']));
     return split;
   };
-  expect((await answers()).stdout).toMatch(/^accepted: 438907 links/);
+  expect((await answers()).stdout).toMatch(/^accepted: a valid chain of 438907 links/);
 
   const bytes = readFileSync(file);
   const lines = [5e6, 9e6].map((offset) => {

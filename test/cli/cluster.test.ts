@@ -56,7 +56,9 @@ test('the Slurm script gives up if jobs leave nothing, or if merge fails', () =>
     /nothing was added to out; see the logs of the jobs\nexit 3\n$/,
   );
   bash('sameview check -n 5 -f 2 --shard 2/2 --result out/2.json >/dev/null');
-  expect(bash(`'${EXAMPLES}/slurm.sh' 4 2 2 out`)).toMatch(/merge\.model.*\n.*\nexit 2\n$/);
+  expect(bash(`'${EXAMPLES}/slurm.sh' 4 2 2 out`)).toMatch(
+    /merge\.model.*\n\n(.*│.*\n)+.*nothing is proven\nexit 2\n$/,
+  );
 });
 
 test('the scripts print their usage', () => {

@@ -56,7 +56,7 @@ test('--inspect listens on loopback, and stops once, in init', async () => {
   const client = node(command.exec(said)![0]);
   await expect.poll(() => said, PATIENT).toMatch(/> 3 +return input/);
   client.stdin.write('cont\n');
-  await expect.poll(() => said, PATIENT).toContain('holds: agreement');
+  await expect.poll(() => said, PATIENT).toContain('holds: mine satisfies agreement');
   client.kill();
   expect(await closed).toEqual([0, null]);
 });

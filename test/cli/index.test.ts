@@ -41,7 +41,7 @@ test('shards are kept, resumed and merged in memory', async () => {
   const line = `${shard(1)} | ${shard(2)} | ${shard(2)} | merge out/`;
   expect(await sameview(line, { files: {} })).toMatchObject({
     exit: 0,
-    stderr: 'out/2.json: checked before.\n',
+    stderr: 'out/2.json: already checked.\n',
   });
 });
 

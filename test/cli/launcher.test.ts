@@ -23,7 +23,11 @@ function check() {
   return spawnSync(process.execPath, words, { encoding: 'utf8' });
 }
 
-const ACCEPTED = { status: 0, stdout: expect.stringMatching(/^accepted: 15 links/), stderr: '' };
+const ACCEPTED = {
+  status: 0,
+  stdout: expect.stringMatching(/^accepted: a valid chain of 15 links/),
+  stderr: '',
+};
 
 test('the launcher passes the cached bytecode to V8', () => {
   const code = `process.argv = ['node', 'sameview', 'check', '--help'];
@@ -44,7 +48,7 @@ test.each<[string, () => void]>([
 
 test('a stale cache is ignored, even if the script has kept its length', () => {
   writeFileSync(SCRIPT, readFileSync(SCRIPT, 'utf8').replaceAll('"accepted"', '"ACCEPTED"'));
-  expect(check().stdout).toMatch(/^ACCEPTED: 15 links/);
+  expect(check().stdout).toMatch(/^ACCEPTED: a valid chain of 15 links/);
 });
 
 test('a copy that was not built says how to build it', () => {

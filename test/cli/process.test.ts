@@ -19,7 +19,7 @@ test.each([
   ['-n 6 -f 4 --format ndjson', 26166],
 ])('generate %s | check - accepts %i links', (options, links) => {
   expect(bash(`sameview generate ${options} | sameview check -`)).toContain(
-    `accepted: ${links} links`,
+    `accepted: a valid chain of ${links} links`,
   );
 });
 

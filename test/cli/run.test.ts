@@ -55,7 +55,7 @@ test.each([
   ['help chekc', `unknown command 'chekc'\n  hint: did you mean "sameview check"?`],
   ['constructor name', "unknown command 'constructor'"],
   ['chek x', 'did you mean "sameview check"?'],
-  ['check', 'sameview: usage: nothing to check: give a file, or -n and -f\n  hint: '],
+  ['check', 'sameview: usage: nothing to check: pass a file, or -n and -f\n  hint: '],
   ['help nope', `unknown command 'nope'\n  hint: run "sameview --help"`],
   ['answer1.chain', 'no such command or file "answer1.chain"\n  hint: start with a command'],
   ['generate -n -3 -f 1', "argument '-3' is invalid. It must be at least 1."],

@@ -53,7 +53,7 @@ test('an unusable temporary folder is named in the error', async () => {
   const { exit, stderr } = await sameview(`draw 000 -o ${join(folder, 'b.png')}`, world);
   expect([exit, stderr]).toEqual([
     2,
-    expect.stringContaining('cannot write /nowhere: there is no'),
+    expect.stringContaining('cannot write /nowhere: no such file or folder'),
   ]);
 });
 

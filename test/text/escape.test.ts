@@ -5,13 +5,22 @@ import { csvRow, visibleLines } from '../../src/text/escape.js';
 import { unicodeText } from '../any-text.js';
 import { law } from '../law.js';
 
-law([fc.array(unicodeText(), { minLength: 2 })])(
+/** A formula can start a cell, or follow a semicolon if a spreadsheet splits cells there. */
+function defused(cell: string): string {
+  return cell
+    .split(';')
+    .map((part, i) =>
+      (i === 0 ? /^\s*[=+\-@]/ : /^([+\-@]|[ "]*=)/).test(part) ? `'${part}` : part,
+    )
+    .join(';');
+}
+
+law([fc.array(unicodeText(), { minLength: 2 })], { examples: [[['', ';+']]] })(
   'a reader of CSV finds the cells again, and a terminal neither a formula nor a command',
   (cells) => {
     const row = csvRow(cells);
     const [found] = parse(row, { relax_column_count: true });
-    const shown = cells.map(visibleLines);
-    expect(found).toEqual(shown.map((it) => (/^\s*[=+\-@]/.test(it) ? `'${it}` : it)));
+    expect(found).toEqual(cells.map(visibleLines).map(defused));
     expect(row).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f]/);
   },
 );
