@@ -98,7 +98,10 @@ async function generate(context: Context, given: OrLying<GenerateOptions>): Prom
 /** This many states take some gigabytes. */
 const LIMIT = 40_000_000;
 
-/** A shortest chain of a model that has one. @throws CommandError if the search takes too much memory */
+/**
+ * A shortest chain of a model that has one.
+ * @throws CommandError if the search takes too much memory
+ */
 async function shortestChain(context: Context, model: Model): Promise<Chain> {
   if (model.n > MOST_PROCESSES) throw tooLarge(model, `n exceeds ${MOST_PROCESSES}`);
   const search = shortest(model, { isRenamed: canBeRenamed(model), limit: LIMIT });

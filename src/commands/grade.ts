@@ -76,18 +76,21 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(
       new Option(
         '--format <format>',
-        'grade table format (default: from the file extension, or csv); without -o, the table ' +
-          'replaces the report',
+        'grade table format; without -o, print the table instead of the report (default: from ' +
+          'the file extension, or csv)',
       ).choices(FORMATS),
     )
     .option('--feedback <folder>', 'write one feedback file per student to a folder or NAME.zip')
-    .option('--overrides <file>', 'keep the manual edits in this grade table')
-    .option('--gradebook <file>', 'fill in this Moodle or Canvas export, as FILE-filled.csv')
+    .option('--overrides <file>', 'preserve manual edits from this grade table')
+    .option(
+      '--gradebook <file>',
+      'fill in this Moodle or Canvas export and save it as FILE-filled.csv',
+    )
     .addOption(
       new Option(
         '--hints <amount>',
-        'feedback detail: why a link is invalid, which link, or only that one is (default: ' +
-          "the assignment's setting, or few)",
+        'feedback detail: all (why a link is invalid), few (which link) or none (only the ' +
+          "verdict) (default: the assignment's setting, or few)",
       ).choices(FEEDBACK_HINTS),
     )
     .addHelpText('after', HELP)

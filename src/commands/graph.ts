@@ -45,7 +45,7 @@ function limitOf(options: GraphOptions): number {
 }
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Count the graph and find the length of a shortest chain', 'graph -n 4 -f 2'],
+  ['Show graph statistics and the length of a shortest chain', 'graph -n 4 -f 2'],
   ['Do the same for omission failures', 'graph -n 4 -f 2 --failures general-omission'],
   ['Export an algorithm for a model that has no chain', 'graph -n 3 -f 2 --export algorithm'],
   ['Export the problem for a SAT solver', 'graph -n 3 -f 1 --export dimacs'],

@@ -31,7 +31,10 @@ interface LyingOptions {
   readonly hints?: Hints;
 }
 
-/** The proof in a file, or else the generated one, with the kernel's verdict. @throws CommandError */
+/**
+ * The proof in a file, or else the generated one, with the kernel's verdict.
+ * @throws CommandError
+ */
 export async function windowsOf(options: LyingOptions, file?: InputFile): Promise<CheckedWindows> {
   refuseChainOptions(options, file ? ['strategy'] : []);
   const read = await checkWindows(file?.input ?? [bytesOf(generated(options))]);

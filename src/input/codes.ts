@@ -92,7 +92,7 @@ export const CODES = {
   'run.received-though-lost': 'a lost message is received',
   'run.to-itself': 'a process sends a message to itself',
   'run.no-receiver': 'a message is never received and has no destination',
-  'run.wrong-sender': 'a message is sent by a process other than its sender',
+  'run.wrong-sender': 'a message is sent by a process other than its declared sender',
   'run.wrong-receiver': 'a message is received by a process other than its destination',
   'run.cycle': 'the events form a causal cycle, so a message is received before it is sent',
   'log.execution': 'the log has several executions, or does not contain the selected one',
@@ -170,7 +170,7 @@ export const CODES = {
   'trace.crashed-acts': 'a server acts while it is down',
   'trace.crashed-twice': 'a server crashes again before it recovers',
   'trace.recovered-uncrashed': 'a server recovers without having crashed',
-  'trace.recovered-ahead': 'a server recovers into a state that it never had',
+  'trace.recovered-ahead': 'a server recovers to a state that it was never in',
   'trace.snapshot-unexecuted':
     'a snapshot or truncated log prefix covers slots that no replica has executed',
   'trace.reconfigured-unchosen':
@@ -207,7 +207,7 @@ export const CODES = {
     ' > ⌊min(f, n−k−1)/k⌋',
   'double.range': "a double's process is out of range, or its input is not 0 or 1",
   'double.unknown': 'a double hears an undeclared double',
-  'double.hears-twice': 'a double hears the same process twice, or hears its own process',
+  'double.hears-twice': 'a double hears from the same process twice, or from its own process',
   'double.hears-none': 'a double does not hear from one of the other processes',
   'window.unknown': 'a window contains an undeclared double',
   'window.process-twice': 'a window contains two doubles of the same process',

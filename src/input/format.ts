@@ -69,7 +69,7 @@ export function versionFault(
     'format.version',
     at,
     `unsupported ${format} format version ${quote(version)}`,
-    `use ${latest === 1 ? 'version 1' : `a version from 1 to ${latest}`}, or upgrade sameview`,
+    `use ${latest === 1 ? 'version 1' : `version ${latest} or earlier`}, or upgrade sameview`,
   );
 }
 

@@ -31,7 +31,7 @@ test('the GitHub Action marks what is wrong, and adds the feedback to the summar
   });
   expect(status).toBe(1);
   expect(stdout).toMatch(
-    /^::error file=answers\/answer1\.chain,line=5,col=2,title=format\.syntax::this witness is/,
+    /^::error file=answers\/answer1\.chain,line=5,col=2,title=format\.syntax::the witness is/,
   );
   expect(readFileSync(summary, 'utf8')).toMatch(/^# Homework 3: answers\n\n0 of 5 points\n/);
 });

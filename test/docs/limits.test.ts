@@ -87,29 +87,32 @@ const LIMITS: readonly Limit[] = [
     within: { line: 'check -', stdin: proof(20) },
   },
   {
-    what: 'Messages of an expanded proof',
+    what: 'Messages in an expanded proof',
     past: { line: 'expand -', stdin: textbookProof({ n: 590, f: 588, rounds: 588 }) },
   },
   {
-    what: 'Processes of a shortest chain',
+    what: 'Processes in a shortest chain',
     past: { line: 'generate -n 21 -f 1 --strategy shortest' },
   },
-  { what: 'States in that search', past: { line: 'generate -n 8 -f 6 --strategy shortest' } },
   {
-    what: 'Simplices of k-set agreement',
+    what: 'States in a shortest-chain search',
+    past: { line: 'generate -n 8 -f 6 --strategy shortest' },
+  },
+  {
+    what: 'Processes in k-set agreement',
     past: { line: 'generate -n 40 -f 20 --agreement 2' },
     within: { line: 'generate -n 5 -f 2 --agreement 2' },
   },
-  { what: 'Processes of a graph', past: { line: 'graph -n 21 -f 1' } },
+  { what: 'Processes in a graph', past: { line: 'graph -n 21 -f 1' } },
   {
     what: 'Process names in views',
     past: { line: `view ${zeros(200)} -f 198` },
     within: { line: `view ${zeros(200)} -f 198 --process p0` },
   },
   { what: 'Executions in a diagram', past: { line: 'draw -n 6 -f 4 --strip 0..5000' } },
-  { what: 'Messages of a drawn chain', past: { line: `draw ${zeros(1000)} -r 1000` } },
+  { what: 'Messages in a drawn chain', past: { line: `draw ${zeros(1000)} -r 1000` } },
   {
-    what: 'Messages of a drawn run',
+    what: 'Messages in a drawn run',
     past: { line: 'recover - --crash p1 --format svg', stdin: exchanges(1501) },
     within: { line: 'recover - --crash p1 --format svg', stdin: exchanges(1500) },
   },
@@ -118,12 +121,12 @@ const LIMITS: readonly Limit[] = [
     past: { line: 'recover - --steps --format svg', stdin: dominoes(320) },
   },
   {
-    what: 'Messages of an explored run',
+    what: 'Messages in an explored run',
     past: { line: 'explore -', stdin: exchanges(5001) },
     within: { line: 'explore -', stdin: exchanges(5000) },
   },
   {
-    what: 'Rollbacks of an explored run',
+    what: 'Rollbacks in an explored run',
     past: { line: 'explore -', stdin: dominoes(1000) },
   },
   {
@@ -135,17 +138,17 @@ const LIMITS: readonly Limit[] = [
     past: { line: 'recover zigzag - p0.1 --limit 100001', stdin: exchanges(1) },
   },
   {
-    what: 'Events of a story',
+    what: 'Events in a story',
     past: { line: 'replicate -', stdin: story(11) },
     within: { line: 'replicate -', stdin: story(1) },
   },
   {
-    what: 'Steps of a log or story on a page',
+    what: 'Steps in a log or story on a page',
     past: { line: 'explore -', stdin: log(5001) },
     within: { line: 'explore -', stdin: log(5000) },
   },
   {
-    what: 'Slots of a story with --steps',
+    what: 'Slots in a story with --steps',
     past: { line: 'replicate - --steps', stdin: story(10) },
   },
 ];

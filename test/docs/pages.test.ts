@@ -19,8 +19,9 @@ describe.each(PAGES)('%s', (page) => {
 
   test('shows what its commands print today (npm run docs rewrites it)', async () => {
     const fresh = await refresh(text);
-    if (process.env['UPDATE_DOCS']) writeFileSync(ROOT + page, fresh);
-    else expect(text).toBe(fresh);
+    if (!process.env['UPDATE_DOCS']) expect(text).toBe(fresh);
+    // Other tests update some pages at the same time, so leave unchanged ones alone.
+    else if (fresh !== text) writeFileSync(ROOT + page, fresh);
   });
 
   test('closes every block before the next, so that none hides from these tests', () => {

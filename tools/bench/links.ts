@@ -82,7 +82,7 @@ async function throughPipe(n: number, f: number) {
       measure('bash', ['-c', `exec node ${PROGRAM} check - <${pipe}`], '.', 600),
     ]);
     const seconds = (performance.now() - start) / 1000;
-    const count = Number(/^accepted: (\d+) links/.exec(check.output)?.[1]);
+    const count = Number(/^accepted: \D*(\d+) links/.exec(check.output)?.[1]);
     if (!(count > 0)) throw new Error(check.output + generate.output);
     return { count, seconds, generate, check };
   } finally {

@@ -22,7 +22,10 @@ import { readNamedRun } from '../recover/run-file.js';
 import { playStoryFile } from '../replicate/story.js';
 import type { SubjectOptions } from './options.js';
 
-/** What a file describes, as the subject of a page. @throws CommandError if the page cannot show it */
+/**
+ * What a file describes, as the subject of a page.
+ * @throws CommandError if the page cannot show it
+ */
 export async function fileSubject(
   context: Context,
   path: string,

@@ -123,7 +123,10 @@ function loadedFor(argv: readonly string[]): readonly string[] {
   return ['help', 'completion'].includes(first) ? argv : [first];
 }
 
-/** Rewrites `help recover cut` to `recover cut --help`. @throws CommandError for an unknown command */
+/**
+ * Rewrites `help recover cut` to `recover cut --help`.
+ * @throws CommandError for an unknown command
+ */
 async function withoutHelpCommand(
   argv: readonly string[],
   program: CommandUnknownOpts,
@@ -182,7 +185,7 @@ export async function declareProgram(
 /** Adds `--force`, which the host handles, and `--strict`, which `respond` handles. */
 function addFileOptions(command: Command): void {
   const writes = command.options.some(({ long }) => long === '--output' || long === '--result');
-  if (writes) command.option('--force', 'allow overwriting an input or a read-only file');
+  if (writes) command.option('--force', 'allow overwriting an input file or a read-only file');
   const reads = command.registeredArguments.some((it) => /file|folder/.test(it.name()));
   if (reads) command.option('--strict', 'disable lenient parsing');
 }

@@ -28,5 +28,5 @@ export const HELP_LAYOUT: HelpConfiguration = {
     standard
       .optionDescription(option)
       .replace(/\(choices: .*\)$/, (it) => it.replaceAll('"', '').replace(', default', '; default'))
-      .replace(') (choices: ', '; choices: '),
+      .replace(/(\(default: [^()]*)\) \(choices: /, '$1; choices: '),
 };

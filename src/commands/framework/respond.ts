@@ -22,8 +22,8 @@ interface Responded {
 }
 
 /**
- * Runs a command line, given without the program name, and writes its answer. A `CommandError` is also
- * written and returned as an answer.
+ * Runs a command line, given without the program name, and writes its answer. A `CommandError` is
+ * also written and returned as an answer.
  * @throws the reason of the host's signal
  */
 export async function respond(given: readonly string[], host: CommandHost): Promise<Responded> {

@@ -15,7 +15,10 @@ import { openFor } from '../framework/input.js';
 import { unlessInvalid } from '../options/roster.js';
 import { type SheetChoice, sheetsFor } from '../options/sheet.js';
 
-/** Reads an assignment file, or rebuilds the assignment from a worksheet seed. @throws CommandError */
+/**
+ * Reads an assignment file, or rebuilds the assignment from a worksheet seed.
+ * @throws CommandError
+ */
 export async function assignmentFor(
   context: Context,
   sheet: string,

@@ -66,8 +66,8 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
       new Option(
         '--validity <kind>',
         'validity condition: proposed (decide some input), unanimous (if all inputs are equal, ' +
-          'decide that value), commit (as in atomic commit), or weak (unanimous, but only in ' +
-          'failure-free executions)',
+          'decide that value), commit (as in atomic commit), or weak (like unanimous, but only ' +
+          'in failure-free executions)',
       ).choices(VALIDITIES),
     )
     .addOption(valuesOption());
@@ -92,7 +92,7 @@ export function coinOption(otherwise: string) {
 }
 
 export function trialsOption(where: string) {
-  return new Option('--trials <count>', `count failures ${where} over this many random coins`)
+  return new Option('--trials <count>', `count violations ${where} over this many random coins`)
     .argParser(numberBetween(1, 100_000_000))
     .conflicts('coin');
 }

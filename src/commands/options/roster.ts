@@ -19,7 +19,10 @@ export async function rosterFor(
   return unlessInvalid(rosterOf(await tableIn(files, roster), variants), roster);
 }
 
-/** Reads a CSV file. Only with `mayBeReplaced` can the command write over it. @throws CommandError */
+/**
+ * Reads a CSV file. Only with `mayBeReplaced` can the command write over it.
+ * @throws CommandError
+ */
 export async function tableIn(
   files: Files,
   path: string,

@@ -33,7 +33,10 @@ export interface ProofModelOptions {
   readonly rounds?: number | undefined;
 }
 
-/** The model from the options, else the one that the proof names. @throws CommandError without either */
+/**
+ * The model from the options, else the one that the proof names.
+ * @throws CommandError without either
+ */
 export function proofModel(
   written: Model | undefined,
   { processes, faulty, rounds }: ProofModelOptions,

@@ -17,7 +17,10 @@ export function tableOption() {
     .implies({ slots: true });
 }
 
-/** The tables after these steps, or the chosen one, as text and as a picture. Throws CommandError. */
+/**
+ * The tables after these steps, or the chosen one, as text and as a picture.
+ * @throws CommandError
+ */
 export function slotsAnswer(
   history: SlotHistory,
   steps: readonly number[],

@@ -10,8 +10,8 @@ import { isReporter, type Reporter } from './report.js';
 const HEADERS: Readonly<Record<string, object>> = { refute: REFUTATION, run: RUN_RESULT };
 
 /**
- * Turns a `CommandError` into an answer for the requested reporter. The reporter is read from the raw
- * arguments, because parsing them may be what failed.
+ * Turns a `CommandError` into an answer for the requested reporter. The reporter is read from the
+ * raw arguments, because parsing them may be what failed.
  */
 export function errorAnswer(
   argv: readonly string[],

@@ -62,7 +62,7 @@ function headings(
     isSpent && crashes.every(({ round }) => round !== k + 1) ? [geometry.endOf(k - 0.5)] : [],
   );
   return [
-    note({ x: isWide ? geometry.value(0).x : 30, y: 11 }, 'proposes'),
+    note({ x: isWide ? geometry.value(0).x : 30, y: 11 }, 'input'),
     note({ x: geometry.end + 39, y: 11 }, 'decides'),
     ...free.map((x) => text({ x, y: 28 }, 'middle', 'no crash', 15, 'process', 'lit')),
   ];

@@ -1,5 +1,5 @@
 import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
-import { plural, range } from '../../text/count.js';
+import { range } from '../../text/count.js';
 import { type RunFault, runFault } from '../fault.js';
 import { type NamedRun, nameOf } from '../named-run.js';
 import type { Run } from '../run.js';
@@ -53,8 +53,8 @@ function explain(fault: RunFault, run: Run, first: number): [message: string, hi
     case 'run.after-crash':
       return [`${who} has events after its crash`, 'make the crash the last event of its process'];
     case 'run.message-range': {
-      const all = `there ${plural(messages.length, 'is', 'are')} ${messages.length}`;
-      return [`there is no message ${fault.message}`, `messages are numbered from 0; ${all}`];
+      const all = `the run has ${messages.length}`;
+      return [`there is no message ${fault.message}`, `messages are numbered from 0, and ${all}`];
     }
     case 'run.process-range': {
       const all = range('process', first, events.length - 1 + first);

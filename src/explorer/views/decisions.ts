@@ -12,7 +12,7 @@ export type ShownDecisions = Pick<Board, 'decisions' | 'wrong'>;
 
 /**
  * The user chooses what all decide in α^0. Along the chain this never changes, so it is wrong at
- * one of the ends: validity demands 0 at the first one and 1 at the last one.
+ * one of the ends: validity requires 0 at the first one and 1 at the last one.
  */
 export function forcedDecisions(
   choice: '0' | '1',

@@ -36,18 +36,24 @@ export function modelDiagnostic(
 export function explainModelFault({ code, found }: ModelFault, model: Model): Explanation {
   switch (code) {
     case 'model.processes':
-      return { message: `n=${found}: the number of processes must be 1 to ${MAX_PROCESSES}` };
+      return {
+        message: `n=${found}: the number of processes must be between 1 and ${MAX_PROCESSES}`,
+      };
     case 'model.faulty':
       return { message: `f=${found}: ${failuresOf(model).rangeOfF(model.n)}` };
     case 'model.rounds':
-      return { message: `rounds=${found}: the number of rounds must be 0 to ${MAX_ROUNDS}` };
+      return {
+        message: `rounds=${found}: the number of rounds must be between 0 and ${MAX_ROUNDS}`,
+      };
     case 'model.failures':
       return {
         message: `failures=${found}: unsupported failure model`,
         hint: `use ${list(FAILURES, 'or')}`,
       };
     case 'model.values':
-      return { message: `values=${found}: the number of values must be 2 to ${MAX_VALUES}` };
+      return {
+        message: `values=${found}: the number of values must be between 2 and ${MAX_VALUES}`,
+      };
   }
 }
 

@@ -87,6 +87,6 @@ function openFace(vertices: readonly Vertex[], level: number, simplex: string): 
       `in ${simplex}, the ${plural(vertices.length, 'view')} of ${list(views)} ` +
       `${isOne ? 'knows' : 'together know'} the values ${values}, ` +
       `but ${isOne ? 'occurs' : 'occur'} in an odd number of simplices`,
-    hint: 'add a simplex that shares these views, or hide one of the values from them',
+    hint: 'add a simplex that shares these views, or hide one of the values from these processes',
   };
 }

@@ -98,11 +98,6 @@ export function consensus({ values = 2 }: Model): string {
   return values === 2 ? 'consensus' : `consensus on ${values} values`;
 }
 
-/** What may fail, as a clause that follows "if". */
-export function crashes(model: Model): string {
-  return failuresOf(model).condition(model.f);
-}
-
 /*
  * Corollaries of the length of a chain from α^0 to α^n (docs/explanation/graph.md). Any chain gives
  * valid bounds, and the shortest gives the best. They are tight only if validity is required in α^0

@@ -201,7 +201,8 @@ export function executionScope(model: Model): string {
 /** For example, "1 round with n=3 processes and up to 1 crash". */
 export function modelWords(model: Model): string {
   const processes = count(model.n, 'process', 'processes');
-  return `${count(model.rounds, 'round')} with n=${processes} and ${failuresOf(model).budget(model.f)}`;
+  const failures = failuresOf(model).budget(model.f);
+  return `${count(model.rounds, 'round')} with n=${processes} and ${failures}`;
 }
 
 export function propertyNames({ properties, agreement }: Judgement['problem']): string {

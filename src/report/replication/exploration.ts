@@ -80,8 +80,8 @@ export function livenessText(liveness: Liveness, style: Style): string {
   if (outcome.kind === 'decides')
     return (
       `${style.good('live')}: a stable leader decides under every fair schedule.\n` +
-      `All ${grouped(ends)} final states have every proposal chosen and executed by all ` +
-      'servers.\n' +
+      `In all ${grouped(ends)} final states, every proposal has been chosen, and all servers ` +
+      'have executed it.\n' +
       `${details}${found}`
     );
   const problem =

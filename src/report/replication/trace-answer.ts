@@ -105,7 +105,7 @@ function conclusion(summary: TraceSummary): readonly string[] {
 
 function execution({ executed, firstSlot, protocol }: TraceSummary, word: string): string {
   const busy = executed.filter(({ slot }) => slot >= firstSlot);
-  if (busy.length === 0) return protocol ? 'no executions are logged' : 'nothing is executed';
+  if (busy.length === 0) return protocol ? 'no executions are logged' : 'nothing has been executed';
   const furthest = Math.max(...busy.map(({ slot }) => slot));
   if (executed.length > 1 && executed.every(({ slot }) => slot === furthest))
     return `all servers execute through ${word} ${furthest}`;

@@ -56,7 +56,7 @@ export function notALink(text: string, at: Position, typed = text): Diagnostic {
 }
 
 /** A common mistake in the notation, and its offset in the line. */
-export interface SyntaxHint {
+interface SyntaxHint {
   readonly offset: number;
   readonly message: string;
 }
@@ -170,7 +170,7 @@ const SLIPS: readonly KnownSlip[] = [
 const [LONGEST_SEARCHED, LONGEST_CORRECTED] = [10_000, 1000];
 
 /** Finds a common slip at the offset where parsing failed. */
-export function syntaxHintAt(line: string, offset: number): SyntaxHint | undefined {
+function syntaxHintAt(line: string, offset: number): SyntaxHint | undefined {
   if (line.length > LONGEST_SEARCHED) return undefined;
   for (const { pattern, say } of SLIPS)
     for (const match of say === undefined ? [] : line.matchAll(pattern))

@@ -130,7 +130,7 @@ function compareLogs(
   const had = state.servers.get(candidate)!.newestBefore(term) ?? { index: 0, term: state.term(0) };
   if (isOlder(claimed ?? had, log)) {
     const message =
-      `${name} votes for ${candidate}, which had only ${showEntry(claimed ?? had)} before term ` +
+      `${name} votes for ${candidate}, which had ${showEntry(claimed ?? had)} before term ` +
       `${term.name}, but ${name} has ${showEntry(log)} ${server.when(server.logIn)}`;
     return (claimed ? fault : early)('trace.vote-outdated', ['candidate'], message);
   }
