@@ -93,13 +93,10 @@ test('indices and exponents are set as such, and names with an underscore stay',
 test('the first page shows the lesson, and leads into it', async (context) => {
   await chromium.start(context);
   const { page, complaints } = await chromium.visit(home);
-  await page
-    .frameLocator('iframe')
-    .getByRole('button', { name: 'Change the value of p1' })
-    .waitFor();
+  await page.frameLocator('iframe').getByRole('button', { name: 'Change p1’s input' }).waitFor();
   await page.getByRole('link', { name: 'Start', exact: true }).click();
-  await page.getByRole('button', { name: 'Change the value of p1' }).click();
-  await page.getByText('so they must decide 0').waitFor();
+  await page.getByRole('button', { name: 'Change p1’s input' }).click();
+  await page.getByText('so the processes must decide 0').waitFor();
   expect(complaints).toEqual([]);
 });
 
