@@ -69,12 +69,12 @@ export class ChainJudge implements ChainSink {
   /** The number of executions so far, including invalid ones. */
   #count = 0;
   #right = 0;
-  /** The links between executions that differ. */
+  /** The number of links between distinct executions. */
   #different = 0;
   #last: Execution | undefined;
   /** The first execution, once `append` has replaced the checker that knew it. */
   #start: Execution | undefined;
-  /** What is wrong with the last execution, until its place is known. */
+  /** The fault in the last execution, held until its position is known. */
   #found: ((at: Position) => ChainFault) | undefined;
 
   constructor(
@@ -104,7 +104,7 @@ export class ChainJudge implements ChainSink {
     const index = this.#count++;
     this.#last = execution;
     const isLinked = this.checker.count > 0;
-    // No link can be checked behind an execution that is wrong.
+    // A link that follows an invalid execution cannot be checked.
     const named = isLinked || index === 0 ? witness : undefined;
     const rejected = this.checker.push(execution, named);
     if (rejected) return this.#reject({ ...rejected, index }, execution);
@@ -165,7 +165,7 @@ export class ChainJudge implements ChainSink {
     this.#checker = new Checker(this.#checker.model);
   }
 
-  /** `at` is the place of the last execution. */
+  /** `at` is the position of the last execution. */
   #end(at: Position): void {
     if (this.isOver) return;
     const rejected = this.#claimFault();

@@ -182,8 +182,7 @@ export class Walk {
   #execution(): Execution {
     let count = 0;
     for (let p = 0; p < this.#crashes.length; p++) if (this.#crashes[p] !== undefined) count++;
-    // An array that grows would take several times the room, and of these one is made for every
-    // link.
+    // This runs for every link, and a growing array would take several times the memory.
     const crashes = new Array<Crash>(count);
     for (let p = this.#crashes.length - 1; count > 0; p--) {
       const crash = this.#crashes[p];
@@ -210,7 +209,7 @@ function skipParts(frame: WalkLevel, links: bigint): bigint {
   throw new Error('a derivation is longer than its parts');
 }
 
-/** What the parts before the next one change, from the start of a derivation. */
+/** The net change from the start of a derivation up to its next part. */
 function passed({ derivation, parts, next }: WalkLevel): readonly Change[] {
   if (next === 0) return [];
   const isBack = derivation.kind === 'reversal';

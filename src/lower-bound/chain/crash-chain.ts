@@ -24,7 +24,9 @@ export function crashChain(model: Model): Chain {
   return chainOfTurns(model, (i) => recursion.turn(i), PATH_NAMES);
 }
 
-/** The chain whose turn i leads from α^i to α^(i+1). For one round it has the slides' names. */
+/**
+ * Builds the chain whose turn i leads from α^i to α^(i+1). One-round chains use the slides' names.
+ */
 export function chainOfTurns(
   model: Model,
   turnOf: (i: number) => Lemma,
@@ -88,7 +90,7 @@ class Recursion {
     };
   }
 
-  /** The first part silences p from the next round on; each other part takes one message away. */
+  /** The first part silences p from the next round on. Each later part removes one message. */
   #silenceUntil(p: number, round: number, alive: readonly number[], i: number): readonly Change[] {
     const others = alive.filter((q) => q !== p);
     const left = others.length - (round === this.rounds ? i : i - 1);
@@ -138,8 +140,8 @@ class Recursion {
 }
 
 /**
- * In `round` p still reaches the first `left` of the others that are alive, and loses the message
- * to the last one of these.
+ * In `round`, p still reaches the first `left` of the other live processes. Its message to the last
+ * of those is the one to remove.
  */
 interface Removal {
   readonly p: number;
@@ -166,11 +168,11 @@ function crashOf({ p, round, others, left }: Removal, rounds: number): Crash | u
 }
 
 /**
- * Rewrites an execution so that no two processes crash in the same round, where that is possible:
- * to all other processes, a crash in round k that reaches none is one in round k−1 that reaches
- * all. In the textbook's chain it is always possible: when a process is silenced in round k or
- * later, the others failed in earlier rounds, except at most one that failed in round k and no
- * longer sends.
+ * Rewrites an execution so that no two processes crash in the same round, where possible. Other
+ * processes cannot distinguish a round-k crash that reaches no process from a round-(k−1) crash
+ * that reaches every process. In the textbook chain the rewrite is always possible: when a process
+ * is silenced in round k or later, the other faulty processes failed in earlier rounds, except at
+ * most one that failed in round k and no longer sends.
  */
 export function onePerRound(execution: Execution): Execution {
   const { inputs, crashes } = execution;

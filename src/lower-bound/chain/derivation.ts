@@ -136,8 +136,7 @@ function receiverTitle(
 }
 
 /**
- * Messages that one omission takes away are given back by the other, and the like; of many changes
- * only how many.
+ * Lists the messages that are lost or restored when the omissions `from` are replaced with `to`.
  */
 function omissionsTitle(from: readonly Omission[], to: readonly Omission[]): string {
   const [before, after] = [lossesOf(from), lossesOf(to)];
@@ -210,7 +209,7 @@ function backwards(parts: Parts): Parts {
   };
 }
 
-/** The number of links of part `i`. */
+/** The number of links in part `i`. */
 export function linksOf(parts: Parts, i: number): bigint {
   return parts.links?.(i) ?? length(parts.at(i)!);
 }
@@ -220,7 +219,7 @@ function inverted(changes: readonly Change[]): readonly Change[] {
 }
 
 function inverse(change: Change): Change {
-  // Half of all links come here, and a spread is slow.
+  // Half of all links take this path, and object spread is slow.
   if (change.kind === 'crash')
     return crashChange(change.process, change.to, change.from, change.receiver);
   return { ...change, from: change.to, to: change.from } as Change;

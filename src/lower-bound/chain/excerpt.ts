@@ -16,7 +16,7 @@ export interface NumberedStep extends Step {
   readonly name: string | undefined;
 }
 
-/** The executions `from` to `to` of a chain, both included. The chain must have them. */
+/** Returns executions `from` to `to` of a chain, inclusive. Both must be in range. */
 export function excerpt(chain: Chain, from: bigint, to: bigint): Excerpt {
   const walk = new Walk(chain, from);
   const steps: NumberedStep[] = [{ index: from, ...walk.current, name: walk.name }];

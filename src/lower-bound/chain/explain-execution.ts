@@ -189,7 +189,7 @@ function isCrash({ path }: ExecutionFault): boolean {
 }
 
 function crashRoundTaken(name: string, round: number, model: Partial<Model> = {}): Explanation {
-  // A caller need not name the kind of failures.
+  // The caller may omit the failure type.
   const { mostAtOnce } = failuresOf(model);
   const most = Number.isFinite(mostAtOnce) ? mostAtOnce : 1;
   const others = most === 1 ? 'does another process' : `do ${most} others`;

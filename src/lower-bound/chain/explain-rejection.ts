@@ -126,7 +126,8 @@ export const SMALLER_LINKS = 'add executions in between, with one change per lin
 const NO_WITNESS = `no process is a witness; ${SMALLER_LINKS}`;
 
 /**
- * Suggests silencing the one process that notices a message and tells the rest, if it may crash.
+ * Suggests silencing the only process that notices a message and informs the rest, if that process
+ * may crash.
  */
 function silenceHint(
   standings: readonly ProcessComparison[],

@@ -26,8 +26,8 @@ export function explainStanding(
 }
 
 /**
- * Tells how a difference reaches a process, starting from its cause: `p0's input changes from 0 to
- * 1, and p1 receives p0's round-1 message`. The values are included if `executions` is given.
+ * Describes how a difference reaches a process, starting from its cause: `p0's input changes from 0
+ * to 1, and p1 receives p0's round-1 message`. The values are included if `executions` is given.
  */
 export function differenceStory(
   process: number,

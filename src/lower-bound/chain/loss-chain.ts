@@ -7,9 +7,9 @@ import { CHANGE_NAMES } from './name.js';
 import { messageTitle } from './step-titles.js';
 
 /**
- * The chain of lost messages from α^0 to α^n, for f ≥ n−1 ≥ 1 and any number r of rounds. It has
- * n(2n−1)^r links, and loses messages of only one sender in each round. For one round it is the
- * chain of the slides.
+ * The message-loss chain from α^0 to α^n, for f ≥ n−1 ≥ 1 and any number of rounds r. It has
+ * n(2n−1)^r links, and in each round only one sender's messages are lost. For one round it is the
+ * chain from the slides.
  */
 export function lossChain(model: Model): Chain {
   const recursion = new Recursion(model.n, model.rounds);
@@ -17,8 +17,8 @@ export function lossChain(model: Model): Chain {
 }
 
 /**
- * Two executions that only `process` can tell apart after `round`. They lose the messages `from`
- * and `to`, and none in later rounds. They differ in one of these, or else by `flip`.
+ * Two executions that only `process` can distinguish after `round`. Their lost messages are `from`
+ * and `to`, with none in later rounds. They differ either in one lost message or by `flip`.
  */
 interface Secret {
   readonly title: string;
@@ -30,7 +30,7 @@ interface Secret {
 }
 
 class Recursion {
-  /** By round k: the (2n−1)^(r−k) links that join the executions of a secret. */
+  /** Indexed by round k: the number of links, (2n−1)^(r−k), between a secret's two executions. */
   readonly #links: readonly bigint[];
   readonly #all: readonly number[];
 
@@ -64,7 +64,7 @@ class Recursion {
     return { kind: 'lemma', title, length: this.#links[round]!, effect, parts };
   }
 
-  /** A secret stays one for another round if all messages of its process are lost in it. */
+  /** A secret survives another round if all of its process's messages in that round are lost. */
   #keep(secret: Secret): readonly Derivation[] {
     const { process, from, to } = secret;
     const round = secret.round + 1;
@@ -77,7 +77,10 @@ class Recursion {
     ];
   }
 
-  /** Loses `all` one by one, the highest receiver first. Each loss is a secret of its receiver. */
+  /**
+   * Drops the messages in `all` one by one, highest receiver first. Each loss is a secret that only
+   * its receiver knows.
+   */
   #silence(before: readonly Omission[], all: Omission): Lemma {
     const { process: p, round, peers } = all;
     const after = (i: number) =>

@@ -77,7 +77,9 @@ function others(these: readonly number[], process: number, n: number): readonly 
   return Array.from({ length: n }, (_, q) => q).filter((q) => !without.has(q));
 }
 
-/** The shorter of the two ways to write which processes are reached, or heard; `-` on a tie. */
+/**
+ * The shorter of the two notations for the processes that are reached (or heard). `-` wins ties.
+ */
 function formatPeers(reached: readonly number[], lost: readonly number[], first: number): string {
   const reach = reached.length === 0 ? '' : `:${peerList(reached, 0)}`;
   const but = `-${peerList(lost, 0)}`;
@@ -118,8 +120,8 @@ class Parser {
   #depth = 0;
 
   /**
-   * With `wanted`, it also finds the column of what that path leads to, or of the nearest thing
-   * around it that was written.
+   * If `wanted` is given, the parser also finds the column of the item at that path, or of the
+   * nearest enclosing item in the text.
    */
   constructor(
     readonly text: string,
@@ -153,7 +155,7 @@ class Parser {
     return { kind: 'parsed', execution, columnOf: (path) => columnOf(this, path) };
   }
 
-  /** A crash or an omission, which differ in their sign. */
+  /** Parses a crash or an omission. The character after the process determines which. */
   #failure(n: number, crashes: Crash[], omissions: Omission[]): Notation | undefined {
     const at = this.#at;
     const process = this.#process();
@@ -180,8 +182,8 @@ class Parser {
   }
 
   /**
-   * The processes that are reached: those after `:`, all but those after `-`, or none. For an
-   * omission, the others, whose messages are lost.
+   * Parses the reached processes: those after `:`, all but those after `-`, or none. For an
+   * omission it returns the complement, whose messages are lost.
    */
   #peers(isReached: boolean, process: number, n: number, path: Path): readonly number[] | Notation {
     this.#mark(...path);
@@ -203,7 +205,7 @@ class Parser {
     return named;
   }
 
-  /** The model sees only the others, so faults in the named processes must be found here. */
+  /** Model validation sees only the complement, so the listed processes must be checked here. */
   #othersThan(
     named: readonly number[],
     process: number,
@@ -262,7 +264,7 @@ class Parser {
     return { kind: 'invalid', fault: { kind: 'execution', column, fault } };
   }
 
-  /** The column that was wanted. */
+  /** The column of the item at `wanted`. */
   get column(): number {
     return this.#column;
   }

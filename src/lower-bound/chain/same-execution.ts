@@ -2,8 +2,9 @@ import type { Crash, Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from './notation.js';
 
 /**
- * True if two executions are the same, however their crashes are ordered and written: `p1@1-`,
- * which reaches all others in round 1, is `p1@2` if there is a round 2.
+ * Whether two executions are the same, regardless of how their crashes are ordered and written. For
+ * example, `p1@1-` (which reaches all other processes in round 1) equals `p1@2` if there is a round
+ * 2.
  */
 export function isSame(one: Execution, other: Execution, rounds: number): boolean {
   return (
@@ -14,7 +15,7 @@ export function isSame(one: Execution, other: Execution, rounds: number): boolea
 
 /**
  * Whether two executions have the same inputs and lose the same messages. A process may still crash
- * in only one of them, if it has sent all of its messages before.
+ * in just one execution, provided it has already sent all of its messages.
  */
 export function hasSameMessages(one: Execution, other: Execution, rounds: number): boolean {
   return isSame(withoutLateCrashes(one, rounds), withoutLateCrashes(other, rounds), rounds);

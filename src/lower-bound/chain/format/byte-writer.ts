@@ -13,8 +13,8 @@ export interface Written<T> {
 }
 
 /**
- * Collects bytes to write. The memory doubles when it is full. Copying bytes that were written
- * before is quicker than writing them again.
+ * An output buffer that doubles in size when it is full. Copying bytes that were already written is
+ * faster than encoding them again.
  */
 export class ByteWriter {
   #bytes = new Uint8Array(1 << 16);
@@ -27,8 +27,8 @@ export class ByteWriter {
   }
 
   /**
-   * Returns all bytes and starts again. They stay valid until the first write after the next
-   * `take`.
+   * Returns all bytes and empties the buffer. The bytes stay valid until the first write after the
+   * next `take`.
    */
   take(): Uint8Array {
     const all = this.#bytes.subarray(0, this.#length);
@@ -99,12 +99,12 @@ export class ByteWriter {
     this.#bytes[this.#length++] = ZERO + (value % 10);
   }
 
-  /** Writes the bytes from `from` to `to` again. They were written since the last `take`. */
+  /** Repeats the bytes from `from` to `to`, which must have been written since the last `take`. */
   again(from: number, to: number): void {
     this.#copy(this.#view, from, to);
   }
 
-  /** Copies four bytes at a time. The next bytes overwrite what is too much. */
+  /** Copies four bytes at a time. The next write overwrites any excess. */
   #copy(source: DataView, from: number, to: number): void {
     this.#reserve(to - from);
     const shift = this.#length - from;

@@ -9,16 +9,18 @@ const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 
 /** The length of "executions" with each letter escaped. */
 const LONGEST_KEY = 6 * 'executions'.length;
 
-/** Receives the parts of a document. A result stops the cutter. */
+/** Receives the parts of a document. Returning a result stops the cutter. */
 export interface DocumentParts {
   /** Called when the executions start. `header` is the text up to and including their bracket. */
   begin(header: HeaderText): ReadResult | undefined;
   /**
-   * One element of the executions, valid only during the call. It is empty where a comma has
-   * nothing before or after it.
+   * One element of the executions array. The bytes are valid only during the call, and are empty if
+   * a comma has nothing before or after it.
    */
   element(bytes: Uint8Array, at: Position): ReadResult | undefined;
-  /** The object is closed. `header` is its text without the elements of the executions. */
+  /**
+   * Called when the object closes. `header` is its text without the executions array's elements.
+   */
   close(header: HeaderText): ReadResult | undefined;
   /** The first bytes after the object, at position `at`. The cutter reads no further. */
   rest(bytes: Uint8Array, at: Position): ReadResult | undefined;
@@ -30,20 +32,20 @@ export interface HeaderText {
   readonly shift: (line: number, column: number) => Position;
 }
 
-/** What is left of an input that ends too early. */
+/** What remains of a truncated input. */
 export interface Unclosed {
-  /** The header up to there. */
+  /** The header read so far. */
   readonly header: HeaderText;
-  /** The element of the executions in which it ends, if it does so in one. */
+  /** The element of the executions array in which the input ends, if any. */
   readonly element: { readonly bytes: Uint8Array; readonly at: Position } | undefined;
-  /** Where it ends; blanks and empty lines at the end do not count. */
+  /** Where the input ends, ignoring trailing whitespace and blank lines. */
   readonly end: Position;
 }
 
 /**
- * Cuts a JSON object into its header and the elements of its "executions", whatever the order of
- * the keys, so that the document need not fit into memory. It only finds where the parts end; a
- * parser says whether they are JSON.
+ * Splits a JSON object into its header and the elements of its "executions" array, in any key
+ * order, so that the document need not fit in memory. It only finds the boundaries of the parts,
+ * and leaves validation to a JSON parser.
  */
 export class DocumentCutter {
   #state: 'header' | 'elements' | 'closed' | 'rest' = 'header';
@@ -87,7 +89,7 @@ export class DocumentCutter {
     return this.#keep(chunk.subarray(from, end));
   }
 
-  /** Keeps what has not ended in this chunk. */
+  /** Buffers the part that continues past this chunk. */
   #keep(open: Uint8Array): ReadResult | undefined {
     const isHeader = this.#state === 'header';
     const piece = isHeader ? this.#header : this.#piece;
@@ -100,7 +102,7 @@ export class DocumentCutter {
     return refused(tooLong(isHeader ? { line: 1, column: 1 } : this.#start));
   }
 
-  /** What is not closed at the end of the input; undefined if the object was closed. */
+  /** Returns what is still open at the end of the input, or undefined if the object was closed. */
   end(): Unclosed | undefined {
     if (this.#state === 'closed' || this.#state === 'rest') return undefined;
     const [header, end] = [this.#headerText(), this.#end];
@@ -117,8 +119,8 @@ export class DocumentCutter {
   }
 
   /**
-   * Takes byte `i` of the chunk; the bytes from `from` on are not kept yet. Where a part ends, it
-   * returns the new `from`.
+   * Consumes byte `i` of the chunk. The bytes starting at `from` are not buffered yet. Returns the
+   * new `from` when a part ends.
    */
   #read(byte: number, chunk: Uint8Array, from: number, i: number): ReadResult | number | undefined {
     if (this.#state === 'elements' && !this.#inElement) {
@@ -189,7 +191,7 @@ export class DocumentCutter {
     return undefined;
   }
 
-  /** Ends an element at a comma or bracket. The bracket belongs to the header again. */
+  /** Ends an element at a comma or closing bracket. The bracket belongs to the header. */
   #endElement(byte: number, tail: Uint8Array, i: number): ReadResult | number {
     const text = this.#piece.take(tail);
     if (text.length > LONGEST) return this.#refuseLength(false);
@@ -206,7 +208,7 @@ export class DocumentCutter {
     return i;
   }
 
-  /** Columns count UTF-16 units, as everywhere. The longest UTF-8 sequences make two of them. */
+  /** Columns count UTF-16 code units, as elsewhere. A four-byte UTF-8 sequence counts as two. */
   #advance(byte: number): void {
     if (byte === NEWLINE) {
       this.#line++;
@@ -247,7 +249,7 @@ function shift(
   return { line: gap.file.line + line - gap.header.line, column };
 }
 
-/** The value of a JSON string; the text itself if it is not one. */
+/** Unescapes a JSON string. Returns the text unchanged if it is not valid. */
 function unescaped(string: string): string {
   if (!string.includes('\\')) return string;
   try {

@@ -36,7 +36,7 @@ const executionFault = validator(executionSchema, 'run "sameview schema chain" t
 /** Maximum number of bytes of executions to buffer until the model is known. */
 const MAX_PENDING = 256 * 1024 * 1024;
 
-/** The bytes that each of them takes besides its text. */
+/** Memory overhead per buffered execution, in bytes. */
 const PENDING_COST = 200;
 
 /** Maximum size of an execution that is parsed without checking its memory use. */
@@ -52,9 +52,8 @@ interface ExecutionData {
 }
 
 /**
- * Reads a chain in JSON: one document, or NDJSON, with the header on the first line and one
- * execution on each line after it. The first object tells which of the two it is: the header of
- * NDJSON has no executions.
+ * Reads a chain in JSON, either as one document or as NDJSON (a header line, then one execution per
+ * line). The first object determines the format, because an NDJSON header has no executions.
  */
 export class JsonReader implements ChainReader {
   readonly limit = Number.POSITIVE_INFINITY;
@@ -123,8 +122,8 @@ export class JsonReader implements ChainReader {
   }
 
   /**
-   * Executions are checked when they arrive, if the model is known. Otherwise, as where keys are
-   * sorted, they wait.
+   * Executions are checked as they arrive if the model is known. Otherwise (for example, when the
+   * keys are sorted) they are buffered.
    */
   #begin(header: HeaderText): ReadResult | undefined {
     this.#isDocument = true;
@@ -189,8 +188,8 @@ export class JsonReader implements ChainReader {
   }
 
   /**
-   * The end of the line that begins at `start`, if the scanner can read it. The execution is
-   * scanned then.
+   * Scans the execution on the line that begins at `start`. Returns the end of the line, or −1 if
+   * the scanner cannot read it.
    */
   #endOfLine(bytes: Uint8Array, start: number): number {
     const end = this.#scanner.scan(bytes, start);
@@ -242,7 +241,7 @@ export class JsonReader implements ChainReader {
     return this.#scanner.scan(bytes, start) === last;
   }
 
-  /** Reads an execution in any other spelling. Places are found only where something is wrong. */
+  /** Parses an execution that the scanner cannot read. Positions are computed only on an error. */
   #parseExecution(bytes: Uint8Array, at: Position): ReadResult | undefined {
     const value = parseQuickly(bytes, MOST_PARSED);
     if (value !== undefined && !executionFault({ kind: 'value', value, at: () => at })) {
@@ -257,7 +256,7 @@ export class JsonReader implements ChainReader {
     return path === undefined ? undefined : this.#stopAt(parsed, path, at);
   }
 
-  /** Stops where the sink says so, unless it wants to read on. */
+  /** Stops at the path that the sink returned, unless the sink wants to continue after errors. */
   #stopAt(located: Located | Invalid, path: Path, start: Position): ReadResult | undefined {
     const at = located.kind === 'value' ? located.at(path) : start;
     if (!continuesAfterError(this.sink, at, undefined)) return { kind: 'stopped', at };
@@ -273,7 +272,9 @@ export class JsonReader implements ChainReader {
     return this.#judge(execution, witness, at, name);
   }
 
-  /** Hands an execution to the sink. Returns the path in it at which the sink stops the reader. */
+  /**
+   * Passes an execution to the sink. Returns the path of the invalid part if the sink rejects it.
+   */
   #judge(
     execution: Execution,
     witness: number | undefined,
@@ -286,7 +287,7 @@ export class JsonReader implements ChainReader {
     return path;
   }
 
-  /** Parses the text of the execution, with the places of its parts. */
+  /** Parses an execution's text and records the positions of its parts. */
   #locate(bytes: Uint8Array, at: Position): Located | Invalid {
     return locateJson(bytes, at, this.#pointer(this.#count));
   }

@@ -1,7 +1,7 @@
 import { asMeant } from '../../../text/lookalike.js';
 import { FAILURE_SIGN } from '../../failures/omissions.js';
 
-/** Reports what was read as something else, at an offset in the line. */
+/** Reports that text at an offset in the line was reinterpreted. */
 type Note = (offset: number, message: string) => void;
 
 /**
@@ -43,7 +43,7 @@ const UNMARKED = /^ *(?:~[^\\$&_^]*)?$/;
 /** Some patterns take quadratic time, so longer lines keep their markup. */
 const LONGEST_MARKED = 500;
 
-/** Holds the place of a deleted character until the end of its word. No line contains it. */
+/** A placeholder for a deleted character, kept until the end of its word. No line contains it. */
 const GAP = '\n';
 
 type Rule = readonly [pattern: RegExp, write: (group: string, found: string) => string];
@@ -82,7 +82,7 @@ const MARKUP: readonly { readonly message: string; readonly rules: readonly Rule
   {
     message: 'a Markdown table was read row by row',
     rules: [
-      // A header has no digits, and no question mark that is still to be filled in.
+      // A header row has no digits and no question mark placeholders.
       [/^\s*\|[\p{L}\s|:().-]*$/gu, blank],
       [/^\s*\|.*/gs, tableRow],
     ],

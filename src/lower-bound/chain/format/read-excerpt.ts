@@ -19,7 +19,7 @@ export type ReadExcerpt =
   | { readonly kind: 'beyond-end'; readonly last: bigint }
   | { readonly kind: 'invalid'; readonly diagnostic: Diagnostic };
 
-/** Reads a part of a chain. Its executions are checked, its links are not. */
+/** Reads part of a chain. Validates the executions, but does not check the links. */
 export async function readExcerpt(
   chunks: Chunks,
   from: bigint,

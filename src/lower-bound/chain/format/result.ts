@@ -44,7 +44,7 @@ export interface InvalidExecution {
   readonly fault: ExecutionFault;
 }
 
-/** How the reading ended: `stopped` if the sink said so before the end of the file. */
+/** How reading ended. `stopped` means that the sink stopped it before the end of the file. */
 export type ReadResult =
   | { readonly kind: 'complete'; readonly at: Position }
   | { readonly kind: 'stopped'; readonly at: Position }
@@ -60,10 +60,10 @@ export interface ChainReader extends Reader<ReadResult> {
   skip(lines: number, links: number): void;
 }
 
-/** What it takes to read a line from the middle of a chain. */
+/** The context needed to parse a line from the middle of a chain. */
 export interface LinkSyntax {
   readonly model: Model;
   readonly isJson: boolean;
-  /** The number that the first process has in the text. */
+  /** The number of the first process in the text. */
   readonly first: number;
 }

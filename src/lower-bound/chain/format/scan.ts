@@ -14,19 +14,19 @@ import {
 const NONE: Uint8Array = new Uint8Array(0);
 const [SPACE, BACKSLASH, QUOTE, COMMA, CLOSE, BRACE] = [0x20, 0x5c, 0x22, 0x2c, 0x5d, 0x7d];
 
-/** The place of a part that was read before. It has at least eight bytes. */
+/** The location of a previously read part, which is at least eight bytes long. */
 interface Known<T> {
   readonly from: number;
-  /** The end of the text that it shares with others: of a crash, all before its receivers. */
+  /** The end of the prefix shared with other parts. For a crash, the receiver list starts here. */
   readonly list: number;
   readonly to: number;
   readonly part: T;
 }
 
 /**
- * Reads an execution in JSON if it is spelled as the writer spells it: with these keys in this
- * order, and without spaces. The JSON parser reads all others, so this class only saves time. A
- * part that is spelled like the one before it in the same bytes becomes the same object.
+ * A fast path for JSON executions formatted exactly as the writer formats them, with the same key
+ * order and no spaces. The JSON parser handles everything else. If a part has the same text as its
+ * predecessor in the same buffer, the same object is reused.
  */
 export class ExecutionScanner {
   execution: Execution = { inputs: [], crashes: [] };
@@ -38,14 +38,14 @@ export class ExecutionScanner {
   #inputs: Known<readonly Value[]> | undefined;
   #crashes: (Known<Crash> | undefined)[] = [];
 
-  /** Forgets all bytes so far, because the same memory may hold others now. */
+  /** Forgets the bytes seen so far, because the buffer may have been reused. */
   forget(): void {
     this.#open(NONE);
   }
 
   /**
-   * Returns the end of the execution that begins at `start`, and keeps it in `execution` and
-   * `witness`. Returns −1 if it is spelled otherwise.
+   * Scans the execution at `start` into `execution` and `witness`, and returns its end. Returns −1
+   * if it is formatted differently.
    */
   scan(bytes: Uint8Array, start: number): number {
     if (bytes !== this.#bytes) this.#open(bytes);
@@ -150,7 +150,7 @@ export class ExecutionScanner {
     return at + 1;
   }
 
-  /** Reads a whole number below 10000 into `#number`, and returns its end. */
+  /** Reads a non-negative integer below 10000 into `#number`, and returns its end. */
   #readNumber(start: number): number {
     if (start < 0) return -1;
     let at = start;
@@ -183,7 +183,10 @@ export class ExecutionScanner {
     return at < this.#length ? this.#bytes[at]! : 0;
   }
 
-  /** The end of `text` if it occurs at `start`, or −1. It has 8 to 16 bytes; see `#common`. */
+  /**
+   * The end of the literal if it occurs at `start`, or −1. Literals have 8 to 16 bytes; see
+   * `#common`.
+   */
   #after(start: number, { view, length }: Literal): number {
     const end = start + length;
     if (start < 0 || end > this.#length) return -1;

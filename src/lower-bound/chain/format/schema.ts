@@ -4,8 +4,8 @@ import { OMISSION_KINDS } from '../../failures/omissions.js';
 import { isBinaryCrashModel } from '../variant.js';
 
 /**
- * The JSON Schemas (2020-12) of the chain formats. The model checks the numbers, because it can say
- * more about them than a schema.
+ * The JSON Schemas (2020-12) for the chain formats. Numbers are left to model validation, which
+ * gives better errors than a schema can.
  */
 const DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 
@@ -90,8 +90,8 @@ const execution = {
 } as const;
 
 /**
- * The latest version of the format. The first version has only crashes and the inputs 0 and 1, and
- * the writer uses it where that is enough.
+ * The latest format version. Version 1 supports only crashes and binary inputs, and the writer uses
+ * it whenever that is enough.
  */
 const LATEST = 2;
 
@@ -105,7 +105,7 @@ const versions = { enum: [1, 2] } as const;
 
 export const executionSchema = { $schema: DIALECT, ...execution } as const;
 
-/** The header of a stream. A document without its executions is the same. */
+/** The header of a stream, which is also a document without its executions. */
 export const headerSchema = {
   $schema: DIALECT,
   type: 'object',
@@ -119,7 +119,7 @@ export const headerSchema = {
   additionalProperties: false,
 } as const;
 
-/** The header in the first version. */
+/** The version 1 header. */
 export const firstHeaderSchema = {
   ...headerSchema,
   properties: { ...headerSchema.properties, model: modelOne },

@@ -1,8 +1,8 @@
 import { bytesOf } from '../../../input/bytes.js';
 
 /**
- * ASCII text that is quick to write and to compare: `view` allows to read four bytes at a time,
- * even at the end.
+ * ASCII text that is fast to write and compare. `view` is padded so that it can be read four bytes
+ * at a time, even at the end.
  */
 export interface Literal {
   readonly view: DataView;
@@ -13,7 +13,7 @@ export function literal(text: string): Literal {
   return { view: viewOf(bytesOf(`${text}\0\0\0`)), length: text.length };
 }
 
-/** Access to several bytes at once. */
+/** Returns a view for accessing several bytes at once. */
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -203,7 +203,7 @@ function corrected(line: string, hasWitness: boolean): string | undefined {
 function rewritten(line: string): string {
   const written = SLIPS.reduce(
     (text, { pattern, write }) =>
-      // The type of replaceAll knows a text or a function, not either.
+      // The overloads of replaceAll accept a string or a function, but not their union.
       write === undefined ? text : text.replaceAll(pattern, write as string),
     line,
   );

@@ -50,7 +50,7 @@ export class TextScanner {
   readonly #named: Int32Array;
   readonly #found: Crash[];
 
-  /** @param first the number that the first process has in the text */
+  /** @param first the number of the first process in the text */
   constructor(
     readonly n: number,
     readonly first: number,
@@ -63,12 +63,15 @@ export class TextScanner {
     this.#found = [...this.#crashes, this.#crashes[0]!];
   }
 
-  /** Call this when the memory that was scanned may hold other bytes. */
+  /** Call this when the scanned buffer may have been reused. */
   forget(): void {
     this.#bytes = NO_BYTES;
   }
 
-  /** Returns the offset of the line feed that ends the line at `start`, or −1 to leave the line. */
+  /**
+   * Returns the offset of the line feed that ends the line at `start`, or −1 to leave the line to
+   * the parser.
+   */
   scan(bytes: Uint8Array, start: number): number {
     if (bytes !== this.#bytes) this.#open(bytes);
     if (start > this.#limit) return -1;
@@ -253,7 +256,10 @@ export class TextScanner {
   }
 }
 
-/** Zero if none of four bytes is a line feed. Otherwise the lowest set bit is in the first one. */
+/**
+ * Zero if none of the four bytes is a line feed. Otherwise the lowest set bit marks the first line
+ * feed.
+ */
 function lineFeedsIn(word: number): number {
   const zeros = word ^ 0x0a0a0a0a;
   return (zeros - 0x01010101) & ~zeros & 0x80808080;

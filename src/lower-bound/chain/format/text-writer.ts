@@ -214,7 +214,7 @@ function inOrder(crashes: readonly Crash[]): readonly Crash[] {
   return crashes;
 }
 
-/** The width of a list, or −1 unless it is sorted and has only other processes of the model. */
+/** The width of a list, or −1 if it is unsorted or contains `process` or an invalid process. */
 function widthOfList(peers: readonly number[], process: number, n: number): number {
   let last = -1;
   let width = 0;

@@ -47,7 +47,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   #model: Model | undefined;
   #last: Position | undefined;
   #count = 0;
-  /** Exists from the first execution on, since it reads only links. */
+  /** Created at the first execution, because it reads only links. */
   #scanner: TextScanner | undefined;
   /** The sink's objection to a scanned line. The parser then finds the column. */
   #objection: Path | undefined;
@@ -160,7 +160,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     if (!isSyntaxError(result) || this.reading.isStrict) return result;
     const plain = this.#plain(line);
     if (plain) return this.#read({ ...plain, comment: line.comment }, line.text);
-    // Below the first execution, a table row of words is not a header, and may stand for a link.
+    // After the first execution, a table row of words is not a header and may represent a link.
     return this.#count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : undefined;
   }
 

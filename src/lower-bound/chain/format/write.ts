@@ -17,8 +17,8 @@ export interface ChainWriter {
   /** The number of bytes that `take` would return. */
   readonly length: number;
   /**
-   * Returns what was written since the last call, in UTF-8. The bytes stay as they are until
-   * something is written after the next call.
+   * Returns the UTF-8 bytes written since the last call. They stay valid until the first write
+   * after the next call.
    */
   take(): Uint8Array;
 }
@@ -28,10 +28,7 @@ export function chainWriter(format: ChainFormat): ChainWriter {
   return format === 'chain' ? new TextWriter() : new JsonWriter(format);
 }
 
-/**
- * The text between the header and the executions. The executions themselves are the same in a
- * document and in lines.
- */
+/** The text that surrounds the executions, which are themselves the same in JSON and NDJSON. */
 const FRAMES = {
   json: { open: ',"executions":[', first: literal('\n'), next: literal(',\n'), close: '\n]}\n' },
   ndjson: { open: '}', first: literal('\n'), next: literal('\n'), close: '\n' },

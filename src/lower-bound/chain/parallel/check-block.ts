@@ -6,7 +6,7 @@ import type { LinkSyntax } from '../format/result.js';
 import { ExecutionScanner } from '../format/scan.js';
 import { TextScanner } from '../format/text-scanner.js';
 
-/** Check the links in a block of a file. The block may begin and end in the middle of a line. */
+/** A task that checks the links in a block of a file. The block may begin and end mid-line. */
 export interface BlockTask {
   readonly kind: 'block';
   readonly bytes: Uint8Array;

@@ -13,7 +13,7 @@ import { type BlockTask, type CheckedBlock, checkBlock } from './check-block.js'
  * chain (`split-stretch-check.ts`). The calling thread joins the results in order.
  */
 
-/** Generate and check a stretch of a chain. */
+/** A task that generates and checks a stretch of a chain. */
 export interface StretchTask extends Stretch {
   readonly kind: 'stretch';
   readonly strategy: Strategy;

@@ -47,8 +47,8 @@ export function digestOf(data: object): string {
 }
 
 /**
- * JSON without blanks, the keys in order; a result holds no lists, and no numbers but small whole
- * ones.
+ * JSON with sorted keys and no whitespace. This is enough because a result contains no arrays, and
+ * its only numbers are small integers.
  */
 function canonical(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);

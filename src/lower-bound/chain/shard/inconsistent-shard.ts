@@ -92,7 +92,7 @@ function outOfPlace(
   return { code: 'merge.range', at: at('generated', 'from'), message };
 }
 
-/** Whether the checked links begin and end at the executions that the chain has there. */
+/** Whether the checked links begin and end at the expected executions of the chain. */
 export function isOfChain(
   chain: Chain,
   { from, to }: Generated,
@@ -107,8 +107,8 @@ function isAt(chain: Chain, index: bigint, execution: Execution): boolean {
 }
 
 /**
- * The first complete result that does not agree with the generated chain of which it is a part.
- * All results are of the model and the strategy of `first`.
+ * Finds the first complete result that disagrees with its generated chain. All results have the
+ * same model and strategy as `first`.
  */
 function notOfChain(shards: readonly FiledShard[], first: FiledShard) {
   const chain = chainOf(first);

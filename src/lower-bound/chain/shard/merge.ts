@@ -46,7 +46,7 @@ export interface Incomplete extends Problem {
   readonly like: Origin;
 }
 
-/** What is wrong, and in which file, if it is in one. */
+/** An error, and the file that contains it, if any. */
 interface Problem {
   readonly file: string | undefined;
   readonly diagnostic: Diagnostic;
@@ -167,7 +167,7 @@ function whole(model: Model, sorted: readonly FiledShard[], claim: Claim | undef
   return { kind: 'accepted', claim: claim ?? proven, model, links, start, end, results };
 }
 
-/** No chain has these ends, so at least one result is not true. */
+/** No chain has these endpoints, so at least one result is wrong. */
 function untrue({ code, message }: Diagnostic, { file, at }: FiledShard): MergeResult {
   const diagnostic = { code, at: at('end'), message: `one of the results is wrong: ${message}` };
   return { kind: 'invalid', file, diagnostic };

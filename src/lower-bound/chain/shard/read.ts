@@ -54,7 +54,7 @@ export function readShardResult(chunks: TextSource, _tool?: string): Promise<Rea
   return read<ReadShardResult>(chunks, () => new WholeReader(LONGEST, parseShardResult));
 }
 
-/** The same for all bytes at once. */
+/** Like `readShardResult`, but for input that is already in memory. */
 export function parseShardResult(bytes: Uint8Array): ReadShardResult {
   const json = readDocument(bytes);
   if (json.kind === 'invalid') return json;
@@ -70,10 +70,7 @@ function digestFault(json: Located): Diagnostic | undefined {
   return { code: 'shard.digest', at: json.at(['digest']), message, hint: 'check the shard again' };
 }
 
-/**
- * Checks the model, the number of the shard, its two executions and the number of links, in this
- * order.
- */
+/** Checks the model, the shard number, the two executions and the link count, in that order. */
 function judged(json: Located): ReadShardResult {
   const data = json.value as Data;
   const { tool, model } = data;
@@ -128,7 +125,7 @@ function executionOf(field: 'start' | 'end', json: Located): Execution | Diagnos
   );
 }
 
-/** The length of a part that was generated is known. */
+/** Checks the link count of a generated shard, whose length is known. */
 function linksFault(
   outcome: ShardOutcome,
   generated: Generated | undefined,

@@ -2,25 +2,25 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { modelWords } from '../variant.js';
 
-/** Part number `index` (from 1) of a chain that is cut into `of` parts. */
+/** Part `index` (from 1) of a chain that is split into `of` parts. */
 export interface Shard {
   readonly index: bigint;
   readonly of: bigint;
 }
 
-/** A chain in one part. */
+/** The whole chain as a single shard. */
 export const WHOLE: Shard = { index: 1n, of: 1n };
 
 /**
- * A part of a chain from its execution `from` to its execution `to` (0 is the start): it has
- * `to` − `from` links.
+ * The part of a chain from execution `from` to execution `to` (0 is the start). It has `to` −
+ * `from` links.
  */
 export interface Stretch {
   readonly from: bigint;
   readonly to: bigint;
 }
 
-/** Reads `3/8`, the third of eight; undefined if it is not a shard. */
+/** Parses a shard such as `3/8` (the third of eight). Returns undefined if the text is invalid. */
 export function parseShard(text: string): Shard | undefined {
   const [, index, of] = /^(\d{1,1000})\/(\d{1,1000})$/.exec(text) ?? [];
   if (index === undefined || of === undefined) return undefined;
@@ -63,7 +63,7 @@ export interface Generated extends Stretch {
   readonly strategy: string;
 }
 
-/** `partial`: so far, with more to come. */
+/** `partial` means that the shard has not been fully checked yet. */
 export type ShardOutcome = Similar | Refused;
 
 export interface Similar {
@@ -91,7 +91,7 @@ export interface Range {
   readonly last: bigint;
 }
 
-/** The numbers from 1 to `last` that are not among `present`, which are in increasing order. */
+/** The ranges of numbers from 1 to `last` that are missing from the sorted list `present`. */
 export function rangesWithout(present: readonly bigint[], last: bigint): readonly Range[] {
   const ranges: Range[] = [];
   let next = 1n;

@@ -28,7 +28,7 @@ export class StretchCheck {
       throw new Error(`a chain has an execution that its model has not: ${rejected.fault.code}`);
   }
 
-  /** How many links were checked here. */
+  /** The number of links that this instance has checked. */
   get checked(): number {
     return this.#checker.count - 1;
   }

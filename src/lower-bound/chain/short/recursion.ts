@@ -22,15 +22,15 @@ import {
 import type { Split } from './split.js';
 
 /**
- * The crashes of one round while a turn of the next one lasts, and the processes that are silent
- * because of this round and earlier ones.
+ * The crashes in one round during a turn of the next round, and the processes that are silent
+ * because they crashed in this round or earlier.
  */
 interface RoundCrashes {
   readonly crashes: readonly Crash[];
   readonly silent: Processes;
 }
 
-/** A turn, and its act: what the round before holds becomes something else, or inputs flip. */
+/** A turn and its act, which either changes the previous round's crashes or flips inputs. */
 interface PlannedAct {
   readonly turn: SilencedSet;
   readonly title: string;
@@ -38,7 +38,7 @@ interface PlannedAct {
   readonly after: () => RoundCrashes;
 }
 
-/** An act for which its neighbours are still to be found; `turn` where it is known already. */
+/** An act whose neighbours are not determined yet. `turn` is set if it is already known. */
 interface DraftedAct {
   readonly silent: Processes;
   readonly turn?: SilencedSet;
@@ -49,7 +49,7 @@ interface DraftedAct {
 /** Before or after the act of a turn. */
 type When = 'before' | 'after';
 
-/** All crashes between two links, and which processes propose 1 by then. */
+/** The state between two links: all crashes, and the processes whose input is 1 by then. */
 interface CrashesAndInputs {
   readonly crashes: readonly Crash[];
   readonly flipped: Processes;
@@ -58,8 +58,8 @@ interface CrashesAndInputs {
 const noCrashes = (): RoundCrashes => ({ crashes: [], silent: [] });
 
 /**
- * The lemmas of the short chain (docs: short chains). Everything is worked out on demand; lengths
- * are those of the split.
+ * The lemmas of the short chain (docs/explanation/short.md). Everything is computed on demand, and
+ * the lengths come from the split.
  */
 export class Recursion {
   readonly #rotations = new WeakMap<SilencedSet, Rotation>();
@@ -67,7 +67,7 @@ export class Recursion {
 
   constructor(readonly split: Split) {}
 
-  /** Block after block falls silent from round 1, and flips its inputs. */
+  /** Silences each block in turn from round 1, and flips its inputs. */
   whole(): Lemma {
     const { n, blocks, length } = this.split;
     const size = this.split.size(1);
@@ -97,7 +97,7 @@ export class Recursion {
     return this.#act(1, { turn, title, before: noCrashes, after: noCrashes }, flipping, isEnd);
   }
 
-  /** From α^0 until the first turn of round `k` has come. */
+  /** From α^0 to the first turn of round `k`. */
   #enter(k: number, turn: SilencedSet): Derivation {
     const title = `silence ${names(turn.silent)} from round ${k}`;
     if (k === this.split.rounds)
@@ -165,8 +165,8 @@ export class Recursion {
   }
 
   /**
-   * In the last round a turn passes in one link if the same process hears both turns; else in two,
-   * and between them no process crashes in that round.
+   * In the last round, moving to the next turn takes one link if the same process hears both turns.
+   * Otherwise it takes two, and no process crashes in that round in the execution between them.
    */
   #passLast(title: string, turn: SilencedSet, next: SilencedSet, above: Processes): Derivation {
     const { rounds } = this.split;
@@ -196,7 +196,7 @@ export class Recursion {
     return lemma(title, 2n, parts, (i) => still([start, () => [], end][i]!()), 2);
   }
 
-  /** What lies between the first act and the last one; turns are of round `k`. */
+  /** The parts between the first act and the last. The turns belong to round `k`. */
   #between(k: number, acts: LazyList<PlannedAct>): Parts {
     const pass = (from: PlannedAct, to: PlannedAct): Derivation =>
       this.#pass(k, from.turn, to.turn, from.after().silent);
@@ -211,7 +211,8 @@ export class Recursion {
   }
 
   /**
-   * None is silent before the first act, or after the last, unless their turns are known already.
+   * No process is silent before the first act or after the last, unless that act's turn is already
+   * known.
    */
   #acts(drafts: LazyList<DraftedAct>): LazyList<PlannedAct> {
     const silentIn = (i: number): Processes =>
@@ -244,9 +245,9 @@ export class Recursion {
   }
 
   /**
-   * An act in round `k`: all processes that are silent from then on change at once, and no other
-   * process hears of it before the end. If only two processes are correct, a second link swaps
-   * which one hears the silent ones of the last round.
+   * An act in round `k`. All processes that are silent from that round on change at once, and no
+   * other process learns of the change before the end. If only two processes are correct, a second
+   * link swaps which of the two hears the processes silenced in the last round.
    */
   #act(k: number, act: PlannedAct, flipping: Processes, isEnd: boolean): Derivation {
     const [start, end] = [
@@ -284,8 +285,8 @@ export class Recursion {
   }
 
   /**
-   * The processes that hear the silent ones of a turn of the last round before its act, and after
-   * it, and a correct process that does neither.
+   * For a last-round turn, the process that hears its silent processes before the act, the one that
+   * hears them after it, and a correct process that does neither.
    */
   #hearers(turn: SilencedSet): {
     readonly before: number;
@@ -301,8 +302,8 @@ export class Recursion {
   }
 
   /**
-   * What holds in the rounds from `k` on before or after the act of a turn, while all of `above`
-   * are silent from an earlier round.
+   * The crashes from round `k` on, before or after a turn's act, while all of `above` are silent
+   * from an earlier round.
    */
   #settled(k: number, turn: SilencedSet, above: Processes, when: When): readonly Crash[] {
     if (k === this.split.rounds)
@@ -314,7 +315,7 @@ export class Recursion {
     return [...here.crashes, ...this.#settled(k + 1, this.#nest(k, turn), turn.silent, when)];
   }
 
-  /** The first `groups` groups have lost the messages of the processes that came. */
+  /** The first `groups` groups have lost the messages from the newly silenced processes. */
   #lost(k: number, turn: SilencedSet, above: Processes, groups: number): RoundCrashes {
     return crashesOfRound(
       k,
@@ -325,7 +326,9 @@ export class Recursion {
     );
   }
 
-  /** The first `groups` groups have regained the messages of the processes that go. */
+  /**
+   * The first `groups` groups have regained the messages from the processes leaving the silent set.
+   */
   #regained(k: number, turn: SilencedSet, above: Processes, groups: number): RoundCrashes {
     return crashesOfRound(
       k,
@@ -337,8 +340,8 @@ export class Recursion {
   }
 
   /**
-   * Group `i` loses the messages of those that came. The last is silent during the act, and need
-   * not.
+   * Group `i` loses the messages from the newly silenced processes. The last group is silent during
+   * the act, so it need not lose them.
    */
   #loss(k: number, turn: SilencedSet, above: Processes, i: number): DraftedAct {
     if (i === this.split.groups(k) - 1) {
@@ -356,8 +359,8 @@ export class Recursion {
   }
 
   /**
-   * Group `i` regains the messages of those that go; the first, which is silent during the act, in
-   * the act itself.
+   * Group `i` regains the messages from the processes leaving the silent set. The first group is
+   * silent during the act, and regains them in the act itself.
    */
   #regain(k: number, turn: SilencedSet, above: Processes, i: number): DraftedAct {
     const after = () => this.#regained(k, turn, above, i + 1);
@@ -378,8 +381,8 @@ export class Recursion {
   }
 
   /**
-   * The processes that come replace those that go, if both fit into one silent set; else they come
-   * after them.
+   * The incoming processes replace the outgoing ones at once if both fit in one silent set.
+   * Otherwise the outgoing processes leave first.
    */
   #change(
     k: number,
@@ -395,7 +398,7 @@ export class Recursion {
     return [this.#lastRegain(k, turn, () => crashesOfRound(k, staying, above, staying, [])), first];
   }
 
-  /** The turn of round k+1 during which the act of a turn of round `k` takes place. */
+  /** The round-(k+1) turn during which a round-`k` turn's act takes place. */
   #nest(k: number, turn: SilencedSet): SilencedSet {
     const known = this.#nested.get(turn);
     if (known !== undefined) return known;
@@ -415,8 +418,8 @@ export class Recursion {
   }
 
   /**
-   * The only process that hears those that are silent in the last round: it does not notice when
-   * one turn follows the other.
+   * The only process that hears the processes silenced in the last round. It does not notice the
+   * change from one turn to the next.
    */
   #hearer({ silent, before, after }: SilencedSet, when: When): number {
     const beside = (when === 'before' && before.length > 0) || after.length === 0 ? before : after;
@@ -435,8 +438,8 @@ export class Recursion {
 }
 
 /**
- * Of `silent`, those that stay in the turn `beside` reach none in round `k`, the others the
- * hearers.
+ * The round-`k` crashes of `silent`. Processes that are also in the adjacent turn `beside` reach no
+ * process, and the rest reach `hearers`.
  */
 function crashesOfRound(
   k: number,
@@ -465,7 +468,7 @@ function flips(processes: Processes): readonly Change[] {
   return processes.map((process) => ({ kind: 'input', process, from: 0, to: 1 }));
 }
 
-/** A link that is worked out only where it is asked for. */
+/** A link that is computed lazily. */
 function link(
   title: string | undefined,
   changes: () => readonly Change[],
@@ -484,10 +487,7 @@ function link(
   };
 }
 
-/**
- * A lemma that knows what holds before its part number i; before part number `count`, which is
- * none, is its end.
- */
+/** A lemma whose state before part i is `stateAt(i)`. `stateAt(count)` is its final state. */
 function lemma(
   title: string,
   length: bigint,

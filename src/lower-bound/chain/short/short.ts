@@ -22,7 +22,7 @@ export function short(model: Model): IterableChain {
   return iterable({ model, start: allPropose(n, 0), derivation, ...LEMMA_NAMES });
 }
 
-/** Without any round, each process knows only its own input. */
+/** With zero rounds, each process knows only its own input. */
 function withoutRounds(n: number): Lemma {
   const all = Array.from(
     { length: n },

@@ -4,8 +4,8 @@ import type { Split } from './split.js';
 export type Processes = readonly number[];
 
 /**
- * The processes that are silent from a round on, those that were just before, and those that will
- * be next (none: before the first set, and after the last).
+ * The processes that are silent from some round on, with the previous and next such sets. `before`
+ * is empty for the first set, and `after` is empty for the last.
  */
 export interface SilencedSet {
   readonly silent: Processes;
@@ -13,10 +13,7 @@ export interface SilencedSet {
   readonly after: Processes;
 }
 
-/**
- * The turns of these sets, of which the first and the last are only there to say what was before
- * and what comes after.
- */
+/** The turns for these sets. The first and last sets only supply `before` and `after`. */
 export function silencedSets(sets: readonly Processes[]): readonly SilencedSet[] {
   return sets
     .slice(1, -1)
@@ -24,14 +21,14 @@ export function silencedSets(sets: readonly Processes[]): readonly SilencedSet[]
 }
 
 /**
- * How the processes that are not silent lose and regain the messages of a turn's newcomers in round
- * `k`, group by group. Each group has as many processes as fall silent in round k+1, in which it is
- * silent meanwhile. The last that would lose them is silent while the turn's act takes place; so it
- * need not, and is the first to regain them.
+ * The order in which the non-silent processes lose and regain the round-`k` messages from a turn's
+ * newly silenced processes, group by group. Each group is silent in round k+1 while its messages
+ * change, so it has the size of that round's silent set. The last group is silent during the turn's
+ * act, so it need not lose the messages, and it is the first to regain them.
  */
 export class Rotation {
   readonly others: Processes;
-  /** How many groups there are. */
+  /** The number of groups. */
   readonly count: number;
   readonly #size: number;
   readonly #first: Processes;
@@ -54,13 +51,13 @@ export class Rotation {
     this.#regaining = without(this.others, union(this.#last, this.#middle));
   }
 
-  /** Group number `i` from 0 in the order of losing; the last is silent during the act. */
+  /** Group `i` (from 0) in the order of losing messages. The last is silent during the act. */
   lose(i: number): Processes {
     if (i === 0) return this.#first;
     return i === this.count - 1 ? this.#middle : this.#piece(this.#losing, i - 1, this.#first);
   }
 
-  /** Group number `i` from 0 in the order of regaining; the first is silent during the act. */
+  /** Group `i` (from 0) in the order of regaining messages. The first is silent during the act. */
   regain(i: number): Processes {
     if (i === 0) return this.#middle;
     return i === this.count - 1
@@ -69,15 +66,18 @@ export class Rotation {
   }
 
   /**
-   * The hearers of the newcomers when the first `groups` groups, at least one, have lost their
-   * messages.
+   * The processes that still hear the newly silenced ones after the first `groups` groups (at least
+   * one) have lost their messages.
    */
   hearingAfterLoss(groups: number): Processes {
     const lost = this.#cut(this.#losing, groups - 1);
     return without(this.others, union(this.#first, this.#losing.slice(0, lost)));
   }
 
-  /** Their hearers when the first `groups` groups, at least one, have regained the messages. */
+  /**
+   * The processes that hear them after the first `groups` groups (at least one) have regained the
+   * messages.
+   */
   hearingAfterRegain(groups: number): Processes {
     return union(
       this.#middle,
@@ -86,8 +86,8 @@ export class Rotation {
   }
 
   /**
-   * Piece `i` of what is cut into count − 2 pieces whose sizes differ by at most one, filled up
-   * from others whose turn has been.
+   * Splits `rest` into count − 2 pieces whose sizes differ by at most one. Returns piece `i`,
+   * padded with processes that have already had their turn.
    */
   #piece(rest: Processes, i: number, from: Processes): Processes {
     return filled(rest.slice(this.#cut(rest, i), this.#cut(rest, i + 1)), from, this.#size);
@@ -99,9 +99,9 @@ export class Rotation {
 }
 
 /**
- * Where round `k` passes from one silent set to the next: the last group of the one, and the first
- * of the other. If all that come fit in, old and new make the same set with them; else as many of
- * those that come, and of those that go, as fit in.
+ * The last group of one round-`k` silent set and the first group of the next. If all incoming
+ * processes fit, the old and new sets are equal once these groups are added. Otherwise the groups
+ * hold as many incoming and outgoing processes as fit.
  */
 function meeting(
   split: Split,
@@ -139,7 +139,7 @@ export function complement(n: number, some: Processes): Processes {
   return others;
 }
 
-/** As many of `from` are added as it takes to make `size`. */
+/** Pads `some` to `size` with processes from `from`. */
 function filled(some: Processes, from: Processes, size: number): Processes {
   return some.length >= size ? some : union(some, without(from, some).slice(0, size - some.length));
 }
