@@ -9,7 +9,7 @@ const messages = new BoundedCache<number, string>();
 const silences = new BoundedCache<number, string>();
 const opposites = new BoundedCache<string, string>();
 
-/** More than any process or round number. */
+/** Greater than any process or round number. */
 const RADIX = 1024;
 
 export function messageTitle(
@@ -30,7 +30,7 @@ export function silenceTitle(process: number, round: number): string {
   return silences.get(key) ?? silences.set(key, `silence p${process} from round ${round}`);
 }
 
-/** How titles begin, and how their opposites begin. Only a message has an arrow. */
+/** Title prefixes and their opposites. Only message titles contain an arrow. */
 const OPPOSITES: readonly (readonly [RegExp, string])[] = [
   [/^lose /, 'restore '],
   [/^restore (?=\S+→)/, 'lose '],

@@ -3,7 +3,7 @@ import type { SetAgreementModel } from '../../kernel/set-agreement/model.js';
 import { count, plural } from '../../text/count.js';
 import type { Bound } from './failure-kind.js';
 
-/** Consensus despite crashes. */
+/** Consensus with crash failures. */
 export const CRASHES: Bound<Model> = {
   most: mostForConsensus,
   reason: (model) =>
@@ -15,8 +15,8 @@ export const CRASHES: Bound<Model> = {
 };
 
 /**
- * Consensus despite omissions. As many rounds as are enough despite crashes are enough here (docs:
- * what may fail).
+ * Consensus with omission failures, which needs no more rounds than with crashes (see the docs on
+ * failure models).
  */
 export const OMISSIONS: Bound<Model> = {
   most: mostForConsensus,
@@ -45,7 +45,7 @@ function reasonForConsensus({ n, f, rounds }: Model, solved: string, few: string
 }
 
 /**
- * k-set agreement despite crashes, for 2 ≤ k < n: there is a proof for rounds ≤ ⌊min(f, n−k−1)/k⌋
+ * k-set agreement with crash failures, for 2 ≤ k < n. A proof exists for rounds ≤ ⌊min(f, n−k−1)/k⌋
  * (Chaudhuri, Herlihy, Lynch and Tuttle 2000).
  */
 export const CRASHES_IN_SET_AGREEMENT = setAgreement(mostForSetAgreement, (model) => {
@@ -67,7 +67,7 @@ export const OMISSIONS_IN_SET_AGREEMENT = setAgreement(
   (model) => `this construction uses only crashes, and with crashes ${enoughRounds(model)} enough`,
 );
 
-/** A bound for a limit on the crashes of a round: fewer than k cannot delay k-set agreement. */
+/** Adapts a bound to a per-round crash limit. Fewer than k crashes cannot delay k-set agreement. */
 export function withFewCrashes(
   bound: Bound<SetAgreementModel>,
   mostAtOnce: number,
@@ -86,7 +86,7 @@ export function crashesAtMost(most: number): string {
   return most === 1 ? 'at most one process crashes' : `at most ${most} processes crash`;
 }
 
-/** A bound for more processes than may decide differently; for fewer no round is needed. */
+/** A k-set agreement bound for n > k. With n ≤ k, no rounds are needed. */
 export function setAgreement(
   most: (model: SetAgreementModel) => number,
   reason: (model: SetAgreementModel) => string,

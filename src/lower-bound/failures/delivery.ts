@@ -2,14 +2,14 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
 import { withFailures } from './omissions.js';
 
-/** The place of a message in an execution. */
+/** Identifies a message in an execution. */
 export interface MessageSlot {
   readonly from: number;
   readonly to: number;
   readonly round: number;
 }
 
-/** The round in which a process crashes; infinite if it does not. */
+/** The round in which a process crashes, or Infinity if it never does. */
 export function crashRound({ crashes }: Execution, p: number): number {
   return crashes.find(({ process }) => process === p)?.round ?? Number.POSITIVE_INFINITY;
 }
@@ -28,7 +28,7 @@ export function lossAt(
   })?.kind;
 }
 
-/** The execution in which the message arrives; the same processes are faulty. */
+/** Returns the execution with this message delivered. The same processes stay faulty. */
 export function delivering(
   { inputs, crashes, omissions = [] }: Execution,
   slot: MessageSlot,

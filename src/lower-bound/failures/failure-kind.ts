@@ -4,8 +4,8 @@ import type { SetAgreementModel } from '../../kernel/set-agreement/model.js';
 import type { Chain } from '../chain/chain.js';
 
 /**
- * The state of failures before a round: which processes have failed, and which of these take no
- * more steps. Sets of processes are bit sets.
+ * The failure state before a round: which processes have failed, and which of those have stopped
+ * taking steps. Sets of processes are bit sets.
  */
 export interface FailedSoFar {
   readonly n: number;
@@ -18,9 +18,10 @@ export interface FailedSoFar {
 }
 
 /**
- * Some outcomes of a round: p hears all processes in `must[p]`, and any of those in `may[p]`,
- * whatever the others hear. Both are empty if p takes no step in this round or later; otherwise
- * `must[p]` has p itself. `faulty`: the processes that have failed in this round or before.
+ * A set of round outcomes. Process p hears every process in `must[p]` and any subset of `may[p]`,
+ * independently of what the others hear. Both are empty if p takes no step in this round or later.
+ * Otherwise `must[p]` includes p itself. `faulty` is the set of processes that have failed in this
+ * round or earlier.
  */
 export interface RoundOutcome {
   readonly faulty: number;
@@ -29,8 +30,8 @@ export interface RoundOutcome {
 }
 
 /**
- * One outcome of a round: `heard[p]` has the processes from which p receives, itself included; 0 if
- * p takes no step in this round or later.
+ * One outcome of a round. `heard[p]` is the set of processes that p receives from, including
+ * itself, or 0 if p takes no step in this round or later.
  */
 export interface Delivery {
   readonly faulty: number;
@@ -38,8 +39,8 @@ export interface Delivery {
 }
 
 /**
- * One execution as the graph knows it: the inputs, p0 first, and how each round went, round 1
- * first.
+ * An execution as the graph represents it: the inputs (p0 first) and each round's outcome (round 1
+ * first).
  */
 export interface History {
   readonly inputs: readonly Value[];
@@ -47,8 +48,8 @@ export interface History {
 }
 
 /**
- * The possible outcomes of a round, and the executions that they make. The similarity graph needs
- * nothing else.
+ * The possible outcomes of a round, and the executions that they produce. The similarity graph
+ * needs nothing else.
  */
 export interface FailureModel {
   /**
@@ -58,16 +59,16 @@ export interface FailureModel {
    */
   ways(situation: FailedSoFar): readonly RoundOutcome[];
   /**
-   * For failures in which what one receiver misses limits what the others may miss: the number of
-   * outcomes of each round, all of which some correct process tells apart. The graph then lists
-   * every execution, and knows beforehand whether they are too many.
+   * The number of outcomes per round, for failure models in which what one receiver misses limits
+   * what the others may miss. Any two outcomes can be distinguished by some correct process. The
+   * graph then lists every execution, and knows in advance whether there are too many.
    */
   coupledWays?(model: Model): number;
   /** The execution with this history, in which the same processes are faulty. */
   execution(history: History): Execution;
 }
 
-/** What may fail in the executions of a kind, and what follows from it. */
+/** A failure model: what may fail in an execution, and the bounds that follow. */
 export interface FailureKind extends FailureModel {
   /** Whether f counts faulty processes. If not, all processes are always correct. */
   readonly blamesProcesses: boolean;
@@ -75,39 +76,45 @@ export interface FailureKind extends FailureModel {
   readonly allows: string;
   /** Like `allows`, but numbers processes from `first`. Needed only if `allows` names one. */
   allowsNumbered?(first: number): string;
-  /** What f may be for n processes, as a sentence. */
+  /** The valid range of f for n processes, as a sentence. */
   rangeOfF(n: number): string;
   /** What may fail, as a clause that follows "if": `up to 2 processes may crash`. */
   condition(f: number): string;
-  /** The same as a noun phrase that follows "with": `up to 2 crashes`, or `no crashes`. */
+  /** Like `condition`, as a noun phrase that follows "with": `up to 2 crashes`, or `no crashes`. */
   budget(f: number): string;
   /** The kinds of omissions that an execution may have. */
   readonly omits: readonly OmissionKind[];
   /** The kind of omission that can lose a message between running processes; undefined if none. */
   lossOf(isSenderFaulty: boolean, isReceiverFaulty: boolean): OmissionKind | undefined;
-  /** A round loses at most this many messages. */
+  /** Maximum number of messages lost per round. */
   mostLost(model: Model): number;
-  /** At most this many processes become faulty in one round. */
+  /** Maximum number of processes that become faulty in one round. */
   readonly mostAtOnce: number;
-  /** At most this many processes of a model crash or omit. */
+  /** Maximum number of processes that may crash or omit messages in a model. */
   mostFailing(model: Model): number;
-  /** The execution of a model without those failures that are too many for it. */
+  /** Returns the execution without the failures that exceed the model's limits. */
   allowed(execution: Execution, model: Model): Execution;
-  /** Where a chain exists, and where simplices do that prove the bound for k-set agreement. */
+  /**
+   * The bounds that a chain can prove for consensus, and that simplices can for k-set agreement.
+   */
   readonly consensus: Bound<Model>;
   readonly setAgreement: Bound<SetAgreementModel>;
-  /** The chain from α^0 to α^n, for models in which there is one and nothing is `unbuilt`. */
+  /** The chain from α^0 to α^n. Requires that one exists and that `unbuilt` returns undefined. */
   chain(model: Model): Chain;
-  /** Why a strategy builds no chain, although the model has one; undefined if it builds one. */
+  /** Explains why a strategy cannot build a chain that exists. Returns undefined if it can. */
   unbuilt(strategy: 'textbook' | 'short', model: Model): string | undefined;
-  /** How a model of this kind begins in formal/Model.v; undefined if it has none. */
+  /**
+   * How a term for this kind of model begins in formal/Model.v. Undefined if it is not formalised.
+   */
   readonly coq?: string;
 }
 
 /** How many rounds are too few to solve a task. */
 export interface Bound<M> {
-  /** The maximum number of rounds that are provably too few. Negative if none is needed. */
+  /**
+   * The maximum number of rounds that are provably too few. Negative if the task needs no rounds.
+   */
   most(model: M): number;
-  /** Why there is no proof for more rounds, such as those of this model. */
+  /** Explains why there is no proof for this model, which has more rounds than `most`. */
   reason(model: M): string;
 }

@@ -49,8 +49,8 @@ export function failuresOf({ failures = 'crash' }: Partial<Model>): FailureKind 
 }
 
 /**
- * Up to f processes are faulty: they may crash, and lose messages of these kinds. At most
- * `mostAtOnce` become faulty in one round.
+ * A failure model with up to f faulty processes, which may crash or have the omissions in `omits`.
+ * At most `mostAtOnce` processes become faulty in one round.
  */
 function faultyProcesses(
   may: string,
@@ -82,7 +82,7 @@ function faultyProcesses(
       ? OMISSIONS_IN_SET_AGREEMENT
       : withFewCrashes(CRASHES_IN_SET_AGREEMENT, mostAtOnce),
     chain: isLimited ? (model) => ({ ...crashChain(model), spelling: onePerRound }) : crashChain,
-    // The short chains use all crashes, also where there are more of them than rounds.
+    // The short chain uses all f crashes, even if there are more crashes than rounds.
     unbuilt: (strategy, { f, rounds }) =>
       strategy === 'short' && rounds > 0 && f > mostAtOnce
         ? 'the short chain needs several crashes in the same round, but ' +

@@ -9,8 +9,8 @@ import type { FailedSoFar, FailureKind, History, RoundOutcome } from './failure-
 import { withFailures } from './omissions.js';
 
 /**
- * No process is faulty, but each round may lose up to f messages, any ones. For n = 2 these are the
- * two generals; f = n−1 is the bound of Santoro and Widmayer (1989).
+ * No process is faulty, but any f messages may be lost in each round. For n = 2 this is the Two
+ * Generals problem, and f = n−1 is the bound of Santoro and Widmayer (1989).
  */
 export const MESSAGE_LOSS: FailureKind = {
   blamesProcesses: false,
@@ -41,9 +41,9 @@ export const MESSAGE_LOSS: FailureKind = {
 };
 
 /**
- * After this many rounds all processes have heard of what one of them knew. While k know it, it
- * takes k lost messages to keep it from one other process. For any fewer rounds there is a chain
- * (docs: what may fail).
+ * The number of rounds needed to flood one process's knowledge to all processes. Once k processes
+ * know a value, it takes k lost messages to hide it from one other process. A chain exists for any
+ * smaller number of rounds (see the docs on failure models).
  */
 function floodingRounds({ n, f }: Model): number {
   if (n > 1 && f >= n - 1) return Number.POSITIVE_INFINITY;
@@ -70,7 +70,7 @@ function unbuilt(strategy: 'textbook' | 'short', { n, f, rounds }: Model): strin
   );
 }
 
-/** The first f lost messages of each round. */
+/** Keeps only the first f lost messages of each round. */
 function allowed({ inputs, omissions = [] }: Execution, { f }: Model): Execution {
   const left = new Map<number, number>();
   const kept = omissions.map((omission) => {
@@ -82,7 +82,7 @@ function allowed({ inputs, omissions = [] }: Execution, { f }: Model): Execution
   return losing(inputs, kept);
 }
 
-/** Each set of at most f messages is an outcome of its own. */
+/** Each set of at most f lost messages is a separate outcome. */
 function ways({ n, f }: FailedSoFar): readonly RoundOutcome[] {
   const all = [{ lost: 0, must: new Array<number>(n).fill(fullSet(n)) }];
   for (let from = 0; from < n; from++)

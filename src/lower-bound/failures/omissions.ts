@@ -11,7 +11,7 @@ export const OMISSION_SIGNS: Readonly<Record<OmissionKind, string>> = {
   network: '/',
 };
 
-/** In the order in which they are named. */
+/** The omission kinds, in the order in which they are listed in text. */
 export const OMISSION_KINDS = Object.keys(OMISSION_SIGNS) as readonly OmissionKind[];
 
 /** A regular expression for the character of a crash or of any omission. */
@@ -24,7 +24,10 @@ export function isFault(kind: string | undefined): kind is (typeof FAULT_KINDS)[
   return FAULT_KINDS.some((it) => it === kind);
 }
 
-/** The messages that an omission loses. Its process sends them, unless it omits to receive. */
+/**
+ * The messages that an omission loses. Its process is their sender, or their receiver for a receive
+ * omission.
+ */
 export function lostBy({ process, kind, peers }: Omission): readonly [from: number, to: number][] {
   return peers.map((peer) => (kind === 'receive' ? [peer, process] : [process, peer]));
 }
@@ -35,7 +38,7 @@ export function faultyIn({ crashes, omissions = [] }: Execution): ReadonlySet<nu
   return new Set([...crashes, ...faults].map(({ process }) => process));
 }
 
-/** What a process omits: to send, to receive, both or nothing. */
+/** The kinds of omissions that a process has: send, receive, both or neither. */
 export function omittedBy(process: number, { omissions = [] }: Execution): readonly OmissionKind[] {
   return FAULT_KINDS.filter((kind) =>
     omissions.some((it) => it.process === process && it.kind === kind),
@@ -51,7 +54,7 @@ export function upToRound(
   return withFailures(inputs, crashes.filter(isPast), omissions.filter(isPast));
 }
 
-/** An execution that has no list of omissions unless it needs one. */
+/** Builds an execution, leaving out the `omissions` field if it would be empty. */
 export function withFailures(
   inputs: Execution['inputs'],
   crashes: Execution['crashes'],

@@ -57,10 +57,11 @@ function waysWith(
 }
 
 /**
- * The execution with this history. A process that takes no step from a round on crashes in it, and
- * reaches those that hear it. Other losses between processes that go on are send omissions if the
- * sender is faulty and may omit to send, otherwise receive omissions. A faulty process that lost no
- * message gets an omission without peers in the last round.
+ * The execution with this history. A process that takes no step from some round on crashes in that
+ * round, and reaches the processes that hear it. Other losses between running processes are send
+ * omissions if the sender is faulty and send omissions are allowed, and receive omissions
+ * otherwise. A faulty process that lost no message gets an omission without peers in the last
+ * round.
  */
 export function executionOf(kinds: readonly OmissionKind[], history: History): Execution {
   const lost = omissionsOf(kinds, history);
@@ -84,7 +85,7 @@ function crashesOf({ rounds }: History): readonly Crash[] {
   );
 }
 
-/** True if a crash loses no message: it then only marks its process as faulty. */
+/** Whether a crash loses no message, and so only marks its process as faulty. */
 function isIdle({ process, round }: Crash, { rounds }: History): boolean {
   return (
     round === rounds.length &&

@@ -4,11 +4,11 @@ import { emptySet, has, insert, type ProcessSet } from '../../kernel/model/proce
 import type { ComparedExecution } from './comparison.js';
 
 /**
- * The causal past of a process's last event, round by round. `causalPast` gives the same for a run,
- * but a run with 100 processes and 100 rounds has a million messages.
+ * The causal past of a process's last event, round by round. `causalPast` computes the same thing
+ * from a run, but a run with 100 processes and 100 rounds has a million messages.
  */
 export class CausalPast {
-  /** For each round, from 0: the processes whose state at its end belongs to the past. */
+  /** For each round (from 0), the processes whose end-of-round state is in the causal past. */
   readonly #states: readonly ProcessSet[];
   readonly #lastSends: number[];
 
@@ -35,7 +35,9 @@ export class CausalPast {
     return this.#lastSends[process]!;
   }
 
-  /** A state depends on the state before, and on those of all processes that it hears. */
+  /**
+   * A process's state depends on its previous state and on those of all processes that it hears.
+   */
   #addSenders(pattern: PackedExecution, round: number, n: number): void {
     const [before, after] = [this.#states[round - 1]!, this.#states[round]!];
     before.set(after);
@@ -47,7 +49,7 @@ export class CausalPast {
   }
 }
 
-/** Whether one of `receivers`, except the sender itself, gets the message of `sender`. */
+/** Whether any of `receivers`, other than the sender itself, receives the message from `sender`. */
 function isHeard(
   pattern: PackedExecution,
   sender: number,

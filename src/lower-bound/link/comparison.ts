@@ -6,20 +6,18 @@ import type { Model, OmissionKind } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { lostBy, omittedBy } from '../failures/omissions.js';
 
-/** One execution of a comparison, prepared for the questions that its picture asks. */
+/** One execution of a comparison, with the lookups that its diagram needs. */
 export interface ComparedExecution {
   readonly execution: Execution;
   readonly pattern: PackedExecution;
   readonly crashOf: (process: number) => Crash | undefined;
-  /** What a process omits: to send, to receive, or both. */
+  /** The kinds of omissions that a process has: send, receive or both. */
   readonly omitsOf: (process: number) => readonly OmissionKind[];
-  /**
-   * The kind of the omission that loses a message; undefined if it is not lost, or lost by a crash.
-   */
+  /** The kind of omission that loses a message. Undefined if it arrives or is lost to a crash. */
   readonly omitted: (from: number, to: number, round: number) => OmissionKind | undefined;
 }
 
-/** Two executions of a model, and which processes see a difference between them, and when. */
+/** Two executions of a model, with the processes that can distinguish them and from which round. */
 export interface Comparison {
   readonly model: Model;
   /** All processes of the model, p0 first. */
@@ -33,8 +31,8 @@ export interface Comparison {
 }
 
 /**
- * Lets the kernel compare two executions of a model.
- * @throws RangeError if one of them is not an execution of the model
+ * Compares two executions of a model, using the kernel.
+ * @throws RangeError if either execution is invalid in the model
  */
 export function compare(model: Model, first: Execution, second: Execution): Comparison {
   const result = similarity(model, first, second);
@@ -70,13 +68,15 @@ function prepared(model: Model, execution: Execution): ComparedExecution {
   };
 }
 
-/** Whether the crash of the sender, if it has one, leaves it the message to `to`. */
+/** Whether the message to `to` is sent despite the sender's crash, if any. */
 function wasSent(crash: Crash | undefined, to: number, round: number): boolean {
   if (crash === undefined || round < crash.round) return true;
   return round === crash.round && crash.reaches.includes(to);
 }
 
-/** By `round sender receiver`. A message that is not sent cannot be omitted by its receiver. */
+/**
+ * Keyed by `round sender receiver`. A message that is not sent cannot be omitted by its receiver.
+ */
 function omittedMessages({ omissions = [] }: Execution): ReadonlyMap<string, OmissionKind> {
   const lost = new Map<string, OmissionKind>();
   for (const omission of omissions)

@@ -7,7 +7,7 @@ import { faultyIn } from '../failures/omissions.js';
 /** Maximum number of processes, and of characters, at which the notation is readable. */
 const [MOST_PROCESSES, MOST_CHARACTERS] = [24, 96];
 
-/** An execution on one line: in its notation if that is short, else in words. */
+/** A one-line summary of an execution: its notation if that is short, and prose otherwise. */
 export function executionSummary(execution: Execution): string {
   return shortNotation(execution) ?? `${inputWords(execution)}; ${failureWords(execution)}`;
 }

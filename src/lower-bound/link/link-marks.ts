@@ -7,11 +7,11 @@ import { type LinkReason, linkReason } from './link-reason.js';
  * by their `messageNumber`.
  */
 export interface LinkMarks {
-  /** What is different: inputs, messages, and the ways in which processes fail. */
+  /** What differs between the executions: inputs, messages, and how processes fail. */
   readonly inputs: ReadonlySet<number>;
   readonly messages: ReadonlySet<number>;
   readonly faults: ReadonlySet<number>;
-  /** Processes that notice it, but fail, so that no process hears them afterwards. */
+  /** Processes that notice the change but fail, so that no process hears them afterwards. */
   readonly silent: ReadonlySet<number>;
   /** Messages that pass the change on to other processes. */
   readonly news: ReadonlySet<number>;
@@ -22,7 +22,7 @@ export function messageNumber({ from, to, round }: MessageSlot, n: number): numb
   return (round * n + from) * n + to;
 }
 
-/** The marks of two executions that are not shown as a link with its reason in words. */
+/** The marks for two executions that are shown without a written explanation of the link. */
 export function marksOf(comparison: Comparison): LinkMarks {
   return linkMarks(linkReason(comparison), comparison.model.n);
 }

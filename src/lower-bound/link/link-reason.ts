@@ -7,11 +7,11 @@ import { isFault } from '../failures/omissions.js';
 import type { ComparedExecution, Comparison } from './comparison.js';
 
 /**
- * Something that is different in the second execution. `messages` are those that are received in
- * one execution and lost in the other, although their receiver has not crashed there.
- *
- * - `messages`: all of one round, and lost for one reason. `process` crashes, omits or sends them.
- * - `crash`: the process crashes otherwise, and this changes messages of several rounds.
+ * A difference in the second execution. The `messages` field lists the messages that are received
+ * in one execution and lost in the other, although their receiver has not crashed there.
+
+ * - `messages`: lost in the same round for the same reason. `process` crashes, omits or sends them.
+ * - `crash`: the process crashes differently, which changes messages in several rounds.
  * - `fault`: the process is faulty in only one of the executions, but this changes no message.
  */
 export type LinkChange =
@@ -38,7 +38,7 @@ export type LinkChange =
   | {
       readonly kind: 'fault';
       readonly process: number;
-      /** In the second execution. */
+      /** Whether the process is faulty in the second execution. */
       readonly isFaulty: boolean;
     };
 
@@ -66,7 +66,7 @@ export type Silence = 'end' | 'crash' | 'omission' | 'lost' | 'unheard';
 export interface LinkReason {
   readonly changes: readonly LinkChange[];
   readonly informed: readonly Informed[];
-  /** For each other process that notices the change, a message that tells it so. */
+  /** For each other process that notices the change, a message that informs it. */
   readonly news: readonly MessageSlot[];
 }
 
@@ -113,7 +113,7 @@ function faultChanges(p: number, comparison: Comparison): readonly LinkChange[] 
 
 type MessageChange = Extract<LinkChange, { kind: 'messages' }>;
 
-/** The messages that are lost in one execution by a fault of `p`, and received in the other. */
+/** The messages lost to a failure of `p` in one execution, and received in the other. */
 function changedMessages(p: number, comparison: Comparison): readonly MessageChange[] {
   const groups = new Map<string, MessageChange & { readonly messages: MessageSlot[] }>();
   for (const message of candidates(p, comparison)) {
@@ -132,7 +132,7 @@ function changedMessages(p: number, comparison: Comparison): readonly MessageCha
   return [...groups.values()];
 }
 
-/** The messages that `p` can lose in one of the executions alone: its own, and those to it. */
+/** The messages that `p` might lose in just one execution: those that it sends or receives. */
 function* candidates(p: number, comparison: Comparison): Generator<MessageSlot> {
   const { first, second, processes, model } = comparison;
   const omits = [first, second].some((it) => it.omitsOf(p).includes('receive'));
@@ -150,8 +150,8 @@ function isReceived({ pattern }: ComparedExecution, { from, to, round }: Message
 }
 
 /**
- * A message that `process` receives in both executions when it first sees a difference, from a
- * process that has seen one before.
+ * A message that `process` receives in both executions, in the round in which its views first
+ * differ, from a sender whose views already differ.
  */
 function newsOf(
   { process, difference }: ProcessComparison,
@@ -167,7 +167,10 @@ function newsOf(
   return teller === undefined ? [] : [{ from: teller.process, to: process, round }];
 }
 
-/** Undefined if `process` is heard after `round`, or if there is more than one reason. */
+/**
+ * Why `process` is not heard after `round`. Undefined if it is heard, or if there is more than one
+ * reason.
+ */
 export function silenceAfter(
   round: number,
   process: number,

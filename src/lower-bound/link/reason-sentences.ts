@@ -14,7 +14,7 @@ export function changeSentences({ changes }: LinkReason): readonly string[] {
   return shortened(changes.map(changeWords), 'changes');
 }
 
-/** Which processes notice a change, and why no others hear of it, or which others do. */
+/** Says which processes notice a change, and either which others learn of it or why none do. */
 export function newsSentences({ informed, news }: LinkReason): readonly string[] {
   const groups = groupsOf(informed, (it) => `${it.since} ${it.silence}`);
   const isOnly = groups.length === 1 && news.length === 0;
@@ -102,7 +102,7 @@ function noticeWords(group: readonly Informed[], isOnly: boolean): readonly stri
   }
 }
 
-/** Those that hear of a change from the same process in one round share a sentence. */
+/** Processes that learn of a change from the same sender in the same round share a sentence. */
 function tellingWords(news: readonly MessageSlot[]): readonly string[] {
   const inOrder = news.toSorted((a, b) => a.round - b.round);
   return groupsOf(inOrder, (it) => `${it.round} ${it.from}`).map((group) => {

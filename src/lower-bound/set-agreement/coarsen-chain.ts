@@ -7,8 +7,8 @@ import type { Work } from '../../work.js';
 import { type Chain, stepsFrom } from '../chain/chain.js';
 
 /**
- * A chain from α^0 to α^n whose executions are called steps. `faulty` has a bit set for each step.
- * `unfit` has one for each link: the processes that cannot witness it, because they are faulty on
+ * A chain from α^0 to α^n whose executions are called steps. `faulty` holds one bitset per step.
+ * `unfit` holds one per link: the processes that cannot witness it, because they are faulty on
  * either side or can distinguish the two sides.
  */
 export interface Staircase {

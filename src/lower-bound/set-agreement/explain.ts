@@ -30,7 +30,7 @@ export function explainSetAgreementModelFault(
   };
 }
 
-/** Explains why simplices were rejected. `index` is the faulty simplex, counted from 0. */
+/** Explains why simplices were rejected. `index` is the invalid simplex, counted from 0. */
 export function explainSimplicesFault(
   fault: SimplexFault | SimplicesFault,
   index: number,

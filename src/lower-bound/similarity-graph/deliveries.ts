@@ -40,7 +40,7 @@ export class Deliveries {
   }
 }
 
-/** Situations of one model by number. */
+/** Caches a value per failure state, which is encoded as a number that is unique within a model. */
 function remembered<T>(
   known: Map<number, T>,
   { n, faulty, stopped, isLast }: FailedSoFar,
@@ -54,7 +54,7 @@ function remembered<T>(
   return made;
 }
 
-/** How many deliveries these are. */
+/** The number of deliveries in this set of outcomes. */
 export function sizeOfWays({ may }: RoundOutcome): number {
   return may.reduce((product, some) => product * 2 ** sizeOf(some), 1);
 }

@@ -36,11 +36,11 @@ export interface StateTree {
   readonly views: readonly Rows[];
 }
 
-/** Every execution; `levels` are those before the last round. */
+/** The tree of all executions. `levels` covers the rounds before the last. */
 export interface ExecutionTree extends StateTree {
   /**
-   * The different vectors of correct processes' views after the last round: n views, NONE for
-   * faulty ones.
+   * The distinct vectors of correct processes' views after the last round: n views, with NONE for
+   * faulty processes.
    */
   readonly facets: Level;
 }
@@ -60,7 +60,7 @@ export function* executionTree(
   return { ...tree, levels: tree.levels.slice(0, Math.max(model.rounds, 1)), facets };
 }
 
-/** How many states and facets the tree has, where that is known without building it. */
+/** The number of states and facets in the tree, if it is known without building the tree. */
 export function statesInTree(model: Model, failures: FailureModel): number | undefined {
   const { n, rounds, values = 2 } = model;
   const ways = failures.coupledWays?.(model);
@@ -203,7 +203,7 @@ class Round implements Level {
   }
 }
 
-/** The faulty processes in a state before the last round, and those of them that have stopped. */
+/** The faulty processes and the stopped processes in a state before the last round. */
 export function situationOf({ states }: Level, state: number): [faulty: number, stopped: number] {
   const n = states.width - 1;
   let stopped = 0;
@@ -222,8 +222,8 @@ export function historyOf(tree: ExecutionTree, facet: number): History {
 }
 
 /**
- * The first execution that was found to lead to this state after `round`, which is not the last
- * one.
+ * The first execution found that leads to this state after `round`, which must not be the last
+ * round.
  */
 export function pastOf(
   { model, deliveries, levels }: StateTree,

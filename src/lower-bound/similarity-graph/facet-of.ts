@@ -4,7 +4,7 @@ import { faultyIn } from '../failures/omissions.js';
 import { NONE, viewOfInput } from './execution-tree.js';
 import type { SimilarityGraph } from './similarity-graph.js';
 
-/** The number of the facet of an execution. @throws if the graph's model does not have it */
+/** The index of an execution's facet. @throws if the execution is not in the graph's model */
 export function facetOf({ tree }: SimilarityGraph, execution: Execution): number {
   const { model, views, facets } = tree;
   const processes = Array.from({ length: model.n }, (_, p) => p);

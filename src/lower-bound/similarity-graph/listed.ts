@@ -11,7 +11,7 @@ import { componentsOf, distancesFrom, shortestPath, similarityGraph } from './si
  * each process can hear; this one handles failure models where that does not hold.
  */
 
-/** Measured: per facet, and for each process in it. */
+/** Measured memory use per facet, and per process in a facet. */
 const [FACET_BYTES, VIEW_BYTES] = [80, 20];
 
 /** One round of an execution in a chain takes about as much memory as this many facets. */

@@ -95,7 +95,7 @@ export function notationOf(graph: SimilarityGraph, facet: number): string {
   return formatExecution(executionWith(graph, facet));
 }
 
-/** An execution with this facet, in which all others are faulty. */
+/** An execution with this facet. Every process without a view in the facet is faulty. */
 export function executionWith({ tree }: SimilarityGraph, facet: number): Execution {
   return tree.deliveries.failures.execution(historyOf(tree, facet));
 }

@@ -66,7 +66,7 @@ export interface SurveyOptions {
   readonly limit?: number;
 }
 
-/** The sizes by formula, which exists for crashes with binary inputs. */
+/** The sizes from closed formulas, which exist only for crashes with binary inputs. */
 export function sizesOf(model: Model): Sizes | undefined {
   return isBinaryCrashModel(model) ? sizesByFormula(model) : undefined;
 }

@@ -18,7 +18,7 @@ import { type Cell, columns } from '../table.js';
 import { chanceData, chanceWords, conclusion, type ProvenChain, reasoning } from './conclusion.js';
 import { renderStandings } from './similarity.js';
 
-/** The answer for a file of any format that was accepted: what it proves, a sentence per line. */
+/** The answer for an accepted file of any format: what it proves, one sentence per line. */
 export function acceptedAnswer(file: string, sentences: readonly string[], data: object): Answer {
   return {
     outcome: 'holds',
@@ -31,7 +31,7 @@ export function acceptedAnswer(file: string, sentences: readonly string[], data:
 /** Why a file of any format proves nothing. */
 export type NotAccepted = { readonly file: string; readonly diagnostic: Diagnostic } & (
   | { readonly kind: 'rejected'; readonly model: object; readonly links?: number }
-  /** The file could not be read as what `expected` names. */
+  /** The file could not be parsed as the format that `expected` names. */
   | { readonly kind: 'invalid'; readonly expected: string }
   /** A limit was reached before an answer, or parts of the chain have not been checked yet. */
   | { readonly kind: 'incomplete' }

@@ -85,7 +85,7 @@ export function impossibility(model: Model): string {
   return `no algorithm solves ${consensus(model)} ${modelPhrase(model)}.`;
 }
 
-/** `in 1 round with n=3 processes and up to 1 crash`. */
+/** A phrase such as `in 1 round with n=3 processes and up to 1 crash`. */
 export function modelPhrase(model: Model): string {
   return (
     `in ${count(model.rounds, 'round')} with n=${count(model.n, 'process')} and ` +
@@ -104,7 +104,7 @@ export function consensus({ values = 2 }: Model): string {
  * and α^n alone, because a chain between other unanimous executions can be shorter.
  */
 
-/** What any chain of this length says about randomised algorithms. */
+/** What any chain of this length implies for randomised algorithms. */
 export function chanceWords({ rounds }: Model, links: number | bigint): string {
   const share = links < 1e12 ? `1/${BigInt(links) + 1n}` : '1/(links+1)';
   return (
@@ -117,7 +117,7 @@ export function chanceData(links: number | bigint): { readonly failsOneIn: numbe
   return { failsOneIn: exactNumber(BigInt(links) + 1n) };
 }
 
-/** What the length of a shortest chain says: a sentence per line. */
+/** What the length of a shortest chain implies, one sentence per line. */
 export function shortestWords(model: Model, links: number): readonly string[] {
   const apart = links === 2 ? '1' : `1/${links - 1}`;
   return [
@@ -138,7 +138,7 @@ export function shortestData(model: Model, links: number): object {
   };
 }
 
-/** The algorithms that reach the bounds know only the inputs 0 and 1. */
+/** The algorithms that match the bounds support only binary inputs. */
 function isExact({ values = 2 }: Model): boolean {
   return values === 2;
 }

@@ -6,7 +6,7 @@ import { isFault } from '../../lower-bound/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { columns } from '../table.js';
 
-/** What a process sees of an execution, and how it fails. After its crash it sees nothing. */
+/** A process's view of an execution, and how the process fails. The view ends at its crash. */
 export interface ProcessView {
   readonly process: number;
   readonly proposes: Value;
@@ -24,7 +24,7 @@ interface RoundView {
   readonly knows: readonly { readonly process: number; readonly input: Value }[];
 }
 
-/** The view of one process; `known` are the inputs that are known in this execution. */
+/** The view of one process. `known` holds the inputs that each process knows in this execution. */
 export function processView(
   model: Model,
   execution: Execution,
@@ -87,11 +87,11 @@ function names(processes: readonly number[], first: number): string {
 
 /**
  * For each round (round 1 first) and each process, the processes whose inputs it knows after that
- * round, in increasing order. Processes that know the same share one list.
+ * round, in increasing order. Processes that know the same inputs share one list.
  */
 export type KnownInputs = readonly (readonly (readonly number[])[])[];
 
-/** Finds out which inputs each process knows; tells how many rounds are done. */
+/** Computes which inputs each process knows, and reports progress after each round. */
 export function* knownInputs(model: Model, execution: Execution): Work<KnownInputs> {
   const packed = new PackedExecution(model);
   packed.load(execution);
@@ -123,7 +123,7 @@ function after(
   });
 }
 
-/** The numbers below `n` that are in one of the lists. */
+/** The numbers below `n` that occur in any of the lists. */
 function union(lists: Iterable<readonly number[]>, n: number): readonly number[] {
   const isIn = new Uint8Array(n);
   for (const list of lists) for (const p of list) isIn[p] = 1;

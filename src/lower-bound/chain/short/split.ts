@@ -1,6 +1,7 @@
 /**
- * How the short chain spends its crashes: `sizes[k−1]` processes at a time fall silent in round k,
- * while those of earlier rounds are silent too. The lengths are those of docs/explanation/short.md.
+ * How the short chain distributes its crashes. In round k, `sizes[k−1]` processes are silenced at a
+ * time, in addition to those silenced in earlier rounds. The lengths are derived in
+ * docs/explanation/short.md.
  */
 export class Split {
   readonly n: number;
@@ -19,18 +20,19 @@ export class Split {
     return this.sizes.length;
   }
 
-  /** How many fall silent together in round `k`. */
+  /** The number of processes silenced together in round `k`. */
   size(k: number): number {
     return this.sizes[k - 1]!;
   }
 
-  /** F_k: how many are silent at once by round `k`. */
+  /** F_k: the number of processes that are silent at once by round `k`. */
   silent(k: number): number {
     return this.#silent[k]!;
   }
 
   /**
-   * s_k: the number of groups in which the others lose the messages of those silent in round `k`.
+   * s_k: the number of groups in which the other processes lose the messages from the processes
+   * silenced in round `k`.
    */
   groups(k: number): number {
     return Math.ceil((this.n - this.silent(k)) / this.size(k + 1));
@@ -41,7 +43,7 @@ export class Split {
     return Math.ceil(this.n / this.size(1));
   }
 
-  /** How many of the last block have not flipped before. */
+  /** The number of processes in the last block whose inputs have not been flipped yet. */
   get rest(): number {
     return this.n - (this.blocks - 1) * this.size(1);
   }
@@ -54,20 +56,20 @@ export class Split {
     return this.silent(this.rounds) === this.n - 2;
   }
 
-  /** a: the links of an act. */
+  /** a: the number of links in an act. */
   get act(): bigint {
     return this.isTight ? 2n : 1n;
   }
 
   /**
-   * Can a group of round `k` and its successor, of which `coming` were not silent, change places in
-   * one act?
+   * Whether a round-`k` group and its successor, which has `coming` newly silenced processes, can
+   * be swapped in one act.
    */
   canSwap(k: number, coming: number): boolean {
     return coming <= this.size(k + 1);
   }
 
-  /** T_k: the links from one group of round `k` to the next. */
+  /** T_k: the number of links from one round-`k` group to the next. */
   step(k: number, coming = this.size(k)): bigint {
     if (k === this.rounds) return this.silent(k) + coming < this.n ? 1n : 2n;
     if (coming !== this.size(k)) return this.#step(k, coming);
@@ -81,8 +83,8 @@ export class Split {
   }
 
   /**
-   * E_k: the links from α^0 until the first group of round `k` is silent, or back from the last one
-   * to α^n.
+   * E_k: the number of links from α^0 until the first round-`k` group is silent, or equally from
+   * the last group to α^n.
    */
   entry(k: number): bigint {
     let links = 1n;
@@ -91,7 +93,7 @@ export class Split {
     return k === this.rounds ? 1n : links - (this.act - 1n);
   }
 
-  /** L: the links of the whole chain. */
+  /** L: the number of links in the whole chain. */
   get length(): bigint {
     const ends = this.rounds === 1 ? 2n * (this.act - 1n) : 0n;
     const steps = BigInt(this.blocks - 2) * this.step(1) + this.step(1, this.rest);
@@ -111,13 +113,13 @@ export function bestSplit(n: number, f: number, rounds: number): Split {
   return splits.reduce((best, split) => (split.length < best.length ? split : best));
 }
 
-/** The sizes from some round on, and the logarithm of T before them. */
+/** The group sizes from some round on, and the logarithm of T for the round before. */
 interface Tail {
   readonly sizes: readonly number[];
   readonly log: number;
 }
 
-/** Looks among the splits with at least `least` and at most `most` crashes. */
+/** Searches the splits that have between `least` and `most` crashes, inclusive. */
 class Search {
   readonly #tails = new Map<number, Tail | undefined>();
 
@@ -128,7 +130,7 @@ class Search {
     readonly most: number,
   ) {}
 
-  /** The best for each size of the first round's groups. */
+  /** The best split for each round-1 group size. */
   splits(): readonly Split[] {
     const splits: Split[] = [];
     for (let size = 1; size <= this.most - this.rounds + 1; size++) {
@@ -139,8 +141,8 @@ class Search {
   }
 
   /**
-   * The best sizes after round `k`, in which groups have `size` processes and `silent` are silent
-   * in all.
+   * The best sizes after round `k`, given that its groups have `size` processes and that `silent`
+   * processes are silent in total.
    */
   #tail(k: number, silent: number, size: number): Tail | undefined {
     if (k === this.rounds) return silent >= this.least ? { sizes: [], log: 0 } : undefined;
@@ -167,8 +169,8 @@ class Search {
   }
 
   /**
-   * Only in round 1 can groups be larger than the next ones: then by so much that the processes
-   * left over fit into round 3, or are correct.
+   * Only round-1 groups can be larger than the next round's, and only if the leftover processes fit
+   * into round 3 or are correct.
    */
   #canFollow(size: number, next: number): boolean {
     return size <= next || (this.rounds === 2 ? 2 * size < this.n : size <= 2 * next);

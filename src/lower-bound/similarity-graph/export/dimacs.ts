@@ -74,7 +74,7 @@ function* agreeing(graph: SimilarityGraph): Generator<Clause> {
   const pairs = neighbours(graph);
   yield 'Agreement: in each execution, if one of the correct processes decides ' +
     `${values === 2 ? '1' : 'v > 0'} then so does the next, cyclically.`;
-  // A process that decides none of these decides 0.
+  // A process that decides none of these values decides 0.
   for (let value = 1; value < values; value++) {
     for (const [one, next] of pairs)
       yield [-decides(graph, one, value), decides(graph, next, value)];

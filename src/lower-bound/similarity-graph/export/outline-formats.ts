@@ -74,7 +74,7 @@ function isNearer(one: Outline['nodes'][number] | undefined, other: typeof one):
   return (one?.distance ?? 0) < (other?.distance ?? 0);
 }
 
-/** The nodes of each distance. */
+/** The nodes, grouped by distance. */
 function levelsOf(nodes: Outline['nodes']): readonly (readonly number[])[] {
   const levels = new Map<number, number[]>();
   for (const [i, { distance }] of nodes.entries()) {

@@ -25,14 +25,16 @@ export class Pseudospheres {
   readonly model: Model;
   /** n views, NONE for processes that are not heard. */
   readonly excerpts: Rows;
-  /** Per excerpt the processes that are correct in some pseudosphere in which it can be heard. */
+  /**
+   * For each excerpt, the processes that are correct in some pseudosphere where it can be heard.
+   */
   readonly hearers = new IntList();
   /**
-   * Facets that differ only in which process hears which are one union: the excerpt of all that
-   * their processes hear, and the set of correct processes.
+   * A union groups the facets that differ only in which process hears which. It consists of the
+   * excerpt of everything that their processes hear, and the set of correct processes.
    */
   readonly unions = new Rows(2);
-  /** Per union how many of the processes in its excerpt need not be heard. */
+  /** For each union, the number of optional senders in its excerpt. */
   readonly #optional = new IntList();
   /**
    * For each pseudosphere, its correct processes, a state that leads to it, and the start of its
@@ -42,7 +44,7 @@ export class Pseudospheres {
   readonly states = new IntList();
   readonly first = new IntList();
   readonly heard = new IntList();
-  /** Is there a facet of executions without a correct process? */
+  /** Whether there is a facet for executions with no correct process. */
   hasEmptyFacet = false;
   readonly #known = new Rows(2);
   readonly #excerpt: Int32Array;
@@ -66,7 +68,7 @@ export class Pseudospheres {
     return sphere + 1 < this.size ? this.first.at(sphere + 1) : this.heard.size;
   }
 
-  /** The number of facets in a union: at least one correct process hears each optional one. */
+  /** The number of facets in a union. At least one correct process hears each optional sender. */
   facetsIn(union: number): bigint {
     const hearerSets = fullSet(sizeOf(this.unions.cell(union, 1)));
     return BigInt(hearerSets) ** BigInt(this.#optional.at(union));
@@ -129,7 +131,7 @@ export class Pseudospheres {
 }
 
 /**
- * All pseudospheres of a model with rounds.
+ * All pseudospheres of a model with at least one round.
  * @throws LimitReached if there are more states, pseudospheres or excerpts than `limit`
  */
 export function* pseudospheresOf(model: Model, limit: number): Work<Pseudospheres> {

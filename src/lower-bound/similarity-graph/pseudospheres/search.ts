@@ -101,7 +101,7 @@ export class PseudosphereSearch {
     }
   }
 
-  /** A view one link nearer to α^0, and a pseudosphere that has both. */
+  /** A view one link closer to α^0, and a pseudosphere that contains both views. */
   nearer(view: number): { readonly view: number; readonly sphere: number } {
     const { n } = this.found.model;
     for (const sphere of this.spheresWith(view)) {
@@ -116,9 +116,9 @@ export class PseudosphereSearch {
   }
 
   /**
-   * The distance from α^0 to the farthest facet that is connected with it. A facet is as near as
-   * the nearest of its views, and each process may have its farthest one. If there is any facet
-   * other than α^0, those that share a view with α^0 are one link away.
+   * The distance from α^0 to the farthest reachable facet. A facet's distance is that of its
+   * nearest view, and each process can take its farthest view independently. Any facet other than
+   * α^0 that shares a view with α^0 is one link away.
    */
   *eccentricity(): Work<number> {
     const { n } = this.found.model;
@@ -174,8 +174,8 @@ export function shortestChain(search: PseudosphereSearch): readonly Step[] {
 }
 
 /**
- * An execution of this pseudosphere in which two processes have these views, and all others hear
- * all they can.
+ * An execution in this pseudosphere in which two processes have these views, and all other
+ * processes hear every message that they can.
  */
 function executionWith(
   found: Pseudospheres,

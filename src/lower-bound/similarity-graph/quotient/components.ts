@@ -34,7 +34,7 @@ export function* extentOf({ last, model }: States, joined: UnionFind, state: num
   return extent(model.n - model.f, counts);
 }
 
-/** The facets and views in this many states of each size. */
+/** The numbers of facets and views, given the number of states of each size. */
 export function extent(fewest: number, counts: readonly bigint[]): Extent {
   const facets = counts.map((count, size) => {
     const survivors = Array.from({ length: size }, (_, i) => i + 1).filter(
@@ -116,14 +116,14 @@ class Neighbours {
     this.#first = places.starts;
   }
 
-  /** Each with the position that is forgotten. */
+  /** Yields each such state with the position that it forgets. */
   *above(state: number): Generator<readonly [state: number, position: number]> {
     for (let i = this.#first[state]!; i < this.#first[state + 1]!; i++)
       yield [this.#links[2 * i]!, this.#links[2 * i + 1]!];
   }
 }
 
-/** Names are listed root by root, and then those of the processes that no other heard of. */
+/** Names are listed root by root, followed by the names of processes that no other has heard of. */
 class ComponentNaming {
   readonly #round: number;
 

@@ -44,9 +44,9 @@ export function followings(size: number, left: number): bigint {
 }
 
 /**
- * The number of canonical executions: messages to processes that crash in the same round or before
- * do not count, and a crash that reaches all others is one a round later that reaches none, unless
- * it is in the last round, where it makes the process faulty.
+ * The number of canonical executions. Messages to processes that crash in the same round or earlier
+ * are ignored. A crash that reaches all other processes counts as a crash one round later that
+ * reaches none, except in the last round, where it makes the process faulty.
  */
 export function executionCount({ n, f, rounds, values = 2 }: Model): bigint {
   let counts = new Map([[n, BigInt(values) ** BigInt(n)]]);
@@ -70,7 +70,7 @@ export function sum(numbers: readonly bigint[]): bigint {
   return numbers.reduce((total, number) => total + number, 0n);
 }
 
-/** How many facets and views there are in a part of the similarity graph. */
+/** The numbers of facets and views in a part of the similarity graph. */
 export interface Extent {
   readonly facets: bigint;
   readonly views: bigint;

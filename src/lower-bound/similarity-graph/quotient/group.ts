@@ -8,7 +8,7 @@ export interface Group {
   readonly size: number;
   readonly order: number;
   readonly first: Uint8Array;
-  /** The numbers of its renamings. */
+  /** The indices of the group's renamings. */
   readonly elements: () => Int32Array;
   /** The images of a renaming that maps a position to an equivalent one. */
   readonly taking: (from: number, to: number) => ArrayLike<number>;

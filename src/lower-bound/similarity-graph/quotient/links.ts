@@ -26,9 +26,9 @@ interface SymmetryStep {
 }
 
 /**
- * The states before the last round, linked by forgetting one or more processes. State t without the
- * set number w of `forgettable` is the state `target(t, w)`. Which (t, w) lead to a state u is
- * listed from `uses[u]` to `uses[u+1]`: `users` has t, `ways` has w.
+ * The states before the last round, linked by forgetting one or more processes. Forgetting set
+ * number w of `forgettable` in state t gives the state `target(t, w)`. The pairs (t, w) that lead
+ * to a state u are stored from `uses[u]` to `uses[u+1]`, with t in `users` and w in `ways`.
  */
 export class Links {
   readonly uses: Int32Array;

@@ -11,8 +11,8 @@ import type { States } from './states.js';
  */
 
 /**
- * The result of forgetting: the new state, and for each root of the old state the root that it
- * becomes in the new one; −1 if no remaining process heard of it.
+ * The result of forgetting: the new state, and a map from the old state's roots to the new state's.
+ * A root maps to −1 if no remaining process has heard of it.
  */
 export interface StateWithRoots {
   readonly state: number;
@@ -135,7 +135,7 @@ export function stabilizer(
   ];
 }
 
-/** The same for renamings that move only crashed processes. */
+/** Like `stabilizer`, but for the renamings that move only crashed processes. */
 function kernel(states: States, round: number, state: number): readonly (readonly number[])[] {
   if (round === 0) return [];
   return [

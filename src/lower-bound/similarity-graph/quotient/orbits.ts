@@ -70,7 +70,7 @@ export class Orbits {
     return this.#rank[code]!;
   }
 
-  /** The number of a renaming of the positions that takes any code to its lowest. */
+  /** The index of a renaming that maps a code to the lowest code in its orbit. */
   turn(code: number): number {
     return code < this.codes.big ? this.#renaming[code]! : this.few(code).renaming;
   }
@@ -125,7 +125,7 @@ export class Orbits {
   }
 }
 
-/** The numbers of the inverses of a group's renamings, in their order. */
+/** The indices of the inverses of a group's renamings, in the same order. */
 function inversesOf(group: Group): Int32Array {
   const { size } = group;
   const renamings = Renamings.of(size);
@@ -141,7 +141,7 @@ export interface CodeSymmetries {
   readonly all: readonly number[];
   /** A small generating set. */
   readonly generators: readonly number[];
-  /** The same for those that move none of the survivors. */
+  /** Generators of the renamings that fix every survivor. */
   readonly ofCrashed: readonly number[];
 }
 

@@ -12,7 +12,7 @@ const UNKNOWN = -1;
 export class RoundCodes {
   readonly count: number;
   readonly big: number;
-  /** How many survivors each big code has. */
+  /** The number of survivors in each big code. */
   readonly sizes: Uint8Array;
   readonly #without: Int32Array;
   readonly #forgotten: Uint16Array;
@@ -99,10 +99,10 @@ export class RoundCodes {
   }
 
   /**
-   * The big code once the survivor at place x is forgotten: to the others it has crashed in this
-   * round, after reaching all of them, and a process that reached only it is `forgotten` a round
-   * earlier. The new code is one of `smaller`, the codes for the number of remaining processes,
-   * which are renumbered without gaps.
+   * The code that results from forgetting the survivor at place x in a big code. To the other
+   * processes, that survivor crashed in this round after reaching all of them. A process that
+   * reached only that survivor is `forgotten` a round earlier. The new code belongs to `smaller`,
+   * the codes for the number of remaining processes, which are renumbered without gaps.
    */
   without(code: number, x: number, smaller: (size: number) => RoundCodes): number {
     const at = code * this.size + x;
@@ -146,13 +146,13 @@ export class RoundCodes {
   }
 }
 
-/** The sets of at least `least` among `size` processes, the largest first. */
+/** The subsets of `size` processes that have at least `least` members, largest first. */
 export function largeSets(size: number, least: number): readonly number[] {
   const sets = subsetsOf(fullSet(size)).filter((set) => sizeOf(set) >= least);
   return sets.sort((a, b) => sizeOf(b) - sizeOf(a) || a - b);
 }
 
-/** How many members of `set` are below `p`. */
+/** The number of members of `set` below `p`. */
 export function placeIn(set: number, p: number): number {
   return sizeOf(set & ((1 << p) - 1));
 }

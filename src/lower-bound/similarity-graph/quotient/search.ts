@@ -126,7 +126,7 @@ export class QuotientSearch {
     return Math.min(...perSurvivor);
   }
 
-  /** Every use of a view. */
+  /** Visits every use of a view. */
   visitUses(state: number, position: number, visit: (use: ViewUse) => void): void {
     const { links, states } = this;
     const { last } = states;

@@ -150,7 +150,9 @@ function history(
   return { inputs, crashes: [...crashes, ...now] };
 }
 
-/** Adds the processes that no other heard of: they crashed in round 1, reaching none. */
+/**
+ * Adds the processes that no other process heard from, as round-1 crashes that reach no process.
+ */
 function complete(
   n: number,
   known: ReadonlyMap<number, Value>,

@@ -16,7 +16,9 @@ const PIECE = 1 << 4;
 /** The states of a model after each round but the last, optionally up to renaming. */
 export class States {
   readonly groups = new Groups();
-  /** With fewer processes left, none can be a witness, or more than f have crashed. */
+  /**
+   * Minimum state size. With fewer processes, none can be a witness, or more than f have crashed.
+   */
   readonly least: number;
   readonly #codes = new Map<number, RoundCodes>();
   readonly #orbits = new Map<number, Orbits>();
@@ -32,7 +34,7 @@ export class States {
     this.least = Math.max(model.n - model.f, 2);
   }
 
-  /** After round 0, 1, … rounds−1. */
+  /** The states after rounds 0, 1, … rounds−1. */
   get levels(): readonly QuotientLevel[] {
     return this.#levels;
   }
@@ -42,7 +44,10 @@ export class States {
     return this.#levels.at(-1)!;
   }
 
-  /** Enumerates the states. Requires a round, and more than the minimum number of processes. */
+  /**
+   * Enumerates the states. Requires at least one round, and more than the minimum number of
+   * processes.
+   */
   *find(): Work<void> {
     const { rounds } = this.model;
     this.#levels.push(this.isRenamed ? this.#inputsUpToRenaming() : this.#inputs());
@@ -259,7 +264,7 @@ class NextLevel {
     }
   }
 
-  /** Where forgetting position x of u leads. */
+  /** Records the state that results from forgetting position x of u. */
   #link(u: number, x: number): void {
     const { states, before } = this;
     const t = this.#parents[u]!;
