@@ -9,7 +9,7 @@ import type { ComparedExecution, Comparison } from './comparison.js';
 /**
  * A difference in the second execution. The `messages` field lists the messages that are received
  * in one execution and lost in the other, although their receiver has not crashed there.
-
+ *
  * - `messages`: lost in the same round for the same reason. `process` crashes, omits or sends them.
  * - `crash`: the process crashes differently, which changes messages in several rounds.
  * - `fault`: the process is faulty in only one of the executions, but this changes no message.
