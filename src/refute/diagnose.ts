@@ -21,7 +21,7 @@ export function diagnose(fault: AlgorithmFault): Diagnostic {
 /** Renames the processes in a piece of text. It is never applied to the user's own text. */
 type Rename = (text: string) => string;
 
-/** Like `diagnose`, with other names for the processes. */
+/** Like `diagnose`, but renames the processes. */
 export function diagnoseRenamed(fault: AlgorithmFault, rename: Rename): Diagnostic {
   const hint = hintFor(fault);
   const coin = fault.coin !== undefined && 'execution' in fault ? ` with coin ${fault.coin}` : '';

@@ -17,7 +17,10 @@ interface Effort {
   readonly states?: number;
 }
 
-/** Looks for an execution for each `sometimes` of the algorithm. @throws NoAnswer */
+/**
+ * Searches for an execution that reaches each of the algorithm's `sometimes` checks.
+ * @throws NoAnswer
+ */
 export function* reachAll(
   simulator: Simulator,
   { random, seed, states }: Effort,

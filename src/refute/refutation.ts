@@ -70,7 +70,7 @@ export interface Refuted extends Judged {
   /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
   readonly sent?: readonly MessageSlot[];
   readonly causes?: readonly string[];
-  /** The common coin with which it fails, if it uses one. */
+  /** The common coin with which the algorithm fails, if it uses one. */
   readonly coin?: number;
   readonly trials?: ChainTrials;
 }

@@ -125,7 +125,7 @@ function* refuteWithTrials(simulator: Simulator, request: Request): Work<Refutat
   return trials && found.kind === 'refuted' ? { ...found, trials } : found;
 }
 
-/** Undefined if the request asks for no trials, or there is no chain. */
+/** Returns undefined if no trials were requested or there is no chain. */
 function trialsFor({ simulator, problem, request: { method } }: Inquiry) {
   if (method?.kind !== 'proof' || method.trials === undefined) return undefined;
   if (beyondProof(simulator.algorithm.name, simulator.model, problem.agreement)) return undefined;
@@ -213,7 +213,7 @@ interface Inquiry {
 /** The state limit when the caller did not request an exhaustive search. */
 const MOST_STATES = 100_000;
 
-/** How many random executions are tried by default. */
+/** The default number of random executions. */
 const DRAWN = 10_000;
 
 /** Follows the proof, and falls back to searching all executions. */
@@ -292,7 +292,7 @@ function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Countere
   const { runs } = simulator;
   const shrunk = shrink(simulator, problem, counterexample, request.shrinkLimit ?? 1000);
   outcomeOf(simulator.repeat(shrunk.counterexample));
-  // A simulator's first run notices writes to a message, which sloppy mode would silently drop.
+  // A simulator's first run detects writes to a message, which sloppy mode would silently drop.
   for (const { execution } of [counterexample, shrunk.counterexample])
     outcomeOf(simulator.of(simulator.algorithm).run(execution));
   return {

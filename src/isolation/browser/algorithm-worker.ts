@@ -44,7 +44,7 @@ export async function serveAlgorithm({ task, files }: AlgorithmInput): Promise<v
   say({ kind: 'answer', answer: judge(loaded, task.job, recorder, changedBuiltIn) });
 }
 
-/** This many initial calls are reported individually, since most infinite loops occur in them. */
+/** Number of initial calls to report individually, since most infinite loops occur early. */
 const FIRST = 2000;
 
 /** Milliseconds between later progress reports. */

@@ -9,12 +9,12 @@ import { existsSync, place } from './place.js';
 /** Packages that a module may import. */
 const PACKAGES: Readonly<Record<string, Exports>> = { sameview: refute, 'sameview/refute': refute };
 
-/** Runs a user's module in JavaScript or TypeScript, whose file is in memory. */
+/** Runs a user's JavaScript or TypeScript module from an in-memory file. */
 export async function importModule(path: string, directory: string): Promise<Exports> {
   return load(isFile(path) ? resolve(directory, path) : path, new Map());
 }
 
-/** Each module runs once, even where two import each other. */
+/** Each module runs once, even with circular imports. */
 function load(id: string, known: Map<string, { exports: Exports }>): Exports {
   const ours = PACKAGES[id];
   if (ours !== undefined) return ours;
@@ -35,7 +35,7 @@ function fileOf(id: string): string {
   return file;
 }
 
-/** Finds and translates modules, but runs none. */
+/** Resolves and transpiles modules without running them. */
 export function moduleReader(): ModuleReader {
   const find = (name: string, from: string) =>
     fileOf(name.startsWith('.') ? join(dirname(from), name) : name);

@@ -29,7 +29,7 @@ async function performInThread(task: Task, limits: Limits): Promise<TaskResult> 
 function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResult> {
   const { timeout, log, progress, signal } = limits;
   let last: CurrentCall | undefined;
-  // The time that our own code takes to start does not count.
+  // Our own start-up time does not count towards the limit.
   let since = Number.POSITIVE_INFINITY;
   return new Promise((resolve, reject) => {
     const timer = setInterval(() => {

@@ -82,7 +82,7 @@ const NAMES = [
   'Atomics',
 ] as const;
 
-/** The original content of a property: a function or a getter. */
+/** The original value of a property: a function or a getter. */
 interface Field {
   readonly owner: object;
   readonly key: PropertyKey;
@@ -91,9 +91,9 @@ interface Field {
 }
 
 /**
- * Remembers the built-in functions of this thread. The returned function names one that was changed
- * since, as in `Array.prototype.push`. A new field counts only where every object inherits it. The
- * check itself uses nothing that could have been changed.
+ * Records this thread's built-in functions. The returned function names a built-in that has since
+ * been modified, such as `Array.prototype.push`. Added properties count only on `Object.prototype`.
+ * The check itself uses nothing that could have been modified.
  */
 export function watchBuiltIns(): () => string | undefined {
   const { getOwnPropertyDescriptor, ownKeys } = Reflect;
@@ -131,7 +131,7 @@ function* prototypesOf(iterator: object): Generator<readonly [string, object]> {
   for (; it !== Object.prototype; it = Object.getPrototypeOf(it)) yield ['Iterator.prototype', it];
 }
 
-/** Only functions, without `prepareStackTrace`: any module may change how stack traces look. */
+/** Lists only functions. Skips `prepareStackTrace`, since any module may reformat stack traces. */
 function fieldsOf(owner: object, name: string): readonly Field[] {
   const own = Reflect.ownKeys(owner).map((key) => {
     const { get, value } = Reflect.getOwnPropertyDescriptor(owner, key)!;

@@ -44,7 +44,7 @@ export type ThreadMessage =
   | { readonly kind: 'answer'; readonly answer: TaskResult }
   | { readonly kind: 'written' };
 
-/** The fault of an algorithm that had to be stopped, or stopped itself, in its last known call. */
+/** The fault for an algorithm that was stopped or exited, located at its last known call. */
 export function stopped(
   code: StoppedFault['code'],
   { execution, call }: { readonly [Part in keyof CurrentCall]?: CurrentCall[Part] | undefined },

@@ -31,7 +31,7 @@ export function chooseAlgorithm(module: Exports, name: string | undefined, path:
 }
 
 function exportsChecks(module: Exports): boolean {
-  // Unless the default export is an algorithm itself, it holds the exports of CommonJS.
+  // Unless the default export is itself an algorithm, it holds the CommonJS exports.
   const { init, checks } = Object(module['default']);
   const beside: unknown = module['checks'] ?? (init === undefined ? checks : undefined);
   return [beside, ...Object.values(Object(beside))].some(isCheck);

@@ -12,7 +12,7 @@ import { chooseAlgorithm } from './choose-algorithm.js';
 import { isFile, type Translations } from './modules.js';
 import { readReference, sourceOf } from './reference.js';
 
-/** An algorithm, or why there is none. */
+/** A loaded algorithm, or the reason why loading failed. */
 export type Loaded = { readonly kind: 'loaded'; readonly algorithm: Algorithm } | Unjudged;
 
 /**

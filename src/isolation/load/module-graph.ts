@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path';
 import type { Platform } from '../platform.js';
 import { isFile, isSameview } from './modules.js';
 
-/** A module as CommonJS. `imports` has the index of the module that each name leads to. */
+/** A module transpiled to CommonJS. `imports` maps each import specifier to a module index. */
 export interface TranslatedModule {
   readonly file: string;
   readonly code: string;
@@ -19,7 +19,7 @@ export interface ModuleGraph {
 /** Comments and strings are matched, too, so that a `require` inside them is skipped. */
 const REQUIRE = /\brequire\((["'])(.+?)\1\)|^\s*\/\*[\s\S]*?\*\/|\/\/.*|"[^"\n]*"|'[^'\n]*'/gm;
 
-/** Reads a module and its imports, as far as they are `wanted`, and runs none of them. */
+/** Reads a module and those of its imports that are `wanted`, without running them. */
 export function moduleGraph(
   { moduleReader }: Pick<Platform, 'moduleReader'>,
   path: string,

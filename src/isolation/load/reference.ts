@@ -5,7 +5,7 @@ import { isFile } from './modules.js';
 
 /** A module and the selected export, which is undefined if none is named. */
 export interface Reference {
-  /** A file, as it was written, or a package. */
+  /** A file path as the user wrote it, or a package name. */
   readonly path: string;
   readonly name: string | undefined;
 }

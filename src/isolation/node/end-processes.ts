@@ -8,14 +8,14 @@ export const MARK = 'SAMEVIEW_RUN';
 /** Killed processes take a moment to exit, and some never do. */
 const MOST_ATTEMPTS = 20;
 
-/** Ends a process and its group. */
+/** Kills a process and its process group. */
 export function endGroup(leader: number): void {
   end(process.platform === 'win32' ? leader : -leader);
 }
 
 /**
- * Ends all other processes whose environment has this value of `MARK`: also those that left the
- * group. They are found in /proc, which only Linux has.
+ * Kills every other process whose environment has this value of `MARK`, including those that left
+ * the process group. This relies on /proc, so it only works on Linux.
  */
 export function endMarked(mark: string): void {
   for (let attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
@@ -29,7 +29,7 @@ function end(target: number): void {
   try {
     process.kill(target, 'SIGKILL');
   } catch {
-    // It has ended already.
+    // The process has already exited.
   }
 }
 

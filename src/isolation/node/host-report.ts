@@ -23,12 +23,14 @@ export type HostReport =
   | { readonly kind: 'printed'; readonly text: string }
   | { readonly kind: 'answer'; readonly answer: TaskResult };
 
-/** Encodes a message as one line. JSON would not do, because results contain bigints. */
+/** Encodes a message as one line. JSON cannot be used because results contain bigints. */
 export function hostLine(message: HostInput | HostReport): string {
   return `${serialize(message).toString('base64')}\n`;
 }
 
-/** Decodes a line. Returns undefined if the line is damaged, as when its writer was killed. */
+/**
+ * Decodes a line. Returns undefined if it is corrupt, for example because the writer was killed.
+ */
 export function readHostLine<T extends HostInput | HostReport>(line: string): T | undefined {
   try {
     return deserialize(Buffer.from(line, 'base64')) as T;

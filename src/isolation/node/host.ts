@@ -40,7 +40,7 @@ const THREAD = 64;
 /** Transpiled sources, cached for the next thread because transpiling dominates start-up. */
 const translations: Translations = new Map();
 
-/** The last call of the algorithm that the watchdog has seen. */
+/** The most recent call to the algorithm that the watchdog has seen. */
 let current: CurrentCall | undefined;
 
 const mark = process.env[MARK];
@@ -52,10 +52,10 @@ process.stdin
     input += text;
     if (text.endsWith('\n')) void serve(readHostLine<HostInput>(input)!);
   })
-  // The program that could stop this process is gone.
+  // The parent has exited, so nothing else would stop this process.
   .on('close', endAll);
 
-/** Ends this process and every process that the algorithm started. */
+/** Kills this process and every process that the algorithm started. */
 function endAll(): void {
   if (mark !== undefined) endMarked(mark);
   endGroup(process.pid);
@@ -121,7 +121,7 @@ function answerOf(worker: Worker, port: MessagePort, recorder: Recorder): Promis
       // A thread can end before its last messages arrive.
       for (let rest = receiveMessageOnPort(port); rest; rest = receiveMessageOnPort(port))
         hear(rest.message);
-      // Its output has arrived by now, and is forwarded before the result.
+      // The thread's output has arrived by now, and is forwarded before the result.
       setImmediate(resolve, answer ?? failure ?? stopped('algorithm.exited', recorder));
     }),
   );

@@ -36,7 +36,7 @@ async function importNatively(file: string | undefined): Promise<Exports | undef
 
 /** Whether Node rejected the module before running it. */
 function isAboutFormat(error: unknown): boolean {
-  // With loader hooks, errors are rebuilt from another thread's and are not native.
+  // With loader hooks, errors are reconstructed from another thread, so they are not native.
   if (!(types.isNativeError(error) || error instanceof Error)) return false;
   return error instanceof SyntaxError || 'code' in error || /ES module scope/.test(error.message);
 }
@@ -74,7 +74,9 @@ function sourceLine(code: string, line: number, column: number): number {
 
 const SOURCE_MAP = /\/\/# sourceMappingURL=data:[^,]*,(\S+)\s*$/;
 
-/** With the `paths` of the nearest tsconfig.json, unless that cannot be read. */
+/**
+ * Creates a jiti instance that uses the nearest tsconfig.json's `paths`, if the file is readable.
+ */
 function jitiFor(id: string, directory: string): Jiti {
   const options = { fsCache: false, moduleCache: false, interopDefault: false, sourceMaps: true };
   try {
@@ -90,7 +92,10 @@ function createJiti(directory: string, options: JitiOptions): Jiti {
   return jiti.createJiti(join(directory, 'sameview'), options);
 }
 
-/** Maps `sameview/refute` and the other entries to this installation, unless `file` has its own. */
+/**
+ * Maps `sameview/refute` and the other entry points to this installation, unless `file` can resolve
+ * its own copy of sameview.
+ */
 function ownEntries(file: string): Record<string, string> {
   const folders = createRequire(file).resolve.paths('sameview') ?? [];
   if (folders.some((folder) => existsSync(join(folder, 'sameview')))) return {};

@@ -10,10 +10,10 @@ import type { Work } from '../../work.js';
 import { performing } from '../job/judge.js';
 import { largestModel, stopped, type Task } from '../job/task.js';
 
-/** Milliseconds of work before timers get their turn. */
+/** Milliseconds of work before yielding to timers. */
 const SLICE = 20;
 
-/** A test may have replaced the other clocks, and the timers. */
+/** Uses uptime because a test may have mocked the other clocks and the timers. */
 const now = () => process.uptime() * 1000;
 
 /**
@@ -40,7 +40,7 @@ export async function performInThisThread(
   } catch (error) {
     if (Object(error).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     if (now() - recorder.lastActive >= limits.timeout) return stopped('algorithm.time', recorder);
-    // The slice was long because of many executions. A slice that V8 stops cannot resume.
+    // The slice ran long because of many executions. It cannot be resumed, so restart the job.
     return performInThisThread(algorithm, job, limits, 4 * timeout);
   }
 }

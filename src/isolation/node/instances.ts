@@ -35,7 +35,7 @@ function compiled({ file, code }: TranslatedModule): ModuleFactory {
     void run.call(exports, module, exports, require, file, dirname(file));
 }
 
-/** What a module prints while it loads has been shown once already. */
+/** Suppresses output, because anything the module prints while loading has already been shown. */
 function silently<T>(work: () => T): T {
   const { stdout, stderr } = process;
   const [out, error] = [stdout.write, stderr.write];

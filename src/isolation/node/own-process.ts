@@ -17,7 +17,7 @@ const HOST = createRequire(import.meta.url).resolve('#refute-host');
 /** Grace period in milliseconds after the time limit, before a silent process is killed. */
 const SILENCE = 10_000;
 
-/** Node fires a longer timer at once. */
+/** Node fires timers with a longer delay immediately. */
 const LONGEST_TIMER = 2 ** 31 - 1;
 
 /** How a process exits when it runs out of memory, whether the system or V8 kills it. */
@@ -26,11 +26,11 @@ const OUT_OF_MEMORY: readonly unknown[] = ['SIGKILL', 'SIGABRT', 'SIGTRAP', 'SIG
 /** The start of V8's fatal error output. */
 const LAST_WORDS = /\s*(<--- Last few GCs|#\s+# Fatal|FATAL ERROR:)/;
 
-/** Runs a task in a new process, then ends it and any processes that the algorithm started. */
+/** Runs a task in a new process, then kills it and any processes that the algorithm started. */
 export async function performInProcess(task: Task, limits: Limits): Promise<TaskResult> {
   limits.signal?.throwIfAborted();
   const mark = randomBytes(16).toString('hex');
-  // It leads its own process group, so that the whole group can be killed.
+  // The child leads its own process group, so that the whole group can be killed.
   const child = spawn(process.execPath, [HOST], {
     detached: true,
     env: { ...process.env, [MARK]: mark },

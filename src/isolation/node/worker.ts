@@ -5,11 +5,11 @@ import type { ThreadMessage, WorkerInput } from '../job/task.js';
 import { loadAlgorithm } from '../load/load.js';
 
 /*
- * The thread in which a user's code runs: it does its one task and answers once. See host.ts.
+ * The worker thread that runs user code. It performs one task and replies once. See host.ts.
  *
- * The module shares this thread with its judge. So whatever the answer depends on is taken out of
- * its reach before it loads, and nothing is awaited between the judgement and the answer. That
- * stops mistakes and simple tricks, but not code that attaches a debugger to its own thread.
+ * The module shares this thread with the checker. Everything that the result depends on is
+ * therefore hidden before the module loads, and nothing is awaited between checking and replying.
+ * This stops mistakes and simple tricks, but not code that attaches a debugger to its own thread.
  */
 
 const { task, cells, port, translations } = workerData as WorkerInput;

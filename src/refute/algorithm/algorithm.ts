@@ -62,7 +62,7 @@ export interface Algorithm<State = unknown, Message = unknown> {
   decide(state: State): Value | undefined;
   /** Custom properties, which can be selected by name. */
   readonly properties?: Readonly<Record<string, Predicate>>;
-  // The second type lets `{ ...algorithm, init }` have another type of state.
+  // The second type lets `{ ...algorithm, init }` use a different state type.
   /** Invariants (`always`) and reachability checks (`sometimes`), which are always checked. */
   readonly checks?: readonly (AlgorithmCheck<State> | Pick<AlgorithmCheck, 'kind' | 'name'>)[];
   /** Returns true if this size is supported, or else false or a requirement such as "n > 3f". */
@@ -93,14 +93,14 @@ export function shapeFault(candidate: unknown): string | undefined {
 export interface RoundSnapshot<State = unknown> {
   /** The round that just ended, or 0 before the first round. */
   readonly round: number;
-  /** By process; undefined for one that has crashed. A check must not change them. */
+  /** Each process's state, or undefined if it has crashed. A check must not modify the states. */
   readonly states: readonly (State | undefined)[];
   /** The processes that have not crashed or omitted a message so far. */
   readonly correct: readonly number[];
   readonly inputs: readonly Value[];
-  /** By process, including those that crashed later. Undefined before a decision. */
+  /** Each process's decision, even if it crashed later. Undefined until it decides. */
   readonly decisions: readonly (Value | undefined)[];
-  /** By process, the round after which it decided. */
+  /** The round after which each process decided. */
   readonly decidedAfter: readonly (number | undefined)[];
   /** True if the network has lost a message, or would have if one had been sent. */
   readonly isMessageLost: boolean;

@@ -1,11 +1,12 @@
 import type { Algorithm } from './algorithm.js';
 
 /*
- * With its coin fixed, a randomised algorithm is deterministic, and every method applies to it. A
- * counterexample then holds for that coin. No search proves it right, since it tries few coins.
+ * Fixing the coin makes a randomised algorithm deterministic, so every method applies, and a
+ * counterexample holds for that coin. A search tries only a few coins, so it cannot prove the
+ * algorithm correct.
  */
 
-/** The coins that a search tries unless it is given one. A single run takes the first. */
+/** The coins that a search tries by default. A single execution uses the first. */
 export const COINS = [0.5, 0, 0.999999, 0.25, 0.75, 0.1, 0.4, 0.9] as const;
 
 /** Wraps an algorithm so that `init` receives the result of `coin`, if it uses a coin. */

@@ -1,7 +1,7 @@
 import { type InspectOptions, inspect } from 'node:util';
 import { visible } from '../../text/escape.js';
 
-/** What a function of the algorithm threw; the message describes it. */
+/** Wraps an exception thrown by the algorithm. The message describes the original. */
 export class ThrownByAlgorithm extends Error {
   constructor(
     message: string,
@@ -11,7 +11,7 @@ export class ThrownByAlgorithm extends Error {
   }
 }
 
-/** A function of the algorithm is asynchronous. */
+/** One of the algorithm's functions returned a promise. */
 export class GivesPromise extends ThrownByAlgorithm {}
 
 /** Maximum depth and array length to show for a large value. */
@@ -20,7 +20,7 @@ const [BRIEF, FULL] = [
   { depth: 8, maxArrayLength: 200, maxStringLength: 1000 },
 ];
 
-/** A value that a user's code produced, in one short line; its line breaks become spaces. */
+/** Describes a value from user code in one short line, replacing line breaks with spaces. */
 export function describe(value: unknown): string {
   return safeSnippet(() => {
     if (value instanceof ThrownByAlgorithm) return value.message;
@@ -59,7 +59,7 @@ const MOST_FRAMES = 10;
 /** For each transpiled file, maps a position in the generated code to its source line. */
 export const sourceLines = new Map<string, (line: number, column: number) => number>();
 
-/** The calls of an error's stack above the first one in the file where `here` was made. */
+/** The stack frames of `error` above the first frame in the file that created `here`. */
 export function framesAbove(error: unknown, here: Error): readonly string[] {
   try {
     const ours = fileOf(framesOf(here)[0] ?? '');

@@ -45,13 +45,15 @@ type PropertyFault = { readonly code: 'algorithm.property'; readonly name: strin
   | { readonly found: string }
 );
 
-/** What it did in one execution, and in which call. */
+/** How the algorithm misbehaved in one execution, and in which call. */
 export type MisbehaviourFault =
   | ({ readonly execution: Execution; readonly call: Call } & (
       | {
           readonly code: 'algorithm.threw';
           readonly error: string;
-          /** The algorithm's own calls, the innermost first, as in `receive (/src/mine.ts:12)`. */
+          /**
+           * The algorithm's own stack frames, innermost first, such as `receive (/src/mine.ts:12)`.
+           */
           readonly stack?: readonly string[];
           readonly model?: Model;
         }
@@ -105,20 +107,20 @@ export interface StoppedFault {
   readonly error?: string;
 }
 
-/** Ends a search: the algorithm, or a property of its own, does not keep the rules. */
+/** Aborts a search because the algorithm or one of its custom properties broke the rules. */
 export class NoAnswer extends Error {
   constructor(readonly fault: AlgorithmFault) {
     super(fault.code);
   }
 }
 
-/** The outcome of a run. @throws NoAnswer if the algorithm misbehaved in it */
+/** The outcome of an execution. @throws NoAnswer if the algorithm misbehaved in it */
 export function outcomeOf(trial: (Outcome & { readonly kind: 'ran' }) | Unjudged): Outcome {
   if (trial.kind === 'faulty') throw new NoAnswer(trial.fault);
   return { execution: trial.execution, decisions: trial.decisions };
 }
 
-/** The result of a search, or the fault that has ended it. */
+/** The result of a search, or the fault that aborted it. */
 export function* answered<T>(search: Work<T>): Work<T | Unjudged> {
   try {
     return yield* search;
@@ -128,7 +130,10 @@ export function* answered<T>(search: Work<T>): Work<T | Unjudged> {
   }
 }
 
-/** Asks the user's property called `name`. @throws NoAnswer unless it gives a boolean or a text */
+/**
+ * Evaluates the custom property called `name`.
+ * @throws NoAnswer unless it returns a boolean or a string
+ */
 export function answerOf(name: string, ask: () => unknown): boolean | string {
   let answer: unknown;
   try {
@@ -137,7 +142,7 @@ export function answerOf(name: string, ask: () => unknown): boolean | string {
     throw new NoAnswer({ code: 'algorithm.property', name, found: `threw ${describe(error)}` });
   }
   if (typeof answer === 'boolean' || typeof answer === 'string') return answer;
-  // It is not awaited, so its rejection would end the process.
+  // The promise is not awaited, so an unhandled rejection would end the process.
   if (types.isPromise(answer)) answer.catch(() => undefined);
   throw new NoAnswer({ code: 'algorithm.property', name, found: `returned ${describe(answer)}` });
 }

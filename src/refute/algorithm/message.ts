@@ -1,4 +1,4 @@
-/** A value that cannot be sent, and why. */
+/** Thrown for a value that cannot be sent. The error message gives the reason. */
 export class NotData extends Error {}
 
 export const MAX_DEPTH = 1000;
@@ -6,8 +6,8 @@ export const MAX_DEPTH = 1000;
 /**
  * A frozen deep copy of a message. As on a network, it shares no object with anything that a
  * process already has, even if the message relays what its sender received.
- * @throws NotData where it holds anything but null, booleans, numbers, strings, undefined, and
- * arrays and plain objects of these
+ * @throws NotData if it contains anything other than null, booleans, numbers, strings, undefined,
+ * and arrays and plain objects of these
  */
 export function copyMessage(message: unknown, depth = 0): unknown {
   if (typeof message === 'function' || typeof message === 'symbol')
@@ -19,7 +19,7 @@ export function copyMessage(message: unknown, depth = 0): unknown {
 }
 
 function copyParts(message: object, depth: number): object {
-  // This `map` makes an array of our own realm, wherever the message was made.
+  // This `map` creates an array in our own realm, whichever realm the message comes from.
   if (Array.isArray(message))
     return Array.prototype.map.call(message, (part) => copyMessage(part, depth));
   if (!isPlainObject(message)) throw new NotData(nameOf(message));

@@ -20,9 +20,9 @@ export interface OwnProperty {
 
 /** A condition on every round, in the forms that a merged search and a single execution need. */
 export interface RoundInvariant {
-  /** @param snapshot makes copies of the states */
+  /** @param snapshot creates copies of the states */
   readonly holdsAfter: (round: number, snapshot: () => RoundSnapshot) => boolean;
-  /** Runs the algorithm, and finds the first round in which it does not hold. */
+  /** Runs the algorithm and finds the first round in which the invariant is violated. */
   readonly violationIn: (execution: Execution) => Violation | undefined;
 }
 
@@ -46,7 +46,7 @@ export interface Problem {
   /** Maximum number of distinct decisions: 1 for consensus, k for k-set agreement. */
   readonly agreement: number;
   readonly validity: Validity;
-  /** A merged search leaves out the executions for which this is false in some round. */
+  /** A merged search skips executions for which this is false in some round. */
   readonly within?: RoundInvariant['holdsAfter'];
 }
 
@@ -74,7 +74,7 @@ export type Violation =
       readonly property: 'own';
       readonly name: string;
       readonly reason: string | undefined;
-      /** Of an invariant: the first round after which it does not hold. */
+      /** For an invariant, the first round after which it does not hold. */
       readonly round?: number;
     };
 
@@ -90,7 +90,7 @@ export function counterexample(outcome: Outcome, problem: Problem): Counterexamp
   return violation && { execution, decisions, violation };
 }
 
-/** Without the execution, invariants are left out. */
+/** Invariants are skipped unless `execution` is given. */
 export function violationIn(
   summary: Summary,
   problem: Problem,
@@ -107,13 +107,13 @@ export function violationIn(
   return undefined;
 }
 
-/** The problem with only the property that a counterexample breaks. */
+/** The problem restricted to the property that a counterexample violates. */
 export function narrowedTo({ violation }: Counterexample, problem: Problem): Problem {
   const broken = problem.properties.find((it) => nameOfProperty(it) === nameOfProperty(violation));
   return { ...problem, properties: [broken!] };
 }
 
-/** The name by which a property, or the one that is violated, is asked for. */
+/** The name that selects a property. For a violation, the name of the violated property. */
 export function nameOfProperty(it: Demand | OwnProperty | Violation): string {
   if (typeof it === 'string') return it;
   return 'name' in it ? it.name : it.property;
@@ -153,7 +153,7 @@ function hasFailure({ isCorrect, isMessageLost = false }: Summary): boolean {
   return isMessageLost || isCorrect.includes(false);
 }
 
-/** One process for each different value, where they are too many. */
+/** If there are too many distinct decisions, reports one process per value. */
 function disagreement(
   { decisions }: Summary,
   property: 'agreement' | 'uniform',
@@ -184,12 +184,12 @@ export function summaryOf({ execution, decisions }: Outcome): Summary {
   };
 }
 
-/** The processes that neither crash nor omit, in increasing order. */
+/** The processes that neither crash nor omit messages, in increasing order. */
 export function correct(outcome: Outcome): readonly number[] {
   return summaryOf(outcome).isCorrect.flatMap((isCorrect, p) => (isCorrect ? [p] : []));
 }
 
-/** The processes whose decisions make a violation. */
+/** The processes whose decisions cause a violation. */
 export function involved(violation: Violation): readonly number[] {
   if (violation.property === 'own') return [];
   return 'process' in violation ? [violation.process] : violation.processes;

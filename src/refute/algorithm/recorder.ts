@@ -25,13 +25,13 @@ export interface CurrentCall {
 export class Recorder {
   constructor(readonly cells: Int32Array) {}
 
-  /** Memory for any execution of the model, up to a limit of omissions; shared between threads. */
+  /** Allocates shared memory for any execution of the model, with a cap on omissions. */
   static sized(model: Model): Recorder {
     const { n, rounds } = model;
     const { blamesProcesses, mostFailing, omits } = failuresOf(model);
     const omissions = omits.length * (blamesProcesses ? mostFailing(model) : n) * rounds * (n + 4);
     const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MOST_OF_OMISSIONS);
-    // A web page has no memory that its threads share.
+    // A web page has no shared memory.
     const Memory = typeof SharedArrayBuffer === 'undefined' ? ArrayBuffer : SharedArrayBuffer;
     return new Recorder(new Int32Array(new Memory(4 * cells)));
   }

@@ -26,7 +26,7 @@ export const eig: Algorithm<State, readonly Heard[]> = {
   },
   send: ({ fresh }) => fresh,
   receive({ process, all }, _round, inbox) {
-    // A process number ends at the next number or the value. Senders are never on their paths.
+    // A process number ends at the next `/` or `=`. A sender is never on a path that it sends.
     const [inner, last] = [`/${process}/`, `/${process}=`];
     const fresh: Heard[] = [];
     for (const { from, message } of inbox) {

@@ -2,7 +2,7 @@ import type { Algorithm } from '../algorithm/algorithm.js';
 
 interface State {
   readonly others: number;
-  /** It wants to attack, and no confirmation has been missing so far. */
+  /** True if the general wants to attack and has not missed a confirmation so far. */
   readonly isReady: boolean;
 }
 

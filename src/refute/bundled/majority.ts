@@ -4,7 +4,7 @@ import type { Algorithm } from '../algorithm/algorithm.js';
 /** The inputs received so far. */
 type Votes = readonly Value[];
 
-/** Every process votes in one round; the majority of the votes received decides, 0 on a tie. */
+/** Every process votes in one round and decides the majority of the votes, or 0 on a tie. */
 export const majority: Algorithm<Votes, Value> = {
   name: 'majority of round 1',
   rounds: () => 1,

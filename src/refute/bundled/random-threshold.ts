@@ -1,6 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 
-/** The chain of the rounds so far has `links` links; the view witnesses link number `distance`. */
+/** The chain for the rounds so far has `links` links, and the view witnesses link `distance`. */
 interface State {
   readonly distance: bigint;
   readonly links: bigint;

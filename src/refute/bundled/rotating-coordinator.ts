@@ -7,8 +7,8 @@ interface State {
 }
 
 /**
- * In round k only p(k−1) sends, and every process that hears it adopts its estimate; of f + 1
- * coordinators, one does not crash.
+ * In round k only p(k−1) sends, and every process that receives its estimate adopts it. At least
+ * one of the f + 1 coordinators does not crash.
  */
 export const rotatingCoordinator: Algorithm<State, Value> = {
   name: 'rotating coordinator',

@@ -1,8 +1,8 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 
 /**
- * What a process knows of the outcome. `ready`: all have voted yes, and none has aborted. 0 and 1
- * are decisions, to abort and to commit.
+ * What a process knows about the outcome. `ready` means that every process has voted yes and none
+ * has aborted. 0 is the decision to abort, and 1 is the decision to commit.
  */
 type Status = 'uncertain' | 'ready' | 0 | 1;
 

@@ -10,8 +10,8 @@ interface State {
 }
 
 /**
- * Every process sends its vote to p0, and p0 sends the outcome to all. If p0 crashes in between,
- * the others wait for ever: two-phase commit blocks.
+ * Every process sends its vote to p0, which broadcasts the outcome. If p0 crashes in between, the
+ * others wait forever, so two-phase commit is a blocking protocol.
  */
 export const twoPhaseCommit: Algorithm<State, Value> = {
   name: 'two-phase commit',

@@ -21,7 +21,7 @@ import type { Simulator } from '../simulator/simulator.js';
 /** Maximum numbers of lost messages to try delivering, and to name in a sentence. */
 const [MOST_TRIED, MOST_NAMED] = [24, 3];
 
-/** What the algorithm does if one lost message arrives after all. */
+/** What the algorithm does if one lost message is delivered instead. */
 interface Experiment {
   readonly slot: MessageSlot;
   readonly outcome: Outcome;
@@ -104,7 +104,7 @@ function holdsIn(outcome: Outcome, problem: Problem): boolean {
   try {
     return counterexample(outcome, problem) === undefined;
   } catch (error) {
-    // The counterexample stands, whatever a property does in another execution.
+    // The counterexample remains valid even if a property misbehaves in another execution.
     if (error instanceof NoAnswer) return false;
     throw error;
   }

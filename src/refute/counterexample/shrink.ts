@@ -69,7 +69,7 @@ class Shrinker {
     readonly stillFails: (execution: Execution) => boolean,
   ) {}
 
-  /** False if the limit was reached first. */
+  /** Shrinks until nothing changes. Returns false if the limit was reached first. */
   toTheEnd(): boolean {
     for (let before: Execution | undefined; before !== this.current && this.runs < this.limit; ) {
       before = this.current;
@@ -189,7 +189,7 @@ class Shrinker {
   }
 }
 
-/** The processes that would have noticed a message of the crash, but do not receive it. */
+/** The processes that miss the crashing process's last message but would have noticed it. */
 function lostTo(execution: Execution, crash: Crash): readonly number[] {
   return audience(execution, crash).filter((q) => !crash.reaches.includes(q));
 }

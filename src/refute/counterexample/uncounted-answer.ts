@@ -5,8 +5,8 @@ import type { Simulator } from '../simulator/simulator.js';
 import { runWatched } from '../simulator/watched.js';
 
 /**
- * A result of `decide` that is ignored. `counts` is the earlier decision that stands, or undefined
- * if only the result after the last round counts.
+ * A result of `decide` that is ignored. `counts` is the earlier, final decision, or undefined if
+ * only the result after the last round counts.
  */
 export interface UncountedAnswer {
   readonly execution: Execution;
@@ -63,7 +63,7 @@ function uncountedIn(simulator: Simulator, execution: Execution): UncountedAnswe
       const value: unknown = algorithm.decide(state);
       return isValue(value, model) ? value : undefined;
     } catch {
-      // An algorithm need not be able to answer when its answer does not count.
+      // `decide` is allowed to throw in a round where its result would be ignored.
       return undefined;
     }
   }

@@ -17,7 +17,7 @@ export function hasCanonical({ failures = 'crash' }: Model): boolean {
   return failures === 'crash';
 }
 
-/** All canonical executions of a model, those with the fewest crashes first, one at a time. */
+/** Lazily yields all canonical executions of a model, fewest crashes first. */
 export function* canonicalExecutions(model: Model): Generator<Execution> {
   const { n, f, rounds, values = 2 } = model;
   const all = Array.from({ length: n }, (_, p) => p);
@@ -101,7 +101,7 @@ function countPatterns(
   return count;
 }
 
-/** All ways in which `crashing` reach some or none, but not all, of the others. */
+/** All ways for each process in `crashing` to reach a proper subset of the others. */
 function* reaching(
   crashing: readonly number[],
   round: number,

@@ -6,8 +6,8 @@ import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js'
 import { allInputs } from './canonical.js';
 
 /*
- * Executions of any kind of failure. Two of them differ in an input, in the round in which a
- * process becomes faulty or crashes, or in a message to a process that takes its step.
+ * Enumerates executions for any failure model. Any two differ in an input, in the round in which a
+ * process becomes faulty or crashes, or in a message to a process that takes a step.
  */
 
 /** All executions of a model, including those that only a custom property distinguishes. */
@@ -33,7 +33,7 @@ export function* continuations(model: Model, past: Execution, done: number): Gen
   }
 }
 
-/** The processes that send in a round, and which of them are faulty, become so, and crash. */
+/** The processes that send in a round, and which of them are faulty, become faulty, or crash. */
 type Roles = Readonly<Record<'running' | 'faulty' | 'failing' | 'crashing', readonly number[]>>;
 
 function* rounds(model: Model, past: Execution, round: number, roles: Roles): Generator<Execution> {
@@ -75,7 +75,7 @@ function* subsets<T>(all: readonly T[], most: number, from = 0): Generator<reado
     for (const rest of subsets(all, most - 1, i + 1)) yield [all[i]!, ...rest];
 }
 
-/** How many `everyExecution` yields; undefined where counting would take long. */
+/** The number of executions that `everyExecution` yields, or undefined if counting is too slow. */
 export function countExecutions(model: Model): bigint | undefined {
   const { n, values = 2 } = model;
   if (n > 12 || model.rounds > 40) return undefined;

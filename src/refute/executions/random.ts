@@ -33,8 +33,8 @@ function likeInTheProof(model: Model, random: Random): Execution {
   const start = 1 + random.below(rounds - length + 1);
   const order = random.shuffled(Array.from({ length: n }, (_, p) => p));
   const [usual, ...others] = random.shuffled(Array.from({ length: values }, (_, value) => value));
-  // Process number i of the order belongs to secret i mod `secrets`, and passes it on to number
-  // i + `secrets`.
+  // The process at index i of `order` carries secret i mod `secrets`, and passes it on to the
+  // process at index i + `secrets`.
   const inputs = order.map((_, p) => {
     const place = order.indexOf(p);
     return place < secrets ? others[place]! : usual!;
@@ -68,10 +68,10 @@ function anyExecution(model: Model, random: Random): Execution {
   return allowed(omits.length === 0 ? execution : omitting(execution, model, random), model);
 }
 
-/** More omissions of one process seldom show anything new. */
+/** Maximum number of omissions per process. More rarely reveal anything new. */
 const MOST_OMISSIONS = 8;
 
-/** Most processes that would crash omit something instead; a third of these crash, too. */
+/** Gives most of the crashing processes omissions instead. A third of those still crash. */
 function omitting({ inputs, crashes }: Execution, model: Model, random: Random): Execution {
   const omissions = crashes.flatMap(({ process }) =>
     random.below(4) === 0 ? [] : omissionsOf(process, model, random),
@@ -106,7 +106,7 @@ function anyInputs({ n, values = 2 }: Model, random: Random): readonly number[] 
   );
 }
 
-/** An execution loses at most this many messages, so that the recorder has room for it. */
+/** Maximum number of lost messages per execution, so that it fits in the recorder. */
 const MOST_LOST = 1 << 22;
 
 /**

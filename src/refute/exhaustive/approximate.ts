@@ -7,7 +7,7 @@ import type { Problem } from '../algorithm/property.js';
 import { Simulator } from '../simulator/simulator.js';
 import { exhausting } from './exhaust.js';
 
-/** The search gives up after a few seconds: this many states, or runs of a single process. */
+/** Limits that end the search within a few seconds. A replay runs a single process. */
 const MOST = { processes: 10, states: 100_000, replays: 30_000 };
 
 /**

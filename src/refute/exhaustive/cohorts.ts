@@ -5,7 +5,7 @@ import type { Outbox, StepTables } from '../merging/step-tables.js';
 
 /**
  * Processes that are interchangeable before a round: they have the same standing, and are either
- * all correct or all faulty. Only an anonymous algorithm has cohorts of more than one.
+ * all correct or all faulty. Only anonymous algorithms have cohorts with several members.
  */
 export interface Cohort {
   readonly isFaulty: boolean;
@@ -15,7 +15,7 @@ export interface Cohort {
   readonly outbox: Outbox;
 }
 
-/** A process in a state: 0 where it has crashed, else its standing and whether it is faulty. */
+/** Encodes a process's standing and whether it is faulty, or 0 if it has crashed. */
 export type Member = number;
 
 export function memberOf(standing: number, isFaulty: boolean): Member {
@@ -30,7 +30,7 @@ export function isFaulty(member: Member): boolean {
   return member === 0 || (member - 1) % 2 === 1;
 }
 
-/** The cohorts of a state, in the order of their members, with what these send in `round`. */
+/** The cohorts of a state in member order, with the messages that they send in `round`. */
 export function cohortsOf(
   members: Int32Array,
   round: number,
@@ -48,17 +48,17 @@ export function cohortsOf(
   return cohorts;
 }
 
-/** The failures of a round, by cohort: how many crash, and how many of the others begin to omit. */
+/** A round's failures by cohort: how many members crash, and how many others start omitting. */
 export interface Failing {
   readonly crashing: readonly number[];
   readonly omitting: readonly number[];
-  /** How many become faulty in this round. */
+  /** The number of processes that become faulty in this round. */
   readonly cost: number;
 }
 
 /**
- * All ways for members of the cohorts to fail in a round, when `budget` more may become faulty;
- * those in which the first cohorts fail come first.
+ * Enumerates the ways for cohort members to fail in a round, when up to `budget` more processes may
+ * become faulty. Choices in which earlier cohorts fail come first.
  */
 export class FailureChoices {
   readonly #known: (readonly Failing[])[] = [];

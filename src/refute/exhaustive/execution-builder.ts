@@ -27,9 +27,7 @@ interface Sender {
   readonly isFaulty: boolean;
 }
 
-/**
- * A process that takes its step, its new standing, and how many messages it gets from each cohort.
- */
+/** A process that takes a step, with its new standing and its message count from each cohort. */
 interface Hearer extends Sender {
   readonly member: number;
   readonly heard: readonly number[];
@@ -64,7 +62,7 @@ export class ExecutionBuilder {
     return withFailures(this.inputs, this.#crashes, [...this.#omissions, ...this.#harmless()]);
   }
 
-  /** A faulty process that loses no message gets an omission without peers. */
+  /** Gives each faulty process that loses no message an omission with no peers. */
   #harmless(): readonly Omission[] {
     const kind = this.#failures.omits[0]!;
     const known = new Set(
@@ -112,7 +110,7 @@ export class ExecutionBuilder {
     );
   }
 
-  /** The senders whose message to the process is lost, when it hears `heard` of the cohort. */
+  /** The senders whose messages are lost when `to` receives `heard` messages from the cohort. */
   #lostOf(cohort: readonly Sender[], to: Sender, heard: number): readonly Sender[] {
     const others = cohort.filter(({ process }) => process !== to.process);
     const mayLose = (from: Sender) =>

@@ -28,7 +28,7 @@ export type Exhausted =
   | {
       readonly kind: 'through';
       readonly extent: MergedExtent;
-      /** For each number of faulty processes, the last round after which a correct one decides. */
+      /** The latest decision round of a correct process, for each number of faulty processes. */
       readonly lastDecisions: readonly number[];
     }
   | { readonly kind: 'limit'; readonly extent: MergedExtent }

@@ -42,13 +42,13 @@ export type JudgedAll =
   /** The executions can be neither merged nor run one by one. */
   | Unjudged;
 
-/** Random executions that are run first. A fault in one of them comes with its execution. */
+/** Number of random executions to run first, so that a fault is reported with its execution. */
 const FIRST_DRAWS = 200;
 
 /** The default limit on executions that are run one by one for an algorithm with module state. */
 const MOST_UNMERGED = 1_000_000;
 
-/** Beyond that, random executions are drawn: at most this many, with this many messages in all. */
+/** Limits on the total executions and messages in the random sample for larger models. */
 const SAMPLE = { executions: 10_000, messages: 20_000_000 };
 
 const METHODS_DISAGREE = 'the merged search found a violation that does not occur in a real run';

@@ -5,9 +5,9 @@ import type { Cohort, Failing } from './cohorts.js';
 /** The possible standings of a process after a round, depending on which messages it receives. */
 export interface NextStandings {
   readonly standings: readonly number[];
-  /** For each standing, what leads there: see `Reception`. */
+  /** For each standing, the encoded message counts that lead to it. See `Reception`. */
   readonly heard: readonly number[];
-  /** With message loss: how many messages each way loses. Only the first way loses none. */
+  /** With message loss, how many messages each option loses. Only the first loses none. */
   readonly losses?: readonly number[];
 }
 
@@ -33,10 +33,10 @@ export class Reception {
   readonly #omitsSends: boolean;
   readonly #omitsReceipts: boolean;
   readonly #weights: readonly number[];
-  /** A cache for each cohort, keyed by the minimum that it receives. */
+  /** A cache for each cohort, keyed by the minimum message counts that it receives. */
   readonly #ways: readonly NextStandings[][];
 
-  /** @param inbox room for a number for each process */
+  /** @param inbox a buffer with one entry per process */
   constructor(
     readonly tables: StepTables,
     readonly round: number,
@@ -92,12 +92,12 @@ export class Reception {
     }));
   }
 
-  /** The way that loses nothing, and for each standing the way that loses fewest messages. */
+  /** The lossless option, and for each standing the option that loses the fewest messages. */
   #waysLosing(cohort: number, most: number): NextStandings {
     const weights = this.#weights;
     const all = this.cohorts.reduce((sum, { count }, g) => sum + count * weights[g]!, 0);
     const ways = { standings: [] as number[], heard: [] as number[], losses: [] as number[] };
-    // A breadth-first search: the loop also visits what it adds.
+    // Breadth-first search: the loop also visits the entries that it adds.
     const lossesOf = new Map([[all - weights[cohort]!, 0]]);
     for (const [heard, lost] of lossesOf) {
       this.tables.recorder.noteStep();
@@ -119,7 +119,7 @@ export class Reception {
     return this.cohorts.map(({ count }, g) => Math.floor(heard / this.#weights[g]!) % (count + 1));
   }
 
-  /** The ways of a member of `cohort` that hears at least this many messages of each. */
+  /** The options for a member of `cohort` that receives at least `least` messages per cohort. */
   #waysOf(cohort: number, least: number[]): NextStandings {
     const number = least.reduce((sum, digit, g) => sum + digit * this.#weights[g]!, 0);
     return this.#waysFrom(cohort, number, least);
@@ -156,7 +156,7 @@ export class Reception {
   }
 }
 
-/** Whichever of the two includes all the standings of the other, if either does. */
+/** The union of both sets of standings. Returns `a` itself if `b` adds nothing. */
 function union(a: NextStandings, b: NextStandings): NextStandings {
   let both: { standings: number[]; heard: number[] } | undefined;
   for (let i = 0; i < b.standings.length; i++) {

@@ -12,7 +12,7 @@ import { isObject, Values } from './values.js';
 
 /** What a process sends in a round. */
 interface Sent {
-  /** The number of the message to each process, 0 where there is none. */
+  /** The id of the message to each process, or 0 for no message. */
   readonly messages: Int32Array;
   /** The sender's standing afterwards, since `send` may change the state. */
   readonly standing: number;
@@ -24,7 +24,7 @@ interface Sent {
 export class NotAnonymous extends Error {}
 
 interface TableOptions {
-  /** Inboxes come in the order of a real run, so an anonymous algorithm may depend on it. */
+  /** Inboxes keep the order of a real execution, so an anonymous algorithm may depend on it. */
   readonly keepsOrder?: boolean;
   /** Only `receive` is anonymous, while `init` and `send` run per process. See `Lockstep`. */
   readonly keepsNumbers?: boolean;
@@ -71,7 +71,7 @@ export class Behaviour extends StepTables {
     this.#receipts = new Rows(this.#key.length);
   }
 
-  /** How many steps of a process the algorithm has computed. A send is tried for each sender. */
+  /** The number of process steps computed so far. Each send is tried once per sender. */
   get answers(): number {
     return this.#received.size + this.#sent.size * this.model.n;
   }
@@ -236,7 +236,7 @@ export class Behaviour extends StepTables {
     return this.values.copyOf(this.#standings.cell(standing, 0));
   }
 
-  /** A message as it arrives from a process. It is frozen, so it is made once. */
+  /** A message as delivered from a process. The entry is frozen, so it can be cached. */
   #entry(message: number, from: number, time: Time): Received<unknown> {
     const entries = this.#entries[time].get(message) ?? [];
     this.#entries[time].set(message, entries);

@@ -15,13 +15,13 @@ import type { PackedDecision } from './tally.js';
 const [START, END] = [-1, -2];
 const UNSENT = -1;
 
-/** A state that was computed this often is stored. Storing costs about as much as these runs. */
+/** A state is stored after this many replays, which together cost about as much as storing it. */
 const MOST_REPLAYS = 4;
 
-/** States of many small objects take longer to copy than to compute, and are never stored. */
+/** States made of many small objects are slower to copy than to compute, so they are not stored. */
 const FEWEST_PARTS_PER_OBJECT = 4;
 
-/** This many messages are kept as objects. */
+/** Maximum number of messages cached as objects. */
 const MOST_ENTRIES = 1 << 12;
 
 /**
@@ -39,7 +39,7 @@ export class Histories extends StepTables {
   readonly #histories = new Rows(this.#key.length);
   readonly #decisions = new IntList();
   readonly #outboxes = new IntList();
-  /** For the state after sending: how often it was computed, or −1 − its number in `values`. */
+  /** The post-send state's replay count or, once stored, −1 minus its number in `values`. */
   readonly #stored = new IntList();
   /** The standing after the last round, by decision. */
   readonly #ends: number[] = [];
@@ -85,7 +85,7 @@ export class Histories extends StepTables {
     return this.#replay(history, ...this.#placeOf(history), true);
   }
 
-  /** The number of the history in `#key`. Its state is made only if it must decide now. */
+  /** Interns the history in `#key`. Its state is computed only if `decide` must be called now. */
   #enter(process: number, round: number, decided: PackedDecision): number {
     const history = this.#histories.intern(this.#key);
     const isOver = round === this.model.rounds;
@@ -196,7 +196,7 @@ export class Histories extends StepTables {
       if (to !== process) this.algorithm.send(state, round, to);
   }
 
-  /** The message to each process, in a list that the next call overwrites. See `Mailbox.send`. */
+  /** The message to each process, in a buffer that the next call overwrites. See `Mailbox.send`. */
   #sendFrom(state: unknown, process: number, round: number): Int32Array {
     this.recorder.enter('send', process, round);
     let last: unknown;

@@ -85,7 +85,7 @@ function refuseHiding(prototype: object): void {
     throw new Opaque(`a ${made.name} with private fields`);
 }
 
-/** Views on a buffer, which several of them may share. */
+/** Typed array classes. Several views may share one buffer. */
 const VIEWS = [
   Int8Array,
   Uint8Array,
@@ -178,7 +178,7 @@ function fillArray(array: unknown[], { length, copy }: Content): void {
   }
 }
 
-/** This many bytes are converted to text at once. */
+/** Number of bytes to convert to text at a time. */
 const CHUNK = 1 << 12;
 
 function textOf(buffer: ArrayBuffer & { readonly resizable?: boolean }): string {
@@ -194,7 +194,7 @@ function bufferOf(text: string): ArrayBuffer {
   return Uint8Array.from(text, (it) => it.charCodeAt(0)).buffer;
 }
 
-/** What all classes of views have in common. */
+/** The prototype shared by all typed array classes. */
 const VIEW: object = Object.getPrototypeOf(Uint8Array.prototype);
 
 function placeOf(view: Uint8Array): readonly unknown[] {

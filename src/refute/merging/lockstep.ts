@@ -7,8 +7,8 @@ import type { PackedDecision } from './tally.js';
 /**
  * Anonymous tables for an algorithm whose processes store their numbers but behave identically. A
  * standing here lists the standings that p0, p1, … would have after the same input and messages.
- * All of them take every step and must send and decide the same, so it does not matter which one
- * takes the step in an execution.
+ * Every step is run for every process, and all must send the same messages and decide the same
+ * value, so it does not matter which process takes the step in an execution.
  */
 export class Lockstep extends StepTables {
   readonly #standings = new Rows(this.model.n);

@@ -13,10 +13,10 @@ export class MessageNumbers {
   readonly #primitives = new Map<unknown, number>([[undefined, 0]]);
   readonly #items: unknown[] = [undefined];
   readonly #lists = new Sequences();
-  /** The parts of all lists that are not yet numbered, one after the other. */
+  /** A stack holding the parts of the lists that are still being numbered. */
   #parts = new Int32Array(1 << 10);
 
-  /** @throws NotData unless it consists of primitives, plain objects, and arrays without holes */
+  /** @throws NotData unless the message consists of primitives, plain objects and dense arrays */
   numberOf(message: unknown): number {
     return this.#numberOf(message, 0, 0);
   }
@@ -30,7 +30,7 @@ export class MessageNumbers {
     const parts: unknown[] = [];
     for (let i = 0, length = lists.lengthOf(number >> 2); i < length; i++)
       parts.push(this.copyOf(lists.cell(number >> 2, i)));
-    // A grown array has spare capacity.
+    // Slicing drops the spare capacity that an array gains as it grows.
     return Object.freeze(kind === LIST ? parts.slice() : Object.fromEntries(parts as never));
   }
 
@@ -61,7 +61,7 @@ export class MessageNumbers {
   }
 }
 
-/** An array itself, or the entries of an object. */
+/** Returns an array unchanged, or an object's entries. */
 function partsOf(data: object): readonly unknown[] {
   if (Array.isArray(data)) {
     if (data.constructor === Array && data.map === Array.prototype.map) return data;

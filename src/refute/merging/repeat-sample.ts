@@ -1,6 +1,6 @@
 import { Rows } from '../../collections/rows.js';
 
-/** The first histories of a round differ in few messages. All of these are in the sample. */
+/** Always sample this many initial histories per round, since they differ in few messages. */
 const FIRST = 16;
 
 /**
@@ -13,7 +13,7 @@ export class RepeatSample {
   /** The largest number of repeats in any round. */
   repeats = 0;
 
-  /** Counts a new history, and says whether its state is to be added. */
+  /** Counts a new history, and returns whether its state should be sampled. */
   wants(round: number): boolean {
     this.#rounds[round] ??= { seen: 0, next: 0, repeats: 0 };
     const counts = this.#rounds[round];

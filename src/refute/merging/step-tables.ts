@@ -33,14 +33,14 @@ export abstract class StepTables {
   abstract send(standing: number, sender: number, round: number): Outbox;
 
   /**
-   * @param standing the one after sending
-   * @param inbox the message from each process; in an anonymous algorithm the same numbers in
-   * decreasing order, unless the tables keep the order
-   * @param process one that receives this, for reports of what the algorithm is doing
+   * @param standing the standing after sending
+   * @param inbox the message from each process. For an anonymous algorithm the numbers are sorted
+   * in decreasing order, unless the tables preserve the order
+   * @param process a process that receives this inbox, used to report the current call
    */
   abstract receive(standing: number, round: number, inbox: Int32Array, process: number): number;
 
-  /** What a process in this standing has decided, 0 where it has not. */
+  /** The decision of a process in this standing, or 0 if it has not decided. */
   abstract decisionOf(standing: number): PackedDecision;
 
   /** A state with this standing, which the caller may modify. */
@@ -73,7 +73,7 @@ export abstract class StepTables {
       : decided;
   }
 
-  /** Passes the algorithm its own list, and checks the list afterwards. */
+  /** Passes the algorithm a copy of the inbox, and checks afterwards that it is unchanged. */
   protected deliver(state: unknown, round: number, inbox: readonly Received<unknown>[]): unknown {
     const own = inbox.slice();
     const after = this.algorithm.receive(state, round, own);

@@ -18,7 +18,7 @@ const MOST_PARTS = 256;
 /** Tables with more cells are discarded and rebuilt. */
 const MOST_CELLS = 1 << 23;
 
-/** Filling in an answer costs about as much as this many calls of the algorithm. */
+/** Filling in a table entry costs about as much as this many calls to the algorithm. */
 const COST_OF_ANSWER = 32;
 
 /** Tables start empty, so they get this many executions to warm up before they must save time. */
@@ -36,13 +36,13 @@ interface KnownRound {
 }
 
 /**
- * Runs single executions in the tables of the merged search. Processes with equal states and equal
- * inboxes share one answer of the algorithm, within an execution and across executions. `Values`
- * says which states are equal, and `Behaviour` checks that no answer depends on a process's number.
+ * Runs single executions using the merged search's tables. Processes with equal states and equal
+ * inboxes share one result, both within and across executions. `Values` determines which states are
+ * equal, and `Behaviour` checks that no result depends on a process's number.
  */
 export class TableRunner {
   #tables: Behaviour;
-  /** Steps of processes that these tables have answered. */
+  /** The number of process steps served from the current tables. */
   #steps = 0;
   #rounds: KnownRound[] = [];
   readonly #inbox: Int32Array;
@@ -56,7 +56,7 @@ export class TableRunner {
     this.#inbox = new Int32Array(model.n);
   }
 
-  /** Undefined if tables are not sound for this algorithm, or save no time. */
+  /** Returns undefined if tables are unsound for this algorithm or save no time. */
   run(pattern: PackedExecution): Outcome['decisions'] | undefined {
     const { n, rounds } = this.model;
     if (this.#tables.answers * n > MOST_CELLS) this.#tables = this.#newTables();
@@ -75,7 +75,7 @@ export class TableRunner {
         unpackDecision(tables.decisionOf(it === STOPPED ? last[p]! : it)),
       );
     } catch {
-      // If the algorithm is at fault, a run without tables says where.
+      // If the algorithm misbehaved, a rerun without tables locates the fault.
       return undefined;
     }
   }
@@ -87,7 +87,7 @@ export class TableRunner {
     return new Behaviour(this.algorithm, this.model, true, this.recorder, options);
   }
 
-  /** The standings after the round. `lossy` are the senders that crash in it, or lose messages. */
+  /** The standings after the round. `lossy` lists the senders that crash or lose messages in it. */
   #round(
     pattern: PackedExecution,
     round: number,
@@ -112,7 +112,7 @@ export class TableRunner {
     const tables = this.#tables;
     const outboxes = this.#send(round, before);
     const after = before.slice();
-    // Neighbours that send each other the same message find it at the same place.
+    // Adjacent processes that send each other the same message see it at the same inbox position.
     let twin = -1;
     for (let p = 0, next = 0; p < before.length; p++) {
       if (before[p] === STOPPED) continue;

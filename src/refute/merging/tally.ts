@@ -13,7 +13,7 @@ export interface Judge {
   readonly begin: (inputs: readonly number[]) => Tally;
   /** Adds a process's decision when it crashes or the execution ends. */
   readonly add: (tally: Tally, p: number, decision: PackedDecision, isCorrect: boolean) => Tally;
-  /** Adds that the network has lost a message. */
+  /** Records that the network lost a message. */
   readonly lose: (tally: Tally) => Tally;
   readonly isBroken: (tally: Tally, failures: number) => boolean;
   /** Observes every state of every round. Crashed processes are undefined. */
@@ -40,9 +40,11 @@ export function hasCustomProperty({ within, properties }: Problem): boolean {
   return within !== undefined || properties.some((it) => typeof it !== 'string');
 }
 
-/* For the demands it is enough to know which values are proposed, which ones correct processes
- * decide, which ones any process does, whether a correct one decides nothing, and whether a message
- * is lost. */
+/*
+ * The standard properties depend only on the set of inputs, the values that correct processes
+ * decide, the values that any process decides, whether a correct process fails to decide, and
+ * whether a message is lost.
+ */
 
 const VALUES = (1 << MAX_VALUES) - 1;
 const [BY_CORRECT, BY_ANY, UNDECIDED] = [MAX_VALUES, 2 * MAX_VALUES, 3 * MAX_VALUES];
@@ -148,10 +150,10 @@ function snapshotOf(
   };
 }
 
-/** A decision as one number; 0 where there is none. */
+/** A decision encoded as one number, or 0 for no decision. */
 export type PackedDecision = number;
 
-/** @throws RangeError where the answer of `decide` is not a value of the model */
+/** @throws RangeError if the result of `decide` is not a valid value in the model */
 export function packDecision(answer: unknown, round: number, model: Model): PackedDecision {
   if (answer === undefined) return 0;
   if (!isValue(answer, model)) throw new RangeError('not a decision');

@@ -22,18 +22,18 @@ export class Values {
   readonly #kept = new Map<unknown, number>();
   readonly #items: unknown[] = [];
   #hasConstants = false;
-  /** Each object as its kind, its lock, and the numbers of its parts. */
+  /** Each object is stored as its kind, its integrity level and the numbers of its parts. */
   readonly #objects = new Sequences();
   readonly #kinds: Kind[] = [];
-  /** The objects of the value that is being numbered, in the order in which they were met. */
+  /** The objects in the value being numbered, in the order visited. */
   #met = new Map<object, number>();
-  /** The parts of all objects that are not yet numbered, one after the other. */
+  /** A stack holding the parts of the objects that are still being numbered. */
   #parts = new Int32Array(1 << 10);
   #end = 0;
 
-  /** Parts and characters of the value that is being numbered. */
+  /** The number of parts and characters in the value being numbered. */
   #size = 0;
-  /** How many objects, and parts of them, were read so far: a measure of the time spent here. */
+  /** The numbers of objects and parts read so far, as a measure of the time spent here. */
   objectsRead = 0;
   partsRead = 0;
 
@@ -42,7 +42,7 @@ export class Values {
     this.numberOf(undefined);
   }
 
-  /** @throws Opaque where the value holds a private field or the like */
+  /** @throws Opaque if the value contains something unreadable, such as a private field */
   numberOf(value: unknown): number {
     this.#size = 0;
     if (!isObject(value)) return this.#numberOfKept(value);
@@ -121,7 +121,7 @@ export class Values {
     return number % 2 === 0 ? this.#items[number / 2] : this.#copy(number, []);
   }
 
-  /** @param met the copies of the objects that were met before in the same value */
+  /** @param met copies of the objects already visited in the same value */
   #copy(number: number, met: object[]): object {
     if (number < 0) return met[-1 - number]!;
     const objects = this.#objects;

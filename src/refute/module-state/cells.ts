@@ -7,7 +7,7 @@ import { types } from 'node:util';
 export interface StateCell {
   /** How the user's code refers to it, as in `memo` or `Node.count`. */
   readonly name: string;
-  /** The object that holds it; for a variable, a function that uses the variable. */
+  /** The object that holds the cell or, for a variable, a function that uses it. */
   readonly owner: object;
   /** A complete comparison with the initial content. */
   hasChanged(): boolean;
@@ -37,7 +37,7 @@ export function cellsOf(object: object, name: string): readonly StateCell[] {
   return [...content, fieldsCell(object, name)];
 }
 
-/** A cell whose quick comparison is the complete one. */
+/** A cell whose quick comparison is also its complete comparison. */
 export function comparedCell(
   owner: object,
   name: string,
@@ -149,12 +149,12 @@ function isSameField(
   return Object.is(a.value, b.value) && a.get === b.get && a.set === b.set;
 }
 
-/** Compares the enumerable properties without allocating, and asks `confirm` if they differ. */
+/** Compares the enumerable properties without allocating, and calls `confirm` if they differ. */
 function quickFields(owner: object, confirm: () => boolean): StateCell['quick'] {
   const object = owner as Readonly<Record<string, unknown>>;
   const keys: string[] = [];
   for (const key in object) keys.push(key);
-  // Functions, classes and prototypes seldom have any, and there are many of them.
+  // Functions, classes and prototypes are numerous and rarely have enumerable data properties.
   const isData = keys.map((key) => 'value' in (Object.getOwnPropertyDescriptor(owner, key) ?? {}));
   const isCode = typeof owner === 'function' || Object.hasOwn(owner, 'constructor');
   if (!isData.includes(true) && (isCode || keys.length > 0)) return undefined;
@@ -177,7 +177,7 @@ export function memberName(object: string, key: PropertyKey | undefined): string
   return isShown && key !== 'prototype' && !object.includes('.') ? `${object}.${key}` : object;
 }
 
-/** Methods that change content which cannot be listed. */
+/** The names of methods that modify an object's unlistable content. */
 export function hiddenMutators(object: object): readonly string[] {
   if (types.isWeakMap(object)) return ['set', 'delete'];
   if (types.isWeakSet(object)) return ['add', 'delete'];

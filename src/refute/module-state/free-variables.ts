@@ -62,7 +62,7 @@ function ownerOfThis(scope: AnalyzedScope): AnalyzedScope {
 /** Wraps the source in a function, as an expression or else as a method. */
 function parse(source: string, acorn: typeof import('acorn')): Program {
   try {
-    // Without its name, a function that reassigns itself shows as assigning to a free variable.
+    // Strip the name, so that a function that reassigns itself appears to write a free variable.
     const unnamed = source.replace(/^((?:async\s+)?function[\s*]+)[\w$]+/, '$1');
     return acorn.parse(`(function () { (${unnamed}\n) })`, OPTIONS);
   } catch {

@@ -26,15 +26,15 @@ import { ModuleWatch } from './watch.js';
 /** Each cell that turns out to change restarts the work. */
 const MOST_RESTARTS = 50;
 
-/** Owners of cells that were changed and could not be restored, so later runs start out dirty. */
+/** Owners of cells that changed and could not be restored, so later runs start out dirty. */
 const dirty = new WeakSet<object>();
 
 type Job<T> = (simulator: Simulator) => Work<T>;
 
-/** The job's result, or the cell whose change made it worthless. */
+/** The job's result, or the cell whose change invalidated it. */
 type Attempt<T> = { readonly result: T } | { readonly changed: StateCell };
 
-/** Does `job` with a simulator whose `effects` say how far its results can be trusted. */
+/** Runs `job` with a simulator whose `effects` describe how far its results can be trusted. */
 export function* withModuleState<T>(
   given: Simulator,
   setting: Setting & { readonly assumeStateless?: boolean | undefined },
@@ -57,7 +57,7 @@ export function* withModuleState<T>(
     modelOf(instance, setting);
     return instance;
   };
-  // The original's variables cannot be reset, so a fresh instance shows the first runs better.
+  // The original's variables cannot be reset, so prefer a fresh instance to test repeatability.
   const flaky =
     'changed' in attempt && flakiness(given, instantiate ? fresh : () => algorithm, snapshot.cells);
   snapshot.dispose();
@@ -100,8 +100,8 @@ function* inOneInstance<T>(
 }
 
 /**
- * An algorithm that decides differently when a failure-free execution is simply repeated in one
- * module gets an error, because it would confuse its author in any ordinary test.
+ * Reports a fault if the algorithm decides differently when a failure-free execution is repeated in
+ * the same module instance, because that would confuse its author in any ordinary test.
  */
 function flakiness(
   given: Simulator,
@@ -112,7 +112,7 @@ function flakiness(
   try {
     algorithm = load();
   } catch {
-    // The module cannot be instantiated, so the original has to do.
+    // The module cannot be instantiated, so fall back to the original.
   }
   const simulator = using(
     given,
@@ -132,7 +132,7 @@ function swapping(
 ): { readonly algorithm: Algorithm; readonly cells: readonly StateCell[] } {
   if (swapped.length === 0) return { algorithm, cells: [] };
   const accesses = swapped.map((cell) => cell.access!);
-  // Without checks only a trace would suffer, and without a module there is no better way.
+  // Without checks only traces are affected, and without a module there is no alternative.
   if (algorithm.checks === undefined && originOf(algorithm).instantiate === undefined)
     return { algorithm: withOwnCells(algorithm, accesses, recorder), cells: [] };
   const held = noticingHeld(algorithm, swapped);
@@ -140,8 +140,8 @@ function swapping(
 }
 
 /**
- * Watches one more instance, which is never called: whatever changes in it is shared by all
- * instances, such as a global. Returns undefined if the module cannot be instantiated.
+ * Watches an extra instance that is never called. Anything that changes in it, such as a global, is
+ * shared by all instances. Returns undefined if the module cannot be instantiated.
  */
 function* inOwnInstances<T>(
   given: Simulator,
@@ -154,13 +154,13 @@ function* inOwnInstances<T>(
   try {
     snapshot = snapshotOf(inspector, originOf(fresh()).original, given);
   } catch {
-    // It uses top-level await, for example.
+    // The module may use top-level await, for example.
   }
   if (!snapshot) return undefined;
   try {
     const algorithm = withOwnInstances(given.algorithm, fresh, given.recorder);
     const simulator = using(given, algorithm, effectsOf(snapshot, changed.name));
-    // Reading a closure after every step is slow, and these few are hardly ever shared.
+    // Reading a closure after every step is slow, and closure variables are rarely shared.
     const cells = snapshot.cells.map((it) => (it.access ? it : { ...it, quick: undefined }));
     const attempt = yield* attempted(simulator, cells, job);
     if ('changed' in attempt) restore(cells, attempt.changed);
@@ -187,7 +187,7 @@ function* attempted<T>(
   }
 }
 
-/** Puts the initial content back where that is possible. Returns the cells that had changed. */
+/** Restores the initial content where possible. Returns the cells that had changed. */
 function restore(cells: readonly StateCell[], first?: StateCell): readonly StateCell[] {
   const changed = cells.filter((cell) => cell === first || cell.hasChanged());
   for (const { access, owner } of changed) {
@@ -204,7 +204,7 @@ function snapshotOf(
 ): ModuleSnapshot | undefined {
   const snapshot = new ModuleSnapshot();
   try {
-    // Without signs of progress, this time would count against the algorithm's limit.
+    // Report progress, or this time would count against the algorithm's time limit.
     snapshot.take(inspector, algorithm, () => recorder.noteStep());
     return snapshot;
   } catch {

@@ -19,14 +19,16 @@ export interface HiddenParts {
 const SLOTS = /^\[\[(Scopes|Target|Handler|TargetFunction|BoundThis|BoundArgs)]]$/;
 const GROUP = 'sameview';
 
-/** Reads closures and private fields through V8's inspector. It stays in this thread: no port. */
+/** Reads closures and private fields through V8's inspector, in this thread and without a port. */
 export class Inspector {
   /** Carries values between our code and the protocol, which knows objects only by id. */
   readonly #bridge: { value?: unknown } = {};
   readonly #bridgeId: string | undefined;
   readonly #scripts = new Map<string, string>();
 
-  /** @param root the global object of this thread's main realm; Jest runs tests in another one */
+  /**
+   * @param root the global object of this thread's main realm (Jest runs tests in another realm)
+   */
   constructor(
     readonly session: Session,
     root: Record<string, unknown>,
@@ -68,7 +70,7 @@ export class Inspector {
     return { scopes, slots, script: location && this.#urlOf(location.scriptId) };
   }
 
-  /** Enabling the debugger lists all scripts. It slows code down, so it is disabled at once. */
+  /** Enabling the debugger lists all scripts but slows code down, so it is disabled right away. */
   #urlOf(scriptId: string): string {
     if (!this.#scripts.has(scriptId)) {
       this.#scripts.set(scriptId, '');

@@ -43,7 +43,7 @@ export function noticingHeld(
   let isHeld = false;
   const noticed = (state: unknown): unknown => {
     const parts = new Set([state]);
-    // The loop also visits what it adds.
+    // The loop also visits the parts that it adds.
     for (const part of parts) {
       isHeld ||= owners.has(part);
       if (isObject(part)) for (const it of partsOf(part)) parts.add(it);
@@ -85,7 +85,7 @@ function perProcess(algorithm: Algorithm, recorder: Recorder, as: AsProcess): Al
   return {
     ...algorithm,
     init: (p, n, f, input, coin) => as(p, true, (own) => own.init(p, n, f, input, coin)),
-    // The message may be an object of the module, so it is copied while that has its content.
+    // The message may be module state, so copy it while the sender's content is still loaded.
     send: (state, round, to) =>
       as(recorder.process, false, (own) => copyMessage(own.send(state, round, to))),
     receive: (state, round, inbox) =>

@@ -15,7 +15,7 @@ import type { ClosureScope, Inspector } from './inspector.js';
 /** Beyond these numbers of functions and objects, a snapshot would take seconds. */
 const MOST = { functions: 2000, objects: 200_000 };
 
-/** Globals that are not looked into, and whether using them makes results unrepeatable. */
+/** Globals that are not inspected, and whether using them makes results unrepeatable. */
 const HOST_GLOBALS: ReadonlyMap<string, boolean> = new Map(
   Object.entries({ console: false, process: false, Date: false }).concat(
     ['crypto', 'eval', 'fetch', 'performance', 'require'].map((name) => [name, true]),
@@ -40,7 +40,7 @@ export class ModuleSnapshot {
   readonly cells: StateCell[] = [];
   /** The first source of randomness, time or I/O that the code can reach. */
   unrepeatable: string | undefined;
-  /** Each object with its name, in the order in which they were found. */
+  /** Each object and its name, in discovery order. */
   readonly #objects = new Map<object, string>();
   readonly #weakMaps: WeakMap<object, unknown>[] = [];
   /** Arrow functions hide their `this`. It is known only if they are fields of an instance. */
@@ -49,7 +49,7 @@ export class ModuleSnapshot {
   readonly #undo: (() => void)[] = [];
   #functions = 0;
 
-  /** @throws if the module is too large, or has parts that cannot be read; then call `dispose` */
+  /** @throws if the module is too large or partly unreadable, in which case call `dispose` */
   take(inspector: Inspector, algorithm: object, onProgress: () => void): void {
     this.#reach(algorithm, 'this');
     for (const { name, prototype } of PROTOTYPES) this.#reach(prototype, name);
@@ -64,7 +64,9 @@ export class ModuleSnapshot {
     if ([...this.#arrows].some((it) => !this.#instanceFields.has(it))) throw new TypeError();
   }
 
-  /** Stops intercepting calls. Restoring cells puts the interceptors back, so call it again. */
+  /**
+   * Stops intercepting calls. Call this again after restoring cells, which reinstalls the hooks.
+   */
   dispose(): void {
     for (const undo of this.#undo) undo();
   }
@@ -123,17 +125,17 @@ export class ModuleSnapshot {
     const isInstance = typeof object === 'function' || Object.getPrototypeOf(prototype ?? {});
     for (const key of keysToFollow(object)) {
       const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
-      // Checks and properties observe the processes, and may keep notes of their own.
+      // Checks and properties only observe the processes, so they may keep their own state.
       const isObserver = key === 'checks' || key === 'properties';
       if (isAlgorithm && isObserver && typeof value !== 'function') continue;
       if (isInstance) this.#instanceFields.add(value);
-      // Like most built-in functions, these have nothing to look at.
+      // Like most built-in functions, these have nothing to inspect.
       if (isNative(value) && (object === Math || key === 'now')) continue;
       for (const it of [value, get, set]) this.#reachStored(it, memberName(name, key));
     }
   }
 
-  /** Returns false for a function of Node itself, whose caches are no business of ours. */
+  /** Returns false for Node's own functions, whose caches are irrelevant here. */
   #visitCode(inspector: Inspector, code: object, name: string): boolean {
     const source = sourceOf(code);
     if (isNative(code)) {
@@ -155,7 +157,7 @@ export class ModuleSnapshot {
       // A variable that no reachable function assigns cannot change, so it needs no cell.
       if (depth < 0 || !isAssigned) continue;
       const cell = variableCell(inspector, code, variable, depth);
-      // Reading a variable is slow, and a library has many that it never gets to assign.
+      // Reading a variable is slow, and libraries have many that are never assigned in practice.
       this.cells.push(script.includes('node_modules') ? { ...cell, quick: undefined } : cell);
     }
     return true;
@@ -235,7 +237,7 @@ function globalCell(keys: () => readonly string[]): StateCell {
   return Object.assign(cell, { quick: { cost: 100, hasChanged: cell.hasChanged } });
 }
 
-/** `expect`, a mock function or the module of Jest or Vitest. These only keep records of calls. */
+/** Detects `expect`, mock functions, and the Jest and Vitest modules, which only record calls. */
 function isTestTool(object: object): boolean {
   const has = (...keys: string[]): boolean => keys.every((key) => Object.hasOwn(object, key));
   return (

@@ -1,7 +1,7 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 import type { StateCell } from './cells.js';
 
-/** This many values are compared after every step. Larger tables are compared less often. */
+/** Number of values to compare after every step. Larger tables are compared less often. */
 const BUDGET = 1000;
 
 /** Watches cells while an algorithm runs, and remembers the first one that changes. */
@@ -9,7 +9,7 @@ export class ModuleWatch {
   changed: StateCell | undefined;
   readonly #everyStep: StateCell[] = [];
   readonly #large: StateCell[] = [];
-  /** After how many steps the large cells are compared. */
+  /** The number of steps between comparisons of the large cells. */
   readonly #stride: number;
   #steps = 0;
   /** A complete comparison is slow, so it runs at growing intervals, and at the end. */
@@ -20,7 +20,7 @@ export class ModuleWatch {
     for (const cell of cells) {
       const cost = cell.quick?.cost;
       if (cost === undefined) continue;
-      // A variable always fits.
+      // Variables are always compared, regardless of the budget.
       const fits = !cell.access || spent + cost <= BUDGET;
       (fits ? this.#everyStep : this.#large).push(cell);
       if (fits) spent += cost;
@@ -30,8 +30,8 @@ export class ModuleWatch {
   }
 
   /**
-   * The algorithm with a comparison after each step. Once a cell has changed, every step throws.
-   * That ends any search quickly, and the caller discards its result.
+   * Wraps the algorithm to compare the cells after each step. Once a cell has changed, every step
+   * throws. That ends any search quickly, and the caller discards its result.
    */
   around(algorithm: Algorithm, n: number): Algorithm {
     const checked = <T>(result: T): T => {
@@ -41,7 +41,7 @@ export class ModuleWatch {
     return {
       ...algorithm,
       init: (p, size, f, input, coin) => checked(algorithm.init(p, size, f, input, coin)),
-      // Sending to all receivers is one step, and the last receiver is one of the last two.
+      // Sending to all receivers is one step, and the last receiver is either n−2 or n−1.
       send: (state, round, to) =>
         to < n - 2 ? algorithm.send(state, round, to) : checked(algorithm.send(state, round, to)),
       receive: (state, round, inbox) => checked(algorithm.receive(state, round, inbox)),

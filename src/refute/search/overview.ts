@@ -25,11 +25,11 @@ export interface DecisionRounds {
   /** True if there were too many executions, so a random sample was counted. */
   readonly isSample: boolean;
   readonly executions: number;
-  /** By round, from 0. In the remaining executions some correct process does not decide. */
+  /** Indexed by round from 0. In the remaining executions, some correct process does not decide. */
   readonly byRound: readonly number[];
 }
 
-/** A merged state does not know how many executions lead to it, so executions are run to count. */
+/** Merged states do not track how many executions reach them, so counting runs each execution. */
 const [MOST_COUNTED, SAMPLE] = [20_000, 2000];
 
 /** @throws NoAnswer if the algorithm misbehaves */
@@ -46,7 +46,7 @@ export function ordinaryExecution({ n }: Model): Execution {
   return { inputs: Array.from({ length: n }, (_, p) => Math.min(p, 1)), crashes: [] };
 }
 
-/** How many executions a proof covers; undefined where counting would take long. */
+/** The number of executions that a proof covers, or undefined if counting is too slow. */
 export function executionsIn(model: Model): bigint | undefined {
   if (!hasCanonical(model)) return countExecutions(model);
   return model.n <= 30 && model.rounds <= 40 ? countCanonical(model) : undefined;

@@ -14,7 +14,7 @@ import type { Simulator } from '../simulator/simulator.js';
 import { searching } from './search.js';
 import { type FailurePoint, tippingPoint } from './tipping.js';
 
-/** The proof does not say where the algorithm fails, and `because` says why. */
+/** The proof cannot locate a failure of the algorithm. `because` gives the reason. */
 export interface NotByProof {
   readonly kind: 'too-slow';
   readonly because: string;

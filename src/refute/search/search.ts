@@ -72,7 +72,7 @@ export class DecisionsByView {
     for (const [process, view] of this.#viewsIn(outcome).entries()) {
       if (view < 0) continue;
       if (this.#first.at(view) < 0) {
-        // Most executions bring no new view, and need not be kept.
+        // Most executions contain no new view, so they need not be kept.
         if (number < 0) number = this.#outcomes.push(outcome) - 1;
         this.#first.set(view, number);
       }

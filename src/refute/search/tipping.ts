@@ -53,7 +53,7 @@ export function tippingPoint(simulator: Simulator, chain: Chain, problem: Proble
     ends.push({ index, outcome });
   }
   const [below, above] = bisect(simulator, chain, ends[0]!, ends[1]!);
-  // Many algorithms abandon their value after a lost message. The proof shows more than that.
+  // Many algorithms abandon their value after a lost message. The proof shows a stronger failure.
   const { blamesProcesses } = failuresOf(simulator.model);
   const properties = problem.properties.filter((it) => blamesProcesses || it !== 'validity');
   return conclude(chain, { ...problem, properties }, below.outcome, above);
@@ -81,8 +81,8 @@ function bisect(simulator: Simulator, chain: Chain, low: Place, high: Place): [P
 }
 
 /**
- * What an execution decides, as long as agreement and termination hold: the decision of its first
- * correct process.
+ * The decision of an execution's first correct process. If agreement and termination hold, this is
+ * the decision of the whole execution.
  */
 function decision(outcome: Outcome): Value | undefined {
   return outcome.decisions[correct(outcome)[0]!]?.value;

@@ -19,7 +19,7 @@ export interface Trials {
 
 /** Trials in every execution of the textbook chain. `failures` refers to the worst execution. */
 export interface ChainTrials extends Trials {
-  /** The failures of each execution, α^0 first. A chain of L links has L+1 executions. */
+  /** The failure count for each execution, α^0 first. A chain of L links has L+1 executions. */
   readonly along: readonly number[];
   readonly worst: { readonly index: number; readonly execution: Execution };
 }
@@ -33,8 +33,8 @@ const MOST_LINKS = 10_000;
 const WARM_UP = 16;
 
 /**
- * Runs one execution once for each coin. `coin` is the first one that fails, or else the last one.
- * @throws NoAnswer; RangeError if there is not at least one trial
+ * Runs an execution once per coin. `coin` is the first coin that fails, or else the last coin.
+ * @throws NoAnswer; RangeError unless `count` is a positive integer
  */
 export function runTrials(
   given: Simulator,

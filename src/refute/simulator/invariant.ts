@@ -27,7 +27,7 @@ export function checksOf({ checks, properties = {} }: Algorithm): readonly Algor
   });
 }
 
-/** An algorithm may have a method of its own by this name, as in `this.checks(state)`. */
+/** An algorithm may have its own method with this name, as in `this.checks(state)`. */
 function isHelper(it: unknown): boolean {
   return typeof it === 'function' && it.length > 0 && !/always|sometimes/.test(String(it));
 }
@@ -83,7 +83,10 @@ export function propertyOfCheck(
   };
 }
 
-/** Runs an execution, and offers a snapshot of each round. @throws NoAnswer, or what `see` does */
+/**
+ * Runs an execution and passes `see` a lazy snapshot of each round.
+ * @throws NoAnswer, or whatever `see` throws
+ */
 export function observeRounds(
   simulator: Simulator,
   execution: Execution,
@@ -94,7 +97,7 @@ export function observeRounds(
     try {
       see(seen[0], () => snapshotOf(execution, ...seen));
     } catch (error) {
-      // The simulator would blame the algorithm.
+      // Defer the error, or the simulator would blame the algorithm.
       errors.push(error);
     }
   });

@@ -19,8 +19,8 @@ export class Mailbox {
   ) {}
 
   /**
-   * Asks `from` for its message to every other process, and keeps those to `reached`: some or all
-   * of the receivers. Processes must send in increasing order.
+   * Gets the message from `from` to every other process, and keeps those addressed to `reached`, a
+   * subset of the receivers. Processes must send in increasing order.
    * @throws NotData if a message is not plain data, or changes from one receiver to the next
    */
   send(from: number, reached: readonly number[], messageTo: (to: number) => unknown): void {
@@ -78,7 +78,7 @@ export class Mailbox {
     else own.push(sent);
   }
 
-  /** What `to` receives, in increasing order of the senders; a new list each time. */
+  /** The messages that `to` receives, sorted by sender. Returns a new list on every call. */
   inbox(to: number): Received<unknown>[] {
     const inbox = this.#toAll.slice();
     const own = position(inbox, to);

@@ -33,8 +33,8 @@ export function named({ properties, agreement, validity }: Problem): NamedProble
 }
 
 /**
- * The requested properties, and the invariants of the simulator's algorithm.
- * @throws NoAnswer where the algorithm has no property of such a name
+ * The requested properties, plus the invariants of the simulator's algorithm.
+ * @throws NoAnswer if a requested property does not exist
  */
 export function problemFor(
   simulator: Simulator,

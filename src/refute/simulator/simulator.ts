@@ -71,7 +71,7 @@ export class Simulator {
     return this.#runs;
   }
 
-  /** True for an execution of the model. */
+  /** Whether the execution is valid in the model. */
   allows(execution: Execution): boolean {
     if (this.#pattern.load(execution) === undefined) return true;
     this.#pattern = new PackedExecution(this.model);
@@ -104,7 +104,7 @@ export class Simulator {
     return fault ? { kind: 'faulty', fault } : again;
   }
 
-  /** Runs an execution exactly once, without tables, and shows `observer` the end of each round. */
+  /** Runs an execution exactly once, without tables, and calls `observer` after each round. */
   observe(execution: Execution, observer?: RoundObserver): Trial {
     this.#begin(execution);
     return this.#attempt(execution, 'frozen', observer);
@@ -206,7 +206,7 @@ export class Simulator {
     }
   }
 
-  /** Passes the algorithm its own list, and checks the list afterwards. */
+  /** Passes the algorithm a copy of the inbox, and checks afterwards that it is unchanged. */
   #receiveOwn(p: number, round: number, mailbox: Mailbox, inboxes: Inboxes): unknown {
     const isFrozen = inboxes === 'frozen';
     const own = isFrozen

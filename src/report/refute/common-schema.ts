@@ -1,14 +1,14 @@
 import { headerSchema, modelSchema } from '../../lower-bound/chain/format/schema.js';
 import { VALIDITIES } from '../../refute/algorithm/property.js';
 
-/** What the JSON Schemas of `sameview/refutation` and `sameview/run-result` share. */
+/** Definitions shared by the JSON Schemas for `sameview/refutation` and `sameview/run-result`. */
 export const DIALECT = headerSchema.$schema;
 
 export const text = { type: 'string' } as const;
 export const number = { type: 'integer', minimum: 0 } as const;
 export const texts = { type: 'array', items: text } as const;
 
-/** How many executions, links or states. */
+/** A count of executions, links or states. */
 export const counted = { type: 'string', pattern: '^(0|[1-9][0-9]*)$' } as const;
 
 export const coin = {
@@ -21,7 +21,7 @@ export const coin = {
 /** How often an execution failed with coins drawn from a seed. */
 export const trials = { count: counted, seed: number, failures: counted };
 
-/** An object with these fields; all of them are required but those in `optional`. */
+/** An object schema with these fields. All are required except those in `optional`. */
 export function object(required: object, optional: object = {}, more: object = {}) {
   return {
     type: 'object',
@@ -32,7 +32,7 @@ export function object(required: object, optional: object = {}, more: object = {
   };
 }
 
-/** How both documents begin. */
+/** The leading fields of both documents. */
 export const judged = {
   algorithm: { ...text, description: 'The name of the algorithm.' },
   model: modelSchema,
@@ -87,7 +87,7 @@ export const violation = {
   ],
 };
 
-/** The answer where nothing could be judged. */
+/** The schema of the result when nothing could be checked. */
 export function invalid(format: { readonly format: string; readonly version: number }) {
   const place = object({ line: number, column: number }, { pointer: text });
   return object(

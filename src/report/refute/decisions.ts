@@ -18,14 +18,16 @@ import { type Cell, columns } from '../table.js';
 /** Above this many processes, the table lists only those involved in the violation. */
 const MOST_ROWS = 20;
 
-/** Size limits for a text diagram: a round must fit on a line, and the whole on a few screens. */
+/**
+ * Size limits for a text diagram, so that a round fits on a line and the diagram on a few screens.
+ */
 const MOST_DRAWN = { n: 20, slots: 4000 };
 
 /** The model of an outcome, and the messages that were sent if they are known. */
 interface Shown {
   readonly model: Model;
   readonly sent?: readonly MessageSlot[] | undefined;
-  /** The number that the first process is shown with. Default: 0. */
+  /** The number shown for the first process. Default: 0. */
   readonly first?: number;
 }
 

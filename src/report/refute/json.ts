@@ -16,11 +16,11 @@ import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
 
 /*
- * What the formats `sameview/refutation` and `sameview/run-result` hold. Executions are in
- * notation, and every count of executions, links or states is a string, however small it is.
+ * Builds the `sameview/refutation` and `sameview/run-result` documents. Executions are written in
+ * execution notation, and every count of executions, links or states is a string, however small.
  */
 
-/** @param again the command that runs a counterexample again */
+/** @param again returns the command that reproduces a counterexample */
 export function judgementData(
   judgement: Judgement,
   notes: readonly string[],
@@ -157,7 +157,7 @@ function violationData(counterexample: Counterexample): object {
   return { ...violation, ...earlierViolation(violation), explanation };
 }
 
-/** Null where a process decides nothing. */
+/** The decision is null for a process that does not decide. */
 function outcomeData({ execution, decisions }: Outcome): object {
   return { execution: formatExecution(execution), decisions: decisions.map((it) => it ?? null) };
 }
@@ -166,7 +166,7 @@ function outcomeData({ execution, decisions }: Outcome): object {
  * Legacy fields from the first release, kept for compatibility alongside their replacements.
  */
 
-/** What was tried, and for what: `executions` is how many there are. */
+/** What was tried, and for which properties. `executions` is the model's total. */
 function earlierSearch(judgement: Exclude<Judgement, Refuted>): object {
   const { problem, executions } = judgement;
   const { properties } = problem;
@@ -194,7 +194,7 @@ function triedIn(looked: NotFound['looked']): object {
     : { tried: searched(looked) };
 }
 
-/** Executions that were merged are tried as one. */
+/** Merged executions count as one. */
 function searched(extent: SearchExtent): number {
   return extent.kind === 'merged' ? extent.states : extent.executions;
 }

@@ -29,9 +29,9 @@ import { chainTrialsWords } from './trials.js';
 
 /** Optional sections below a counterexample. */
 interface Extras {
-  /** An extra line, such as how to reproduce it. */
+  /** An extra line, such as how to reproduce the counterexample. */
   readonly remark?: (refuted: Refuted) => string;
-  /** Whether to explain how it was found. */
+  /** Whether to explain how the counterexample was found. */
   readonly why?: boolean;
   /** How the reader would waive the check for module state. */
   readonly waiver?: string;
@@ -244,7 +244,7 @@ function isShrunk({ shrunk, counterexample }: Refuted): boolean {
   );
 }
 
-/** Shrinking keeps the number of rounds, so nothing is claimed about fewer. */
+/** Shrinking keeps the number of rounds, so this makes no claim about fewer rounds. */
 function shrinkingWords({ shrunk: { minimal, runs, counterexample } }: Refuted): string {
   const { execution } = counterexample;
   const tried = `(${count(runs, 'execution')} tried)`;

@@ -17,7 +17,7 @@ import {
 } from './common-schema.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 
-/** Fields of the first release. */
+/** Marks legacy fields from the first release. */
 const deprecated = true;
 const earlierFound = {
   tried: { anyOf: [number, text], deprecated },
@@ -107,7 +107,7 @@ const decisionRounds = object(
   { description: 'Execution counts, indexed by the round of the last correct decision.' },
 );
 
-/** The JSON Schema (2020-12) of what `sameview refute --json` writes. */
+/** The JSON Schema (2020-12) for the output of `sameview refute --json`. */
 export const refutationSchema = {
   $schema: DIALECT,
   title: 'sameview/refutation 1',
@@ -187,7 +187,7 @@ const trace = {
   }),
 };
 
-/** The JSON Schema (2020-12) of what `sameview run --json` writes. */
+/** The JSON Schema (2020-12) for the output of `sameview run --json`. */
 export const runResultSchema = {
   $schema: DIALECT,
   title: 'sameview/run-result 1',

@@ -52,7 +52,7 @@ function asTable(steps: readonly TracedStep[], n: number): string {
   return columns([['', ...shown.map(([head]) => head)], ...rows]);
 }
 
-/** Each message and state on lines of its own. */
+/** Puts each message and state on separate lines. */
 function asList(steps: readonly TracedStep[], n: number): string {
   const wrapped = (text: string) =>
     (text.match(LINE) ?? []).map((line, i) => (i === 0 ? line : `  ${line}`));
@@ -75,7 +75,7 @@ const PARTS: readonly (readonly [
   ['state', ({ state = 'crashes' }) => [state]],
 ];
 
-/** As in "p0: [ 0 ]" and "p2 p3: [ 1 ]", or "all: [ 1 ]" for all others. */
+/** For example, "p0: [ 0 ]", "p2 p3: [ 1 ]", or "all: [ 1 ]" for all other processes. */
 export function messageTexts(messages: readonly TracedMessage[], n: number): readonly string[] {
   return messages.map(({ message, peers }) => {
     const isAll = peers.length === n - 1 && n > 2;

@@ -30,7 +30,7 @@ export function percent(share: number): string {
 
 const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [720, 380, 72, 660, 56, 280];
 
-/** The share of trials that fail in each execution of the chain, and the bound as a line. */
+/** Plots the failure rate in each execution of the chain, with the bound as a line. */
 export function trialsPlot(algorithm: string, trials: ChainTrials): Figure {
   const { along, count, failures, worst } = trials;
   const bound = 1 / along.length;
