@@ -32,7 +32,7 @@ export function causalPast(
 /**
  * Sorts all events topologically by happened-before. A waiting process receives a message as early
  * as possible, to keep sends and receipts close together.
- * @throws Error if the events are not those of a run: a message is received before it can be sent
+ * @throws Error if the events do not form a run, because a message is received before it is sent
  */
 export function linearExtension(run: Run): readonly EventPosition[] {
   const { order } = new LinearExtension(run);
@@ -60,10 +60,10 @@ export function columns(run: Run): readonly (readonly number[])[] {
   return table;
 }
 
-/** Takes events in turn from all processes, until no process can go on. */
+/** Takes events from each process in turn, until no process can proceed. */
 class LinearExtension {
   readonly order: EventPosition[] = [];
-  /** How many events of each process are taken. */
+  /** The number of events taken from each process so far. */
   readonly #taken: number[];
   readonly #sends: ReadonlyMap<number, EventPosition>;
 
@@ -93,7 +93,7 @@ class LinearExtension {
     return send === undefined || send.index < this.#taken[send.process]!;
   }
 
-  /** Lets the receiver of a message go on if it waits for this message. */
+  /** Lets the receiver of a message proceed if it is waiting for that message. */
   #deliver(message: number): void {
     const { to } = this.run.messages[message]!;
     const next = this.#next(to);
@@ -101,7 +101,7 @@ class LinearExtension {
   }
 }
 
-/** Where the message was sent that an event receives; undefined for other events. */
+/** For a receive event, the position of the matching send; undefined for other events. */
 function sendOf(
   event: Event,
   sends: ReadonlyMap<number, EventPosition>,

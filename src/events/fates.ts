@@ -1,12 +1,12 @@
 import type { Run } from './run.js';
 
 /**
- * What became of a message. An `unseen` message was sent to a process that takes no further step,
- * or it is still on its way.
+ * A message's outcome. An `unseen` message was sent to a process that takes no further step, or is
+ * still in transit.
  */
 export type Fate = 'received' | 'lost' | 'unseen';
 
-/** What became of each message. */
+/** The outcome of each message. */
 export function fates(run: Run): readonly Fate[] {
   const crashes = crashRounds(run);
   const fates = run.messages.map(
@@ -23,8 +23,8 @@ export function fateIfLost(receiverCrash: number, round: number): Fate {
 }
 
 /**
- * The round in which each process (p0 first) crashes: from then on it receives nothing. Infinite
- * for a process that does not crash, or of which no round is known.
+ * The round in which each process (p0 first) crashes and stops receiving. Infinite for a process
+ * that does not crash, or whose crash round is unknown.
  */
 export function crashRounds({ events }: Run): readonly number[] {
   return events.map(

@@ -43,7 +43,7 @@ export function runFault(run: Run): RunFault | undefined {
 const NOWHERE = -1;
 
 class RunCheck {
-  /** By message: the index of the event that sends it, or receives it, as far as the check is. */
+  /** For each message, the index of its send event and its receive event, as found so far. */
   readonly #sent: Int32Array;
   readonly #received: Int32Array;
 
@@ -110,8 +110,8 @@ class RunCheck {
   }
 
   /**
-   * Lets every process go on until it waits for a message that was not sent yet. If processes wait
-   * in the end, they wait for each other.
+   * Advances every process until it waits for a message that has not been sent yet. Any processes
+   * still waiting at the end are deadlocked.
    */
   #cycleFault(): RunFault | undefined {
     const done = this.run.events.map(() => 0);
@@ -137,7 +137,7 @@ class RunCheck {
     return this.#sent[message]! < done[this.run.messages[message]!.from]!;
   }
 
-  /** Goes from a process that waits to the sender it waits for, until one comes again. */
+  /** Follows the wait-for edges from a blocked process until a process repeats. */
   #cycleFrom(stuck: number, done: readonly number[]): RunFault {
     const path: number[] = [];
     let process = stuck;

@@ -2,10 +2,7 @@ import type { Position } from '../input/diagnostic.js';
 import { visible } from '../text/escape.js';
 import type { Event, EventPosition, Message, Run } from './run.js';
 
-/**
- * A run and the names of its processes. The names of its messages are their labels, as `nameOf`
- * reads them.
- */
+/** A run and its process names. Messages are named by their labels; see `nameOf`. */
 export interface NamedRun {
   readonly run: Run;
   /** One name per process, p0 first. */

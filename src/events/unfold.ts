@@ -71,10 +71,10 @@ class Unfolding {
   }
 }
 
-/** Whether the sender or the receiver omits a message; message `p` to `q` has the key p·n + q. */
+/** Which side omits each message. The message from `p` to `q` has the key p·n + q. */
 type OmittedMessages = ReadonlyMap<number, OmissionKind>;
 
-/** A receiver cannot omit a message that was not sent: so the sender's omission wins. */
+/** A receiver cannot omit a message that was not sent, so the sender's omission wins. */
 function omittedIn(omissions: readonly Omission[], round: number, n: number): OmittedMessages {
   const omitted = new Map<number, OmissionKind>();
   for (const { process, kind, peers } of omissions.filter((it) => it.round === round))

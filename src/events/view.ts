@@ -38,7 +38,7 @@ export function sameView(a: Run, b: Run, process: number): boolean {
   return equal(view(a, process), view(b, process), sameContent);
 }
 
-/** The view of the sender of message `m` when it sent it. */
+/** The sender's view at the time it sent message `m`. */
 function content(run: Run, m: number): readonly Event[] {
   const log = run.events[run.messages[m]?.from ?? -1] ?? [];
   const sent = log.findIndex((event) => event.kind === 'send' && event.message === m);

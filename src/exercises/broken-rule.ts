@@ -20,7 +20,7 @@ const RULES = [
 /** Breaking any of these rules leads to a violation well within this limit. */
 const MOST_STATES = 1_000_000;
 
-/** A run that ends in a violation: which rule is broken? */
+/** Shows a run that ends in a violation, and asks which rule is broken. */
 export const brokenRule: MakeExercise = ({ random, difficulty, texts }) => {
   const rules = random.shuffled(RULES).slice(0, sizeFor(difficulty, [2, 3, 5]));
   const broken = random.pick(rules)!;
@@ -37,7 +37,7 @@ export const brokenRule: MakeExercise = ({ random, difficulty, texts }) => {
   };
 };
 
-/** The search for a rule runs once for all sheets of a class. */
+/** Each rule's search runs only once for all worksheets in a class. */
 const RUNS = new Map(RULES.map((rule) => [rule, once(() => violatingRun(rule))]));
 
 function violatingRun(broken: BreakableRule) {

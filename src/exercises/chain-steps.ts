@@ -19,7 +19,7 @@ export function anyStretch(source: ExerciseSource, links: number): ExerciseSteps
   return disguise(excerpt(chain, from, from + BigInt(links)).steps);
 }
 
-/** The steps of an exercise, with names that do not give the answer away. */
+/** Renames an exercise's steps so that the names do not give the answer away. */
 export function renamed(steps: ExerciseSteps): ExerciseSteps {
   return steps.map((step, i) => ({
     ...step,
@@ -32,12 +32,12 @@ export function shown(model: Model, steps: ExerciseSteps): readonly DrawnStep[] 
   return shownSteps({ model, steps }, 'strip');
 }
 
-/** The executions in their notation, on one line. */
+/** The executions in chain notation, on one line. */
 export function executionsOf(steps: ExerciseSteps): string {
   return steps.map((it) => formatExecution(it.execution)).join(' ~ ');
 }
 
-/** On the sheet, each witness is a question mark, and the steps numbered `blank` are empty. */
+/** On the worksheet, each witness is a question mark, and the steps listed in `blank` are empty. */
 export function askedSteps(model: Model, steps: ExerciseSteps, blank: readonly number[] = []) {
   const asked = (step: DrawnStep, i: number): DrawnStep => ({
     ...step,
@@ -63,7 +63,7 @@ export function formWithoutWitnesses(model: Model, steps: ExerciseSteps): string
   return chainFile(model, steps.slice(0, 1)) + links.join('');
 }
 
-/** A form with the ends of these steps, and `blanks` lines to fill in between them. */
+/** A form with the first and last of these steps, and `blanks` lines to fill in between them. */
 export function formWithEnds(model: Model, steps: ExerciseSteps, blanks: number): string {
   const last = formatExecution(steps.at(-1)!.execution);
   return `${chainFile(model, steps.slice(0, 1))}${'~p? ?\n'.repeat(blanks)}~p? ${last}\n`;

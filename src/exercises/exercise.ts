@@ -23,7 +23,7 @@ export interface ExerciseSource {
   readonly difficulty: Difficulty;
   readonly texts: SheetTexts;
   readonly disguise: Disguise;
-  /** Edition 1 asks for no minimum number of links. The default is the latest edition. */
+  /** Edition 1 does not require a minimum number of links. Defaults to the latest edition. */
   readonly edition?: number;
 }
 
@@ -36,7 +36,7 @@ export type Disguise = (steps: ExerciseSteps, keepsEnd?: boolean) => ExerciseSte
 /** Generates an exercise, or returns undefined if the chain has no suitable section. */
 export type MakeExercise = (source: ExerciseSource) => Exercise | undefined;
 
-/** A chain in its text format, to be filled in, and as `sameview check` accepts it. */
+/** A chain in text format, both as a form to fill in and as `sameview check` accepts it. */
 interface ChainForm {
   /** The chain with question marks for the parts to fill in. */
   readonly form: string;
@@ -53,7 +53,7 @@ export interface Exercise {
   readonly given: string;
   readonly title: string;
   readonly task: string;
-  /** The task where only the questions can be answered; default: `task`. */
+  /** The task for a quiz, where students can only answer the questions. Defaults to `task`. */
   readonly quizTask?: string | undefined;
   /** Lazy, because grading generates every student's worksheet without drawing any diagrams. */
   readonly picture?: (isSolved: boolean) => Picture;
@@ -61,13 +61,13 @@ export interface Exercise {
   readonly table?: readonly (readonly string[])[] | undefined;
   readonly questions: readonly Question[];
   readonly chain?: ChainForm | undefined;
-  /** Empty lines to write on; default 0. */
+  /** The number of blank lines to write on. Defaults to 0. */
   readonly room?: number | undefined;
   /** The solution in words; default: the questions with their answers. */
   readonly answer?: string;
 }
 
-/** One of three sizes. */
+/** Picks the size for this difficulty. */
 export function sizeFor<T>(difficulty: Difficulty, sizes: readonly [T, T, T]): T {
   return sizes[DIFFICULTIES.indexOf(difficulty)]!;
 }
@@ -78,8 +78,8 @@ export function isDivisible({ chain, questions }: Exercise): boolean {
 }
 
 /**
- * A question with a short answer. Choices are names such as `p1` and `m3`, or keys of the `words`
- * of a language.
+ * A short-answer question. Choices are names such as `p1` and `m3`, or keys in a language's
+ * `words`.
  */
 export interface Question {
   readonly text: string;
@@ -89,7 +89,7 @@ export interface Question {
   readonly needsAll?: boolean;
 }
 
-/** A question for all choices with some property, of which there may be none. */
+/** A question that asks for all choices with some property. There may be none. */
 export function listQuestion(
   text: string,
   choices: readonly string[],
@@ -108,7 +108,7 @@ export function isRight({ answers, needsAll }: Question, named: readonly string[
   return isEnough && named.every((it) => answers.includes(it));
 }
 
-/** A choice as it is written in a language. */
+/** A choice as written in the worksheet's language. */
 export function choiceWord(choice: string, texts: SheetTexts, first = 0): string {
   const words: Readonly<Record<string, readonly string[]>> = texts.words;
   return words[choice]?.[0] ?? shiftChoice(choice, first);
@@ -121,7 +121,7 @@ export function shiftChoice(choice: string, offset: number): string {
   return `p${Number(process) + offset}${checkpoint}`;
 }
 
-/** The right answer, or all of them, for a person. */
+/** The correct answer or answers, in human-readable form. */
 export function answerWords({ answers, needsAll }: Question, texts: SheetTexts, first = 0): string {
   return answers.map((it) => choiceWord(it, texts, first)).join(needsAll ? ', ' : ` ${texts.or} `);
 }

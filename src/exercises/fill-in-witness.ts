@@ -10,7 +10,7 @@ import {
 } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
-/** Some executions of the chain in a row: who is the witness of each link? */
+/** Shows consecutive executions of the chain, and asks for the witness of each link. */
 export const fillInWitness: MakeExercise = (source) => {
   const { model, difficulty, texts } = source;
   const links = sizeFor(difficulty, [2, 3, 5]);

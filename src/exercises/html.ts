@@ -11,7 +11,7 @@ import {
 } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
-/** The text of a page is this wide, in points: it fits on A4 and on letter paper. */
+/** The text width in points, which fits both A4 and letter paper. */
 const WIDTH = 480;
 
 /** The print styles. Diagram height is capped so that an exercise fits on letter paper. */
@@ -36,7 +36,7 @@ article + article { break-before: page }
 footer { break-before: avoid; font-style: italic }
 `;
 
-/** Worksheets as one document of HTML, which needs no other file. Each begins a page. */
+/** Formats worksheets as one self-contained HTML document. Each worksheet starts a new page. */
 export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle): string {
   const all = [sheets].flat();
   const title = escapeXml(frameOf(all[0]!, style).title);
@@ -108,7 +108,7 @@ export function paragraph(text: string): string {
   return `<p>${label(text)}</p>`;
 }
 
-/** Text in which names such as α_1^0 and p2 have an index and an exponent. */
+/** Formats text, rendering names such as α_1^0 and p2 with subscripts and superscripts. */
 export function label(text: string): string {
   return labelParts(text)
     .map((part) => {

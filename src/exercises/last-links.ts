@@ -12,7 +12,7 @@ import {
 } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
 
-/** The last links to an execution α^i, which has no failures: continue the chain up to there. */
+/** Asks students to complete the last links up to a failure-free execution α^i. */
 export const lastLinks: MakeExercise = (source) => {
   const { chain, random, difficulty, texts, disguise, edition } = source;
   const links = sizeFor(difficulty, [2n, 3n, 4n]);

@@ -10,7 +10,7 @@ import {
 } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
-/** The text of a page is this wide, in points: it fits on A4 and on letter paper. */
+/** The text width in points, which fits both A4 and letter paper. */
 const WIDTH = 450;
 
 /** Worksheets as one LaTeX document. It needs texlive-pictures and texlive-latex-base. */
@@ -22,7 +22,7 @@ export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyl
     '\\usepackage{tikz}',
     '\\usetikzlibrary{arrows.meta}',
     '\\setlength{\\parindent}{0pt}\\setlength{\\parskip}{1ex}\\raggedbottom\\sloppy',
-    // English rules would break German words, and the names of files.
+    // English hyphenation would split German words and file names incorrectly.
     '\\hyphenpenalty=10000',
     '\\begin{document}',
     ...[sheets].flat().flatMap((sheet) => sheetLines(sheet, style)),
@@ -49,7 +49,7 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
   ];
 }
 
-/** An exercise in a box, which is never broken between two pages. */
+/** Puts an exercise in a box, so that it is never split across pages. */
 function partText(part: SheetPart, inPictures: PictureWords): string {
   const { heading, margin, task, picture, table, lines, words, file } = part;
   const width = { kind: 'length', points: WIDTH } as const;
@@ -69,7 +69,7 @@ function partText(part: SheetPart, inPictures: PictureWords): string {
   ].join('\n');
 }
 
-/** What the rest of an exercise leaves of a page for its picture, in points. */
+/** The page height, in points, that the rest of an exercise leaves for its diagram. */
 function heightLeft({ table, lines, file = '' }: SheetPart): number {
   const fileLines = file === '' ? 0 : file.split('\n').length + 1;
   return 510 - 24 * lines.length - 13 * table.length - 12 * fileLines;

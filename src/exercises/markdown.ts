@@ -6,7 +6,7 @@ import type { Worksheet } from './worksheet.js';
 
 const BLANK = '____________________';
 
-/** A worksheet as Markdown; `show` embeds the picture of an exercise (from 1). */
+/** Formats a worksheet as Markdown. `show` embeds the diagram of an exercise (numbered from 1). */
 export function markdown(
   sheet: Worksheet,
   style: SheetStyle,

@@ -14,7 +14,7 @@ import {
 } from './chain-steps.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 
-/** Two executions that are not similar, but both are similar to one in between: which one? */
+/** Shows two executions that are not similar, and asks for one that is similar to both. */
 export const missingExecution: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const { model } = chain;
   const steps = renamed(disguise(bridge(chain, random)));
@@ -41,7 +41,10 @@ export const missingExecution: MakeExercise = ({ chain, random, difficulty, text
   };
 };
 
-/** Three executions: the first and the last are not similar, the middle one is similar to both. */
+/**
+ * Finds three executions where the middle one is similar to the other two, but those are not
+ * similar to each other.
+ */
 export function bridge(chain: Chain, random: Random): ExerciseSteps {
   const links = length(chain.derivation);
   for (let from = random.belowBig(links); ; from = earlier(from, links, random)) {
@@ -50,7 +53,7 @@ export function bridge(chain: Chain, random: Random): ExerciseSteps {
   }
 }
 
-/** Near its end a chain may have no such executions, so the search goes on nearer to the start. */
+/** A chain may have no such executions near its end, so the search moves towards the start. */
 function earlier(from: bigint, links: bigint, random: Random): bigint {
   return from === 0n ? random.belowBig(links) : from / 2n;
 }

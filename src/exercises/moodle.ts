@@ -30,7 +30,7 @@ export function moodle(sheets: Worksheet | readonly Worksheet[], style: SheetSty
   return [head, '<quiz>', category(path), ...questions, '</quiz>', ''].join('\n');
 }
 
-/** A slash in a name is doubled, and must not touch one between two names. */
+/** A slash in a name is doubled, and must not be adjacent to a separator slash. */
 function category(names: readonly string[]): string {
   const path = names.map((it) =>
     escapeXml(it.replaceAll('/', '//').replace(/^(?=\/)|(?<=\/)$/g, ' ')),
@@ -89,9 +89,9 @@ function field({ choices, answers, needsAll }: Question, word: (choice: string) 
 }
 
 /**
- * An option is HTML, and Moodle knows only the escapes `\}` and `\#` in it. Other signs become
- * character references, such as `&#126;` for `~`. Their `#` is escaped like any other: otherwise
- * Moodle decodes them at the import, and `<b>` becomes markup.
+ * An option is HTML, in which Moodle supports only the escapes `\}` and `\#`. Other special
+ * characters become character references, such as `&#126;` for `~`. The `#` in a reference is
+ * escaped too, because Moodle would otherwise decode it on import and turn `<b>` into markup.
  */
 function option(text: string): string {
   return escapeXml(text)

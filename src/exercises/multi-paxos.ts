@@ -6,10 +6,10 @@ import { react } from '../replication/protocol/step.js';
 import { answersOf, type Exercise, type MakeExercise, sizeFor } from './exercise.js';
 import type { SheetTexts } from './texts/en.js';
 
-/** For each slot, the ballots with which λ, q and r have accepted a value; 0: they have none. */
+/** For each slot, the ballots in which λ, q and r accepted a value, or 0 if they accepted none. */
 type Ballots = readonly (readonly number[])[];
 
-/** A quorum has answered a new leader λ. There is a gap, and a slot with two values. */
+/** A quorum has replied to a new leader λ. The replies include a gap and a slot with two values. */
 export const proposals: MakeExercise = ({ random, difficulty, texts }) => {
   const others = anyBallots(random, sizeFor(difficulty, [1, 3, 6]));
   const slots = random.shuffled([contested(random), ...others]);
@@ -17,7 +17,7 @@ export const proposals: MakeExercise = ({ random, difficulty, texts }) => {
   return proposalsFor(slots.toSpliced(random.below(last + 1), 0, [0, 0, 0]), texts);
 };
 
-/** The same in the first edition, where a gap was rare. */
+/** The edition 1 version, in which a gap was rare. */
 export const anyProposals: MakeExercise = ({ random, difficulty, texts }) =>
   proposalsFor(anyBallots(random, sizeFor(difficulty, [3, 5, 8])), texts);
 
@@ -48,13 +48,13 @@ function proposalsFor(ballots: Ballots, texts: SheetTexts): Exercise {
   return { given: ballots.join(';'), title, task, table: tableOf(ballots, texts), questions };
 }
 
-/** The ballots of a slot, and the one whose value is asked about; undefined: any value. */
+/** A slot's ballots, and the ballot whose value the question is about (undefined for any value). */
 interface AskedSlot {
   readonly row: readonly number[];
   readonly ballot: number | undefined;
 }
 
-/** A quorum has answered, the others are silent. One value may have been chosen, and one not. */
+/** Only a quorum has replied. One value may have been chosen, and another cannot have been. */
 export const mayBeChosen: MakeExercise = ({ random, difficulty, texts }) => {
   const both = [Math.min, Math.max].map((extreme) => {
     const row = contested(random);
@@ -64,7 +64,7 @@ export const mayBeChosen: MakeExercise = ({ random, difficulty, texts }) => {
   return chosenIn(random.shuffled([...both, ...others]), texts);
 };
 
-/** The same in the first edition, where all answers could be yes. */
+/** The edition 1 version, in which every answer could be yes. */
 export const anyChosen: MakeExercise = ({ random, difficulty, texts }) =>
   chosenIn(anySlots(random, sizeFor(difficulty, [2, 4, 6])), texts);
 
@@ -110,7 +110,7 @@ function votesIn(slot: number, ballots: readonly number[]): readonly Vote[] {
     .map((ballot) => ({ slot, ballot, value: commandFor(slot, ballot) }));
 }
 
-/** With one ballot a slot has one value. */
+/** A slot and a ballot determine a single value. */
 function commandFor(slot: number, ballot: number) {
   const client = 'abc'[ballot - 1]!;
   return { client, request: slot, operation: { kind: 'get', key: 'x' } } as const;

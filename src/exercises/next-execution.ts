@@ -14,7 +14,7 @@ import {
 import { type MakeExercise, sizeFor } from './exercise.js';
 import type { SheetTexts } from './texts/en.js';
 
-/** An execution, and what changes in the next one: draw that. */
+/** Shows an execution and a list of changes, and asks students to draw the next execution. */
 export const nextExecution: MakeExercise = (source) => {
   const { model, difficulty, texts } = source;
   const steps = renamed(anyStretch(source, 1));
@@ -39,7 +39,9 @@ export const nextExecution: MakeExercise = (source) => {
   };
 };
 
-/** The changes that some process can notice: of inputs, and of messages that are lost or not. */
+/**
+ * Describes the changes that some process can observe, in inputs and in which messages are lost.
+ */
 function changeWords(
   model: Model,
   first: Execution,

@@ -3,7 +3,7 @@ export function sumOf(points: readonly number[]): number {
   return Number(points.reduce((sum, it) => sum + it, 0).toPrecision(12));
 }
 
-/** A share of some points, in hundredths. */
+/** A share of some points, rounded to two decimal places. */
 export function shareOf(points: number, share: number): number {
   return share === 1 ? points : Math.min(points, Math.round(points * share * 100) / 100);
 }

@@ -21,7 +21,7 @@ import {
 } from './exercise.js';
 import type { SheetTexts } from './texts/en.js';
 
-/** Checkpoints of all processes, taken together: which messages are orphans? */
+/** Shows a global checkpoint, and asks which messages are orphans. */
 export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
   const cutOf = ({ states }: CheckpointPattern) => states.map((it) => Math.max(0, it.length - 2));
   const orphansOf = (pattern: CheckpointPattern) => crossing(pattern, cutOf(pattern)).orphans;
@@ -41,17 +41,17 @@ export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
   };
 };
 
-/** After a crash, where does each process restart? */
+/** Asks where each process restarts after a crash. */
 export const recoveryLine: MakeExercise = ({ random, difficulty, texts }) => {
   const run = smallRun(random, difficulty, (it) => recover(it).extent === 'propagated');
   return recoveryOf(run, 'line', texts);
 };
 
-/** A crash that undoes one checkpoint after the other. */
+/** Shows a crash that undoes one checkpoint after another. */
 export const dominoes: MakeExercise = ({ random, difficulty, texts }) =>
   recoveryOf(dominoRun(random, difficulty), 'dominoes', texts);
 
-/** The same in the first edition, where a process may have had no checkpoint to lose. */
+/** The edition 1 version, in which a process might have no checkpoint to lose. */
 export const anyDominoes: MakeExercise = ({ random, difficulty, texts }) => {
   const run = smallRun(random, difficulty, (it) => {
     const { extent, steps } = recover(it);
@@ -60,10 +60,10 @@ export const anyDominoes: MakeExercise = ({ random, difficulty, texts }) => {
   return recoveryOf(run, 'dominoes', texts);
 };
 
-/** Which checkpoints are in no consistent set? Some are, and some are not. */
+/** Asks which checkpoints are in no consistent cut. The run has both useless and useful ones. */
 export const useless: MakeExercise = (source) => uselessAmong(source, 1);
 
-/** The same in the first edition, where all could be useless. */
+/** The edition 1 version, in which every checkpoint could be useless. */
 export const anyUseless: MakeExercise = (source) => uselessAmong(source, 0);
 
 function uselessAmong(
@@ -127,12 +127,12 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
   };
 }
 
-/** Nearly every run of this size has what an exercise needs, so these are enough. */
+/** Nearly every run of this size suits an exercise, so this many tries are enough. */
 const TRIES = 2000;
 
 /**
- * A random run with uncoordinated checkpoints (slides, Uncoordinated Checkpointing) that has what
- * an exercise needs. In the end one process crashes.
+ * Generates a random run with uncoordinated checkpoints (slides, Uncoordinated Checkpointing) that
+ * suits an exercise. One process crashes at the end.
  */
 function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) => boolean): Run {
   const processes = sizeFor(difficulty, [2, 3, 3]);
@@ -147,9 +147,9 @@ function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) =
 }
 
 /**
- * A run in which dominoes fall (slides, The Domino Effect). After some random messages, each
- * process gets a message in the interval in which it has sent the one before, and then takes a
- * checkpoint. So undoing the last send undoes all of these, one after the other.
+ * Generates a run with a domino effect (slides, The Domino Effect). After some random messages,
+ * each process receives a message in the interval in which it sent the previous one, and then takes
+ * a checkpoint. Undoing the last send therefore undoes all of these in turn.
  */
 export function dominoRun(random: Random, difficulty: Difficulty): Run {
   const events: Event[][] = [[], [], []];
@@ -163,7 +163,7 @@ export function dominoRun(random: Random, difficulty: Difficulty): Run {
   };
   for (let i = sizeFor(difficulty, [1, 2, 3]); i > 0; i--) {
     const from = random.below(3);
-    // With a checkpoint after the send, the dominoes stop here: the answer is seldom all 0.
+    // A checkpoint after the send stops the cascade here, so the answer is seldom all 0.
     events[deliver(from, otherThan(from))]!.push({ kind: 'checkpoint' });
   }
   let sender = random.below(3);
@@ -172,13 +172,13 @@ export function dominoRun(random: Random, difficulty: Difficulty): Run {
   return named(withCrashes({ events, messages }, [sender]));
 }
 
-/** The order of all events, as a text. */
+/** Serialises the order of all events. */
 function eventsOf({ events }: Run): string {
   const word = (event: Event) => `${event.kind}${'message' in event ? event.message : ''}`;
   return events.map((log) => log.map(word).join()).join(';');
 }
 
-/** The run with names for its messages, and numbers for the checkpoints of each process. */
+/** Labels a run's messages, and numbers each process's checkpoints. */
 function named({ messages, events }: Run): Run {
   return {
     messages: messages.map((message, m) => ({ ...message, label: `m${m + 1}` })),

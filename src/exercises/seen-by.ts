@@ -4,7 +4,7 @@ import { unfold } from '../events/unfold.js';
 import { anyStretch, executionsOf } from './chain-steps.js';
 import { listQuestion, type MakeExercise, processChoices, sizeFor } from './exercise.js';
 
-/** One execution: what do some processes see of it (slides, Views)? */
+/** Shows one execution, and asks for the views of some processes (slides, Views). */
 export const seenBy: MakeExercise = (source) => {
   const { model, random, difficulty, texts } = source;
   const steps = anyStretch(source, 0);

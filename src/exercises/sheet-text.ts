@@ -30,7 +30,7 @@ interface SheetFrame {
   readonly title: string;
   /** Course, date, points and variant. */
   readonly facts: string;
-  /** Name and number of the student. Without a value there is a line to write on. */
+  /** The student's name and number. A field without a value is printed as a blank line. */
   readonly fields: readonly (readonly [name: string, value: string | undefined])[];
   readonly preface: readonly string[];
   readonly foot: string;
@@ -75,12 +75,12 @@ export function preface(
   ];
 }
 
-/** Gives the processes in a text the names that they have on the sheet. */
+/** Renames the processes in a text to match the worksheet. */
 export function withNames({ naming }: SheetStyle): (text: string) => string {
   return (text) => (naming ? renameProcesses(text, naming) : text);
 }
 
-/** The names and words in the pictures of a sheet. */
+/** The names and labels used in a worksheet's diagrams. */
 export function pictureWords({ texts }: Worksheet, { naming }: SheetStyle): PictureWords {
   return { naming: { ...naming, round: texts.round }, legend: texts.signs };
 }
@@ -137,7 +137,7 @@ function partOf(
   };
 }
 
-/** How to hand in an answer, and what it earns. */
+/** Explains how to submit an answer and how it is scored. */
 function handIn(exercise: Exercise, number: number, sheet: Worksheet, style: SheetStyle): string {
   const words = sheet.texts.handIn;
   const { chain } = exercise;
@@ -161,7 +161,7 @@ export function namesInFiles(
   return names.every((name, p) => name === `p${p}`) ? [] : [texts.handIn.names(names)];
 }
 
-/** The forms of all exercises of a sheet, as one text to fill in. */
+/** The forms for all exercises on a worksheet, as one text to fill in. */
 export function wholeForm(sheet: Worksheet, style: SheetStyle): string {
   const { texts, exercises, student } = sheet;
   const title = [frameOf(sheet, style).title, student?.name].filter(Boolean).join(': ');

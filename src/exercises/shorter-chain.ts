@@ -13,10 +13,10 @@ import {
 } from './chain-steps.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 
-/** The search gives up after this many places that cannot be shortened. */
+/** The search gives up after this many sections that cannot be shortened. */
 const TRIES = 60;
 
-/** Some executions in a row that can do without some of them: find a shorter chain. */
+/** Shows consecutive executions, some of them redundant, and asks for a shorter chain. */
 export const shorterChain: MakeExercise = (source) => {
   const { model, difficulty, texts } = source;
   const links = sizeFor(difficulty, [3, 5, 7]);
@@ -43,7 +43,7 @@ export const shorterChain: MakeExercise = (source) => {
   return undefined;
 };
 
-/** From each execution on to the last one that is similar to it. */
+/** Skips from each execution to the last one that is similar to it. */
 function shortened(model: Model, steps: ExerciseSteps): ExerciseSteps {
   const kept = [steps[0]!];
   for (let at = 0; at < steps.length - 1; ) {

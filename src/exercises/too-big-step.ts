@@ -7,7 +7,10 @@ import { type MakeExercise, processChoices, sizeFor } from './exercise.js';
 import { bridge } from './missing-execution.js';
 import { heardBy } from './seen-by.js';
 
-/** Two executions that every correct process can distinguish: why is there no witness? */
+/**
+ * Shows two executions that every correct process can distinguish, and asks why there is no
+ * witness.
+ */
 export const tooBigStep: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const { model } = chain;
   const [first, , last] = disguise(bridge(chain, random));
@@ -37,7 +40,7 @@ export const tooBigStep: MakeExercise = ({ chain, random, difficulty, texts, dis
   };
 };
 
-/** Why a process is no witness: its crash, its input, or the senders of messages that differ. */
+/** Why a process is not a witness: its crash, its input, or the senders of messages that differ. */
 function reasons(
   viewer: number,
   all: readonly ProcessComparison[],

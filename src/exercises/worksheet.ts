@@ -17,7 +17,7 @@ import { en, type SheetTexts } from './texts/en.js';
 import { tooBigStep } from './too-big-step.js';
 import { wrongStep } from './wrong-step.js';
 
-/** All exercises by their names on the command line. The subject chooses title and preface. */
+/** All exercises, by command-line name. The subject determines the title and preface. */
 export const EXERCISES = {
   witness: { subject: 'chain', make: fillInWitness },
   missing: { subject: 'chain', make: missingExecution },
@@ -58,8 +58,8 @@ export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
 export const EDITION = 2;
 
 /**
- * What the name of a subject stands for in a list of exercises. A new exercise is not added here:
- * that would change the sheets that were handed out.
+ * The exercises that each subject name expands to. Do not add new exercises here, because that
+ * would change worksheets that have already been handed out.
  */
 export const SUBJECTS: Readonly<Record<string, readonly ExerciseName[]>> = {
   chain: ['witness', 'missing', 'mistake', 'next', 'too-big', 'continue', 'shorter'],
@@ -69,15 +69,15 @@ export const SUBJECTS: Readonly<Record<string, readonly ExerciseName[]>> = {
 };
 
 /**
- * Exercises about one chain, and the other subjects. The same seed gives the same exercises, so
- * that the solution can be printed later.
+ * Exercises on one chain and on the other subjects. The same seed gives the same exercises, so the
+ * solution can be printed later.
  */
 export interface Worksheet {
   readonly model: Model;
   readonly seed: number;
   readonly names: readonly ExerciseName[];
   readonly exercises: readonly Exercise[];
-  /** For each exercise. */
+  /** The points for each exercise. */
   readonly points: readonly number[];
   /** True if an answer that is partly right earns a share of the points. */
   readonly isPartial: boolean;
@@ -86,13 +86,13 @@ export interface Worksheet {
   readonly title: string | undefined;
   /** The number of the first process in short answers. */
   readonly first: number;
-  /** Its number from 1, if it is one of several for a class. */
+  /** The variant number (from 1), if the class has several variants. */
   readonly variant?: number | undefined;
   readonly student?: Student | undefined;
 }
 
 export interface WorksheetOptions {
-  /** Which exercises, in this order. A name may occur several times. */
+  /** The exercises to include, in order. A name may occur several times. */
   readonly names?: readonly ExerciseName[] | undefined;
   readonly difficulty?: Difficulty | undefined;
   readonly salt?: string | undefined;
@@ -105,7 +105,7 @@ export interface WorksheetOptions {
   readonly title?: string | undefined;
 }
 
-/** A shorter chain is not enough for all exercises. */
+/** Minimum chain length that supports every exercise. */
 export const FEWEST_LINKS = 8n;
 
 export const USUAL: readonly ExerciseName[] = ['witness', 'missing', 'mistake', 'next'];

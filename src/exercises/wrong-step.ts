@@ -14,7 +14,7 @@ import {
 } from './chain-steps.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 
-/** Some executions in a row, of which one link does not hold: which one, and why not? */
+/** Shows consecutive executions with one invalid link, and asks which link it is and why. */
 export const wrongStep: MakeExercise = (source) => {
   const { model, random, difficulty, texts, edition } = source;
   const right = anyStretch(source, sizeFor(difficulty, [4, 5, 7]));
@@ -50,8 +50,8 @@ export const wrongStep: MakeExercise = (source) => {
 };
 
 /**
- * Wrong chains made from a right one. One or two executions are left out, so that a step is too
- * big. If every such chain still holds, a witness is wrong.
+ * Derives invalid chains from a valid one by dropping one or two executions, so that a link changes
+ * too much. If all of those chains are still valid, uses a wrong witness instead.
  */
 function mutants(model: Model, right: ExerciseSteps): readonly ExerciseSteps[] {
   const places = right.slice(1, -1).map((_, i) => i + 1);

@@ -75,8 +75,8 @@ function unneeded(
 }
 
 /**
- * The interval in which a message is sent, and the last interval before the next checkpoint after
- * its receipt: if that one is undone, the message is received again.
+ * The interval in which a message is sent, and the last interval before the first checkpoint after
+ * its receipt. If the latter is undone, the message is received again.
  */
 function receipt(
   pattern: CheckpointPattern,
@@ -93,7 +93,7 @@ function receipt(
   return { message, send: first[from]! + sent[message]!, stretch: first[to]! + last };
 }
 
-/** Which processes of a batch of 32 undo an interval if they crash now: one bit per process. */
+/** A bitmask of the processes, in a batch of 32, whose crash now would undo an interval. */
 export type Undoing = (node: number) => number;
 
 /**
@@ -129,7 +129,7 @@ function flow(
   }
 }
 
-/** The nodes ordered by their component, the largest number first: edges lead forward. */
+/** Sorts the nodes by descending component number, so that edges lead forward. */
 function againstNumbers(component: Int32Array): Int32Array {
   const { items } = sparseRows(component.length, (put) => {
     for (const [node, c] of component.entries()) put(c, node);

@@ -5,7 +5,7 @@ export interface Graph extends SparseRows {
   readonly nodes: number;
 }
 
-/** Builds a graph from the edges that `emit` lists. It is called twice, first to count them. */
+/** Builds a graph from the edges that `emit` lists. `emit` is called twice, first to count them. */
 export function buildGraph(
   nodes: number,
   emit: (edge: (from: number, to: number) => void) => void,
@@ -31,8 +31,8 @@ export function reach(
 }
 
 /**
- * The strongly connected component of each node (Tarjan 1972, without recursion). Components are
- * numbered from 0 against the edges: an edge between two of them leads to the smaller number.
+ * The strongly connected component of each node (iterative Tarjan 1972). Components are numbered
+ * from 0 in reverse topological order, so an edge between two of them leads to the smaller number.
  */
 export function components({ nodes, starts, items }: Graph): Int32Array {
   const component = new Int32Array(nodes).fill(-1);

@@ -79,7 +79,7 @@ function statesOf(
   return [...states, { kind: 'present', kept: end, checkpoint }];
 }
 
-/** Adds the state that a replay leads to, unless it is the last one already. */
+/** Adds the state that a replay leads to, unless it is already the last state. */
 function replay(states: RestorableState[], kept: number, checkpoint: number): void {
   if (states.at(-1)!.kept !== kept) states.push({ kind: 'replayed', kept, checkpoint });
 }
@@ -91,7 +91,7 @@ export function delivered({ run, receivedAt }: CheckpointPattern): readonly numb
     .filter((m) => receivedAt[m]! >= 0 && !run.messages[m]!.control);
 }
 
-/** For each message the interval (from 0, within its process) of its send, and of its receipt. */
+/** For each message, its send interval and its receive interval (from 0, within each process). */
 export function intervals({ run, states }: CheckpointPattern): readonly [Int32Array, Int32Array] {
   const sent = new Int32Array(run.messages.length);
   const received = new Int32Array(run.messages.length);

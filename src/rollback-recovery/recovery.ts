@@ -70,8 +70,8 @@ function lossOf({ run, states }: CheckpointPattern, p: number, state: number): L
 }
 
 /**
- * How many events from number `from` up to `to` belong to the application: checkpoints and control
- * messages do not.
+ * Counts the application events from index `from` up to `to`, excluding checkpoints and control
+ * messages.
  */
 function workIn(run: Run, log: readonly Event[], from: number, to: number): number {
   let count = 0;
@@ -153,7 +153,7 @@ export function propagate(pattern: CheckpointPattern): Propagation {
   return { steps, line };
 }
 
-/** The first orphan of each receiver, p0 first, after a step. Control messages do not count. */
+/** Each receiver's first orphan after a step, starting with p0. Control messages do not count. */
 function orphansOf(step: Rollback, pattern: CheckpointPattern, line: Cut): readonly number[] {
   const { run, states, receivedAt } = pattern;
   const kept = (process: number, state: number) => states[process]![state]!.kept;

@@ -10,8 +10,8 @@ import { type CheckpointPattern, delivered, intervals } from './pattern.js';
 export interface RollbackGraph extends Graph, NodeNumbers {}
 
 /**
- * Nodes numbered process by process: number x of process p is `first[p] + x`; `first` has one entry
- * more, for the end.
+ * Nodes are numbered process by process, so node x of process p is `first[p] + x`. `first` has an
+ * extra entry that marks the end.
  */
 export interface NodeNumbers {
   readonly first: Int32Array;
@@ -22,9 +22,9 @@ export function rollbackGraph(pattern: CheckpointPattern): RollbackGraph {
 }
 
 /**
- * With states as nodes, this is the checkpoint graph (Wang, Lowry and Fuchs 1994). There the edge
- * of a message leads from the last state before the send to the first state after the receipt: no
- * consistent cut contains both.
+ * With states as nodes, this is the checkpoint graph (Wang, Lowry and Fuchs 1994). In that graph, a
+ * message's edge leads from the last state before the send to the first state after the receipt,
+ * because no consistent cut contains both.
  */
 function graphOf(pattern: CheckpointPattern, nodes: 'intervals' | 'states'): Graph & NodeNumbers {
   const { states, run } = pattern;
@@ -75,10 +75,10 @@ function firstMarked({ first }: NodeNumbers, marked: Uint8Array): Cut {
 }
 
 /**
- * The recovery line by the rollback propagation algorithm (Elnozahy et al., figure 10). The roots
- * are the last stored state of each crashed process and the present state of the others. While a
- * root can be reached from another one, it is replaced by the last state of its process that
- * cannot.
+ * Computes the recovery line with the rollback propagation algorithm (Elnozahy et al., figure 10).
+ * The roots are the last stored state of each crashed process and the current state of the others.
+ * While a root is reachable from another root, it is replaced by its process's last unreachable
+ * state.
  */
 export function lineByCheckpointGraph(pattern: CheckpointPattern): Cut {
   const graph = graphOf(pattern, 'states');

@@ -36,18 +36,18 @@ export function simulate(workload: Workload, name: PolicyName): Simulation {
   return new Simulator(workload, name).run();
 }
 
-/** How long a control message takes if no message of the application delays it. */
+/** The latency of a control message, unless an application message delays it. */
 const DELAY = 1;
 
 class Simulator implements Host {
   readonly #events: Event[][];
   readonly #times: number[][];
-  /** First those of the application, then the control messages. */
+  /** The application messages, followed by the control messages. */
   readonly #messages: Message[];
   readonly #policy: Policy;
   /** The in-transit messages of each channel, in arrival order. */
   readonly #channels = new Map<number, number[]>();
-  /** The control messages, and when they arrive if no message of the application matters. */
+  /** The control messages, and their arrival times if no application message interferes. */
   readonly #timed: { readonly message: number; readonly due: number }[] = [];
   #now = 0;
   #arrived = 0;
@@ -118,22 +118,23 @@ class Simulator implements Host {
   }
 
   /**
-   * Delivers the control messages that are due. All take equally long, so they arrive in the order
-   * in which they were sent.
+   * Delivers the control messages that are due. All have the same latency, so they arrive in the
+   * order in which they were sent.
    */
   #arrive(time: number): void {
     for (; this.#arrived < this.#timed.length; this.#arrived++) {
       const { message, due } = this.#timed[this.#arrived]!;
       if (due > time) return;
       const channel = this.#channelOf(message);
-      // Otherwise it is waiting for an application message, or a later one was faster.
+      // Otherwise the message is waiting behind an application message, or was already delivered
+      // ahead of a faster one.
       if (channel[0] !== message) continue;
       this.#now = due;
       this.#receiveControl(channel);
     }
   }
 
-  /** Delivers the control messages up to the first message of the application. */
+  /** Delivers the control messages up to the first application message. */
   #receiveControls(channel: number[]): void {
     while (this.#messages[channel[0]!]?.control) this.#receiveControl(channel);
   }

@@ -18,7 +18,7 @@ export interface Workload {
 export interface WorkloadEvent {
   readonly kind: 'send' | 'receive' | 'timer';
   readonly time: number;
-  /** The process of a timer; otherwise the message. */
+  /** The process for a timer event, or the message for any other event. */
   readonly subject: number;
 }
 

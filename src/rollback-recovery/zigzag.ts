@@ -45,17 +45,17 @@ export function* zigzagPaths(
     if (typeof found !== 'number') yield found;
 }
 
-/** Messages that are tried in one step. */
+/** The number of messages to try between progress reports. */
 const STRETCH = 1 << 12;
 
 /**
- * Looks for paths of one length after the other (iterative deepening), so that it is not lost in
- * long detours.
+ * Searches for paths in order of length (iterative deepening), to avoid getting lost in long
+ * detours.
  */
 class Search {
   readonly #web: Web;
   #tried = 0;
-  /** The least length that a path can have which was not followed, because it was too long. */
+  /** A lower bound on the length of the paths that were pruned for being too long. */
   #longer = 0;
 
   constructor(
@@ -66,7 +66,7 @@ class Search {
     this.#web = new Web(pattern, to.process, stateOf(pattern, to));
   }
 
-  /** The paths; in between it tells how many messages it has tried. */
+  /** Yields the paths, interspersed with the number of messages tried. */
   *paths(): Generator<ZigzagPath | number> {
     while (this.#longer < Infinity) {
       const length = this.#longer;
@@ -97,7 +97,7 @@ class Search {
   }
 }
 
-/** The number of a checkpoint among the states of its process. */
+/** The index of a checkpoint among its process's states. */
 function stateOf({ states }: CheckpointPattern, { process, checkpoint }: Checkpoint): number {
   return states[process]!.findIndex((state) => state.checkpoint === checkpoint);
 }
@@ -110,7 +110,7 @@ class Web {
   readonly #bySender: readonly (readonly number[])[];
   readonly #byReceiver: readonly (readonly number[])[];
   readonly #distances: Float64Array;
-  /** The least distance of each message and all that its sender sends later. */
+  /** For each message, the minimum distance over that message and its sender's later messages. */
   readonly #least: Float64Array;
 
   constructor(
@@ -129,8 +129,8 @@ class Web {
   }
 
   /**
-   * The messages that a process sends in an interval or later, in order, and on which no more than
-   * `most` others must follow. In the end, the least such number of the messages left out.
+   * Yields, in order, the messages that a process sends in or after an interval and whose distance
+   * is at most `most`. Returns the minimum distance among the skipped messages.
    */
   *sentFrom(process: number, interval: number, most: number): Generator<number, number> {
     const sent = this.#bySender[process]!;
@@ -150,9 +150,9 @@ class Web {
   }
 
   /**
-   * How many messages must follow on each one, at least; Infinity if it does not lead there. Goes
-   * back from the end. What a process has received by the interval in which it sends a message
-   * comes one message earlier on a path, so each message is looked at once.
+   * Computes each message's distance: the minimum number of messages that must follow it to reach
+   * the target, or Infinity. Searches backwards. A message's predecessors are those that its sender
+   * received in or before the send interval, so each message is visited once.
    */
   #fromEnd(): Float64Array {
     const distances = new Float64Array(this.#sent.length).fill(Infinity);
@@ -175,7 +175,7 @@ class Web {
     return distances;
   }
 
-  /** The messages of the application by process, in the order of these events. */
+  /** Each process's application messages, in the order of its send or receive events. */
   #messages(kind: 'send' | 'receive'): readonly (readonly number[])[] {
     const { run } = this.pattern;
     return run.events.map((log) =>

@@ -1,9 +1,9 @@
 /** A line of a log as the program wrote it. */
 export interface CleanLine {
   readonly text: string;
-  /** The container or pod that a prefix names. */
+  /** The container or pod named in the line's prefix. */
   readonly source: string | undefined;
-  /** How many characters were taken off before `text`: add it to a column. */
+  /** The number of characters stripped before `text`. Add this to get the original column. */
   readonly offset: number;
 }
 
@@ -27,7 +27,7 @@ const COLOUR = /\u001b(?:\[[0-9;:?]{0,40}[A-Za-z]|\(B)/g;
 
 const SOURCE = String.raw`(\w[\w.@-]*) +\|(?: |$)|\[pod/([^\s/]+)/[^\s\]]+\](?: |$)`;
 
-/** Docker writes nanoseconds. Other times are the program's own. */
+/** Docker's timestamps have nanosecond precision. Any other timestamp comes from the program. */
 const TIME =
   String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d` +
   String.raw`(?:\S+ std(?:out|err) F|\.\d{9}(?:Z|[+-]\d\d:\d\d))(?: |$)`;
@@ -46,7 +46,7 @@ function inDockerFile(line: string): string | undefined {
   }
 }
 
-/** Where a place in a line without its colour codes is in the line itself. */
+/** Maps an offset in a line without colour codes to the offset in the original line. */
 function withColours(line: string, place: number): number {
   let offset = place;
   if (line.includes('\u001b'))

@@ -4,17 +4,17 @@ import { quote } from '../../text/json.js';
 /** The word "checkpoint" or "checkpointed", but not "checkpointer" or "checkpoint-interval". */
 export const CHECKPOINT = /(?<![\w-])checkpoint(?:ed)?(?!\w|-[a-z])/i;
 
-/** Which events are checkpoints: how many, and their texts, each once. */
+/** A note with the number of checkpoint events and their distinct texts. */
 export function checkpointNote(texts: readonly string[]): string {
   if (texts.length === 0) return 'no checkpoint events found';
   const different = new Set(texts.map((text) => quote(text.trim())));
   return `found ${count(texts.length, 'checkpoint event')}: ${firstOf([...different])}`;
 }
 
-/** The most lines or texts that a note shows; the others are counted. */
+/** Maximum number of lines or texts shown in a note; the rest are only counted. */
 export const MANY = 3;
 
-/** The first of some texts, and how many more there are. */
+/** Lists the first few texts, and how many more there are. */
 export function firstOf(texts: readonly string[], more = 0): string {
   const rest = Math.max(0, texts.length - MANY) + more;
   const first = texts.slice(0, MANY).join(', ');

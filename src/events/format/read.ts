@@ -48,7 +48,7 @@ function readRaw(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
   });
 }
 
-/** Whether a text begins like JSON, but not like a run. */
+/** Whether a text starts like JSON that is not a run. */
 function isForeignJson(head: Uint8Array): boolean {
   const text = readableText(head.subarray(0, 1 << 16));
   return (

@@ -13,7 +13,7 @@ export interface ReadRun extends NamedRun {
 
 export type RunResult = ReadRun | Invalid;
 
-/** A run of which everything was understood. Processes without a name are called p0, p1 … */
+/** A result without any notes. Unnamed processes are called p0, p1 … */
 export function complete(run: Run, names?: readonly string[]): ReadRun {
   return { kind: 'run', run, names: names ?? run.events.map((_, p) => `p${p}`), notes: [] };
 }
@@ -31,7 +31,7 @@ export function refuseRun(
   return fault && invalid(fault.code, placeOf(fault), ...explain(fault, run, first));
 }
 
-/** Where a reader makes the messages itself, as for logs and spans, only an event can be wrong. */
+/** Log and span readers build the messages themselves, so only an event can be at fault. */
 export function blamedEvent<T>(fault: RunFault, events: readonly (readonly T[])[]): T | undefined {
   if (fault.code === 'run.empty' || fault.at === 'message')
     throw new Error(`no event is to blame for ${fault.code}`);

@@ -36,7 +36,7 @@ const message = {
 const text = { type: 'string' } as const;
 const number = { type: 'integer', minimum: 0 } as const;
 
-/** The fields of each kind of events, besides `kind`. */
+/** The fields of each event kind, besides `kind`. */
 const FIELDS = {
   init: { required: ['value'], properties: { value: text } },
   send: { required: ['message'], properties: { message: number } },
@@ -48,8 +48,8 @@ const FIELDS = {
 } as const;
 
 /**
- * One rule per kind, and not a choice between kinds, so that a message is about the kind that was
- * meant.
+ * Uses one conditional rule per kind instead of a union, so that an error message refers to the
+ * intended kind.
  */
 const event = {
   type: 'object',

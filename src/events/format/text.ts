@@ -21,10 +21,10 @@ interface Line {
 type Draft = { -readonly [Key in keyof Message]: Message[Key] };
 
 /**
- * The text format of runs, with one line per process: `p0: [] a! b? [] c! x`. `a!` sends a, `a?`
- * receives it, `[]` is a checkpoint, `x` a crash. If no process receives a message, its sender says
- * where it goes, `a!p2`, and if it is lost, `a!-p2`. A process may have a name: `p0 bank: []`.
- * Without a line for p0, the processes count from 1.
+ * The text format for runs, with one line per process: `p0: [] a! b? [] c! x`. `a!` sends a, `a?`
+ * receives it, `[]` is a checkpoint and `x` is a crash. If a message is never received, the send
+ * names its destination (`a!p2`, or `a!-p2` if it is lost). A process may have a name:
+ * `p0 bank: []`. If there is no line for p0, processes are numbered from 1.
  */
 export class RunGrammar implements TextGrammar<RunResult> {
   readonly format = 'run';
@@ -117,8 +117,8 @@ export class RunGrammar implements TextGrammar<RunResult> {
   }
 
   /**
-   * The number of the message of an event. Notes what the event says about it; a sender or receiver
-   * that is not known yet is −1.
+   * Returns the index of an event's message, and records what the event says about it. A sender or
+   * receiver that is not yet known is −1.
    */
   #message(token: Extract<EventToken, { name: string }>, process: number): number {
     const number = this.#numbers.get(token.name) ?? this.#begin(token.name);
@@ -174,7 +174,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     return this.#placeOf({ process, index: this.#events[process]!.findIndex(isSent) });
   }
 
-  /** Reads the line again: places are needed only where something is wrong. */
+  /** Rescans the line, because positions are needed only for errors. */
   #placeOf({ process, index }: EventPosition): Position {
     const { text, line, start } = this.#lines[process] as Line;
     this.#columns[process] ??= Array.from(tokens(text, start), ({ column }) => column);
@@ -189,8 +189,8 @@ interface Head {
 }
 
 /**
- * The beginning of a line, as in `p0:` or `p0 bank:`. After a name, a blank follows the colon, so
- * that a name may be an address with a port.
+ * Parses the start of a line, such as `p0:` or `p0 bank:`. The colon after a name must be followed
+ * by whitespace, so that a name may be an address with a port.
  */
 function headOf(text: string): Head | undefined {
   const match = /^\s*p(\d{1,15})[ \t]*(:?)/.exec(text);

@@ -47,10 +47,10 @@ export function withinTime<T>(characters: number, work: () => T, reached = () =>
 
 const context = once(() => createContext());
 
-/** The limit starts again after this many matches or milliseconds. Each start needs a thread. */
+/** The time limit restarts after this many matches or milliseconds. Each restart needs a thread. */
 const [MOST_MATCHES, SLICE] = [4096, 100];
 
-/** Searches each item, with the limit for each. `characters` is at least the length of one. */
+/** Searches each item under its own time limit. `characters` is an upper bound on item length. */
 export function searchEach<T>(
   items: readonly T[],
   characters: number,
@@ -66,7 +66,10 @@ export function searchEach<T>(
   while (next < items.length) withinTime(characters, slice, reached);
 }
 
-/** The same matches, with the limit for each search: one that makes progress may take any time. */
+/**
+ * Applies the time limit to each search separately, so that matching can continue for as long as it
+ * makes progress.
+ */
 export function* timed(
   matches: Iterator<RegExpExecArray>,
   { start, end }: { readonly start: number; readonly end: number },

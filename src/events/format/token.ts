@@ -1,6 +1,6 @@
 import type { Event } from '../run.js';
 
-/** One event in the text. It names its message, and does not number it. */
+/** One event in the text. It refers to its message by name rather than by index. */
 export type EventToken =
   | {
       readonly kind: 'send';
@@ -12,7 +12,7 @@ export type EventToken =
   | { readonly kind: 'receive'; readonly name: string }
   | Exclude<Event, { readonly message: number }>;
 
-/** The name of a message. That of a control message has `*` before it. */
+/** A message name. The name of a control message is prefixed with `*`. */
 export const NAME = /^[^\s!?:[\]()#=@*,]+$/u;
 
 const SENT = /!(?<lost>-(?=p\d))?(?:p(?<to>\d{1,15}))?(?:@(?<sent>\d{1,15}))?/u;
@@ -28,8 +28,8 @@ const EVENT = new RegExp(EVENTS.map(({ source }) => source).join('|'), 'uy');
 const BLANK = /[ \t\r]*/y;
 
 /**
- * The tokens of `text` from `offset` on, each with its column. Ends with a column alone where no
- * token can be read.
+ * Yields the tokens in `text` from `offset`, each with its column. On unreadable input, yields a
+ * column without a token and stops.
  */
 export function* tokens(
   text: string,

@@ -20,7 +20,7 @@ export function formatRun(run: Run, processes: readonly string[] = []): string {
   return [firstLine('run'), ...lines, ''].join('\n');
 }
 
-/** The beginning of the line of a process, with its name if it has one. */
+/** The start of a process's line, including its name if it has one. */
 function headOf(process: number, name = ''): string {
   const written = name.replace(/[#\r\n]|:(?=\s|$)/gu, '_').trim();
   return written === `p${process}` || written === '' ? `p${process}:` : `p${process} ${written}:`;
@@ -41,7 +41,7 @@ function starred({ label = '', control }: Message): string {
   return control ? `*${label}` : label;
 }
 
-/** m1, m2 … unless another message is called so. */
+/** Numbers a message m1, m2 …, avoiding names that are already taken. */
 function numbered(
   { control }: Message,
   message: number,
@@ -52,7 +52,7 @@ function numbered(
   return name;
 }
 
-/** What follows the sign of sending. */
+/** The text after the `!` of a send. */
 function address(message: Message, isReceived: boolean): string {
   const round = roundOf(message);
   return isReceived ? round : `${message.lost ? '-' : ''}p${message.to}${round}`;

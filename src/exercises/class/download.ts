@@ -68,8 +68,9 @@ async function manifestsIn(
 }
 
 /**
- * True if most files match, all in one folder that has no sibling, and a sole author has no file
- * name twice. This rules out `ada/hw_3_2026_answer1.chain` and `hw_3_NUMBER_answer1.chain`.
+ * True if most files match, all in one folder that has no sibling, and no file name repeats if
+ * there is only one author. This rules out `ada/hw_3_2026_answer1.chain` and
+ * `hw_3_NUMBER_answer1.chain`.
  */
 function isFlatDownload(
   files: readonly SubmittedFile[],
@@ -88,7 +89,7 @@ function isFlatDownload(
   );
 }
 
-/** The time in `2026-11-01-10-15-00`. */
+/** Parses a time such as `2026-11-01-10-15-00` to seconds. */
 function secondsOf(time: string): number {
   const [year = 0, month = 1, ...rest] = time.split('-').map(Number);
   return Date.UTC(year, month - 1, ...rest) / 1000;

@@ -67,7 +67,7 @@ function wholeMatch<S extends Student>(
     );
   const candidates = [...new Set([...index.named(label), ...index.withIdWords(words), ...both])];
   if (candidates.length === 0) return undefined;
-  // The exact spelling separates two similar names or two similar logins, but not one of each.
+  // Exact spelling decides between two similar names or logins, but not between a name and a login.
   const literal = index.withId(label);
   const fits = new Set([
     ...preferExact(index.named(label), label),
@@ -121,7 +121,7 @@ function partialMatch<S extends Student>(
     // A number that may be a year counts only next to a name that fits no one else.
     return !isYear || named.length === 1 || words.some((word) => pointedTo(word, index).size === 1);
   });
-  // A longer login competes with the one at its end, even if something else contradicts it.
+  // A longer login competes with its own suffix, even if something else contradicts it.
   const longest = byLogin.length > 0 && byNumber.length === 0 ? endings.slice(0, 1) : [];
   const fits = [...byLogin, ...byNumber, ...longest];
   const students = new Set(fits.map((it) => it.student));

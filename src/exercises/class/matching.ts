@@ -5,7 +5,7 @@ import { StudentIndex, wordsOf } from './student-index.js';
 export interface RosterMatch<S> extends AuthorMatch<S> {
   /** True if an identifier that a platform recorded confirms the match. */
   readonly isById?: boolean;
-  /** If no student was found, those who share a word of the name. */
+  /** If no student was found, the students whose names share a word with the author's. */
   readonly similar: readonly S[];
 }
 
@@ -47,7 +47,7 @@ export function finderOf<S extends Student>(
   return (author) => match(author).student;
 }
 
-/** True if one platform knows the two by different IDs. */
+/** True if the two have different IDs on the same platform. */
 export function isRuledOut(a: Student, b: Student): boolean {
   return (['participant', 'account'] as const).some((it) => a[it] && b[it] && a[it] !== b[it]);
 }
@@ -79,7 +79,7 @@ function recordMatch<S extends Student>(
   return { student: isContradicted ? undefined : student, candidates, isById };
 }
 
-/** True if another student has more words of the author's name. */
+/** True if another student's name shares more words with the author's name. */
 function resemblesAnother<S extends Student>(
   { name, logins = [] }: Student,
   student: S,

@@ -10,7 +10,7 @@ export interface MoodleWorksheet {
   readonly table: SavedTable;
   /** One per row below the header. */
   readonly students: readonly Student[];
-  /** The highest grade as it is written, such as `100,00`. */
+  /** The maximum grade as written, such as `100,00`. */
   readonly maximum: string;
   readonly gradeColumn: number;
   /** Undefined if the assignment has no feedback comments. */

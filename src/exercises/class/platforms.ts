@@ -22,7 +22,10 @@ export interface DownloadLayout {
     readonly isRequired?: true;
     /** The authors that a manifest lists, with their labels. */
     readonly authors: (text: string, label: string) => readonly (readonly [string, Student])[];
-    /** What the platform wrote. Any other text is the student's, and may contain answers. */
+    /**
+     * Matches text that the platform generated. Any other text is the student's, and may contain
+     * answers.
+     */
     readonly boilerplate: RegExp;
   };
 }

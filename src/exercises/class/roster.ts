@@ -21,24 +21,24 @@ import {
   spreadsheet,
 } from './table.js';
 
-/** The students of a class, and who has which sheet. */
+/** The students in a class, and the worksheet variant that each one has. */
 export interface Roster {
   readonly kind: 'roster';
   readonly students: readonly EnrolledStudent[];
-  /** The highest variant. */
+  /** The highest variant number. */
   readonly variants: number;
   /** True if the file names the variant of every student, so that its order does not matter. */
   readonly isSettled: boolean;
 }
 
 interface EnrolledStudent extends Student {
-  /** From 1. */
+  /** Counts from 1. */
   readonly variant: number;
 }
 
 /**
- * Students without a variant keep the one that they have in `earlier`. The others get one of
- * `variants` in turn, or else a new one each.
+ * Students without a variant keep the one that they have in `earlier`. The rest are assigned one of
+ * `variants` round-robin, or a new variant each if `variants` is undefined.
  */
 export function rosterOf(
   table: SavedTable,
@@ -57,7 +57,7 @@ export function rosterOf(
     );
   const layout = layoutOf(table.rows.slice(start));
   const rows = table.rows.slice(start + 1).filter((it) => isStudent(it, head));
-  // The first column of Moodle is called "ID", but has no student number.
+  // Moodle's first column is called "ID", but does not hold a student number.
   const fields = head.cells.map((it, i) => (ofMoodle && i === 0 ? undefined : fieldOf(it, layout)));
   const all = rows.map((row, i) => ({
     ...entryOf(row, fields, table.separator),
@@ -71,8 +71,8 @@ export function rosterOf(
   if (fault) return fault;
   const findEarlier = finderOf(earlier?.students ?? []);
   let highest = Math.max(earlier?.variants ?? 0, ...entries.map((it) => Number(it.variant ?? 0)));
-  // A row such as Canvas's "Points Possible" takes a turn too. Worksheets that were handed out
-  // with earlier releases depend on that.
+  // A row such as Canvas's "Points Possible" also uses up a variant. Worksheets that were handed
+  // out with earlier releases depend on this.
   const students = (earlier ? entries : all)
     .map(({ row: _, variant, ...student }, i) => ({
       ...student,
@@ -90,7 +90,7 @@ export function rosterOf(
   };
 }
 
-/** The roster with the variant of each student, to be read again. */
+/** Formats the roster with each student's variant, so that it can be read back later. */
 export function rosterFile({ students }: Roster, { decimalSign }: SheetTexts): string {
   const hasAccounts = students.some((it) => it.account);
   const header = ['name', 'variant', 'number', 'participant', 'login'];
@@ -136,21 +136,21 @@ function isHead({ cells }: SavedRow): boolean {
   return cells.map((it) => fieldOf(it)).some((it) => it === 'name' || it === 'last');
 }
 
-/** False for a repeated header, and for the sum that a spreadsheet puts below a table. */
+/** False for a repeated header, and for a spreadsheet's total row. */
 function isStudent(row: SavedRow, head: SavedRow): boolean {
   return (
     row.cells.join() !== head.cells.join() && !/^(?:total|summe|gesamt):?$/i.test(cellOf(row, 0))
   );
 }
 
-/** A student number that a spreadsheet has formatted, as `100,001` or `100001.0`. */
+/** Undoes a spreadsheet's formatting of a student number, such as `100,001` or `100001.0`. */
 function plainNumber(cell: string): string {
   const text = cell.normalize('NFKC').replace(/^(\d+)[.,]00?$/, '$1');
   return /^\d{1,3}(?:[ .,]\d{3})+$/.test(text) ? text.replace(/\D/g, '') : text;
 }
 
 function entryOf(saved: SavedRow, fields: readonly (RosterField | undefined)[], separator: string) {
-  // A table of one column has no separator: this is "Lovelace, Ada".
+  // A single-column table has no separator, so the comma is part of a name: "Lovelace, Ada".
   const row = fields.length === 1 ? { ...saved, cells: [saved.cells.join(separator)] } : saved;
   const all = (field: RosterField) =>
     fields.flatMap((it, i) => (it === field && visible(cellOf(row, i)).replace(/\s+/g, ' ')) || []);

@@ -30,7 +30,7 @@ export function seated(submissions: readonly Submission[], { students }: Roster)
   const settled = new Set(credited.flat());
   const unmatched = claims.filter((it) => !settled.has(it));
   const suspected = new Set(unmatched.flatMap(candidatesOf));
-  // Unless it is a tie between known students, a submission can be from anyone who seems absent.
+  // Unless it is a tie between known students, a submission could be from anyone who seems absent.
   const anonymous = unmatched.filter((it) => it.candidates.length < 2);
   const listed = students.map((student, i) => {
     const own = credited[i]!.map((it) => it.submission);

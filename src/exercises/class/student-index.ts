@@ -33,7 +33,7 @@ export class StudentIndex<S extends Student> {
     return this.#having([whole === local ? `local ${local}` : `id ${local}`]);
   }
 
-  /** The students whom a platform knows by the same ID as this student. */
+  /** The students who have the same platform ID as this student. */
   withPlatformId(student: Student): readonly S[] {
     return this.#having(platformKeysOf(student));
   }

@@ -12,7 +12,7 @@ export interface SavedTable {
 }
 
 export interface SavedRow {
-  /** The line on which it ends. */
+  /** The line on which the row ends. */
   readonly line: number;
   readonly cells: readonly string[];
 }
@@ -20,7 +20,7 @@ export interface SavedRow {
 /** Maximum class size. */
 export const MOST_STUDENTS = 5000;
 
-/** The same with the empty rows between them. */
+/** Maximum number of rows, including empty ones. */
 const MOST_ROWS = 3 * MOST_STUDENTS;
 
 /** Reads a table as spreadsheets save it: with commas, semicolons or tabs, in any encoding. */
@@ -77,7 +77,7 @@ export function rowFault(row: SavedRow | undefined, message: string, hint?: stri
   return invalid('format.schema', { line: row?.line ?? 1, column: 1 }, message, hint);
 }
 
-/** What a cell says, without the apostrophe that keeps it from being a formula. */
+/** A cell's text, without the leading apostrophe that stops it from being read as a formula. */
 export function cellOf({ cells }: SavedRow, column = -1): string {
   return (cells[column] ?? '')
     .trim()
@@ -86,14 +86,14 @@ export function cellOf({ cells }: SavedRow, column = -1): string {
     .normalize();
 }
 
-/** Cells as they are. The byte-order mark tells Excel that this is UTF-8; Moodle skips it. */
+/** Writes cells verbatim. The byte-order mark tells Excel that this is UTF-8; Moodle skips it. */
 export function tableFile(rows: readonly (readonly string[])[], separator: string): string {
   const quoted = (it: string) =>
     /["\n\t;|]/.test(it) || it.includes(separator) ? `"${it.replaceAll('"', '""')}"` : it;
   return `\ufeff${rows.map((row) => `${row.map(quoted).join(separator)}\r\n`).join('')}`;
 }
 
-/** A table for Excel in a language with this decimal sign. No cell becomes a formula. */
+/** Formats a table for Excel in a locale with this decimal separator. No cell becomes a formula. */
 export function spreadsheet(
   rows: readonly (readonly (string | number)[])[],
   decimalSign: string,

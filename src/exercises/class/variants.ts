@@ -10,10 +10,10 @@ import {
   type WorksheetOptions,
 } from '../worksheet.js';
 
-/** The sheets of a class, variant 1 first. */
+/** The worksheets for a class, variant 1 first. */
 export interface SheetVariants {
   readonly sheets: readonly Worksheet[];
-  /** The kinds of which there are too few exercises, so that some sheets share one. */
+  /** The exercise types with too few distinct exercises, so that some worksheets share one. */
   readonly shared: readonly ExerciseName[];
 }
 
@@ -21,8 +21,9 @@ export interface SheetVariants {
 const TRIES = 40;
 
 /**
- * A sheet and its variants, of which no two share an exercise while there are enough. A variant
- * does not depend on those after it, so a class can grow. Yields the number of sheets so far.
+ * Generates variants of a worksheet. No two share an exercise unless the exercises run out. A
+ * variant does not depend on later ones, so a class can grow. Yields the number of worksheets
+ * generated so far.
  */
 export function* variantsOf(
   chain: Chain,
@@ -67,7 +68,7 @@ function newExercise(
 }
 
 /**
- * Permutes the processes, and swaps 0 and 1 in the inputs of some. Neither changes which
+ * Permutes the processes, and swaps the inputs 0 and 1 for some of them. Neither changes which
  * executions are similar, so a short chain has enough different exercises for a class.
  */
 function randomDisguise(n: number, random: Random): Disguise {

@@ -52,7 +52,7 @@ export function linesHtml(text: string): string {
   return text.split('\n').map(escapeXml).join('<br>');
 }
 
-/** The first thing that is wrong with each answer, a line for each. */
+/** The first error in each answer, one per line. */
 export function remarks(assignment: Assignment, { grades }: StudentGrades): string {
   const lines = grades.flatMap((it) => {
     const [first] = diagnosticsFor(it, assignment.hints);

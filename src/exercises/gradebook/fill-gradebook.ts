@@ -8,8 +8,8 @@ import { feedbackHtml } from './feedback.js';
 import type { PlatformGradebook } from './platform-gradebook.js';
 
 /**
- * The rows of a platform's gradebook with grades and comments, and a report for the instructor.
- * A row stays as it is if the student submitted nothing, has open points or is excused.
+ * Fills a platform's gradebook with grades and comments, and builds a report for the instructor. A
+ * row is left unchanged if the student submitted nothing, has ungraded answers or is excused.
  */
 export function fillGradebook(sheet: PlatformGradebook, { assignment, students }: Gradebook) {
   const { maximum, gradeColumn, feedbackColumn, note } = sheet;
@@ -54,7 +54,7 @@ function hasOverride({ grades, override }: StudentGrades): boolean {
   return override?.total !== undefined || grades.some((it) => it.override !== undefined);
 }
 
-/** A share of the maximum, written like it. */
+/** A fraction of the maximum grade, in the same number format. */
 function scaled(share: number, maximum: string): string {
   const [, sign = '.', decimals = ''] = /([.,])(\d{1,5})/.exec(maximum) ?? [];
   return (share * pointsIn(maximum)!).toFixed(Math.max(2, decimals.length)).replace('.', sign);

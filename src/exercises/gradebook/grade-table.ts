@@ -31,7 +31,7 @@ const HEADS = {
 /** The column that distinguishes manual edits from computed values. */
 const COMPUTED = 'Computed (do not edit)';
 
-/** The gradebook for programs and for Moodle, where a comment is HTML. A student per row. */
+/** The gradebook for scripts and for Moodle, which expects HTML comments. One row per student. */
 export function gradebookCsv(book: Gradebook): string {
   return rowsOf(book, book.ownColumns !== undefined, linesHtml)
     .map(csvRow)
@@ -179,7 +179,10 @@ function cellFault(row: SavedRow, cells: Cells, assignment: Assignment): Invalid
   return undefined;
 }
 
-/** An empty cell changes no points. A total that is the sum of its row follows the parts. */
+/**
+ * An empty cell leaves the points unchanged. A total that equals the sum of its row is recomputed
+ * from the parts.
+ */
 function changesIn(cells: Cells, computed: string | undefined, { parts }: Assignment) {
   const [, sum = '', ...before] = computed?.split(/:? /) ?? [];
   const written = parts.map((it) => pointsIn(cells(it.name) ?? ''));
@@ -192,7 +195,7 @@ function changesIn(cells: Cells, computed: string | undefined, { parts }: Assign
   };
 }
 
-/** The table for Moodle has its comments in HTML. */
+/** In the table for Moodle, comments are HTML. */
 function plainComment(cell: string, identifier = ''): string {
   const isHtml = identifier.startsWith('Participant') && /<br>|&#\d+;/.test(cell);
   return isHtml ? htmlText(cell).trim() : cell;

@@ -21,13 +21,13 @@ import { gradebookData, summaryOf } from './summary.js';
 
 type Rows = readonly (readonly Cell[])[];
 
-/** The report shows this many kinds of mistakes. */
+/** Maximum number of mistake types shown in the report. */
 const MOST_MISTAKES = 5;
 
 /** Maximum number of possible authors shown for an unmatched submission. */
 const MOST_CANDIDATES = 3;
 
-/** The grades of a class. `folder` is where the files are. */
+/** Reports a class's grades. `folder` contains the submissions. */
 export function gradingAnswer(book: Gradebook, folder: string): Answer {
   const { students, assignment } = book;
   const isRight = (it: Grade) =>
@@ -111,7 +111,7 @@ function openRow(student: Student, grade: Grade): readonly Cell[] {
   ];
 }
 
-/** The first fault; of an open answer, the one that keeps it open. */
+/** The first error or, for an answer that needs review, the error that makes review necessary. */
 function reasonOf({ faults, status }: Grade): string {
   const all = faults('few');
   const unread = all.find(({ code }) => code.startsWith('format.') || code === 'answer.unclear');

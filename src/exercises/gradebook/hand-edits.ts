@@ -5,9 +5,10 @@ import type { PlatformGradebook } from './platform-gradebook.js';
 type Rows = readonly (readonly string[])[];
 
 /**
- * Carries the grades and comments that were typed into `edited` over to the newly computed `rows`.
- * A cell was typed if it differs from `baseline`, which the last run computed. Without a baseline,
- * it must differ from both the export and the new result. Returns the names of these students, too.
+ * Copies the grades and comments that were typed into `edited` to the newly computed `rows`. A cell
+ * counts as typed if it differs from `baseline`, which the last run computed. Without a baseline,
+ * it must differ from both the export and the new result. Also returns the affected students'
+ * names.
  */
 export function withHandEdits(
   sheet: PlatformGradebook,

@@ -13,7 +13,7 @@ export interface PlatformGradebook {
   readonly rows: readonly SavedRow[];
   /** The student in each row, if it has one. */
   readonly students: readonly (Student | undefined)[];
-  /** The highest grade as it is written, such as `100,00`. */
+  /** The maximum grade as written, such as `100,00`. */
   readonly maximum: string;
   /** The column by which the platform identifies a student. */
   readonly idColumn: number;

@@ -3,7 +3,7 @@ import { CODES } from '../../input/codes.js';
 import { type Grade, type Gradebook, mostPoints, pointsOf, totalOf } from '../grading/grade.js';
 import { sumOf } from '../points.js';
 
-/** The gradebook for programs. */
+/** The gradebook as machine-readable data. */
 export function gradebookData(book: Gradebook): object {
   const { assignment, students, warnings } = book;
   return {

@@ -31,7 +31,7 @@ const part = {
   additionalProperties: false,
 } as const;
 
-/** The JSON Schema of an assignment that a teacher wrote. */
+/** The JSON Schema for an instructor's assignment file. */
 export const assignmentSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'sameview/assignment 1',

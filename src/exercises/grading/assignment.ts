@@ -10,7 +10,7 @@ export interface Assignment {
   readonly texts: SheetTexts;
   /** For a worksheet: the parts of each variant. They have the names and points of `parts`. */
   readonly variants?: readonly (readonly Part[])[];
-  /** True if the sheet may be of the edition that had no forms for short answers. */
+  /** True if the worksheet may be from edition 1, which had no forms for short answers. */
   readonly mayBeOnPaper?: boolean;
   readonly warnings?: readonly string[];
 }
@@ -21,19 +21,19 @@ interface AnyPart {
   /** The file name without its extension, such as `answer1`. */
   readonly name: string;
   readonly points: number;
-  /** True if each right link or line earns its share of the points. */
+  /** True if each correct link or line earns its share of the points. */
   readonly isPartial?: boolean | undefined;
 }
 
 export interface ChainTask extends AnyPart {
   readonly demands: ChainDemands;
-  /** True if the worksheet may be of edition 1, which did not ask for `demands.links`. */
+  /** True if the worksheet may be from edition 1, which did not require `demands.links`. */
   readonly mayLackMinimum?: boolean;
 }
 
-/** Short answers, on a line each. */
+/** Short answers, one per line. */
 export interface FormTask extends AnyPart {
-  /** The number of the exercise, with which the lines begin. */
+  /** The exercise number, which starts each line. */
   readonly number: number;
   /** Printed on the form to identify the worksheet it belongs to. */
   readonly code: string;

@@ -70,7 +70,7 @@ function unknownSheet(part: Part): Grade {
   return { part, ...marked('open', 'submission.other-sheet', message) };
 }
 
-/** Sheets of the first edition had no forms for short answers, and are graded as they were. */
+/** Edition 1 worksheets had no forms for short answers, and are still graded that way. */
 function wasOnPaper(
   { parts, mayBeOnPaper }: Assignment,
   students: readonly StudentGrades[],

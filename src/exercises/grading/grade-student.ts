@@ -12,14 +12,14 @@ import { type Grade, hasFault, type Marking, marked } from './grade.js';
 import { markChain } from './mark-chain.js';
 import { markForm } from './mark-form.js';
 
-/** What one student was to hand in, and how it is read. */
+/** What one student had to submit, and how to read it. */
 export interface StudentTask {
   readonly parts: readonly Part[];
   readonly names: PartNames;
   readonly reading: () => Reading;
 }
 
-/** A grade for each part, in their order, and then one for each answer that fits no part. */
+/** Returns a grade for each part, in order, and then one for each answer that matches no part. */
 export async function gradeStudent(
   files: readonly NamedFile[],
   task: StudentTask,
@@ -38,7 +38,7 @@ export async function gradeStudent(
       answered.set(part, await gradeOf(found, { loose, fragments }, part, task));
   }
   const open = [...answered.values()].filter((it) => it.status === 'open').map((it) => it.file);
-  // A text for several parts that was not read in full may hold any of them.
+  // A multi-part file that was not fully read may contain the answer to any part.
   const unclear = all.filter(
     ({ file, skipped, hasSeveral }) =>
       (file.part === undefined || hasSeveral) &&
@@ -81,7 +81,10 @@ async function withParts(
   return all;
 }
 
-/** The only part that a chain without a name answers, or else the only one with its start. */
+/**
+ * Matches an unnamed chain to the only part that it solves, or else the only part whose start it
+ * shares.
+ */
 async function fitting(
   attempt: Attempt,
   { parts, reading }: StudentTask,
@@ -156,7 +159,7 @@ function unlessSkipped(
 ): Marking {
   if (marking.status !== 'wrong') return marking;
   const { skipped = [], file } = attempt;
-  // A link that lacks its sign splits a chain in two.
+  // A link that lacks its ~ splits a chain in two.
   const rest = fragments.filter((it) => it.file === file && it !== attempt).map(firstLine);
   const line = marking.isIncomplete
     ? doubtfulLine([...skipped, ...rest], part.name, firstLine(attempt).number)
@@ -178,10 +181,12 @@ function firstLine({ text }: Attempt): SkippedLine {
   return { number, text: text.slice(start).split('\n', 1)[0]!, parts: undefined };
 }
 
-/** A question mark of the form, outside comments: the answer may be in a scan of any name. */
+/** An unfilled question mark outside comments. The answer may then be in a scan with any name. */
 const UNFILLED = /^[^#\n]*\?/m;
 
-/** What may be meant instead of a wrong answer: a right one, or one that could not be read. */
+/**
+ * Answers that the student may have intended instead of a wrong one: correct or unreadable ones.
+ */
 async function rivalsOf(
   wrong: Attempt,
   all: readonly Attempt[],
@@ -258,7 +263,7 @@ function stray({ name, path }: NamedFile, parts: readonly Part[]): Grade {
   return { part: undefined, file: path, ...marked('wrong', 'submission.part', message, hint) };
 }
 
-/** A few names of files; with their folders, where two of `all` are called the same. */
+/** Lists a few file names, including the folder where two files in `all` have the same name. */
 function namesOf(attempts: readonly Attempt[], all = attempts): string {
   const files = [...new Set(attempts.map((it) => it.file))];
   const names = files.slice(0, 4).map(({ name, path }) => {

@@ -10,9 +10,9 @@ export interface Marking {
   /** `open` means that the answer needs manual review. */
   readonly status: 'right' | 'wrong' | 'open';
   readonly faults: (hints: Hints) => readonly Diagnostic[];
-  /** The kinds of its mistakes, where the codes of its faults say too little. */
+  /** The types of mistakes, where the diagnostic codes are not specific enough. */
   readonly mistakes?: readonly string[];
-  /** How many of its links or lines are right. */
+  /** The number of correct links or lines. */
   readonly tally?: {
     readonly unit: 'links' | 'lines';
     readonly right: number;
@@ -22,7 +22,7 @@ export interface Marking {
   readonly share?: number;
   /** True if the chain is valid but lacks an endpoint, a link or a witness. */
   readonly isIncomplete?: boolean;
-  /** The conclusion of a right chain, sentence by sentence. */
+  /** The conclusion of a valid chain, sentence by sentence. */
   readonly proven?: readonly string[];
   /** Identical for equivalent answers. Omitted if nothing was filled in. */
   readonly content?: string | undefined;
@@ -33,7 +33,7 @@ export interface Grade extends Marking {
   readonly part: Part | undefined;
   /** The path of the file; undefined if there is none, or several. */
   readonly file?: string | undefined;
-  /** Which file counts, and what was read as something else. */
+  /** Notes on which file counts, and on any input that was reinterpreted. */
   readonly notes?: readonly string[];
   /** True if there were several files. The first note says which one counts. */
   readonly isChosen?: boolean;
@@ -84,12 +84,12 @@ export interface Gradebook {
 
 export interface StudentGrades {
   readonly student: Student;
-  /** One for each part, in their order, and then those of files that fit no part. */
+  /** One grade per part, in order, followed by those for files that match no part. */
   readonly grades: readonly Grade[];
   readonly variant?: number;
-  /** On the roster, but without a file. */
+  /** True if the student is on the roster but submitted no files. */
   readonly isAbsent: boolean;
-  /** With files, but not on the roster. */
+  /** True if the student submitted files but is not on the roster. */
   readonly isUnlisted?: boolean;
   /** The students on the roster to whom an unlisted submission may belong. */
   readonly candidates?: readonly Student[];
@@ -115,7 +115,7 @@ export function knownSum(points: readonly (number | undefined)[]): number | unde
   return points.every((it) => it !== undefined) ? sumOf(points) : undefined;
 }
 
-/** The answers whose points are still open. */
+/** The answers that still need manual review. */
 export function openGrades({ grades, override }: StudentGrades): readonly Grade[] {
   return override?.total === undefined ? grades.filter((it) => pointsOf(it) === undefined) : [];
 }

@@ -30,7 +30,7 @@ export async function markChain(
   { demands, isPartial, mayLackMinimum }: ChainTask,
   reading: Reading,
 ): Promise<Marking> {
-  // Explaining each line of a long text that is no chain would hold up the class.
+  // Diagnosing every line of a long text that is not a chain would slow down grading.
   const wantsAll = isAnswer || text.length <= LONGEST_TEXT;
   const judged = await judgeChain(await openInput([bytes], reading), demands, wantsAll);
   if (judged.kind === 'accepted') {
@@ -94,10 +94,10 @@ function isUnfilled(line: string): boolean {
   return rest === '?' || (witness === '?' && parseExecution(rest).kind === 'parsed');
 }
 
-/** Undefined stands for a line that is no execution. */
+/** Undefined represents a line that is not an execution. */
 type Step = { readonly execution: Execution; readonly witness: number | undefined } | undefined;
 
-/** The executions of a chain, also those whose witness is not filled in. */
+/** The executions of a chain, including those whose witness is not filled in. */
 async function stepsIn(text: string, model: Model, reading: Reading): Promise<readonly Step[]> {
   const steps: Step[] = [];
   const sink: ChainSink = {
@@ -109,7 +109,7 @@ async function stepsIn(text: string, model: Model, reading: Reading): Promise<re
   return steps;
 }
 
-/** A hash of the executions and witnesses, however they are laid out; of all of a JSON chain. */
+/** Hashes the executions and witnesses, ignoring layout. A JSON chain is hashed in full. */
 function contentOf(text: string): string {
   const lines = text.replace(/#.*|>/g, '').split('\n');
   const plain = lines.map((it) => plainNotation(it).replace(/\s/g, ''));

@@ -82,7 +82,7 @@ interface Line {
   readonly named: readonly string[] | undefined;
 }
 
-/** An answer that is not in its place may be in the comment, or on a line without a label. */
+/** A misplaced answer may be in the comment, or on a line without a label. */
 function lineOf(
   question: Question,
   entries: readonly Entry[],

@@ -24,7 +24,7 @@ function partsOf({ exercises, points, isPartial, texts, first }: Worksheet): rea
   });
 }
 
-/** Marks an assignment whose worksheet may be of either edition. */
+/** Marks an assignment whose worksheet may be from either edition. */
 export function ofUnknownEdition(assignment: Assignment): Assignment {
   const parts = assignment.parts.map((it) =>
     'demands' in it && it.demands.links !== undefined ? { ...it, mayLackMinimum: true } : it,

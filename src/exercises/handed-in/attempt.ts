@@ -13,9 +13,9 @@ export interface Attempt {
   readonly part: string | undefined;
   readonly text: string;
   readonly bytes: Uint8Array;
-  /** Why it cannot be read at all. */
+  /** Set if the file cannot be read at all. */
   readonly fault?: Diagnostic;
-  /** True if it has lines of a chain or of a form. */
+  /** True if the text contains chain or form lines. */
   readonly isAnswer: boolean;
   /** The parts that have a heading in its file, whether or not an answer was found below. */
   readonly headed?: readonly string[];
@@ -25,7 +25,7 @@ export interface Attempt {
   readonly skipped?: readonly SkippedLine[];
   /** True if it has no heading or header and solves no part, so it may be half of a chain. */
   readonly mayBeFragment?: boolean;
-  /** What was done to read it. */
+  /** Notes on how the text was interpreted. */
   readonly notes: readonly string[];
 }
 
@@ -84,14 +84,17 @@ async function wholeFile(file: NamedFile, reading: Reading): Promise<Attempt> {
 
 const EMPTY = diagnosticOf('format.syntax', { line: 1, column: 1 }, 'the input is empty');
 
-/** A zip archive counts time in steps of two seconds, and packing a class takes some. */
+/** Zip timestamps have two-second resolution, and archiving a class also takes some time. */
 const SAME_TIME = 2;
 
 export function isNewer({ file: one }: Attempt, { file: other }: Attempt): boolean {
   return one.time !== undefined && other.time !== undefined && one.time > other.time + SAME_TIME;
 }
 
-/** The attempt that is newer than all that differ from it; undefined if none is known to be. */
+/**
+ * The attempt that is newer than every attempt with different text, or undefined if that is
+ * unclear.
+ */
 export function newest(attempts: readonly Attempt[]): Attempt | undefined {
   const last = attempts.reduce((a, b) => ((b.file.time ?? 0) > (a.file.time ?? 0) ? b : a));
   const isClear = attempts.every((it) => it.text.trim() === last.text.trim() || isNewer(last, it));
@@ -108,7 +111,7 @@ const SEPARATORS = [
 ] as const;
 const UNSEEN = /^(?:style|script|title|del|s|strike)$/;
 
-/** The lines of a text from an editor in a browser, without what is hidden or struck out. */
+/** Converts HTML from a rich-text editor to plain text, dropping hidden and struck-out content. */
 export function htmlText(html: string): string {
   const pieces: string[] = [];
   let unseen: string | undefined;

@@ -3,21 +3,21 @@ import { asMeant } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
 
-/** The lines of a text that are one answer, and the part that its heading or its labels name. */
+/** The lines that make up one answer, and the part that its heading or labels name. */
 interface AnswerSection {
   readonly part: string | undefined;
   /** Padded with leading empty lines, so that line numbers match the file. */
   readonly text: string;
 }
 
-/** A line of an answer form: the number of the exercise, a letter or `code`, and the rest. */
+/** A line of an answer form: the exercise number, a letter or `code`, and the rest. */
 export const FORM_LINE =
   /^[\s>*•-]*\(?(\d{1,2})[ .]{0,2}(code|[a-z])\s*(?:\)\s*:|[:)=]|\.\s)(.*)$/is;
 
 /** Matches a link even if its ~ is mistyped, so that it is not skipped as prose. */
 const LINK = /^~|^[^\w#]{0,3}p\d+\s+\d\d/;
 
-/** The lines of a chain, in their order: format, model, first execution, link. */
+/** The kinds of line in a chain, in order: header, model, first execution, link. */
 const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|[#~]|$)/, LINK];
 const FIRST_EXECUTION = 2;
 
@@ -29,7 +29,7 @@ interface Block {
   readonly part: string | undefined;
   readonly from: number;
   to: number;
-  /** The kind of its last line, as a place in `CHAIN_LINES`. */
+  /** The kind of the block's last line, as an index into `CHAIN_LINES`. */
   stage: number;
 }
 
@@ -41,14 +41,14 @@ export interface SplitText {
 
 const UNSPLIT: SplitText = { sections: [], skipped: [] };
 
-/** The answers in a text that may have several, with headings and greetings around them. */
+/** Splits a text into answers, which may be surrounded by headings and greetings. */
 export function sectionsOf(text: string, names: PartNames): SplitText {
   if (text.length > LONGEST_TEXT) return UNSPLIT;
   const lines = text.split('\n');
   const meant = lines.map((it) => asMeant(it, () => undefined).replace(/^[>\s]+/, ''));
   const owners = meant.map((it) => Number(FORM_LINE.exec(it)?.[1] ?? 0));
   const numbers = new Set(owners.filter(Boolean));
-  // An answer may have slipped into the text around the form, so that stays.
+  // Keep the prose around the form, because an answer may have ended up there.
   const prose = meant.map((it) => isProse(it) && names.inHeading(it) === undefined);
   const form = (number: number) =>
     lines.map((it, i) => (prose[i] || owners[i] === number ? it : '')).join('\n');
@@ -79,7 +79,7 @@ function skippedIn(
   return lines.flatMap((line, i) => {
     const own = names.inHeading(line);
     heading = own ?? heading;
-    // `#1 ~p1 000` is a comment to the reader, but a numbered link to its writer.
+    // `#1 ~p1 000` parses as a comment, but the student meant a numbered link.
     const isNumbered = /^[\s|]*#\d/.test(line) && hasNotation(line);
     const text = (isNumbered ? line : line.replace(/#.*/s, '')).trim();
     if ((isRead(i) && !isNumbered) || !/[\p{L}\d~]/u.test(text) || (own && !hasNotation(text)))
@@ -88,7 +88,7 @@ function skippedIn(
   });
 }
 
-/** True if a line is no comment, and belongs to neither a form nor a chain. */
+/** True if a line is not a comment, and belongs to neither a form nor a chain. */
 export function isProse(line: string): boolean {
   return /^[^#]/.test(line) && ![FORM_LINE, ...CHAIN_LINES].some((it) => it.test(line));
 }
@@ -118,7 +118,7 @@ function continues(last: Block | undefined, stage: number, heading: string | und
   return CHAIN_LINES[stage] === LINK || (heading === undefined && stage > (last?.stage ?? 0));
 }
 
-/** A single execution right below a chain is a link that lacks its sign. */
+/** Treats a single execution right below a chain as a link that lacks its ~. */
 function joined(blocks: readonly Block[]): readonly Block[] {
   const chains: Block[] = [];
   for (const it of blocks) {
@@ -133,9 +133,9 @@ const ANSWER = `(?:${Object.values(LANGUAGES)
   .flatMap((it) => it.exercise)
   .join('|')})`;
 
-/** Finds the names of the parts of an assignment in what students write. */
+/** Recognises an assignment's part names in what students write. */
 export class PartNames {
-  /** The longest name first: `long-chain` is not for `chain`. */
+  /** Longest name first, so that `long-chain` is not mistaken for `chain`. */
   readonly #patterns;
 
   constructor(names: readonly string[]) {
@@ -165,13 +165,13 @@ export class PartNames {
     return this.#patterns.filter((it) => it.loose.test(line)).map((it) => it.name);
   }
 
-  /** The part of which a line is the heading, as `Exercise 2:` is of `answer2`. */
+  /** The part that a heading refers to, such as `answer2` for `Exercise 2:`. */
   inHeading(line: string): string | undefined {
     return this.#patterns.find((it) => it.heading.test(line))?.name;
   }
 }
 
-/** The name of a text with all answers, or of Moodle's online text. */
+/** Matches the name of a file that holds all answers, or of Moodle's online text. */
 export const ALL_ANSWERS = new RegExp(
   `(?<!\\p{L})(?:${ANSWER}(?:s|n|en)|onlinetext)(?!\\p{L}).*`,
   'iu',

@@ -5,12 +5,14 @@ import type { Student } from '../class/student.js';
 import type { PartNames } from './sections.js';
 
 /**
- * A submitted file, by its path in the folder or archive, with `/` between. A folder that cannot be
- * opened counts as one, too; its path ends with `/`.
+ * A submitted file, with its `/`-separated path in the folder or archive. A folder that cannot be
+ * opened also counts as a file, and its path ends with `/`.
  */
 export interface SubmittedFile {
   readonly path: string;
-  /** When it was saved, in seconds. Only an archive knows: copying a folder changes its times. */
+  /**
+   * Modification time in seconds. Set only for archives, since copying a folder changes its times.
+   */
   readonly time?: number | undefined;
   /** The author and the original file name, where a learning platform has recorded them. */
   readonly origin?: { readonly author: Student; readonly name: string };
@@ -80,7 +82,7 @@ function ownerOf({ participant, folders, before }: Placed): string {
 /** Maximum number of wrapper folders around a class. */
 const MOST_AROUND = 8;
 
-/** The files without the folders around the whole class, and without the teacher's tables. */
+/** Strips wrapper folders around the whole class, and drops the instructor's spreadsheets. */
 function unwrapped(files: readonly Placed[], whole: string, depth = 0): readonly Placed[] {
   const all = files.filter((it) => !isLoose(it) || !/\.(?:csv|xlsx)$/i.test(it.file.name));
   const [beside, below] = [all.filter(isLoose), all.filter((it) => !isLoose(it))];

@@ -8,7 +8,7 @@ import type {
 import { jsonDocument } from '../../text/json.js';
 import { columns } from '../table.js';
 
-/** One line about a policy. Means are over all crashes; `lost` is a share of all work. */
+/** Summarises a policy. Means are over all crashes, and `lost` is a fraction of all work. */
 function summaryOf({ outcomes, ...rest }: PolicyResult) {
   const spread = (value: (outcome: CrashCost) => number) => {
     const values = outcomes.map(value);
@@ -30,7 +30,7 @@ function lostShare({ lost, of }: CrashCost): number {
   return of === 0 ? 0 : lost / of;
 }
 
-/** The comparison for programs: for each policy a summary, and the cost of each crash. */
+/** The comparison as JSON, with a summary for each policy and the cost of each crash. */
 export function comparisonJson(
   measured: readonly PolicyResult[],
   { processes, messages, interval, crashes, seed }: ComparisonOptions,

@@ -12,7 +12,10 @@ import type { Answer, Finding } from '../answer.js';
 import { PLAIN, type Style } from '../style.js';
 import { shortList, stateWords } from './words.js';
 
-/** Whether a cut is consistent, where it lies, and which messages cross it. Orphans are faults. */
+/**
+ * Reports whether a cut is consistent, where it lies, and which messages cross it. Orphans are
+ * reported as errors.
+ */
 export function cutAnswer(source: string, named: NamedRun, through: readonly Checkpoint[]): Answer {
   const { run, names } = named;
   const pattern = patternOf(run);
@@ -50,7 +53,7 @@ function orphanFault({ run, names, placeOf }: NamedRun, pattern: CheckpointPatte
   return diagnosticOf('recovery.orphan', at, `${nameOf(run, m)} is an orphan: ${why}`);
 }
 
-/** The zigzag paths that were found, and what follows for the checkpoints at their ends. */
+/** Reports the zigzag paths found, and what they imply for the checkpoints at their ends. */
 export function zigzagAnswer(source: string, named: NamedRun, found: ZigzagPaths): Answer {
   const paths = found.paths.map((path) => path.map((m) => nameOf(named.run, m)));
   const lines = () => paths.map((path) => `  ${path.join(' ')}\n`).join('');
@@ -63,7 +66,7 @@ export function zigzagAnswer(source: string, named: NamedRun, found: ZigzagPaths
   };
 }
 
-/** How many paths there are, and what follows. */
+/** Describes how many paths there are, and what that implies. */
 function zigzagWords(named: NamedRun, found: ZigzagPaths, style: Style): string {
   const { from, to, paths, complete } = found;
   const isCycle = from.process === to.process && from.checkpoint === to.checkpoint;
@@ -82,7 +85,7 @@ function zigzagWords(named: NamedRun, found: ZigzagPaths, style: Style): string 
   return `${style.bad(number)} ${between}, so ${meaning}`;
 }
 
-/** A zigzag path is a fault: no consistent cut has the checkpoints at its ends. */
+/** A zigzag path is reported as an error, because no consistent cut contains both its endpoints. */
 function zigzagFinding(source: string, named: NamedRun, found: ZigzagPaths): Finding {
   const words = zigzagWords(named, found, PLAIN);
   if (found.paths.length === 0) return { source, verdict: 'no zigzag path', conclusion: words };

@@ -4,8 +4,8 @@ import { delivered, intervals, type RestorableState } from '../../rollback-recov
 import type { Findings } from './findings.js';
 
 /**
- * The rollback-dependency graph for Graphviz. A node is an interval, named after the state before
- * it, and filled if it is undone. An edge has the names of its messages.
+ * The rollback-dependency graph for Graphviz. A node is an interval, named after the preceding
+ * state, and is filled if it is undone. An edge is labelled with its messages.
  */
 export function recoveryDot({ subject, recovery: { pattern, line } }: Findings): string {
   const { run, names } = subject;

@@ -21,7 +21,7 @@ export interface Findings {
 /** Maximum number of rollbacks or processes to list; the rest are only counted. */
 const MANY = 40;
 
-/** The recovery in words: the rollbacks, the recovery line, the verdict, and what follows. */
+/** Describes the recovery: the rollbacks, the recovery line, the verdict and the consequences. */
 export function recoveryText(findings: Findings, style: Style): string {
   const { subject, recovery } = findings;
   const { extent } = recovery;
@@ -91,8 +91,8 @@ function remarks({ subject, recovery, useless, garbage }: Findings): string {
 }
 
 /**
- * The recovery for programs. Checkpoints of a process count from 1; 0 is the initial state.
- * Messages are given by name.
+ * The recovery as machine-readable data. Each process's checkpoints count from 1, and 0 is the
+ * initial state. Messages are given by name.
  */
 export function recoveryData({ subject, recovery, useless, garbage }: Findings): object {
   const { pattern, steps, line, losses, inTransit, extent } = recovery;
@@ -133,7 +133,7 @@ export function recoveryData({ subject, recovery, useless, garbage }: Findings):
   };
 }
 
-/** How far a crash spreads; a domino effect is a fault of the run, whose file is `source`. */
+/** Reports how far a crash spreads. A domino effect is an error in the run's file, `source`. */
 export function recoveryFinding(source: string, named: NamedRun, recovery: Recovery): Finding {
   const { extent } = recovery;
   const words = verdictWords(named, recovery);
@@ -142,7 +142,7 @@ export function recoveryFinding(source: string, named: NamedRun, recovery: Recov
   return { source, diagnostic: diagnosticOf('recovery.domino', at, words) };
 }
 
-/** The receipt that drives a process back to its initial state. */
+/** The receive event that forces a process back to its initial state. */
 function lastDomino({ steps, pattern }: Recovery): EventPosition {
   for (const { process, to, reason } of steps)
     if (reason.kind === 'orphan' && pattern.states[process]![to]!.kind === 'initial')

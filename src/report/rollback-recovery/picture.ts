@@ -10,15 +10,15 @@ import { EXTENT_WORDS, rollbackWords } from './words.js';
 /** Limits beyond which a text diagram is too large to be useful. */
 const [MOST_PROCESSES, MOST_EVENTS] = [60, 180];
 
-/** Whether a run is small enough for a picture below the text. */
+/** Whether a run is small enough for a diagram below the text. */
 export function fitsText({ events }: Run): boolean {
   const all = events.reduce((sum, log) => sum + log.length, 0);
   return events.length <= MOST_PROCESSES && all <= MOST_EVENTS;
 }
 
 /**
- * The run, with the part that the recovery keeps. With `steps`, one picture of the whole run and
- * one for each domino.
+ * Draws the run and the part that survives recovery. With `steps`, draws one diagram of the whole
+ * run and one for each rollback.
  */
 export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
   const { pattern, line, extent } = recovery;
@@ -36,7 +36,7 @@ export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: bo
   return { ...picture, cells };
 }
 
-/** The run with names for all messages, so that they are drawn. */
+/** Labels every message, so that its name appears in the diagram. */
 export function labelled(run: Run): Run {
   const messages = run.messages.map((message, m) => ({
     ...message,
@@ -50,7 +50,7 @@ interface DescribedStage extends RollbackStage {
   readonly description: string;
 }
 
-/** The whole run, and then one domino after the other. */
+/** The whole run, followed by one stage per rollback. */
 export function recoveryStages(
   subject: NamedRun,
   { pattern, steps }: Recovery,
@@ -67,7 +67,10 @@ export function recoveryStages(
   return stages;
 }
 
-/** Pictures number the processes from 0, and say their names below. Those from 1 have names. */
+/**
+ * Diagrams number processes from 0 and list their names below. Processes that are numbered from 1
+ * already appear by name.
+ */
 export function nameRemarks({ names, first }: NamedRun): readonly string[] {
   return first || names.every((name, p) => name === `p${p}`)
     ? []

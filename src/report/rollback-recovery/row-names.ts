@@ -1,6 +1,6 @@
 import type { Diagram } from '../../draw/model/diagram.js';
 
-/** A diagram whose processes have these names, if there are any, instead of their numbers. */
+/** Labels a diagram's processes with these names, if given, instead of their numbers. */
 export function withNames(diagram: Diagram, names: readonly string[] | undefined): Diagram {
   if (names === undefined) return diagram;
   return { ...diagram, rows: diagram.rows.map((row) => ({ ...row, name: names[row.process]! })) };

@@ -1,10 +1,10 @@
 import type { Host, Policy } from './policy.js';
 
 /**
- * Distributed snapshots (Chandy and Lamport 1985). p0 begins one when its timer fires and the
- * previous snapshot is complete. After its checkpoint, a process sends a marker to all others
- * before anything else; a process that receives its first marker takes a checkpoint. Channels must
- * keep the order of messages.
+ * Distributed snapshots (Chandy and Lamport 1985). p0 starts a snapshot when its timer fires and
+ * the previous one is complete. After its checkpoint, a process sends a marker to all others before
+ * anything else. A process that receives its first marker takes a checkpoint. Channels must be
+ * FIFO.
  */
 export function coordinated(host: Host): Policy {
   const recorded = new Set<number>();

@@ -1,10 +1,10 @@
 import type { Host, Policy } from './policy.js';
 
 /**
- * Fixed dependency after send (Wang 1997). A message says on which checkpoints of each process its
- * sender depends. A process that has sent something since its last checkpoint takes another one
- * before it receives a message with a new dependency. So processes can see every zigzag path, and
- * no checkpoint is useless.
+ * Fixed dependency after send (Wang 1997). Each message carries its sender's checkpoint dependency
+ * vector. A process that has sent a message since its last checkpoint takes another checkpoint
+ * before it receives a new dependency. This makes every zigzag path trackable, so no checkpoint is
+ * useless.
  */
 export function fixedDependency(host: Host): Policy {
   const depends = Array.from({ length: host.processes }, () => new Uint32Array(host.processes));

@@ -28,7 +28,7 @@ export function chooseLayout(whole: string, span: Span): Layout | Invalid {
   );
 }
 
-/** Loose layouts count only if they explain more than the others. */
+/** Loose layouts are used only if they match more lines than the strict ones. */
 function bestLayouts(sample: string, groups = [LAYOUTS, LOOSE_LAYOUTS]) {
   const results = groups.map((layouts) => {
     const scores = layouts.map((layout) => explainedLines(sample, layout));
@@ -38,7 +38,7 @@ function bestLayouts(sample: string, groups = [LAYOUTS, LOOSE_LAYOUTS]) {
   return results.reduce((first, next) => (next.best > first.best ? next : first));
 }
 
-/** Whether more of a log is explained without what looks like the prefixes of containers. */
+/** Whether more of a log parses after stripping what look like container prefixes. */
 export function hasPrefixes(whole: string, parser: RegExp | undefined): boolean {
   const sample = sampleOf(whole, { start: 0, end: whole.length });
   if (sample.split('\n').every((line) => cleanLine(line).text === line)) return false;
@@ -63,8 +63,8 @@ function sampleOf(whole: string, { start, end }: Span): string {
 }
 
 /**
- * How many lines with text belong to events. An event without a text explains nothing. One with a
- * wrong clock counts half, so that a single slip does not hide the layout.
+ * Counts the non-blank lines that belong to events, ignoring events without text. An event with an
+ * invalid clock counts half, so that a single typo does not hide the layout.
  */
 function explainedLines(text: string, layout: Layout): number {
   let lines = 0;
@@ -77,9 +77,9 @@ function explainedLines(text: string, layout: Layout): number {
 }
 
 /**
- * The head of a log in the form that ShiViz uploads, and that GoVector writes when it combines the
- * logs of several hosts: the expression for events, and on the next line the one for what separates
- * two executions, which is mostly empty.
+ * The header of a log in ShiViz's upload format, which GoVector writes when it merges the logs of
+ * several hosts. The first line is the event pattern. The second is the pattern that separates
+ * executions, and is usually empty.
  */
 interface UploadForm {
   readonly layout: Layout;
@@ -88,7 +88,7 @@ interface UploadForm {
   readonly start: number;
 }
 
-/** The head of a log in this form; undefined if it is not in this form. */
+/** Parses a ShiViz upload header. Returns undefined if the log has none. */
 export function uploadForm(whole: string): UploadForm | Invalid | undefined {
   const [first = '', second = ''] = whole.split('\n', 2);
   if (!/\(\?<(?:host|clock|event)>/.test(first)) return undefined;
@@ -106,7 +106,7 @@ export function uploadForm(whole: string): UploadForm | Invalid | undefined {
   return { layout, separator, start: start + second.length + 1 };
 }
 
-/** ShiViz lets both expressions match whole lines. Blanks at their end are ignored. */
+/** ShiViz matches both patterns against whole lines. Trailing whitespace is ignored. */
 function wholeLines(source: string): RegExp | undefined {
   try {
     return new RegExp(`^(?:${source})[ \\t]*$`);
@@ -115,7 +115,7 @@ function wholeLines(source: string): RegExp | undefined {
   }
 }
 
-/** Some files have no second line for the separator: the log begins there. */
+/** Some files omit the separator line, so the log begins on the second line. */
 function beginsWithEvent(parser: RegExp, log: string): boolean {
   return !log.startsWith('\n') && withinTime(log.length, () => new RegExp(parser, 'my').test(log));
 }
@@ -150,7 +150,7 @@ const RECEIPT = /\b(?:rece?iv|re?cv|got\b|deliver)/i;
 /** GoVector begins each log with this. */
 const FIRST = 'Initialization Complete';
 
-/** Where the first event begins, and how many texts say what their clocks say. */
+/** Finds where the first event begins, and counts the events whose text agrees with their clock. */
 function evidence(log: string, layout: Layout) {
   const sums = new Map<string, number>();
   let [start, agreement] = [log.length, 0];

@@ -1,6 +1,6 @@
 /**
- * A vector clock (Fidge, Mattern): how many events of each host an event knows, itself included.
- * Hosts of which it knows no event are left out.
+ * A vector clock (Fidge, Mattern): for each host, the number of its events that an event knows of,
+ * including the event itself. Hosts with a count of zero are omitted.
  */
 export type Clock = ReadonlyMap<string, number>;
 
@@ -10,10 +10,7 @@ export interface Source {
   readonly count: number;
 }
 
-/**
- * The events of other hosts that `clock` knows and the clock before it did not, the latest of each
- * host.
- */
+/** For each other host, the latest event that `clock` knows of and the previous clock did not. */
 export function news(host: string, clock: Clock, before: Clock | undefined): readonly Source[] {
   const found: Source[] = [];
   for (const [other, count] of clock)
@@ -22,8 +19,8 @@ export function news(host: string, clock: Clock, before: Clock | undefined): rea
 }
 
 /**
- * Leaves out the sources that another source knows: the host learnt of them from that one.
- * `clockOf` is the clock of an event.
+ * Drops each source that another source knows of, because the host learnt of it indirectly.
+ * `clockOf` returns an event's clock.
  */
 export function direct(
   sources: readonly Source[],
@@ -35,17 +32,17 @@ export function direct(
   );
 }
 
-/** A clock without names: each host has a place in it. */
+/** A positional clock, in which each host has an index instead of a name. */
 export type ClockOfPlaces = readonly number[];
 
 /**
  * Parses a vector clock in one of the notations in use:
  *
- * - JSON, `{"a":1,"b":2}`, also with escapes as in a string of TLA+, `{\"a\":1}`
- * - pairs of Erlang, Lisp or TLA+, `[{a,1},{b,2}]`, `((a . 1) (b . 2))`, `(a :> 1 @@ b :> 2)`
+ * - JSON, `{"a":1,"b":2}`, also with escapes as in a TLA+ string, `{\"a\":1}`
+ * - Erlang, Lisp or TLA+ pairs, `[{a,1},{b,2}]`, `((a . 1) (b . 2))`, `(a :> 1 @@ b :> 2)`
  * - a list, `a:1, b:2`, `a=1 b=2`, `a.1 b.2`
- * - numbers alone, `[1, 2]`, `<<1, 2>>`, `<1,2>`, `1,2`
- * - any of these with the name of its type, `map[a:1]`, `%{a: 1}`, `Counter({'a': 1})`
+ * - bare numbers, `[1, 2]`, `<<1, 2>>`, `<1,2>`, `1,2`
+ * - any of these with a type name, `map[a:1]`, `%{a: 1}`, `Counter({'a': 1})`
  *
  * Typographic quotation marks count as plain ones. Returns undefined for everything else.
  */
@@ -92,11 +89,11 @@ function clockOfPlaces(text: string): ClockOfPlaces | undefined {
   return counts.every(isCount) ? counts : undefined;
 }
 
-/** A name and blanks are not endless, so that no text takes more than linear time. */
+/** Names and whitespace have a bounded length, so that matching takes linear time on any input. */
 const NAME = String.raw`(?:'(?<a>[^']*)'|"(?<b>[^"]*)"|(?<c>[^\s,;(){}[\]'"]{1,200}?))`;
 const BLANKS = String.raw`\s{0,9}`;
 
-/** Pairs in brackets of their own, and pairs without them. */
+/** Bracketed pairs, and bare pairs. */
 const PAIRS = [
   String.raw`[({]${BLANKS}${NAME}${BLANKS}(?:=>|:>|[,.:\s])${BLANKS}(?<count>\d+)${BLANKS}[)}]`,
   String.raw`${NAME}${BLANKS}(?:=>|:>|[.:=])${BLANKS}(?<count>\d+)(?=[\s,;)}\]]|$)`,
@@ -114,13 +111,13 @@ function clockOfPairs(text: string): Clock | undefined {
   return clock;
 }
 
-/** Whether a text is a clock that this host can have written. */
+/** Whether a text is a clock that this host could have written. */
 export function isClockOf(text: string, host: string): boolean {
   const clock = parseClock(text);
   return clock instanceof Map ? clock.has(hostIn(clock, host)) : clock !== undefined;
 }
 
-/** The host that `[bank]` or `bank:` stands for, unless the clock calls it just so. */
+/** Strips `[bank]` or `bank:` to the host name, unless the clock uses that exact spelling. */
 export function hostIn(clock: Clock | ClockOfPlaces, written: string): string {
   const bare = written.replace(/^\[(.+)\]:?$/, '$1');
   if (!(clock instanceof Map)) return bare;

@@ -20,11 +20,11 @@ export interface Entry<C = Clock> {
   readonly clock: C;
   readonly text: string;
   readonly start: number;
-  /** The next lines of its host, if they have the same clock. They neither send nor receive. */
+  /** The host's subsequent lines with the same clock. They neither send nor receive. */
   followers?: Pick<Entry, 'text' | 'start'>[];
 }
 
-/** The events of a host, each line with a clock as one of its own. */
+/** A host's events, with each line that repeats a clock as a separate event. */
 export function withFollowers(entries: readonly Entry[]): readonly Entry[] {
   return entries.flatMap((entry) => {
     const { host, clock, followers } = entry;
@@ -32,22 +32,22 @@ export function withFollowers(entries: readonly Entry[]): readonly Entry[] {
   });
 }
 
-/** The events of a log by host, in their order. */
+/** Each host's events, in order. */
 export type Hosts = ReadonlyMap<string, readonly Entry[]>;
 
-/** Which of its host's events an entry is, from 1. */
+/** An entry's number among its host's events, counting from 1. */
 export function countOf({ host, clock }: Entry): number {
   return clock.get(host) ?? 0;
 }
 
-/** An event of a host by its count. */
+/** Looks up a host's event by its count. */
 export function entryOf(hosts: Hosts, { host, count }: Source): Entry | undefined {
   const entries = hosts.get(host) ?? [];
   const entry = entries[indexFrom(entries, count)];
   return entry !== undefined && countOf(entry) === count ? entry : undefined;
 }
 
-/** The index of the first event of a host that has at least this count. */
+/** The index of a host's first event with at least this count. */
 export function indexFrom(entries: readonly Entry[], count: number): number {
   const usual = entries[count - 1];
   if (usual !== undefined && countOf(usual) === count) return count - 1;
@@ -104,8 +104,8 @@ function parseEntry(
 }
 
 /**
- * Puts the events of each host in order, and checks that its clock counts them and never goes back.
- * If events may be missing, it may leave numbers out.
+ * Sorts each host's events, and checks that its clock counts them and never decreases. If events
+ * may be missing, the clock may skip numbers.
  */
 function inOrder(hosts: Named, whole: string, isIncomplete: boolean): Invalid | undefined {
   for (const entries of hosts.values()) {
@@ -151,7 +151,7 @@ type Placed = ReadonlyMap<string, Entry<ClockOfPlaces>[]>;
 type Named = ReadonlyMap<string, Entry[]>;
 
 /**
- * Gives names to the places in clocks that are only numbers. The place of a host is the one that
+ * Assigns host names to the positions in positional clocks. A host's position is the one that
  * counts its events.
  */
 function namePlaces(written: Written, whole: string): Named | Invalid {
@@ -177,7 +177,7 @@ function namePlaces(written: Written, whole: string): Named | Invalid {
   return withNames(written as Placed, places);
 }
 
-/** The places that may belong to each host. One that belongs to another host is left out. */
+/** The candidate positions for each host, excluding those that belong to another host. */
 function placesOf(hosts: Placed): ReadonlyMap<string, readonly number[]> {
   let places = new Map([...hosts].map(([host, entries]) => [host, countingPlaces(entries)]));
   for (let i = 0; i < hosts.size; i++) {
@@ -190,7 +190,7 @@ function placesOf(hosts: Placed): ReadonlyMap<string, readonly number[]> {
   return places;
 }
 
-/** The places whose numbers count these events: 1, 2, 3 … */
+/** The clock positions whose values count these events: 1, 2, 3 … */
 function countingPlaces(entries: readonly Entry<ClockOfPlaces>[]): readonly number[] {
   return [...entries[0]!.clock.keys()].filter((place) => {
     const counts = new Set(entries.map(({ clock }) => clock[place]));

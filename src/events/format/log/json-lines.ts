@@ -2,22 +2,22 @@ import { isClockOf } from './clock.js';
 import type { Layout, Span, WrittenEvent } from './layout.js';
 
 interface Field {
-  /** As the log writes it. */
+  /** The key as written in the log. */
   readonly key: string;
   readonly value: unknown;
 }
 
-/** The fields of an object by their names in small letters, without `_` and `-`. */
+/** An object's fields, keyed by lower-case name without `_` and `-`. */
 type Fields = ReadonlyMap<string, Field>;
 
-/** What loggers call the parts of an event, the more telling names first. */
+/** The field names that loggers use for the parts of an event, most specific first. */
 const NAMES = {
   clock: ['clock', 'vectorclock', 'vclock', 'vc', 'vector', 'vectortime', 'timestamp', 'time'],
   host: ['host', 'hostname', 'node', 'process', 'server', 'replica', 'actor', 'pid', 'id', 'name'],
   text: ['event', 'text', 'message', 'msg', 'action', 'type', 'name'],
 } as const;
 
-/** A JSON object with a field for each part of an event: on one line, on several, or in a list. */
+/** One JSON object per event, on one line, on several lines, or in an array. */
 export const jsonLines: Layout = { title: 'a JSON object per event', events };
 
 function* events(whole: string, { start, end }: Span): Generator<WrittenEvent> {
@@ -32,7 +32,10 @@ function* events(whole: string, { start, end }: Span): Generator<WrittenEvent> {
   }
 }
 
-/** Only an object whose brace ends its line goes on below. A cut-off one ends at the next. */
+/**
+ * An object spans several lines only if its opening brace ends a line. A truncated object ends
+ * where the next one begins.
+ */
 function endOfObject(text: string, from: number): number {
   const isOneLine = !/^\{[ \t]*\n/.test(text.slice(from, from + 20));
   const token = /"(?:[^"\\\n]{1,999}|\\.){0,9999}"?|[{}\n]/g;
@@ -46,7 +49,9 @@ function endOfObject(text: string, from: number): number {
   return text.length;
 }
 
-/** The first clock that counts events of a host in the same line. Others tell the time of day. */
+/**
+ * Uses the first clock field that counts a host named on this line. Others are wall-clock times.
+ */
 function eventOf(line: string): Omit<WrittenEvent, keyof Span> | undefined {
   const fields = fieldsOf(line);
   const hosts = valuesOf(fields, NAMES.host);

@@ -1,7 +1,7 @@
 import { jsonLines } from './json-lines.js';
 import { type Layout, layoutOf, matchesIn, type Span, type WrittenEvent } from './layout.js';
 
-/** What a clock looks like, by the brackets around it. */
+/** Clock patterns, one per kind of bracket. */
 const CLOCKS = [
   String.raw`"?#?\{[^{}\n]*\}"?`,
   String.raw`\[[^[\]\n]*\]`,
@@ -9,7 +9,7 @@ const CLOCKS = [
   String.raw`\((?:[^()\n]|\([^()\n]*\))*\)`,
 ];
 
-/** The same with the name of a type before them, and numbers with little or nothing around them. */
+/** Clocks prefixed with a type name, and lists of numbers with few or no delimiters. */
 const LOOSE_CLOCKS = [
   ...CLOCKS.map((clock) => String.raw`[%\w.=]{0,40}${clock}`),
   String.raw`(?:\w{1,40}=)?<[\d, ]+>`,
@@ -28,8 +28,8 @@ export const TEXT_ABOVE = 'text on one line, host and clock on the next';
 export const TEXT_BELOW = 'host and clock on one line, text on the next';
 
 /**
- * The layouts that logs with vector clocks have in practice: those of ShiViz, GoVector, Akka, TLC,
- * and of exercises in Erlang.
+ * The layouts of real-world vector-clock logs, from ShiViz, GoVector, Akka, TLC and Erlang
+ * coursework.
  */
 export const LAYOUTS: readonly Layout[] = [
   ...CLOCKS.flatMap((it) => layoutsWith(it)),
@@ -40,7 +40,7 @@ export const LAYOUTS: readonly Layout[] = [
 /** Informal variants of these layouts, which are more prone to false matches. */
 export const LOOSE_LAYOUTS = LOOSE_CLOCKS.flatMap((it) => layoutsWith(it, `(?:${TIME})?`));
 
-/** No expression takes more than linear time for a line. */
+/** Every pattern matches a line in linear time. */
 function layoutsWith(clock: string, time = ''): readonly Layout[] {
   const [host, text] = [String.raw`${time}(?<host>(?!->)\S+)`, String.raw`(?<event>\S.*)`];
   const named = `${time}(?<clock>${clock})`;
@@ -64,8 +64,8 @@ function layoutsWith(clock: string, time = ''): readonly Layout[] {
 }
 
 /**
- * The head of a state, as TLC and its toolbox write it, and the lines up to the next state. State 1
- * is the initial one: no event leads there.
+ * A state header, as written by TLC and its Toolbox, and the lines up to the next state. State 1 is
+ * skipped because no event leads to the initial state.
  */
 const STATE =
   /^(?:State )?(?!1:)\d+: <(?<event>\w+).*>(?<lines>(?:\n(?!(?:State )?\d+: <|[ \t]*$).*)*)/gm;
@@ -75,8 +75,8 @@ const CLOCK = /\/\\ (?:vector)?clock = (.*?)[ \t]*$/im;
 const EVENT = /\/\\ event = "(.*)"/i;
 
 /**
- * A counterexample of TLC, the model checker of TLA+: a state per event, with the action that leads
- * to it and variables for host and clock. The module ShiViz of the community modules writes it.
+ * Reads a counterexample from TLC, the TLA+ model checker, as written with the ShiViz community
+ * module. Each event is a state, with the action that leads to it and variables for host and clock.
  */
 function* statesOfTlc(whole: string, span: Span): Generator<WrittenEvent> {
   for (const { 0: state, index, groups } of matchesIn(STATE, whole, span)) {

@@ -4,13 +4,13 @@ import { positionOf } from '../../../input/encoding.js';
 import { cleanLine } from '../clean-line.js';
 import { timed } from '../time-limit.js';
 
-/** The part of a text from `start` to before `end`. */
+/** A range of text from `start` (inclusive) to `end` (exclusive). */
 export interface Span {
   readonly start: number;
   readonly end: number;
 }
 
-/** An event as a log has it: its span, its parts as they are written, and where its clock is. */
+/** An unparsed log event: its span, its raw parts, and the position of its clock. */
 export interface WrittenEvent extends Span {
   readonly host: string;
   readonly clock: string;
@@ -20,18 +20,18 @@ export interface WrittenEvent extends Span {
 
 /** How the events of a log are written. */
 export interface Layout {
-  /** As in "host, clock and text on one line". */
+  /** For example, "host, clock and text on one line". */
   readonly title: string;
-  /** What was assumed in choosing it. */
+  /** Any assumption that was made in choosing this layout. */
   readonly doubt?: string;
-  /** The events in a part of a text, in their order. */
+  /** The events in a range of text, in order. */
   readonly events: (whole: string, span: Span) => Iterable<WrittenEvent>;
 }
 
 /**
- * The layout whose events match a regular expression. Its groups have the names and meanings of
- * ShiViz (Beschastnikh et al., CACM 2016): `host`, `clock` and `event`. Only expressions that are
- * known to take linear time run without a time limit.
+ * Builds a layout from a regular expression with the ShiViz groups `host`, `clock` and `event`
+ * (Beschastnikh et al., CACM 2016). Only expressions that are known to take linear time run without
+ * a time limit.
  */
 export function layoutOf(parser: RegExp, title: string, isLinear = false): Layout {
   const events: Layout['events'] = (whole, span) => {
@@ -50,22 +50,22 @@ function* eventsOf(matches: Iterable<RegExpExecArray>): Generator<WrittenEvent> 
   }
 }
 
-/** All matches in a part of a text of several lines. */
+/** All matches in a range of multiline text. */
 export function matchesIn({ source, flags }: RegExp, whole: string, { start, end }: Span) {
   const pattern = new RegExp(source, [...new Set(`${flags}gm`)].join(''));
   pattern.lastIndex = start;
   return whole.slice(0, end).matchAll(pattern);
 }
 
-/** The text of a log, and where its places are in the file. */
+/** A log's text, and a mapping from its positions to those in the file. */
 export interface LogText {
   readonly text: string;
   readonly inFile: (at: Position) => Position;
 }
 
 /**
- * A log without what containers have added. The lines of one event may have those of another
- * container between them, so with `isSorted` the lines of each container come together.
+ * Strips container prefixes from a log. An event's lines may be interleaved with another
+ * container's output, so `isSorted` groups the lines by container.
  */
 export function withoutPrefixes(whole: string, isSorted: boolean): LogText {
   const sources = new Map<string | undefined, { text: string; line: number; offset: number }[]>();
@@ -73,7 +73,7 @@ export function withoutPrefixes(whole: string, isSorted: boolean): LogText {
     const { text, source, offset } = cleanLine(written);
     addToGroup(sources, isSorted ? source : undefined, { text, line: i + 1, offset });
   }
-  // An empty line keeps an event from reaching into the next container.
+  // An empty line stops an event from extending into the next container's output.
   const lines = [...sources.values()].flatMap((own) => [...own, { ...own.at(-1)!, text: '' }]);
   return {
     text: lines.map(({ text }) => text).join('\n'),
@@ -84,7 +84,7 @@ export function withoutPrefixes(whole: string, isSorted: boolean): LogText {
   };
 }
 
-/** The place of an offset in the text of a log. */
+/** Converts an offset in a log to a line and column. */
 export function placeIn(whole: string, offset: number): Position {
   return positionOf(whole, offset, { line: 1, column: 1 });
 }

@@ -5,19 +5,19 @@ import { direct, news, type Source } from './clock.js';
 import { countOf, type Entry, entryOf, type Hosts, indexFrom } from './entries.js';
 import { placeIn } from './layout.js';
 
-/** The messages of a log, by the events that send and receive them. */
+/** A log's messages, indexed by the events that send and receive them. */
 export interface LogMessages {
   readonly kind: 'messages';
   readonly messages: readonly Message[];
   readonly sent: ReadonlyMap<Entry, readonly number[]>;
   readonly received: ReadonlyMap<Entry, readonly number[]>;
-  /** The messages from hosts without events. Their sender is the process after all hosts. */
+  /** Messages from hosts that have no events. Their sender is an extra process after all hosts. */
   readonly fromOutside: readonly number[];
 }
 
 /**
- * Finds the messages. Where a clock learns of an event of another host, and no other event has told
- * it, there is one. If events are missing, those of hosts without any come from outside.
+ * Infers a message wherever a clock gains an event of another host that no other event accounts
+ * for. In an incomplete log, messages from hosts without any events are external.
  */
 export function messagesOf(
   hosts: Hosts,
@@ -49,7 +49,7 @@ export function messagesOf(
   return { kind: 'messages', messages, sent, received, fromOutside };
 }
 
-/** What each event learns of other hosts. */
+/** What each event learns about other hosts. */
 function* lessons(hosts: Hosts) {
   for (const entries of hosts.values())
     for (const [i, entry] of entries.entries())
@@ -57,9 +57,9 @@ function* lessons(hosts: Hosts) {
 }
 
 /**
- * Puts events into a log that are missing there, but are known to others: they have sent a message.
- * Such an event keeps its place among those of its host, so that it is undone with them. Hosts
- * without any event stay unknown.
+ * Inserts the missing events that other hosts know of, which must have sent a message. Each keeps
+ * its position among its host's events, so that it is undone with them. Hosts without any events
+ * stay unknown.
  */
 export function withMissingEvents(hosts: Hosts): Hosts {
   const missing = new Map<string, Map<number, Entry>>();
@@ -77,14 +77,14 @@ export function withMissingEvents(hosts: Hosts): Hosts {
   );
 }
 
-/** It knows at least what the event before it knew. */
+/** A missing event knows at least what the previous event knew. */
 function missingEvent(hosts: Hosts, { host, count }: Source, start: number): Entry {
   const entries = hosts.get(host) ?? [];
   const before = entries[indexFrom(entries, count) - 1]?.clock ?? [];
   return { host, clock: new Map([...before, [host, count]]), text: '', start };
 }
 
-/** How many events are missing of each host that has some in the log. */
+/** The number of missing events for each host that appears in the log. */
 export function missingOf(hosts: Hosts): ReadonlyMap<string, number> {
   const counts = [...hosts].map(
     ([host, entries]) => [host, countOf(entries.at(-1)!) - entries.length] as const,
@@ -108,22 +108,22 @@ export interface EventOptions {
   readonly isSendFirst?: boolean | undefined;
 }
 
-/** What these options say about the text of an event. */
+/** Classifies an event's text according to these options. */
 export interface EventKinds {
   readonly isCheckpoint: (text: string) => boolean;
   readonly isCrash: ((text: string) => boolean) | undefined;
   readonly isSendFirst: boolean;
 }
 
-/** An event of the run, and the event of the log that it comes from. */
+/** An event in the run, and the log entry that it comes from. */
 export interface DraftedEvent {
   readonly event: Event;
   readonly entry: Entry;
 }
 
 /**
- * The events of the run that the events of one host stand for. Each of them receives, then it takes
- * its checkpoint, and then it sends; a crash comes after all that.
+ * Converts one host's log entries to run events. Each entry receives, checkpoints, sends and
+ * crashes, in that order.
  */
 export function eventsOfRun(
   entries: readonly Entry[],

@@ -6,7 +6,7 @@ import { type Entry, type Hosts, withFollowers } from './entries.js';
 import { type Layout, type LogText, placeIn, type Span } from './layout.js';
 import { type EventKinds, type EventOptions, type LogMessages, missingOf } from './messages.js';
 
-/** How many events a log has, and how they are written. */
+/** Notes on the number of events in a log and their layout. */
 export function layoutNotes(hosts: Hosts, { title, doubt }: Layout): readonly string[] {
   const entries = [...hosts.values()].flat();
   const followers = entries.reduce((sum, it) => sum + (it.followers?.length ?? 0), 0);
@@ -20,7 +20,7 @@ export function layoutNotes(hosts: Hosts, { title, doubt }: Layout): readonly st
   ];
 }
 
-/** Which events are checkpoints, and what happens where they also send. */
+/** Notes on which events are checkpoints, and how those that also send are ordered. */
 export function checkpointNotes(
   checkpoints: readonly Entry[],
   { sent }: LogMessages,
@@ -36,7 +36,7 @@ export function checkpointNotes(
   ];
 }
 
-/** The hosts that have gone on after a crash. */
+/** Notes on the hosts that continued after a crash. */
 export function recoveryNotes(hosts: Hosts, { isCrash }: EventKinds): readonly string[] {
   if (isCrash === undefined) return [];
   const recovered = [...hosts].filter(([, entries]) =>
@@ -49,7 +49,7 @@ export function recoveryNotes(hosts: Hosts, { isCrash }: EventKinds): readonly s
     : [`${list(recovered.map(([host]) => host))} logged events after a crash: assuming recovery`];
 }
 
-/** What is missing in a log, as far as its clocks tell. */
+/** Notes on the events that the clocks show to be missing. */
 export function missingNotes(hosts: Hosts, { fromOutside }: LogMessages): readonly string[] {
   const missing = [...missingOf(hosts)].map(([host, events]) => `${events} from ${host}`);
   const come = plural(fromOutside.length, 'comes', 'come');
@@ -60,12 +60,12 @@ export function missingNotes(hosts: Hosts, { fromOutside }: LogMessages): readon
   ];
 }
 
-/** The lines that belong to no event. */
+/** Notes on the lines that belong to no event. */
 export function ignoredNotes(
   ignored: readonly Span[],
   { text: whole, inFile }: LogText,
 ): readonly string[] {
-  // The signs of a list in JSON are not worth a note.
+  // The brackets and commas of a JSON array are not worth a note.
   const lines = ignored
     .flatMap((span) => linesIn(whole, span))
     .filter(({ start, end }) => !/^[[\],]$/.test(whole.slice(start, end)));
@@ -80,7 +80,7 @@ export function ignoredNotes(
   return [`ignored ${count(lines.length, 'line')} outside any event: ${firstOf(texts, more)}`];
 }
 
-/** The lines with text in a part of a log, without the blanks around them. */
+/** The non-blank lines in a range of the log, trimmed. */
 function linesIn(whole: string, { start, end }: Span): readonly Span[] {
   return Array.from(whole.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ 0: line, index }) => ({
     start: start + index,

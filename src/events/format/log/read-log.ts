@@ -130,7 +130,7 @@ function matching(expression: RegExp, logs: readonly (readonly Entry[])[], whole
   return (text: string) => texts.has(text);
 }
 
-/** What comes from outside is sent by a process of its own, which does nothing else. */
+/** External messages are sent by an extra process that does nothing else. */
 function assembled(
   drafts: readonly (readonly DraftedEvent[])[],
   { messages, fromOutside }: LogMessages,
@@ -148,7 +148,7 @@ interface Part extends Span {
   readonly name: string | undefined;
 }
 
-/** The part of a log with the execution to read, which has a name, or a number from 1. */
+/** Finds the part of a log that holds the chosen execution, given by name or number (from 1). */
 function chooseExecution(
   whole: string,
   start: number,

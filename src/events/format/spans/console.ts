@@ -18,7 +18,9 @@ import {
   type TracedSpan,
 } from './traced-span.js';
 
-/* The console exporters of OpenTelemetry print one span at a time, each language in its own way. */
+/*
+ * OpenTelemetry's console exporters print one span at a time, in a different format per language.
+ */
 
 const date: SchemaOf<string> = {
   type: 'string',
@@ -77,7 +79,7 @@ export const goSchema = record(
   },
 );
 
-/** Undefined if the exporter was told to leave out the times. */
+/** Returns undefined if the exporter was configured to omit timestamps. */
 export function spanOfGo(span: GoSpan, source?: string): TracedSpan | undefined {
   if (span.StartTime.startsWith('0001')) return undefined;
   const attributes = (all: GoSpan['Attributes']) =>
@@ -98,7 +100,7 @@ export function spanOfGo(span: GoSpan, source?: string): TracedSpan | undefined 
 
 const nodeContext = record({ traceId: text, spanId: text });
 
-/** Start and duration are in microseconds; the time of an event is seconds and nanoseconds. */
+/** Start and duration are in microseconds. Event times are in seconds and nanoseconds. */
 export const nodeSchema = record(
   { name: text, traceId: text, id: text, kind: number, timestamp: number, duration: number },
   {
@@ -133,10 +135,10 @@ export function spanOfNode(span: NodeSpan, source?: string): TracedSpan {
   };
 }
 
-/** Node counts them from 0, Go from 1. */
+/** Node numbers the span kinds from 0, and Go from 1. */
 const KINDS = ['internal', 'server', 'client'];
 
-/** A process prints its own spans, so its container tells it from others. */
+/** A process prints its own spans, so its container identifies it. */
 function processOf(resource: Attributes, source: string | undefined) {
   const service = String(resource.get('service.name') ?? source ?? 'unknown service');
   return { service, instance: instanceOf(resource) || (source ?? '') };
@@ -146,7 +148,7 @@ function mapOf(attributes: Optional<object>): Attributes {
   return attributesFrom(Object.entries(attributes ?? {}));
 }
 
-/** In nanoseconds, of which `Date` would keep only the millions. */
+/** Parses a time to nanoseconds. `Date` alone would keep only milliseconds. */
 function timeOf(written: string): bigint {
   const fraction = /\.(\d+)/.exec(written)?.[1] ?? '';
   const milliseconds = Date.parse(written.replace(/\.\d+/, ''));
@@ -154,8 +156,8 @@ function timeOf(written: string): bigint {
 }
 
 /**
- * An object as Node prints it, written as JSON on the same lines. Of a string over several lines,
- * the first is kept. Nothing is evaluated.
+ * Converts an object as Node prints it to JSON, preserving line numbers. Only the first line of a
+ * multiline string is kept. Nothing is evaluated.
  */
 export function printedAsJson(text: string): string {
   return text.replace(TOKEN, (token, joint?: string, quoted?: string, key?: string) => {
@@ -168,7 +170,7 @@ export function printedAsJson(text: string): string {
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t' };
 
-/** A string that lacks its end goes to the end of its line, so that nothing is scanned twice. */
+/** An unterminated string extends to the end of its line, so that nothing is scanned twice. */
 const STRING = [...'\'"`'].map((q) => String.raw`${q}(?:[^${q}\\\n]|\\.){0,20000}${q}?`).join('|');
 
 const TOKEN = new RegExp(

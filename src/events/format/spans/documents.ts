@@ -2,16 +2,16 @@ import { bytesOf, GrowingBuffer, isBlank, readableText } from '../../../input/by
 import { LINE_FEED } from '../../../input/lines.js';
 import { cleanLine } from '../clean-line.js';
 
-/** A document from its first bracket to its last, one that is cut off, or a line of other text. */
+/** A complete document, a truncated document, or a line of other text. */
 export interface ExportPart {
   readonly kind: 'document' | 'cut-off' | 'text';
-  /** Its lines and columns are those of the file, from `line` and `column` on. */
+  /** Lines and columns in this text match those in the file, starting at `line` and `column`. */
   readonly text: Uint8Array;
   readonly line: number;
   readonly column: number;
-  /** The container that has written it. */
+  /** The container that wrote this part. */
   readonly source: string | undefined;
-  /** How many colons a document has outside of strings. */
+  /** The number of colons in a document, outside strings. */
   readonly colons?: number;
 }
 
@@ -22,18 +22,18 @@ export interface ExportPart {
  */
 export class ExportCutter {
   readonly #open = new Map<string | undefined, OpenDocument>();
-  /** Buffers are used again: to make one takes longer than to read a short document. */
+  /** Buffers are reused, because allocating one takes longer than reading a short document. */
   readonly #spare: GrowingBuffer[] = [];
   #line = 0;
-  /** How many bytes the open documents have. */
+  /** The total size of the open documents, in bytes. */
   size = 0;
 
-  /** The line on which the oldest open document begins, or else the next one. */
+  /** The line on which the oldest open document begins, or the next line if none is open. */
   get line(): number {
     return this.#open.values().next().value?.line ?? this.#line + 1;
   }
 
-  /** The parts that end with this line. Each is valid until the next one is asked for. */
+  /** Yields the parts that end on this line. Each is valid only until the next is requested. */
   *take(written: Uint8Array): Generator<ExportPart> {
     const line = ++this.#line;
     const { text, source, offset } = cleaned(written);
@@ -62,9 +62,9 @@ export class ExportCutter {
   }
 
   /**
-   * Takes at once the indented lines from `start` on that only continue a document, and returns
-   * their length. An indented export has millions, and `take` is slow for each. The chunk must
-   * have no colour codes.
+   * Consumes in bulk the indented lines from `start` that only continue a document, and returns
+   * their length. An indented export has millions of these, which is too many for `take`. The chunk
+   * must not contain colour codes.
    */
   takeIndented(chunk: Uint8Array, start: number): number {
     const open = this.#open.get(undefined);
@@ -109,14 +109,14 @@ function loggerPrefix(text: Uint8Array): number | undefined {
   return undefined;
 }
 
-/** Whether a line begins with a word or a time, as no line of a document does. */
+/** Whether a line begins with a word or a time, which rules out a document line. */
 function isProse(text: Uint8Array): boolean {
   return (
     text[0]! > SPACE && /^(?!\[?(?:true|false|null))\[?(?:[a-z]|\d+[-/:])/i.test(startOf(text, 9))
   );
 }
 
-/** Most lines show by their first bytes that they have no prefix. */
+/** For most lines, the first few bytes show that there is no prefix. */
 function cleaned(line: Uint8Array) {
   const isBare =
     line[0]! <= SPACE || (line[0] === BRACE && !DOCKER.every((it, i) => line[i] === it));
@@ -140,11 +140,11 @@ const BEFORE_VALUE = bytesOf(',:[');
 class OpenDocument {
   depth = 0;
   colons = 0;
-  /** How many of its lines begin with a brace. */
+  /** The number of lines that begin with a brace. */
   beginnings = 0;
-  /** Its last byte that is not a blank; of a string, the first quote. */
+  /** The last non-whitespace byte, or the opening quote if that byte ends a string. */
   #last = 0;
-  /** The number of the line below its last one. */
+  /** The number of the line after the document's last line. */
   next: number;
 
   constructor(
@@ -183,9 +183,9 @@ class OpenDocument {
   }
 
   /**
-   * Counts the signs of the line at `start`, and returns its end or the start of the next
-   * document. Returns `start` and counts nothing if the line is incomplete, or leaves fewer than
-   * `leastDepth` brackets open.
+   * Counts the brackets and colons in the line at `start`, and returns the line's end or the start
+   * of the next document. Returns `start` and counts nothing if the line is incomplete, or leaves
+   * fewer than `leastDepth` brackets open.
    */
   #scan(text: Uint8Array, start: number, leastDepth: number): number {
     let { depth, colons } = this;

@@ -28,7 +28,7 @@ interface Exporter {
   readonly schema: object;
   readonly hasWritten: (fields: Fields) => boolean;
   readonly validate: Validate;
-  /** The spans in a value that is valid; undefined for each that has no time. */
+  /** The spans in a validated value, with undefined for each span that has no timestamp. */
   readonly spans: (value: never, source?: string) => Iterable<TracedSpan | undefined>;
 }
 
@@ -85,7 +85,7 @@ export const EXPORTERS: readonly Exporter[] = [
 interface Exported {
   readonly value: unknown;
   readonly path: readonly (string | number)[];
-  /** Undefined if no known program has written it. */
+  /** Undefined if the value comes from no known exporter. */
   readonly exporter: Exporter | undefined;
 }
 
@@ -100,7 +100,7 @@ export function* exportsIn(value: unknown, path: Exported['path'] = []): Generat
   else yield { value, path, exporter };
 }
 
-/** Fields that give away a program whose traces are not read. */
+/** Fields that identify an unsupported trace format. */
 const OTHERS: readonly (readonly [RegExp, string])[] = [
   [/"binaryAnnotations"|"value":\s*"(?:cs|sr)"/, 'Zipkin v1'],
   [/"traceEvents"|"ph":/, 'Chrome or Perfetto'],

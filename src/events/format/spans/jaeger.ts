@@ -22,13 +22,13 @@ const spanSchema = record(
   },
 );
 
-/** What the reader needs of a single trace of Jaeger. */
+/** The fields that the reader needs from a single Jaeger trace. */
 export const jaegerTraceSchema = record({
   spans: list(spanSchema),
   processes: dictionary(processSchema),
 });
 
-/** The same of what its interface and its page export. */
+/** The fields that the reader needs from an export of Jaeger's API or web UI. */
 export const jaegerSchema = record({ data: list(jaegerTraceSchema) });
 
 type Process = Allowed<typeof processSchema>;

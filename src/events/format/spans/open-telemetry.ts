@@ -56,14 +56,14 @@ export const resourceSpansSchema = record(
 );
 const resources = list(resourceSpansSchema);
 
-/** What the reader needs of an export of OpenTelemetry in JSON (OTLP), and of Tempo. */
+/** The fields that the reader needs from OpenTelemetry JSON (OTLP) and Tempo exports. */
 export const openTelemetrySchema = record({}, { resourceSpans: resources });
 export const tempoSchema = record({}, { batches: resources });
 
 type OpenTelemetryExport = Allowed<typeof openTelemetrySchema> & Allowed<typeof tempoSchema>;
 type WrittenSpan = Allowed<typeof spanSchema>;
 
-/** The kinds that count, by their numbers. */
+/** The relevant span kinds, by number. */
 const KINDS: ReadonlyMap<string, string> = new Map([
   ['2', 'server'],
   ['3', 'client'],

@@ -19,13 +19,13 @@ import type { PlaceInList, TracedSpan } from './traced-span.js';
 const [MOST_SPANS, MOST_MEGABYTES] = [2_000_000, 128];
 
 /**
- * Reads a run from exported spans: one document or many, also among the other output of programs.
- * Only documents that have not ended yet are in memory.
+ * Reads a run from exported spans in one or more documents, which may be mixed with other program
+ * output. Only unfinished documents are kept in memory.
  */
 export class SpansReader implements Reader<RunResult> {
   readonly limit = Number.POSITIVE_INFINITY;
   readonly #spans: StoredSpans;
-  /** What has arrived of a line. */
+  /** The part of the current line that has arrived so far. */
   readonly #text = new GrowingBuffer();
   readonly #cutter = new ExportCutter();
   /** The first skipped parts, and their total number. */
@@ -35,7 +35,7 @@ export class SpansReader implements Reader<RunResult> {
   /** Set if the text comes from an exporter whose format is not supported. */
   #unsupported: Invalid | undefined;
   #untimed = 0;
-  /** The first document, to find places in it. */
+  /** The first document, kept for locating errors. */
   #first: { readonly text: Uint8Array | undefined; readonly line: number } | undefined;
 
   constructor(
@@ -162,7 +162,7 @@ export class SpansReader implements Reader<RunResult> {
     return error ?? { kind: 'run', run, names, notes };
   }
 
-  /** The place of a span. Of most documents only the line is known still. */
+  /** A span's position. For most documents, only the line number is still known. */
   #placeOf({ line, list, index }: StoredSpan): Position {
     const path = [...list.split('/').slice(1), ...(index < 0 ? [] : [index])];
     return placeIn(this.#first?.line === line ? this.#first.text : undefined, startOf(line), path);
@@ -173,7 +173,7 @@ const startOf = (line: number): Position => ({ line, column: 1 });
 
 const SPAN_ID = /"(?:span_?id|traceId|resourceSpans)"/i;
 
-/** Node prints its spans with keys that have no quotes. */
+/** Node prints spans with unquoted keys. */
 function asJson(text: Uint8Array): Uint8Array {
   const start = text.indexOf(0x7b);
   const first = text.find((byte, i) => i > start && byte > 0x20);
@@ -183,7 +183,7 @@ function asJson(text: Uint8Array): Uint8Array {
 
 type Path = readonly (string | number)[];
 
-/** Without its text, or in a large document, a value has only a pointer. */
+/** If the text is unavailable or too large, a value is located only by its JSON pointer. */
 function placeIn(text: Uint8Array | undefined, start: Position, path: Path): Position {
   const json = text && locateJson(text, start);
   return json?.kind === 'value' ? json.at(path) : { ...start, pointer: pointerOf(path) };
@@ -214,7 +214,7 @@ function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[]
   ];
 }
 
-/** Finds the place of what is wrong, for which large documents have too many values. */
+/** Locates a JSON error, unless the document has too many values for that. */
 function refusedJson(text: Uint8Array, { line, column }: ExportPart): Invalid {
   const start: Position = { line, column };
   const json = locateJson(text, start);

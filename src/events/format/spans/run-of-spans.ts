@@ -6,13 +6,13 @@ import { searchEach } from '../time-limit.js';
 import type { PlaceInList, SpanEvent, TracedSpan } from './traced-span.js';
 import { fullIds } from './truncated-ids.js';
 
-/** An event of the run, when it happened by the clock of its process, and the span it is from. */
+/** A run event, with its time on the local clock and the span that it comes from. */
 interface TimedEvent {
   readonly event: Event;
   readonly span: StoredSpan;
   readonly time: bigint;
   readonly side: Side;
-  /** What a checkpoint is called. */
+  /** The name of a checkpoint. */
   readonly text?: string;
 }
 
@@ -24,7 +24,7 @@ export interface RunOfSpans {
   readonly names: readonly string[];
   /** Per process, p0 first. */
   readonly events: readonly (readonly TimedEvent[])[];
-  /** The number of causes that the export does not have. */
+  /** The number of causes that are missing from the export. */
   readonly missing: number;
 }
 
@@ -43,14 +43,14 @@ export function runOfSpans(spans: StoredSpans): RunOfSpans {
 const CHECKPOINT: Event = { kind: 'checkpoint' };
 const COMPUTE: Event = { kind: 'compute' };
 
-/** A span has at most this many causes before it, as far as the order of events is concerned. */
+/** Maximum depth of a span's chain of causes, for the purpose of ordering events. */
 const DEEPEST = 1000;
 
 class Draft {
   readonly #names: readonly string[];
   readonly #events: readonly TimedEvent[][];
   readonly #byId: StoredSpan[] = [];
-  /** The spans of servers that have the id of their client, by this id and their process. */
+  /** Server spans that share their client's id, indexed by that id and their process. */
   readonly #sharing = new Map<number, Map<number, StoredSpan>>();
   readonly #messages: Message[] = [];
   readonly #busy = new Set<StoredSpan>();
@@ -68,7 +68,7 @@ class Draft {
     }
   }
 
-  /** Undefined for each that the export lacks. Of spans with one id, the nearest is meant. */
+  /** Missing causes are undefined. If several spans share an id, the nearest one is used. */
   causesOf({ id: own, causes, process, mayShareId }: StoredSpan): (StoredSpan | undefined)[] {
     if (mayShareId && this.#sharing.has(own)) return [this.#byId[own]];
     return causes.map((id) => {
@@ -89,7 +89,7 @@ class Draft {
       this.#send(span, cause, 'end');
   }
 
-  /** Adds the checkpoints of a span. One without checkpoints and messages only computes. */
+  /** Adds a span's checkpoints. A span without checkpoints or messages is just a computation. */
   complete(span: StoredSpan): void {
     for (const { name, time } of span.checkpoints)
       this.#add({ event: CHECKPOINT, span, time, side: 'within', text: name });
@@ -128,8 +128,8 @@ class Draft {
   }
 
   /**
-   * Orders events of the same time. Of spans that start, the cause comes first; of spans that end,
-   * it is last.
+   * Breaks ties between simultaneous events. A cause starts before its effects, and ends after
+   * them.
    */
   #rankOf({ span, side }: TimedEvent): number {
     if (side === 'within') return DEEPEST;
@@ -145,16 +145,16 @@ class Draft {
   }
 }
 
-/** What a run needs of a span. There can be millions of them, so names are numbers. */
+/** The span data that a run needs. There can be millions of spans, so names are interned. */
 export interface StoredSpan
   extends Pick<TracedSpan, 'kind' | 'start' | 'end' | 'isAnswered' | 'mayShareId'>,
     PlaceInList {
   id: number;
   causes: readonly number[];
   readonly process: number;
-  /** Its name, if the whole span is a checkpoint. */
+  /** The span's name, if the whole span is a checkpoint. */
   checkpoint: string | undefined;
-  /** The checkpoints in it. */
+  /** The checkpoints within the span. */
   checkpoints: readonly SpanEvent[];
   /** The line on which its document begins. */
   readonly line: number;
@@ -168,14 +168,14 @@ export class StoredSpans {
   #ids = new Interned<string>((id) => id);
   readonly #processes = new Interned<TracedProcess>((it) => `${it.service}\n${it.instance}`);
   #list = '';
-  /** The spans whose names all count as checkpoints still. */
+  /** Spans whose names have not yet been tested against the checkpoint pattern. */
   readonly #unsifted: StoredSpan[] = [];
 
   constructor(readonly checkpoint: RegExp) {}
 
   add(span: TracedSpan, place: PlaceInList, line: number): void {
     const { id, causes, kind, start, end, isAnswered, mayShareId } = span;
-    // Most documents with a line of their own look alike, so that they can share the pointer.
+    // Most single-line documents have the same structure, so they can share the pointer.
     if (place.list !== this.#list) this.#list = place.list;
     this.all.push({
       id: this.#ids.numberOf(id),
@@ -195,7 +195,7 @@ export class StoredSpans {
     if (this.#unsifted.push(this.all.at(-1)!) >= BATCH) this.#sift();
   }
 
-  /** Keeps only the names of checkpoints. If the expression hangs, the offset is a span's line. */
+  /** Keeps only checkpoint names. On a timeout, the reported offset is the span's line number. */
   #sift(): void {
     const isCheckpoint = (name = '') => name.search(this.checkpoint) >= 0;
     const sift = (span: StoredSpan) => {
@@ -208,7 +208,7 @@ export class StoredSpans {
     else searchEach(spans, 0, sift, ({ line }) => line);
   }
 
-  /** Ends the reading: the ids are forgotten, because they take as much memory as the run. */
+  /** Finishes reading and discards the ids, because they take as much memory as the run. */
   close(): void {
     this.#sift();
     const full = fullIds(this.#ids.size, (index) => this.#ids.item(index));
@@ -220,7 +220,7 @@ export class StoredSpans {
     this.#ids = new Interned((id) => id);
   }
 
-  /** The service of each process; if it has several processes, also which of them. */
+  /** Names each process after its service, adding the instance if the service has several. */
   processNames(): readonly string[] {
     const all = Array.from({ length: this.#processes.size }, (_, p) => this.#processes.item(p));
     const processes = groupBy(all, (it) => it.service);
@@ -230,7 +230,7 @@ export class StoredSpans {
   }
 }
 
-/** To start a time limit is too costly for a single span. */
+/** Spans are tested in batches, because setting up a time limit per span is too costly. */
 const BATCH = 512;
 
 const NONE: readonly SpanEvent[] = [];

@@ -1,4 +1,4 @@
-/** A JSON Schema that allows values of type `T`. Only the compiler knows the field `allows`. */
+/** A JSON Schema for values of type `T`. The field `allows` exists only at compile time. */
 export interface SchemaOf<T> {
   readonly [keyword: string]: unknown;
   readonly allows?: T;
@@ -7,7 +7,7 @@ export interface SchemaOf<T> {
 /** The type of the values that a schema allows. */
 export type Allowed<S> = S extends SchemaOf<infer T> ? T : never;
 
-/** A field that may be left out, or null, which means the same. */
+/** An optional field. Null is equivalent to omitting it. */
 export type Optional<T> = T | null | undefined;
 
 export const anything: SchemaOf<unknown> = {};
@@ -25,8 +25,8 @@ export function dictionary<T>(values: SchemaOf<T>): SchemaOf<Readonly<Record<str
 }
 
 /**
- * An object with these fields. The optional ones may be left out or null, which means the same:
- * OpenTelemetry says so, and Jaeger writes null for an empty list. Other fields mean nothing.
+ * An object with these fields. Optional fields may be omitted or null, because OpenTelemetry treats
+ * the two alike and Jaeger writes null for an empty list. Unknown fields are ignored.
  */
 export function record<R extends object, O extends object = object>(
   required: R,

@@ -1,34 +1,34 @@
 import type { Optional } from './schema.js';
 
 /**
- * A span of a distributed trace: something that a service did from `start` to `end`, by its own
- * clock. A client sends a request when its span starts, and has the response when it ends; a server
- * has the request when its span starts, and sends the response when it ends.
+ * A span in a distributed trace: work that a service did from `start` to `end`, by its own clock. A
+ * client span starts by sending a request and ends by receiving the response. A server span starts
+ * by receiving the request and ends by sending the response.
  */
 export interface TracedSpan {
-  /** Its name among the spans of all traces, by `spanId`. */
+  /** An id that is unique across traces, as built by `spanId`. */
   readonly id: string;
-  /** The spans that it follows from: its parent, and those that it has links to. */
+  /** The spans that this one follows from: its parent and its linked spans. */
   readonly causes: readonly string[];
   readonly service: string;
-  /** Tells the processes of a service apart; empty if the export does not. */
+  /** Distinguishes the processes of a service. Empty if the export does not distinguish them. */
   readonly instance: string;
-  /** Whether it is a `client` or a `server`. No other kind counts. */
+  /** Only the kinds `client` and `server` are significant. */
   readonly kind: string;
   readonly name: string;
   /** In nanoseconds, like all times. */
   readonly start: bigint;
   readonly end: bigint;
   readonly events: readonly SpanEvent[];
-  /** Whether a client got a response, and did not give up. */
+  /** Whether a client received a response rather than giving up. */
   readonly isAnswered: boolean;
-  /** In Zipkin, the span of a server may have the id of its client, which then is its cause. */
+  /** In Zipkin, a server span may share the id of its client span, which is then its cause. */
   readonly mayShareId?: boolean | undefined;
-  /** Left out: it is the whole value that was read. */
+  /** Omitted if the span is the whole value that was read. */
   readonly place?: PlaceInList;
 }
 
-/** An item of a list in a document: the JSON pointer to the list, and the index; −1 for none. */
+/** A list item in a document: the JSON pointer to the list, and the index (−1 if there is none). */
 export interface PlaceInList {
   readonly list: string;
   readonly index: number;
@@ -43,12 +43,12 @@ export interface SpanEvent {
 /** The attributes, or tags, of a span or a service. */
 export type Attributes = ReadonlyMap<string, unknown>;
 
-/** Lists and objects are left out: no attribute that counts is one. */
+/** Drops lists and objects, because every relevant attribute is a scalar. */
 export function attributesFrom(pairs: readonly (readonly [string, unknown])[] = []): Attributes {
   return new Map(pairs.filter(([, value]) => typeof value !== 'object'));
 }
 
-/** What tells the processes of a service apart, the surest first. */
+/** Attributes that distinguish the processes of a service, most reliable first. */
 const INSTANCE = ['service.instance.id', 'k8s.pod.name', 'host.name', 'hostname'];
 
 export function instanceOf(attributes: Attributes): string {
@@ -70,7 +70,7 @@ const RPC_STATUS = [
 /** The gRPC statuses that a client produces without a response, by number and by name. */
 const CLIENT_SIDE = /^(?:1|4|14|cancell?ed|deadline_?exceeded|unavailable)$/i;
 
-/** An error without a status from the server is the client's own, such as a timeout. */
+/** An error without a server status originated in the client, as a timeout does. */
 export function isAnswered(attributes: Attributes, isError: boolean): boolean {
   return (
     !isError ||
@@ -80,15 +80,15 @@ export function isAnswered(attributes: Attributes, isError: boolean): boolean {
 }
 
 /**
- * Names a span among those of all traces: the id of a span is unique only within its trace. Ids are
- * hexadecimal, in small or capital letters. Some exporters write them in base 64, where that is a
- * difference; such an id ends with "=".
+ * Builds an id that is unique across traces, since a span id is unique only within its trace.
+ * Hexadecimal ids are case-insensitive. Some exporters write base64 ids, which end with "=" and are
+ * case-sensitive.
  */
 export function spanId(trace: Optional<string>, span: string): string {
   return `${withoutCase(trace ?? '')} ${withoutCase(span)}`;
 }
 
-/** The id of a parent or a link, if there is one. Some exporters write only zeros for none. */
+/** The id of a parent or a link, if any. Some exporters write all zeros to mean none. */
 export function causeId(trace: Optional<string>, span: Optional<string>): readonly string[] {
   return span && !/^(?:(?:0x)?0{16}|A{11}=)$/.test(span) ? [spanId(trace, span)] : [];
 }

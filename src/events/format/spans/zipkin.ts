@@ -24,8 +24,8 @@ export const zipkinSchema = record(
 );
 
 /**
- * Undefined for a span without any time. One without a time and a kind of its own only adds to a
- * span that was reported before. A call without a duration has no answer.
+ * Returns undefined for a span without any time. A span with neither its own timestamp nor a kind
+ * only adds to a span that was reported earlier. A call without a duration is unanswered.
  */
 export function spanOfZipkin(span: Allowed<typeof zipkinSchema>): TracedSpan | undefined {
   const { traceId, parentId, localEndpoint: endpoint } = span;
