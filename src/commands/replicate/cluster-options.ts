@@ -37,7 +37,7 @@ export function assertLeaders(leaders: number, servers: number): void {
 
 const MAX_SERVERS = 7;
 
-/** A subcommand that visits all states of a small instance. */
+/** Declares a subcommand that visits every state of a small instance. */
 export function instanceCommand(replicate: Command, name: string) {
   return replicate
     .command(name)

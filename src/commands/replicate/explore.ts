@@ -71,7 +71,7 @@ function answerTo(exploration: Exploration, format: string): Answer {
   return {
     outcome: OUTCOMES[exploration.outcome.kind],
     text: ({ style }) => explorationText(exploration, style),
-    // The first release said `places`.
+    // The first release called this field `places`.
     data: { ...exploration, places: exploration.localStates },
     findings: [explorationFinding(exploration)],
     picture: () => {

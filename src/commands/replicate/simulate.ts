@@ -48,7 +48,7 @@ export const declareSimulate: Declare = (replicate, context, answering) => {
         const { trials, horizon, seed } = options;
         const task = { doing: 'simulated', unit: 'trials', total: BACK_OFFS.length * trials };
         const results = await perform(context, task, holdContests(cluster, options));
-        // The first release said `patience`.
+        // The first release called this field `patience`.
         const named = results.map((it) => ({ ...it, patience: it.backOff }));
         return {
           outcome: 'holds',

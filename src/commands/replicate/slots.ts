@@ -18,7 +18,8 @@ export function tableOption() {
 }
 
 /**
- * The tables after these steps, or the chosen one, as text and as a picture.
+ * Renders the slot tables after these steps, or only the one selected with --table, as text and as
+ * a figure.
  * @throws CommandError
  */
 export function slotsAnswer(

@@ -115,7 +115,9 @@ function answerTo(
   };
 }
 
-/** Step by step, a story shows each of its slots at each server after each event. */
+/**
+ * Maximum number of cells for --steps, which shows every slot at every server after every event.
+ */
 const MOST_CELLS = 5_000_000;
 
 function assertShort({ events, servers }: StoryOutcome): void {

@@ -40,7 +40,7 @@ Exit codes: 0 accepted, 1 rule violated, 2 invalid input or usage, 3 no events.`
 
 const MISSING_HEADER_ADVICE = 'use --header if it is in another file, and --parser for text logs';
 
-/** The formats of a picture; a report has its own option. */
+/** The figure formats. Report formats are selected with --reporter. */
 const FORMATS = ['text', ...FIGURE_FORMATS] as const;
 
 export const declareTrace: Declare = (replicate, context, answering) => {
@@ -109,7 +109,7 @@ function oneMoreParser(source: string, before: readonly string[] = []): readonly
   throw new InvalidArgumentError('Use named groups, such as (?<server>…) and (?<event>…).');
 }
 
-/** How many of the last changes become slides. */
+/** Maximum number of slides. Only the most recent changes are shown. */
 const MOST_SLIDES = 30;
 
 /** Draws the events up to the first violation. Throws CommandError. */

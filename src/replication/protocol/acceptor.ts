@@ -36,7 +36,7 @@ export function storeVote(own: Reaction, { slot, ballot, value }: Vote): void {
   own.log({ kind: 'accept', ballot, slot, value });
 }
 
-/** A server that takes part in a higher ballot than its own stops leading. */
+/** A server stops leading when it takes part in a ballot higher than its own. */
 function leadingFrom({ leading }: Server, ballot: number): Server['leading'] {
   return leading !== undefined && leading.ballot < ballot ? undefined : leading;
 }

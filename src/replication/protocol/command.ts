@@ -11,7 +11,7 @@ export interface Command {
   readonly operation: Operation;
 }
 
-/** What can be chosen for a slot: a command, or a no-op (slides). */
+/** A value that can be chosen for a slot: a command or, as in the slides, a no-op. */
 export type SlotValue = Command | 'no-op';
 
 export function sameValue(a: SlotValue, b: SlotValue): boolean {
@@ -33,9 +33,7 @@ export function formatValue(value: SlotValue): string {
   return `${shortValue(value)} ${operation}`;
 }
 
-/**
- * The commands that a server has to propose: a1, a2 … for the first server, b1, b2 … for the next.
- */
+/** The commands for a server to propose: a1, a2 … for the first server, b1, b2 … for the next. */
 export function commandsOf(server: number, count: number): readonly Command[] {
   const client = String.fromCharCode(97 + (server % 26));
   return Array.from({ length: count }, (_, i) => ({
@@ -69,7 +67,7 @@ export interface Machine {
   /** The last executed slot; 0 if none is executed. */
   readonly executed: number;
   readonly store: Readonly<Record<string, number>>;
-  /** The answer to each request, by its short name. */
+  /** The response to each request, keyed by the request's short name. */
   readonly answers: Readonly<Record<string, number>>;
 }
 
@@ -95,7 +93,9 @@ export function isAnswered(machine: Machine, command: Command): boolean {
   return shortValue(command) in machine.answers;
 }
 
-/** The answer is the stored value after the command. A key that was never written holds 0. */
+/**
+ * A command's result is the key's value after the command. A key that was never written holds 0.
+ */
 function resultOf({ store }: Machine, { operation }: Command): number {
   const now = Object.hasOwn(store, operation.key) ? store[operation.key]! : 0;
   if (operation.kind === 'get') return now;

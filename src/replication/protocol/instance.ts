@@ -20,7 +20,7 @@ export function startOf({ cluster, commands }: Instance): readonly Server[] {
   return newServers(cluster, commands);
 }
 
-/** Each server that may lead has this many commands to propose. */
+/** Creates the servers, giving each potential leader `commands` commands to propose. */
 export function newServers({ servers, leaders }: Cluster, commands: number): readonly Server[] {
   return Array.from({ length: servers }, (_, id) =>
     newServer(id, id < leaders ? commandsOf(id, commands) : []),

@@ -5,8 +5,8 @@ import type { Reaction } from './reaction.js';
 import { atSlot, withSlot } from './server.js';
 
 /**
- * The server learns what is chosen for a slot, and executes what it can. `ballot` is given if the
- * server has counted the votes itself, as the leader of that ballot.
+ * The server learns a slot's chosen value and executes any commands that are now ready. `ballot` is
+ * set if the server counted the votes itself, as the leader of that ballot.
  */
 export function learn(own: Reaction, slot: number, value: SlotValue, ballot?: Ballot): void {
   const { chosen, leading } = own.server;
@@ -21,13 +21,13 @@ export function learn(own: Reaction, slot: number, value: SlotValue, ballot?: Ba
   else executeInOrder(own);
 }
 
-/** A leader tells the server what is chosen. */
+/** Handles a leader's notification that a value is chosen. */
 export function receiveChosen(own: Reaction, { slot, value }: MessageOf<'chosen'>): void {
   const isMistaken = own.cluster.broken === 'notice-without-ballot';
   learn(own, slot, isMistaken ? (atSlot(own.server.votes, slot)?.value ?? value) : value);
 }
 
-/** Executes commands in the order of their slots, up to the first slot that is not known. */
+/** Executes commands in slot order, stopping at the first slot whose value is unknown. */
 function executeInOrder(own: Reaction): void {
   for (const { slot, value } of own.server.chosen)
     if (slot === own.server.machine.executed + 1) run(own, slot, value);

@@ -28,14 +28,14 @@ export type PaxosMessage = { readonly from: number; readonly to: number } & (
 
 export type MessageOf<Kind> = Extract<PaxosMessage, { readonly kind: Kind }>;
 
-/** Whether a phase-1 message is about this slot. */
+/** Whether a phase-1 message covers this slot. */
 export function isAsked(slots: Slots, slot: number): boolean {
   return slot >= slots.onward || slots.listed.includes(slot);
 }
 
 /**
- * The name of a message in a diagram: its phase, as in the slides, with its ballot or slot. Ballot
- * 2 is `@2`, since `b2` is a command.
+ * A message's label in a diagram: its phase, as in the slides, and its ballot or slot. Ballot 2 is
+ * written `@2`, because `b2` is a command.
  */
 export function messageLabel(message: PaxosMessage): string {
   switch (message.kind) {

@@ -15,7 +15,7 @@ import {
   withSlot,
 } from './server.js';
 
-/** The next ballot of a server: higher than every ballot that it has used or promised. */
+/** A server's next ballot, which is higher than every ballot it has used or promised. */
 export function campaignBallot(
   { id, used, promised }: Server,
   { leaders, broken }: Cluster,
@@ -25,8 +25,8 @@ export function campaignBallot(
 }
 
 /**
- * Phase 1a: the server asks all others for a promise, in one message for all slots that it does not
- * know. Its own acceptor promises at once.
+ * Phase 1a: the server asks every other server for a promise. One message covers all slots whose
+ * chosen value it does not know. Its own acceptor promises immediately.
  */
 export function campaign(own: Reaction, ballot = campaignBallot(own.server, own.cluster)): void {
   const { id, votes } = own.server;
@@ -51,8 +51,8 @@ export function receivePromise(own: Reaction, { from, ballot, votes }: MessageOf
 }
 
 /**
- * Keeps the vote with the highest ballot for each slot (slides). If a value was chosen before, it
- * is the value of that vote.
+ * Keeps the highest-ballot vote for each slot, as in the slides. If a value has already been
+ * chosen, that vote carries it.
  */
 function withHigherVote(found: PerSlot<Vote>, vote: Vote, { broken }: Cluster): PerSlot<Vote> {
   const known = atSlot(found, vote.slot);
@@ -62,15 +62,15 @@ function withHigherVote(found: PerSlot<Vote>, vote: Vote, { broken }: Cluster): 
   return isBetter ? withSlot(found, vote) : found;
 }
 
-/** With the promises of a quorum, phase 2 begins. */
+/** Starts phase 2 once a quorum has promised. */
 function countPromises(own: Reaction, leading: Extract<Leading, { phase: 1 }>): void {
   if (leading.by.length < quorum(own.cluster)) own.change({ leading });
   else lead(own, leading.ballot, leading.found);
 }
 
 /**
- * Breaks the rule that a quorum must answer: the server leads, and takes slots that were not
- * reported yet as empty.
+ * Breaks the rule that a quorum must respond: the server starts leading and treats slots with no
+ * report so far as empty.
  */
 export function stopWaiting(own: Reaction): void {
   const { leading } = own.server;
@@ -78,7 +78,7 @@ export function stopWaiting(own: Reaction): void {
     lead(own, leading.ballot, leading.found);
 }
 
-/** Phase 2: proposes the reported values, fills the gaps, and goes on with waiting commands. */
+/** Phase 2: proposes the reported values, fills the gaps, and then proposes pending commands. */
 function lead(own: Reaction, ballot: Ballot, found: PerSlot<Vote>): void {
   const { chosen } = own.server;
   own.change({ leading: { phase: 2, ballot, proposals: [] } });
@@ -96,7 +96,7 @@ function proposeReported(own: Reaction, { slot, ballot, value }: Vote): void {
   else propose(own, slot, command, { kind: 'command' });
 }
 
-/** A leader proposes all waiting commands, each for the next free slot. */
+/** A leader proposes each pending command in the next free slot. */
 export function proposeCommands(own: Reaction): void {
   if (own.server.leading?.phase !== 2) return;
   for (let command = nextCommand(own.server); command; command = nextCommand(own.server)) {
@@ -126,7 +126,9 @@ function pendingOf({ leading }: Server): PerSlot<PendingProposal> {
   return leading?.phase === 2 ? leading.proposals : [];
 }
 
-/** Phase 2a: the leader proposes a value to all others. Its own acceptor accepts at once. */
+/**
+ * Phase 2a: the leader sends a proposal to the other servers. Its own acceptor accepts immediately.
+ */
 function propose(own: Reaction, slot: number, value: SlotValue, why: ProposalReason): void {
   const vote = { ballot: own.server.leading!.ballot, slot, value };
   own.log({ kind: 'propose', ...vote, why });
@@ -135,7 +137,7 @@ function propose(own: Reaction, slot: number, value: SlotValue, why: ProposalRea
   countVotes(own, vote, [own.server.id]);
 }
 
-/** The leader hears that a server has accepted its proposal. */
+/** The leader learns that a server has accepted its proposal. */
 export function receiveVote(own: Reaction, { from, ballot, slot }: MessageOf<'accepted'>): void {
   const proposal = atSlot(pendingOf(own.server), slot);
   if (proposal !== undefined && own.server.leading?.ballot === ballot)
@@ -151,7 +153,7 @@ function countVotes(own: Reaction, { ballot, slot, value }: Vote, by: readonly n
   own.broadcast({ kind: 'chosen', slot, value });
 }
 
-/** A leader repeats its messages to the servers that have not answered: messages may be lost. */
+/** Messages may be lost, so a leader resends them to the servers that have not responded. */
 export function resend(own: Reaction): void {
   const { leading, chosen } = own.server;
   if (leading?.phase === 1)

@@ -4,8 +4,8 @@ import type { PaxosMessage, Slots, Vote } from './message.js';
 import type { Server } from './server.js';
 
 /**
- * What an action does to its server: the roles change the server, send its messages and log its
- * events here. The server that was passed in stays as it is.
+ * Collects the effects of an action on one server. The protocol roles use it to update the server,
+ * send messages and log events. The server that was passed in is not modified.
  */
 export class Reaction {
   readonly sent: PaxosMessage[] = [];

@@ -40,12 +40,12 @@ const DOWN: Event = { kind: 'checkpoint', label: 'down' };
 export class RunRecorder {
   readonly #logs: readonly (readonly Event[])[][];
   readonly #arrows: Arrow[] = [];
-  /** Where each content was last sent, and the numbers of its messages that are underway. */
+  /** By message content: the latest send event, and the numbers of the copies in transit. */
   readonly #sendings = new Map<string, Sending>();
   readonly #underway = new Map<string, number[]>();
-  /** Where each known message was first sent: its duplicates begin there, too. */
+  /** The first send event of each known message. Its duplicates are drawn from there too. */
   readonly #originals = new Map<string, Event[]>();
-  /** The last proposal of each server for each slot. */
+  /** Each server's latest proposal for each slot. */
   readonly #proposals = new Map<string, string>();
   readonly #steps: (readonly number[])[] = [];
 
@@ -53,14 +53,16 @@ export class RunRecorder {
     this.#logs = Array.from({ length: servers }, () => []);
   }
 
-  /** A crash is an event of the run if the server stays down. Otherwise it is a checkpoint. */
+  /**
+   * Builds the run. A crash is a crash event if the server stays down, and a checkpoint otherwise.
+   */
   run(): Run {
     const events = this.#logs.map((log) => log.flat());
     for (const log of events) if (log.at(-1) === DOWN) log.splice(-1, 1, { kind: 'crash' });
     return { events, messages: this.#arrows };
   }
 
-  /** For each step that was ended, how many events of each server have happened by then. */
+  /** The number of events at each server at the end of each completed step. */
   lengths(): readonly (readonly number[])[] {
     const sums = this.#logs.map((log) => {
       const counts = [0];
@@ -74,12 +76,14 @@ export class RunRecorder {
     this.#steps.push(this.#logs.map((log) => log.length));
   }
 
-  /** An action whose messages are known. One that arrives twice is drawn as sent twice. */
+  /**
+   * Records an action whose messages are known. A message delivered twice is drawn as sent twice.
+   */
   record(action: Action, { sent, events }: Transition): void {
     const server = serverOf(action);
     if (action.kind === 'deliver') {
       const key = JSON.stringify(action.message);
-      // It may have been underway when the recording began.
+      // The message may already have been in transit when recording began.
       if (!this.#sendings.has(key)) this.#post(action.message);
       this.#receive(server, key);
     }
@@ -96,7 +100,7 @@ export class RunRecorder {
     if (!this.#originals.has(key)) this.#originals.set(key, this.#sendings.get(key)!.sent);
   }
 
-  /** One copy of a message is lost. */
+  /** Marks one copy of a message as lost. */
   lose(message: PaxosMessage): void {
     const number = this.#underway.get(JSON.stringify(message))?.shift();
     if (number !== undefined) this.#arrows[number] = { ...this.#arrows[number]!, lost: true };
@@ -148,7 +152,7 @@ export class RunRecorder {
     addToGroup(this.#underway, key, message);
   }
 
-  /** Returns the sender; undefined if no other server has sent this. */
+  /** Records a receipt and returns the sender, or undefined if no other server sent the message. */
   #receive(server: number, key: string): number | undefined {
     const { from = server } = this.#sendings.get(key) ?? {};
     if (from === server) return undefined;

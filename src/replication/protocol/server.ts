@@ -14,7 +14,7 @@ export interface Server {
   readonly isUp: boolean;
   /** The highest ballot it has promised. It rejects lower ballots. */
   readonly promised: Ballot;
-  /** The highest of its own ballots so far. */
+  /** The highest ballot it has used as a proposer. */
   readonly used: Ballot;
   /** The last value that it has accepted for each slot. */
   readonly votes: PerSlot<Vote>;

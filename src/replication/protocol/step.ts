@@ -21,7 +21,7 @@ export type Action =
   | { readonly kind: 'campaign'; readonly server: number; readonly ballot?: Ballot }
   | { readonly kind: 'request'; readonly server: number; readonly command: Command };
 
-/** The servers after an action, with the messages and events of the action. */
+/** The servers after an action, and the messages and events that the action produced. */
 export interface Transition {
   readonly servers: readonly Server[];
   readonly sent: readonly PaxosMessage[];
@@ -43,8 +43,8 @@ export function step(cluster: Cluster, servers: readonly Server[], action: Actio
 }
 
 /**
- * How a server reacts to an action. If nothing changes, the result is the same server. A server
- * that is down can only recover.
+ * Computes a server's reaction to an action. If nothing changes, the result holds the same server
+ * object. A server that is down can only recover.
  */
 export function react(cluster: Cluster, server: Server, action: Action): Reaction {
   const own = new Reaction(cluster, server);
@@ -83,7 +83,7 @@ function crash(own: Reaction): void {
   own.log({ kind: 'crash' });
 }
 
-/** After a crash, a server has what is in its stable storage. */
+/** A recovering server keeps only what is in its stable storage. */
 function recover(own: Reaction): void {
   own.change({ isUp: true });
   if (own.cluster.broken === 'forget-promise') own.change({ promised: 0 });

@@ -20,7 +20,7 @@ export type SafetyViolation =
       readonly server: number;
       readonly value: SlotValue;
     }
-  /** A server has executed slot `executed` without knowing the command of the slot `missing`. */
+  /** A server has executed slot `executed` without knowing the command in slot `missing`. */
   | {
       readonly kind: 'order';
       readonly server: number;
@@ -28,7 +28,7 @@ export type SafetyViolation =
       readonly missing: number;
     };
 
-/** The first violation in a state, if there is one. `isRequested` knows the clients' requests. */
+/** The first violation in a state, if any. `isRequested` checks that a client requested a value. */
 export function violationIn(
   servers: readonly Server[],
   isRequested: (value: SlotValue) => boolean,
@@ -65,7 +65,7 @@ function disagreement(server: Server, others: readonly Server[]): SafetyViolatio
   return undefined;
 }
 
-/** The first slot with two values. Both lists are in the order of the slots. */
+/** The first slot in which the two lists have different values. Both are sorted by slot. */
 function differentValues(
   some: Server['chosen'],
   others: Server['chosen'],

@@ -5,10 +5,10 @@ import { newServers } from '../protocol/instance.js';
 import { type Action, react, serverOf } from '../protocol/step.js';
 
 /**
- * When a leader that was pre-empted tries again. All times are in message delays.
- * - `impatient`: at once.
- * - `random back-off`: after a random time, from a span that doubles with every try.
- * - `leader lease`: once the leader that has its promise has had time to decide.
+ * Strategies for when a pre-empted leader retries. All times are in message delays.
+ * - `impatient`: immediately.
+ * - `random back-off`: after a random delay, from a range that doubles with each attempt.
+ * - `leader lease`: once the leader it made a promise to has had time to decide.
  */
 export const BACK_OFFS = ['impatient', 'random back-off', 'leader lease'] as const;
 
@@ -44,7 +44,7 @@ const [LEASE, JITTER] = [6, 0.2] as const;
 export function contest({ cluster, backOff, seed, horizon }: ContestOptions): Contest {
   const random = new Random(seed);
   const due: { readonly at: number; readonly action: Action }[] = [];
-  // `lease`: until when the server lets another one lead.
+  // `lease` is the time until which the server defers to another leader.
   const peers = newServers(cluster, 1).map((server) => ({ server, tries: 0, lease: 0 }));
   let decided: number | undefined;
 
@@ -79,13 +79,13 @@ export function contest({ cluster, backOff, seed, horizon }: ContestOptions): Co
   return { decided, campaigns: peers.reduce((sum, { tries }) => sum + tries, 0) };
 }
 
-/** All contests with one kind of back-off. */
+/** All contests for one back-off strategy. */
 export interface Contests {
   readonly backOff: BackOff;
   readonly contests: readonly Contest[];
 }
 
-/** Runs the same `trials` contests with each kind of back-off. Yields the number completed. */
+/** Runs the same `trials` contests with each back-off strategy. Yields the number completed. */
 export function* holdContests(
   cluster: Cluster,
   { trials, horizon, seed }: Readonly<Record<'trials' | 'horizon' | 'seed', number>>,
@@ -102,7 +102,7 @@ export function* holdContests(
   return all;
 }
 
-/** The share of contests that were decided by a time. */
+/** The fraction of contests decided by `time`. */
 export function decidedBy(contests: readonly Contest[], time: number): number {
   const done = contests.filter(({ decided }) => decided !== undefined && decided <= time);
   return done.length / contests.length;

@@ -54,7 +54,7 @@ export function* duel(cluster: Cluster, limit = LONGEST): Work<Lasso | undefined
   return undefined;
 }
 
-/** What the adversary does next. */
+/** The adversary's next action. */
 function adversary({ servers, underway }: Configuration, { leaders }: Cluster): Action {
   const [oldest] = underway;
   if (oldest === undefined) return { kind: 'campaign', server: 0 };
@@ -91,8 +91,8 @@ function sameMessage(a: PaxosMessage, b: PaxosMessage): boolean {
 }
 
 /**
- * How far the ballots can be shifted down so that every one stays with its owner: by whole rounds
- * of ballots.
+ * The amount to shift ballots down by. It is a multiple of the number of leaders, so every ballot
+ * keeps its owner.
  */
 function baseOf({ servers }: Configuration, { leaders }: Cluster): number {
   const highest = Math.max(...servers.map(({ promised }) => promised));

@@ -35,7 +35,9 @@ export interface ExploreOptions {
   readonly symmetry: boolean;
 }
 
-/** How many states one step of work expands, and for how many new ones it reserves space. */
+/**
+ * The number of states to expand between yields, and the number of new states to reserve room for.
+ */
 const [STRETCH, ROOM] = [1 << 8, 1 << 12];
 
 /** Checks safety in every reachable state, breadth-first. Yields the number of states found. */

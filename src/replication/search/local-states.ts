@@ -6,21 +6,21 @@ import type { Server } from '../protocol/server.js';
 import { type Action, react } from '../protocol/step.js';
 
 /**
- * What a server may do next, and the number of its local state after it. `restarts`: it crashes and
- * recovers. `sent` has for each receiver the number of the set of messages that it gets.
+ * An action that a server can take, and the ID of the resulting local state. `restarts` means that
+ * the server crashes and recovers. `sent` gives the ID of the message set sent to each receiver.
  */
 export interface LocalTransition {
   readonly action: Action;
   readonly to: number;
   readonly restarts: boolean;
   readonly sent: readonly { readonly receiver: number; readonly messages: number }[];
-  /** Does the server learn what is chosen? */
+  /** Whether the server learns a chosen value. */
   readonly learns: boolean;
 }
 
 /**
- * A server and all messages ever sent to it, by their numbers. Messages never go away: any may
- * arrive late, again, or never.
+ * The IDs of a server state and of the set of all messages ever sent to that server. Messages are
+ * never removed, because any message may arrive late, more than once, or never.
  */
 interface LocalState {
   readonly server: number;
@@ -28,14 +28,14 @@ interface LocalState {
 }
 
 /**
- * The local states of an instance, numbered. A global state is one local state per server, and what
- * a server can do depends on its local state alone. So this is computed once per local state, and
- * looked up in every global state that contains it.
+ * Interns the local states of an instance. A global state has one local state per server, and a
+ * server's possible actions depend only on its local state. Transitions are therefore computed once
+ * per local state and reused in every global state that contains it.
  */
 export class LocalStates {
   readonly #servers = new Interned<Server>((server) => JSON.stringify(server));
   readonly #messages = new Interned<PaxosMessage>((message) => JSON.stringify(message));
-  /** Sets of messages: their numbers in increasing order. */
+  /** Message sets, each stored as a sorted list of message IDs. */
   readonly #sets = new Interned<readonly number[]>((set) => set.join());
   readonly #states = new Interned<LocalState>(({ server, inbox }) => `${server} ${inbox}`);
   readonly #transitions: (readonly LocalTransition[])[] = [];
@@ -48,7 +48,7 @@ export class LocalStates {
     return this.#states.size;
   }
 
-  /** The number of the local state of a server to which these messages have been sent. */
+  /** The ID of the local state for a server that has been sent these messages. */
   numberOf(server: Server, messages: readonly PaxosMessage[] = []): number {
     const inbox = this.#setOf(messages);
     return this.#states.numberOf({ server: this.#servers.numberOf(server), inbox });
@@ -62,7 +62,7 @@ export class LocalStates {
     return this.#sets.item(this.#states.item(state).inbox).map((it) => this.#messages.item(it));
   }
 
-  /** The state after a set of messages has been sent there too. */
+  /** The local state that results from adding a message set to the inbox. */
   receiving(state: number, messages: number): number {
     this.#received[state] ??= new Map();
     const known = this.#received[state]?.get(messages);
@@ -98,7 +98,7 @@ export class LocalStates {
     if (cluster.broken === 'unanswered-is-empty') yield 'stop-waiting';
   }
 
-  /** Undefined if nothing changes. */
+  /** Returns undefined if the trigger has no effect. */
   #react(number: number, trigger: Trigger): Reacted | undefined {
     const { cluster } = this.instance;
     const server = this.#servers.item(number);
@@ -129,7 +129,7 @@ export class LocalStates {
   }
 }
 
-/** What makes a server act: a message, by its number, or an action of its own. */
+/** What makes a server act: a message ID, or a spontaneous action. */
 type Trigger = number | 'campaign' | 'crash' | 'stop-waiting';
 
 type Reacted = Omit<LocalTransition, 'to'> & { readonly server: number };

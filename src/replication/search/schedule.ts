@@ -36,7 +36,7 @@ export const EVERY_FAULT = {
   duplication: 0.1,
 } as const;
 
-/** The last state of a schedule, and its events in order. It ends at the first violation. */
+/** The final state and the events of a schedule. A schedule ends at the first violation. */
 export interface Scheduled {
   readonly servers: readonly Server[];
   readonly events: readonly PaxosEvent[];
@@ -122,16 +122,16 @@ class RandomRun {
 export interface ScheduleTotals {
   readonly schedules: number;
   readonly crashes: number;
-  /** How often a server learned what is chosen, and how often it executed a command. */
+  /** The number of times a server learned a chosen value, and the number of commands executed. */
   readonly learned: number;
   readonly executed: number;
-  /** The schedule that violates safety, if there is one; it is the last one. */
+  /** The schedule that violates safety, if any. It is always the last one that was run. */
   readonly found?: { readonly seed: number; readonly violation: SafetyViolation };
 }
 
 /**
- * Runs random schedules with the seeds from `seed` on, until one violates safety. Returns the
- * totals and what happened in the last schedule. Yields how many schedules were run.
+ * Runs random schedules with consecutive seeds, starting at `seed`, until one violates safety.
+ * Returns the totals and the last schedule's events. Yields the number of schedules run.
  */
 export function* runSchedules(
   cluster: Cluster,

@@ -27,7 +27,7 @@ export interface Liveness {
   readonly ends: number;
 }
 
-/** How many states are looked at in one step. */
+/** The number of states to examine between yields. */
 const STRETCH = 1 << 12;
 
 /**
@@ -78,7 +78,7 @@ function isDone(servers: readonly Server[], { chosen, leading }: Server): boolea
   return isIdle && last > 0 && servers.every(({ machine }) => machine.executed === last);
 }
 
-/** A graph on the numbers from 0 up to, but not including, `size`; only those `inside` count. */
+/** A directed graph on the nodes 0 to `size - 1`, restricted to those that satisfy `inside`. */
 interface Digraph {
   readonly size: number;
   readonly inside: (node: number) => boolean;
@@ -86,8 +86,8 @@ interface Digraph {
 }
 
 /**
- * A node on a cycle, or behind one; undefined if there is no cycle. Such nodes remain when nodes
- * without incoming arrows are removed one by one.
+ * Returns a node that is on a cycle or reachable from one, or undefined if the graph is acyclic.
+ * These are the nodes left after repeatedly removing nodes with no incoming edges.
  */
 export function* onCycle(graph: Digraph): Work<number | undefined> {
   const arriving = yield* countArrows(graph);
@@ -103,7 +103,7 @@ export function* onCycle(graph: Digraph): Work<number | undefined> {
   return left < 0 ? undefined : left;
 }
 
-/** How many arrows lead to each node. */
+/** The in-degree of each node. */
 function* countArrows(graph: Digraph): Work<Int32Array> {
   const arriving = new Int32Array(graph.size);
   for (let node = 0; node < graph.size; node++) {

@@ -9,19 +9,19 @@ import { LocalStates, type LocalTransition } from './local-states.js';
 import { Symmetry } from './symmetry.js';
 
 /**
- * The global states met so far, and the transitions between them. A state is a row: the local state
- * of each server, then the number of crashes.
+ * The global states discovered so far, and the transitions between them. Each state is stored as a
+ * row: the local state of each server, followed by the number of crashes.
  */
 export class StateGraph {
   readonly locals: LocalStates;
   readonly #symmetry: Symmetry | undefined;
   readonly #states: Rows;
-  /** For each state the one that it was first reached from; −1 for the first state. */
+  /** The state from which each state was first reached, or −1 for the initial state. */
   readonly #parents = new IntList();
   readonly #requested: ReadonlySet<string>;
   readonly #row: Int32Array;
   readonly #next: Int32Array;
-  /** How many actions have led from one state to another, counted where they begin. */
+  /** The number of transitions, counted when their source state is expanded. */
   transitions = 0;
 
   constructor(
@@ -44,7 +44,7 @@ export class StateGraph {
     return this.#states.size;
   }
 
-  /** Adds the states that one action leads to. Returns the first that violates safety, if any. */
+  /** Adds a state's successors. Returns the first one that violates safety, if any. */
   expand(state: number): number | undefined {
     this.#row.set(this.#states.row(state));
     for (let server = 0; server < this.instance.cluster.servers; server++) {
@@ -68,12 +68,15 @@ export class StateGraph {
     return true;
   }
 
-  /** Reserves space for more states, in short steps. */
+  /** Reserves space for more states, yielding periodically. */
   reserve(more: number): Generator<undefined, void> {
     return this.#states.reserve(more);
   }
 
-  /** Writes the state after a transition to `#next`. Returns false if there is no new one. */
+  /**
+   * Writes the successor state to `#next`. Returns false if it is unchanged or over the crash
+   * limit.
+   */
   #take(row: Int32Array, server: number, { to, sent, restarts }: LocalTransition): boolean {
     const { servers } = this.instance.cluster;
     const next = this.#next;
@@ -105,7 +108,7 @@ export class StateGraph {
     return this.#serversIn(this.#row);
   }
 
-  /** The states that the delivery of a message leads to. All of them must have been met. */
+  /** The states reached by delivering one message. They must all have been discovered already. */
   deliveries(state: number): readonly number[] {
     const found: number[] = [];
     const row = this.#states.row(state);
@@ -139,7 +142,7 @@ export class StateGraph {
     return number;
   }
 
-  /** Takes the row on to the next state of a path. */
+  /** Advances `row` to the next state on a path, and returns the action taken. */
   #actionTo(row: Int32Array, target: number): Action {
     const settled = new Int32Array(row.length);
     for (let server = 0; server < this.instance.cluster.servers; server++) {
@@ -157,8 +160,8 @@ export class StateGraph {
 }
 
 /**
- * A crash among the states is one with recovery: a server that is down for a while looks like one
- * whose messages are late.
+ * In the state graph, a crash includes its recovery, because a server that is down for a while is
+ * indistinguishable from one whose messages are delayed.
  */
 function withRecovery(action: Action): readonly Action[] {
   return action.kind === 'crash' ? [action, { kind: 'recover', server: action.server }] : [action];

@@ -19,7 +19,7 @@ export class Symmetry {
     this.#scratch = new Int32Array(servers);
   }
 
-  /** Replaces the first entries of the row, one per server, by those of its representative. */
+  /** Replaces the row's per-server entries with those of its class representative. */
   settle(row: Int32Array): void {
     if (this.#renamings.length === 0) return;
     const original = row.slice(0, this.#scratch.length);
@@ -30,7 +30,7 @@ export class Symmetry {
   }
 }
 
-/** Server i is called `names[i]` instead. */
+/** Renames server i to `names[i]`. */
 class Renaming {
   readonly #known: number[] = [];
 
@@ -75,7 +75,7 @@ function isBefore(a: Int32Array, b: Int32Array): boolean {
   return false;
 }
 
-/** All orders, the given one first. */
+/** All permutations, starting with the given order. */
 function permutations(items: readonly number[]): readonly (readonly number[])[] {
   if (items.length === 0) return [[]];
   return items.flatMap((first) =>

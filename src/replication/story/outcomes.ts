@@ -8,9 +8,9 @@ export interface Outcomes {
 }
 
 /**
- * What can still be chosen for each slot, up to the last one that is in use, while no message is
- * underway. The next leader takes the value with the highest ballot that its quorum reports, so
- * this looks at what every quorum can report. Slots that all servers know are left out.
+ * The values that can still be chosen for each slot up to the last one in use, assuming that no
+ * message is in transit. The next leader adopts the highest-ballot value that its quorum reports,
+ * so this considers every possible quorum. Slots that all servers know are omitted.
  */
 export function outcomesOf(servers: readonly Server[]): readonly Outcomes[] {
   const last = Math.max(...servers.map((it) => Math.max(lastSlot(it.chosen), lastSlot(it.votes))));
@@ -21,7 +21,7 @@ export function outcomesOf(servers: readonly Server[]): readonly Outcomes[] {
   });
 }
 
-/** A quorum reports a vote as the highest one if enough servers have no higher vote. */
+/** A vote can be the highest that a quorum reports if enough servers have no higher vote. */
 function reported(servers: readonly Server[], slot: number): Outcomes['values'] {
   const votes = servers.flatMap((it) => atSlot(it.votes, slot) ?? []);
   const isHighest = (ballot: number): boolean =>

@@ -58,7 +58,7 @@ type StepData = { readonly [key: string]: number | string | MessageFilter };
 
 const readDocument = documentReader('replication', replicationSchema);
 
-/** Reads a story from all the bytes of a JSON document. */
+/** Parses a story from a complete JSON document. */
 export function parseStory(bytes: Uint8Array): StoryResult {
   const json = readDocument(bytes);
   if (json.kind === 'invalid') return json;
@@ -70,7 +70,7 @@ export function parseStory(bytes: Uint8Array): StoryResult {
   }
 }
 
-/** Ends the reading. It never leaves this file. */
+/** Aborts parsing. This error is always caught within this file. */
 class Refused extends Error {
   constructor(readonly diagnostic: Diagnostic) {
     super(diagnostic.message);
@@ -79,7 +79,7 @@ class Refused extends Error {
 
 class StoryReader {
   readonly #data: StoryData;
-  /** What each request does, by its short name. */
+  /** Each request's full text, keyed by its short name. */
   readonly #requests = new Map<string, string>();
   /** The JSON path of each part of the initial state. */
   readonly #paths = new Map<StartPart, Path>();
@@ -144,7 +144,7 @@ class StoryReader {
     return Array.from({ length: to - from + 1 }, (_, i) => from + i);
   }
 
-  /** The states that the file gives, by server. */
+  /** The initial states given in the file, keyed by server. */
   #states(): ReadonlyMap<number, PlacedState> {
     const states = new Map<number, PlacedState>();
     for (const [i, state] of (this.#data.state ?? []).entries()) {
@@ -294,7 +294,7 @@ const IMPOSSIBLE = {
   },
 } as const satisfies Record<ImpossibleStep['reason'], Omit<Diagnostic, 'at'>>;
 
-/** The value with a later request of the same client. */
+/** Formats the value with its request number increased by `by`. */
 function later(value: SlotValue, by: number): string {
   return formatValue(value === 'no-op' ? value : { ...value, request: value.request + by });
 }

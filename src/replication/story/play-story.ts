@@ -23,7 +23,7 @@ type OwnAction = Exclude<Action, { readonly kind: 'deliver' }>;
 
 class Player {
   readonly #events: StoryEvent[] = [];
-  /** The number of the step that is being taken. */
+  /** The index of the current step. */
   #step = 0;
   #servers: readonly Server[];
   readonly #underway: PaxosMessage[] = [];
@@ -56,7 +56,7 @@ class Player {
     else this.#handleAll(it.kind, it.which);
   }
 
-  /** Delivers messages until none is underway, those that are sent meanwhile included. */
+  /** Delivers messages until none is in transit, including any that are sent along the way. */
   #deliverAll(): void {
     while (this.#underway[0] !== undefined && !this.#isOver)
       this.#handle(this.#underway[0], 'deliver');
@@ -68,7 +68,7 @@ class Player {
     for (const message of found) this.#handle(message, kind);
   }
 
-  /** A duplicate stays underway. A server that is down receives nothing. */
+  /** A duplicated message stays in transit. A server that is down receives nothing. */
   #handle(message: PaxosMessage, kind: 'deliver' | 'lose' | 'duplicate'): void {
     if (this.#isOver) return;
     if (kind !== 'duplicate') this.#underway.splice(this.#underway.indexOf(message), 1);
@@ -103,7 +103,7 @@ class Player {
     const before = this.#servers[serverOf(action)];
     this.#servers = transition.servers;
     for (const message of transition.sent) this.#underway.push(message);
-    // No other server has changed, and the state before was safe.
+    // Checking this server is enough, because no other changed and the previous state was safe.
     const after = this.#servers[serverOf(action)]!;
     if (after.chosen !== before?.chosen || after.machine !== before.machine)
       this.#violation = violationOf(after, this.#servers, this.story.isRequested);

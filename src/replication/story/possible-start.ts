@@ -7,7 +7,7 @@ import type { Vote } from '../protocol/message.js';
 import { atSlot, type Server } from '../protocol/server.js';
 import { type Acceptor, haveHistory } from './vote-history.js';
 
-/** Why no run of the protocol leads to a state, and which part of the state shows it. */
+/** Why a state is unreachable, and which part of the state is at fault. */
 interface ImpossibleStart {
   readonly code: Code;
   readonly at: StartPart;
@@ -15,7 +15,7 @@ interface ImpossibleStart {
   readonly hint: string;
 }
 
-/** A chosen slot, the vote of a server in a slot, or the promise of a server. */
+/** A chosen slot, a server's vote in a slot, or a server's promise. */
 export type StartPart =
   | `chosen ${number}`
   | `vote of ${number} in ${number}`
@@ -52,7 +52,7 @@ export function possibleStart(start: Start): readonly Server[] | ImpossibleStart
   return raised(raisers, ballots[bisect(0, ballots.length - 1, isEnough)]!).servers;
 }
 
-/** These servers promise at least a ballot. */
+/** Raises the promise of each server in `who` to at least the ballot that `promise` returns. */
 function withPromises(
   start: Start,
   who: readonly Server[],
@@ -67,7 +67,7 @@ function withPromises(
   return { ...start, servers };
 }
 
-/** The highest ballot of a server that the story has: the server has begun it, and so promised. */
+/** The server's highest own ballot in the story. It started that ballot, so it also promised it. */
 function highestOwn({ servers, leaders }: Start, { id }: Server): Ballot {
   return Math.max(0, ...ballotsIn(servers).filter((it) => it > 0 && ownerOf(it, leaders) === id));
 }
@@ -105,7 +105,7 @@ function votesAt(servers: readonly Server[], slot: number): readonly OwnVote[] {
   });
 }
 
-/** Servers that have accepted different values for a slot with the same ballot. */
+/** Finds two servers that accepted different values for the same slot and ballot. */
 function twoValues({ servers }: Start): ImpossibleStart | undefined {
   return first(servers, ({ id, votes }) =>
     first(votes, ({ slot, ballot, value }) => {
@@ -127,7 +127,9 @@ function twoValues({ servers }: Start): ImpossibleStart | undefined {
   );
 }
 
-/** A ballot in use that its owner has not promised, and so not begun. */
+/**
+ * Finds a ballot that is in use although its owner has not promised it, and so never started it.
+ */
 function notBegun({ servers, leaders }: Start): ImpossibleStart | undefined {
   const used = ballotsIn(servers).filter((it) => it > 0);
   return first(used, (ballot) => {
@@ -145,8 +147,8 @@ function notBegun({ servers, leaders }: Start): ImpossibleStart | undefined {
 }
 
 /**
- * A value that is listed as chosen, but that no quorum has accepted or that a server has overruled.
- * Where every server knows the value, the votes may be left out.
+ * Rejects a value listed as chosen if no quorum accepted it, or if a server later accepted a
+ * different value. The votes may be omitted if every server knows the value.
  */
 function notChosen(
   { servers }: Start,

@@ -3,7 +3,7 @@ import { LONGEST } from '../../input/lines.js';
 import { read, WholeReader } from '../../input/reader.js';
 import type { StoryResult } from './parse-story.js';
 
-/** Reads a story. The schema validator takes long to load, so it is loaded only here. */
+/** Reads a story. The schema validator is slow to load, so it is imported on demand. */
 export function readStory(chunks: TextSource): Promise<StoryResult> {
   return read<StoryResult>(chunks, async () => {
     const { parseStory } = await import('./parse-story.js');

@@ -2,12 +2,12 @@ import type { Run } from '../../events/run.js';
 import { RunRecorder } from '../protocol/run-recorder.js';
 import type { Story, StoryOutcome } from './story.js';
 
-/** What happened in a story, as events and messages. */
+/** Converts a played story to a run of events and messages. */
 export function runOf(story: Story, found: Pick<StoryOutcome, 'events'>): Run {
   return recordStory(story, found).run();
 }
 
-/** Each event of the story is a step. */
+/** Records a story, with one step per story event. */
 export function recordStory(story: Story, { events }: Pick<StoryOutcome, 'events'>): RunRecorder {
   const recorder = new RunRecorder(story.start.length);
   for (const event of events) {

@@ -3,7 +3,7 @@ import { type Instance, startOf } from '../protocol/instance.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import type { Action } from '../protocol/step.js';
 
-/** The document of a story with these actions, from the start of an instance. */
+/** Builds a story document that takes these actions from the instance's initial state. */
 export function storyOf(instance: Instance, actions: readonly Action[], title: string): object {
   const { servers, leaders, slots, fill, broken } = instance.cluster;
   const state = startOf(instance).flatMap(({ id, waiting }) =>
@@ -14,7 +14,9 @@ export function storyOf(instance: Instance, actions: readonly Action[], title: s
   return { ...head, servers, leaders, slots, fill, ...(broken && { break: broken }), state, steps };
 }
 
-/** A message that arrives again later is a duplicate: it stays underway. */
+/**
+ * A message that is delivered again later becomes a `duplicate` step, which leaves it in transit.
+ */
 function stepOf(action: Action, later: readonly Action[]): object {
   if (action.kind === 'request') return { request: formatValue(action.command), to: action.server };
   if (action.kind !== 'deliver') return { [action.kind]: action.server };

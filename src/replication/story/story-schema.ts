@@ -1,8 +1,8 @@
 import { BREAKABLE_RULES } from '../protocol/rule.js';
 
 /**
- * The JSON Schema (2020-12) of a story of state machine replication. Its reader checks whether the
- * fields make sense together.
+ * The JSON Schema (2020-12) for a state machine replication story. The story parser checks that
+ * the fields are consistent with each other.
  */
 const server = {
   type: 'integer',
@@ -80,7 +80,7 @@ const match = {
 
 const messages = { anyOf: [{ const: 'all' }, match] } as const;
 
-/** The fields of a step. Exactly one of them says what happens. */
+/** The fields of a step. Each step has exactly one of these, which names its action. */
 const STEPS = {
   campaign: { ...server, description: 'This server tries to become leader.' },
   request: { ...command, description: 'A client sends this command to the server "to".' },

@@ -1,16 +1,16 @@
 import { type Ballot, ownerOf } from '../protocol/cluster.js';
 
-/** A server in one slot: the highest ballot that it has promised, and its last vote. */
+/** A server's state for one slot: its highest promised ballot and its last vote. */
 export interface Acceptor {
   readonly promised: Ballot;
   readonly vote: { readonly ballot: Ballot; readonly value: string } | undefined;
 }
 
 /**
- * Whether some run of Paxos leads to these last votes in a slot. An acceptor keeps only its last
- * vote, so this looks for the votes before it: every value must have been safe in its ballot
- * ("Paxos Made Simple", P2c). No two acceptors may have different values in one ballot. With
- * `isChosen`, a quorum must have accepted the value of the highest ballot in one ballot.
+ * Whether some Paxos execution produces these last votes in a slot. An acceptor keeps only its last
+ * vote, so this searches for earlier votes that make every value safe in its ballot ("Paxos Made
+ * Simple", P2c). No two acceptors may have different values in the same ballot. With `isChosen`, a
+ * quorum must also have accepted the highest ballot's value in a single ballot.
  */
 export function haveHistory(
   acceptors: readonly Acceptor[],
@@ -37,7 +37,7 @@ interface History {
   readonly votes: readonly (readonly Ballot[])[];
 }
 
-/** The votes with which a quorum has accepted a value in one ballot, if the last ones allow it. */
+/** Adds the votes by which a quorum chose a value in one ballot, if the last votes allow that. */
 function withChoice(last: History['votes']): History['votes'] | undefined {
   const size = Math.floor(last.length / 2) + 1;
   const chosenIn = last.flat().sort((a, b) => b - a)[size - 1];
@@ -56,7 +56,7 @@ class Search {
     this.#quorum = Math.floor(acceptors.length / 2) + 1;
   }
 
-  /** Whether votes before the last ones make every value safe in its ballot. */
+  /** Whether earlier votes can be added so that every value is safe in its ballot. */
   complete(history: History): boolean {
     if (++this.#attempts > LIMIT) return true;
     for (const [ballot, value] of history.values) {
@@ -68,8 +68,8 @@ class Search {
   }
 
   /**
-   * Undefined if a quorum of promises allows the value. Otherwise the lowest ballot from which on a
-   * vote for the value would allow it; Infinity if there is no quorum.
+   * Returns undefined if a quorum of promises allows the value. Otherwise returns the lowest ballot
+   * in which an earlier vote for the value would allow it, or Infinity if there is no quorum.
    */
   #leastReport({ values, votes }: History, ballot: Ballot, value: string): Ballot | undefined {
     const reports = votes
@@ -80,7 +80,7 @@ class Search {
     return isSafe ? undefined : least;
   }
 
-  /** The same history with one vote more, which the quorum of a ballot reports to its leader. */
+  /** The ways to extend the history by one vote that the ballot's quorum reports to its leader. */
   #repairs(history: History, ballot: Ballot, value: string, least: Ballot): readonly History[] {
     const { values, votes } = history;
     const tried = new Set<string>();
@@ -99,14 +99,14 @@ class Search {
     });
   }
 
-  /** Ballots from one up to another in which the value can have been proposed. */
+  /** The ballots in [from, to) in which the value could have been proposed. */
   #ballots({ values }: History, value: string, from: Ballot, to: Ballot): readonly Ballot[] {
     const used = [...values.keys()].filter((it) => it >= from && it < to);
     const same = used.filter((it) => values.get(it) === value);
     return [...same, ...[from - 1, ...used].flatMap((it) => this.#unusedAfter(it, to, values))];
   }
 
-  /** The next ballots after one that some server has begun and in which nothing is accepted. */
+  /** The next few ballots above `after` that a server has started but that have no votes. */
   #unusedAfter(after: Ballot, to: Ballot, values: History['values']): readonly Ballot[] {
     const found: Ballot[] = [];
     let missed = 0;
@@ -119,7 +119,7 @@ class Search {
   }
 }
 
-/** The last of these ballots that is below another one; 0 if there is none. */
+/** The last of these ballots below `limit`, or 0 if there is none. */
 function lastBelow(ballots: readonly Ballot[], limit: Ballot): Ballot {
   return ballots.findLast((it) => it < limit) ?? 0;
 }

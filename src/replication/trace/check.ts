@@ -45,7 +45,7 @@ export async function judgeTrace(
 }
 
 export async function newReader(settings: TraceSettings, isRecording = false) {
-  // The schema validator takes long to load, so it is loaded only here.
+  // The schema validator is slow to load, so it is imported on demand.
   const { TraceReader } = await import('./reader.js');
   return new TraceReader(settings, isRecording);
 }

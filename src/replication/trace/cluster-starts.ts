@@ -1,6 +1,6 @@
 import type { RaftEvent, TermName } from './event.js';
 
-/** How the labs of MIT 6.5840, `go test -v`, GoogleTest and Cargo announce a test. */
+/** The banners that the MIT 6.5840 labs, `go test -v`, GoogleTest and Cargo print for a test. */
 const TEST_BANNER = /^\s*(?:Test(?: \([^)]*\))?: |=== RUN\s|\[ RUN +\]|test \S+ \.\.\.)/;
 
 /** The evidence that a second cluster starts at a line. */
@@ -14,20 +14,20 @@ interface ClusterBoundary {
 }
 
 /**
- * Notices when a Raft log goes on with a new cluster, as the output of several tests does. There
- * are three signs: a test's banner or another header, a restart of all servers, and an election
- * that repeats a term. One cluster can show any one of them, so two are required.
+ * Detects when a Raft log continues with a new cluster, as the output of several tests does. There
+ * are three signs: a test banner or another header, a restart of all servers, and an election that
+ * repeats a term. A single cluster can show any one of these, so two are required.
  */
 export class ClusterStarts {
-  /** For each server that has done more than start, the highest term of its elections. */
+  /** The highest election term of each server that has logged more than its startup. */
   readonly #terms = new Map<string, number>();
   #boundary: ClusterBoundary | undefined;
-  /** No server has done more than start since the boundary. */
+  /** True if servers have logged nothing but their startup since the boundary. */
   #isFresh = false;
   #hasCrashes = false;
   #found: ClusterBoundary | undefined;
 
-  /** Takes a line of other program output. */
+  /** Observes a line of program output that is not an event. */
   text(text: string, line: number): void {
     if (TEST_BANNER.test(text)) this.banner(line);
   }

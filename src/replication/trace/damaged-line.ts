@@ -1,6 +1,6 @@
 /**
- * Tells damaged events from ordinary program output. Skipping an event could hide a violation, so a
- * line that is recognisably one must be reported even though it cannot be parsed.
+ * Distinguishes damaged events from ordinary program output. Skipping an event could hide a
+ * violation, so a line that looks like an event must be reported even if it cannot be parsed.
  */
 
 /**
@@ -17,7 +17,7 @@ export function damagedJsonTest(key: string): (text: string) => boolean {
   };
 }
 
-/** The end of a one-line object whose beginning is lost. */
+/** Whether the text is the end of a one-line object whose beginning is missing. */
 function isTail(text: string): boolean {
   return /"\s*:/.test(text) && /\}[\s,]*$/.test(text.slice(-80)) && !text.includes('{');
 }

@@ -16,7 +16,7 @@ import { RAFT_FIELDS } from './raft/shapes.js';
 import { type LogRecord, placeIn } from './record-cutter.js';
 import { eventSchema } from './schema.js';
 
-/** Turns the records of a log into events of the right shape. */
+/** Converts log records to well-formed events. */
 export interface EventReader {
   /** Returns undefined if the record is not an event. */
   read(
@@ -55,7 +55,7 @@ export function eventReader(header: TraceHeader, passed: PassedLines): EventRead
   };
 }
 
-/** For a trace of etcd, whose logger may write other lines, too. */
+/** Reads an etcd trace, which may be mixed with other lines from the logger. */
 export function etcdReader(passed: PassedLines): EventReader {
   return {
     read(record) {

@@ -29,7 +29,7 @@ export interface PromiseEvent extends SlotRange {
   readonly accepted?: readonly ReportedProposal[];
 }
 
-/** `promises` names the quorum that has determined the value. */
+/** `promises` names the quorum that determined the value. */
 export interface ProposeEvent extends ReportedProposal {
   readonly event: 'propose';
   readonly server: string;
@@ -96,7 +96,7 @@ export interface ReconfigureEvent extends Pick<TraceVoting, 'weights' | 'quorum'
   readonly acceptors: readonly string[];
 }
 
-/** The rest of the trace has no events about the slots up to this one. */
+/** The rest of the trace has no events for this slot or earlier ones. */
 export interface TruncateEvent {
   readonly event: 'truncate';
   readonly slot: number;

@@ -1,6 +1,6 @@
 import type { ClientRequest } from './event.js';
 
-/** A field of an event: its JSON Schema, and the same as a function, which is much faster. */
+/** An event field: its JSON Schema, and an equivalent predicate that is much faster. */
 export interface Field {
   readonly schema: object;
   readonly isValid: (value: unknown) => boolean;
@@ -65,12 +65,12 @@ type Fields = Readonly<Record<string, Field>>;
 export interface FieldShape {
   readonly fields: Fields;
   readonly optional?: readonly string[];
-  /** Two optional fields that mean nothing without each other. */
+  /** Two optional fields that must appear together. */
   readonly pair?: readonly [string, string];
   readonly description: string;
 }
 
-/** What the events of a protocol have, by their names. */
+/** The shapes of a protocol's events, keyed by event name. */
 export type EventShapes = Readonly<Record<string, EventShape>>;
 type EventShape = FieldShape & Pick<Field, 'isValid'> & { readonly optional: readonly string[] };
 
@@ -93,7 +93,7 @@ export function eventShapes<Kind extends string>(
   );
 }
 
-/** True if it has the fields of an event, and no others. */
+/** Whether the object has exactly the fields of one of these events. */
 export function isEventOf(shapes: EventShapes, it: object): boolean {
   const { event } = it as { readonly event?: unknown };
   if (typeof event !== 'string' || !Object.hasOwn(shapes, event)) return false;
@@ -101,7 +101,7 @@ export function isEventOf(shapes: EventShapes, it: object): boolean {
   return isValid(it) && (!pair || pair[0] in it === pair[1] in it);
 }
 
-/** True for a request of a client with exactly its three fields. */
+/** True for a client request with exactly the three expected fields. */
 export const isRequest = objectTest(REQUEST) as (it: unknown) => it is ClientRequest;
 
 /** A test for objects with these fields and no others. */

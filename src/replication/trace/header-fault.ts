@@ -33,7 +33,7 @@ export function headerFault(header: TraceHeader): TraceFault | undefined {
   );
 }
 
-/** What is wrong with the voters, or why the quorums are unsafe. */
+/** Returns a fault if the voters are invalid or the quorums are unsafe. */
 export function votersFault(
   servers: readonly string[],
   voting: TraceVoting,

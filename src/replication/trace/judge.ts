@@ -1,7 +1,7 @@
 import type { EventOrder } from './order.js';
 import type { TraceFault } from './rule.js';
 
-/** The rules of a protocol, applied to one log. Its events have been checked for their shape. */
+/** A protocol's rules, applied to one log. The events are already known to be well-formed. */
 export interface TraceJudge<Event = never> {
   readonly order: EventOrder<Event>;
   readonly checker: { readonly summary: TraceSummary };

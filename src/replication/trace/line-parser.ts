@@ -20,7 +20,7 @@ export interface UnparsedLine {
   readonly undecoded: Invalid | undefined;
 }
 
-/** A record, the reason why the line cannot be read, or undefined for other program output. */
+/** A record, a diagnostic for an unreadable line, or undefined for other program output. */
 type Parsed = LogRecord | Invalid | undefined;
 
 /**
@@ -62,7 +62,7 @@ function parseLine(parsers: readonly RegExp[], { text, line, undecoded }: Unpars
 
 function firstMatch(parsers: readonly RegExp[], raw: string, line: number): LogRecord | undefined {
   const clean = cleanLine(raw);
-  // What looks like a prefix may be the program's own, but colours never belong to a field.
+  // An apparent prefix may be the program's own output, but colour codes are never part of a field.
   const asWritten = { text: raw, offset: 0 };
   const ways =
     clean.text === raw

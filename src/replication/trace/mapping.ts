@@ -17,7 +17,7 @@ type Getter = (line: unknown) => unknown;
 
 /** Translates lines in a user's own log format into protocol events. */
 export class Mapper {
-  /** The first unmapped key that has ended an unquoted command, as `x` does in `cmd=set x=5`. */
+  /** The first unmapped key that terminated an unquoted command, as `x` does in `cmd=set x=5`. */
   doubtfulKey: string | undefined;
   readonly #name: Getter;
   readonly #kinds = new Map<string, (line: unknown) => Entries>();
@@ -35,22 +35,22 @@ export class Mapper {
     }
   }
 
-  /** What the log calls the event in a line; undefined if the line has no such field. */
+  /** The log's own name for the event in a line, or undefined if the line has no such field. */
   nameIn(line: unknown): string | undefined {
     const name = this.#name(line);
     return typeof name === 'string' || typeof name === 'number' ? String(name) : undefined;
   }
 
   /**
-   * The event in a line with this name; undefined if it is not about the protocol. Whether an event
-   * that the mapping names has all its fields is checked afterwards.
+   * Maps a line with this event name to a protocol event, or returns undefined if it is not one.
+   * Events listed in the mapping are checked for missing fields later.
    */
   eventIn(line: unknown, name: string): Entries | undefined {
     const { events } = this.mapping;
     if (events === undefined) return this.#kinds.get(name)?.(line);
     if (Object.hasOwn(events, name)) return this.#kinds.get(events[name]!)?.(line);
-    // A mapping may leave out the events that the log calls as we do. Other lines can have such a
-    // name by chance.
+    // A mapping may omit events that already have their standard names. Unrelated lines can use
+    // such a name by chance, so the shape must match too.
     if (Object.values<string>(events).includes(name)) return undefined;
     const event = this.#kinds.get(name)?.(line);
     return event && isEventOf(this.shapes, event) ? event : undefined;
@@ -93,7 +93,9 @@ export class Mapper {
     };
   }
 
-  /** Names are texts, commands may be anything, and reports have fields of their own. */
+  /**
+   * Converts a field. Names are strings, commands may be anything, and reports have nested fields.
+   */
   #converted(field: string, found: unknown): unknown {
     switch (field) {
       case 'value':
@@ -161,7 +163,7 @@ function commandOf(found: unknown): unknown {
   return isRequest(request) ? request : textOf(found);
 }
 
-/** Undefined for nothing, and for what is nested so deep that it cannot be written. */
+/** Serialises a value. Returns undefined if it is missing or nested too deeply to serialise. */
 function textOf(found: unknown): string | undefined {
   if (found === undefined || typeof found === 'string') return found;
   return isNested(found, DEEPEST) ? undefined : sortedJson(found);

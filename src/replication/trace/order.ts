@@ -57,7 +57,7 @@ export class Backlog {
   }
 }
 
-/** A short line costs as much memory as one of 100 characters. */
+/** A line counts as at least 100 characters, because a shorter one uses just as much memory. */
 function sizeOf({ record }: Logged<object>): number {
   return Math.max(100, record.text.length);
 }

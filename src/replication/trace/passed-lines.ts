@@ -12,15 +12,15 @@ const MOST_SHOWN = 9;
 
 /** Tracks the lines of a log that are not protocol events. */
 export class PassedLines {
-  /** How many have a name that the mapping does not know, or none. */
+  /** The number of lines whose event name is missing or unknown to the mapping. */
   count = 0;
-  /** The lines of plain text, which no expression matches. */
+  /** The plain-text lines that no parser matches. */
   readonly text = { count: 0, first: 0 };
-  /** The line in which the last object begins, if it is cut off. */
+  /** The line on which the last object starts, if that object is truncated. */
   cutOff: number | undefined;
   /** The first unquoted command that ends at a key which could also be part of it. */
   cutCommand: { readonly line: number; readonly key: string } | undefined;
-  /** The first different names that the log has for them. */
+  /** The first few distinct event names on skipped lines. */
   readonly names = new Set<string>();
   #first: { readonly line: number; readonly fields: readonly string[] } | undefined;
 

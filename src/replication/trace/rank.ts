@@ -1,7 +1,7 @@
-/** A ballot or a term. They are ordered by round, then by their servers' places in the header. */
+/** A ballot or a term, ordered by round and then by its server's position in the header. */
 export class Rank {
   readonly round: number;
-  /** −1 if the name has no server of the header. */
+  /** The server's position in the header, or −1 if the name contains no known server. */
   readonly place: number;
 
   constructor(

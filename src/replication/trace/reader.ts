@@ -31,8 +31,8 @@ import { headerSchema } from './schema.js';
 import { UsageSlips } from './usage-slips.js';
 
 /**
- * How the reading of a trace ended: all events keep the rules, one breaks a rule, or this is not a
- * trace.
+ * The result of reading a trace: every event follows the rules, an event violates a rule, or the
+ * input is not a trace.
  */
 export type ReadTrace =
   | { readonly kind: 'complete' }
@@ -41,11 +41,11 @@ export type ReadTrace =
 
 export type HeaderResult = { readonly kind: 'header'; readonly header: TraceHeader } | Invalid;
 
-/** What is known of a log before it is read. */
+/** Settings for reading a log. */
 export interface TraceSettings {
   /** Omit this if the log starts with its own header. */
   readonly header?: TraceHeader | undefined;
-  /** Takes the place of the parser in the mapping of the header. */
+  /** Overrides the parser in the header's mapping. */
   readonly parser?: readonly string[] | undefined;
   /** Extra advice to append to the hint if the log has no header. */
   readonly missingHeaderAdvice?: string;
@@ -67,21 +67,21 @@ export class TraceReader implements Reader<ReadTrace> {
   readonly passedOver = new PassedLines();
   header: TraceHeader | undefined;
   judge: TraceJudge | undefined;
-  /** What has happened, if the caller wants to see it: in Multi-Paxos, or in Raft. */
+  /** The events, if the caller asked to record them: `kept` for Multi-Paxos, `history` for Raft. */
   kept: TraceEvent[] | undefined;
   history: RaftHistory | undefined;
-  /** The event at which the check has ended. */
+  /** The event at which the check stopped. */
   halt: Halt | undefined;
-  /** What could not be read, up to the event at which the check has ended. */
+  /** Remarks on the lines that were skipped before the check stopped. */
   remarksAtHalt: readonly string[] | undefined;
   #slips: UsageSlips | undefined;
   #events: EventReader | undefined;
-  /** Files that were joined may each begin with the header. */
+  /** Used to skip repeated headers, because each of several concatenated files may have one. */
   #headerText: string | undefined;
   #hasEvents = false;
   /** The error in a header that the caller supplied. */
   readonly #headerError: Invalid | undefined;
-  /** What is wrong with the first record, unless it turns out to precede a trace of etcd. */
+  /** The error in the first record, which is dropped if the log turns out to be an etcd trace. */
   #stray: Invalid | undefined;
   readonly #records = new RecordCutter(
     (record) => this.#take(record),
@@ -103,7 +103,7 @@ export class TraceReader implements Reader<ReadTrace> {
 
   write(chunk: Uint8Array): ReadTrace | undefined {
     const ended = this.#headerError ?? this.#lines.write(chunk);
-    // Lines that wait for the parser come before the one that has ended the reading.
+    // Lines still queued for the parser precede the line that ended reading, so they go first.
     const result = this.#records.flush() ?? ended;
     // Once an event has broken a rule, nothing after it changes the verdict.
     return result && (this.halt ? this.#verdict(this.halt, false) : (this.#stray ?? result));
@@ -227,7 +227,7 @@ export class TraceReader implements Reader<ReadTrace> {
 
 const START: Position = { line: 1, column: 1 };
 
-/** How many other lines a logger may write before the first event of etcd. */
+/** Maximum number of other logger lines before the first etcd event. */
 const MOST_BEFORE_ETCD = 1000;
 
 function isOfLogger(line: object): boolean {

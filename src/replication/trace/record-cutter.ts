@@ -23,11 +23,11 @@ export function placeIn({ line, column, text, parser }: LogRecord, path: Path): 
   return json.kind === 'value' ? json.at(path) : { line, column };
 }
 
-/** An object whose end has not come. Once it `isCut`, only plain text may follow. */
+/** An object that has not been closed yet. Once `isCut` is set, only plain text may follow. */
 interface OpenObject {
   readonly at: Position;
   readonly scanner: ObjectScanner;
-  /** How far its first line is indented. */
+  /** The indentation of its first line. */
   readonly indent: number;
   text: string;
   isCut: boolean;
@@ -45,7 +45,9 @@ export class RecordCutter<Result> {
   #isDamaged = damagedJsonTest('event');
   readonly #unparsed: UnparsedLine[] = [];
   #open: OpenObject | undefined;
-  /** Why the text of this line, or of the open object, is not what its bytes say. */
+  /**
+   * The decoding error in the current line or the open object, if its bytes are not valid UTF-8.
+   */
   #undecoded: Invalid | undefined;
 
   constructor(
@@ -54,7 +56,7 @@ export class RecordCutter<Result> {
     readonly takeText: (text: string, line: number) => void,
   ) {}
 
-  /** Reads the following lines as a mapping says. */
+  /** Applies a mapping to the lines that follow. */
   use({ parser = [], event = 'event' }: TraceMapping = {}): void {
     this.#parsers = [parser].flat().map((source) => new RegExp(source));
     const key = /[^{}.]+/.exec(event)?.[0] ?? event;
@@ -103,7 +105,7 @@ export class RecordCutter<Result> {
     this.takeText(text, line);
   }
 
-  /** Takes the objects that begin in a line, from an offset on. */
+  /** Reads the objects that start on a line, at or after the offset `from`. */
   #objects({ text, offset }: CleanLine, line: number, from: number): Result | Invalid | undefined {
     const indent = text.search(/\S/);
     for (let next = afterSeparators(text, from); next < text.length; ) {
@@ -121,7 +123,10 @@ export class RecordCutter<Result> {
     return undefined;
   }
 
-  /** Undefined if the rest is plain text. A logger may write a date or a level before a record. */
+  /**
+   * Finds where the next record starts, or returns undefined if the rest is plain text. A logger
+   * may write a date or log level before a record.
+   */
   #startOfObject(text: string, from: number): number | undefined {
     const rest = text.slice(from);
     if (/^\{\s*(?:"|$)/.test(rest)) return from;
@@ -136,7 +141,7 @@ export class RecordCutter<Result> {
 
   #leaveOpen(open: OpenObject, how: 'open' | 'cut' | 'damaged'): Invalid | undefined {
     if (open.text.length > LONGEST) return refused(tooLong(open.at));
-    // A line that ends with a brace lacks a quote, not its end.
+    // A line that ends with a brace is missing a quote rather than truncated.
     if (how === 'damaged' || (how === 'cut' && open.text.endsWith('}'))) return notJson(open);
     open.isCut = how === 'cut';
     this.#open = open;
@@ -179,7 +184,7 @@ export class RecordCutter<Result> {
 /** Maximum number of text lines that are parsed together. */
 const BATCH = 1024;
 
-/** One object in a line, but not in the envelope of Docker's log files. */
+/** Whether the line looks like a single object, other than a Docker log envelope. */
 function isUsual(text: string): boolean {
   return text[0] === '{' && text.at(-1) === '}' && !text.startsWith('{"log":"');
 }
@@ -199,7 +204,7 @@ function notJson({ text, at }: Pick<OpenObject, 'text' | 'at'>): Invalid {
 
 const [QUOTE, BACKSLASH, OPEN, CLOSE] = [0x22, 0x5c, 0x7b, 0x7d];
 
-/** Numbers, `true`, `false`, `null` and punctuation have only these characters. */
+/** The characters allowed outside strings: punctuation, numbers, `true`, `false` and `null`. */
 const OUTSIDE_OF_STRINGS = '":,}[]0123456789+-.Eaeflnrstu';
 
 /** Finds the end of a JSON object, line by line, without validating it. */
@@ -209,8 +214,8 @@ class ObjectScanner {
   #last = ':';
 
   /**
-   * The offset after the object. Otherwise `open`: it goes on in the next line; `cut`: the line
-   * ends inside a string; `damaged`: this is not JSON.
+   * Returns the offset after the object. Otherwise returns `open` if the object continues on the
+   * next line, `cut` if the line ends inside a string, or `damaged` if the text is not JSON.
    */
   scan(text: string, from: number): number | 'open' | 'cut' | 'damaged' {
     for (let i = from; i < text.length; i++) {

@@ -7,7 +7,7 @@ import type { TraceEvent } from './event.js';
 import type { RaftHistory } from './raft/history.js';
 import type { TraceSettings } from './reader.js';
 
-/** What happened in a trace, up to an event that breaks a rule. */
+/** A trace's events, up to the first one that violates a rule. */
 export interface RecordedTrace {
   readonly kind: 'recorded';
   readonly verdict: Extract<TraceVerdict, { kind: 'accepted' | 'rejected' }>;

@@ -10,7 +10,7 @@ export function isRule(code: string): code is TraceRule {
   return Object.hasOwn(TRACE_RULES, code) || Object.hasOwn(RAFT_RULES, code);
 }
 
-/** Faults of the log itself, not of the protocol: its events cannot be checked. */
+/** Faults in the log itself, which prevent checking, as opposed to protocol violations. */
 export const INPUT_FAULTS = [
   'trace.servers',
   'trace.quorum-size',

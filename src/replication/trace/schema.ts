@@ -5,8 +5,8 @@ import { RAFT_FIELDS, RAFT_HEADER } from './raft/shapes.js';
 const DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 
 /**
- * The schema of the events of a protocol. It has one rule per kind rather than a choice between
- * kinds, so that a fault is of the kind that was meant.
+ * The schema for a protocol's events. It uses one conditional per event kind rather than a union,
+ * so that errors refer to the intended kind.
  */
 export function eventSchema(shapes: EventShapes) {
   return {

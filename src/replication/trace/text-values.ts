@@ -1,9 +1,9 @@
 /*
- * Takes apart what a log has as text. Each function leaves alone what is not a text, and what it
- * does not understand: the check of the event then says what is wrong.
+ * Parses values that a log prints as text. Each function passes through non-strings and text that
+ * it does not understand, so that event validation can report the problem.
  */
 
-/** A field of an object, of JSON in a text, or of a text like `term=3 x="a b"` or `{Term:3}`. */
+/** Reads a field from an object, a JSON string, or text like `term=3 x="a b"` or `{Term:3}`. */
 export function fieldIn(found: unknown, key: string): unknown {
   const whole = typeof found === 'string' ? jsonIn(found) : found;
   if (whole === undefined && typeof found === 'string') {
@@ -15,11 +15,11 @@ export function fieldIn(found: unknown, key: string): unknown {
     : undefined;
 }
 
-/** How a mapping tells the end of an unquoted command. */
+/** How a mapping determines where an unquoted command ends. */
 export interface CommandBounds {
   /** The keys that the mapping reads for this event. */
   readonly keys: ReadonlySet<string>;
-  /** Called with any other key or word that ends a command, because it could be part of it. */
+  /** Called when any other key or word ends a command, because it could be part of the command. */
   readonly onDoubt: (key: string) => void;
 }
 
@@ -59,21 +59,23 @@ function isComplete(command: string): boolean {
   return commandIn(command) === null || /^-?\d*$|[)\]}]$/.test(command);
 }
 
-/** A whole number, true or false. */
+/** Parses an integer or a boolean. */
 export function scalarIn(found: unknown): unknown {
   if (typeof found !== 'string') return found;
   if (found === 'true' || found === 'false') return found === 'true';
   return /^-?\d+$/.test(found) ? Number(found) : found || undefined;
 }
 
-/** A no-op as languages print nothing, or a command. */
+/** Parses a command. The ways that languages print null, such as `nil` or `None`, mean a no-op. */
 export function commandIn(found: unknown): unknown {
   if (typeof found !== 'string') return found;
   if (/^(?:null|nil|<nil>|none|no-?op)$/i.test(found)) return null;
   return jsonIn(found) ?? found;
 }
 
-/** `a,b`, `[a b]`, `{'a', 'b'}`; or several lists, as in `[[a b] [b c]]`. */
+/**
+ * Parses a list such as `a,b`, `[a b]` or `{'a', 'b'}`, or nested lists such as `[[a b] [b c]]`.
+ */
 export function listIn(found: unknown): unknown {
   if (typeof found !== 'string') return found;
   const wordsIn = (text: string) => text.match(/[^\s,;'"()[\]{}]+/g) ?? [];
@@ -81,7 +83,7 @@ export function listIn(found: unknown): unknown {
   return jsonIn(found) ?? (groups.length > 1 ? groups.map(wordsIn) : wordsIn(found));
 }
 
-/** What a promise reports: `(1, 2, x=5)` for slot, ballot and value, or `{slot:1 ballot:2 …}`. */
+/** Parses a promise's reports: `(1, 2, x=5)` (slot, ballot, value) or `{slot:1 ballot:2 …}`. */
 export function reportsIn(found: unknown): unknown {
   if (typeof found !== 'string') return found;
   const whole = commandIn(found);
@@ -92,7 +94,7 @@ export function reportsIn(found: unknown): unknown {
   );
 }
 
-/** Brackets with no others inside. */
+/** Matches an innermost bracketed group. */
 const GROUP = /[([{][^()[\]{}]*[)\]}]/g;
 
 function jsonIn(text: string): unknown {
@@ -104,7 +106,7 @@ function jsonIn(text: string): unknown {
   }
 }
 
-/** Where the value of a key is in a text like `term=3 x="a b"` or `{Term:3}`. */
+/** The position of a key's value in text like `term=3 x="a b"` or `{Term:3}`. */
 interface PairPlace {
   /** `=` or `:`. */
   readonly separator: string;
@@ -112,7 +114,7 @@ interface PairPlace {
   readonly end: number;
 }
 
-/** Of two pairs with one key the first counts: the second may be part of a command. */
+/** If a key appears twice, the first pair wins, because the second may be part of a command. */
 function pairIn(text: string, wanted: string): PairPlace | undefined {
   const key = /\b(\w+)(?:=|: ?(?! |\w+=))/g;
   for (let match = key.exec(text); match; match = key.exec(text)) {
@@ -124,7 +126,7 @@ function pairIn(text: string, wanted: string): PairPlace | undefined {
   return undefined;
 }
 
-/** The first space, closing bracket or comma before a key, outside of brackets and quotes. */
+/** Finds the first space, closing bracket, or comma before a key, outside brackets and quotes. */
 function endOfValue(text: string, start: number, isEnd: (at: number) => boolean): number {
   const sign = /\\.|["'()[\]{}\s]|,(?=\w+[=:])/g;
   let depth = 0;
@@ -140,7 +142,7 @@ function endOfValue(text: string, start: number, isEnd: (at: number) => boolean)
   return text.length;
 }
 
-/** An apostrophe, as in `it's`, quotes nothing. Neither does a quote that is never closed. */
+/** Skips a quoted string. An apostrophe, as in `it's`, or an unclosed quote does not start one. */
 function afterQuoted(text: string, at: number): number {
   const isApostrophe = text[at] === "'" && /[\p{L}\d]/u.test(text[at - 1] ?? '');
   for (let i = at + 1; !isApostrophe && i < text.length; i += text[i] === '\\' ? 2 : 1)

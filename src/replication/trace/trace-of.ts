@@ -6,7 +6,7 @@ import { type PerSlot, withSlot } from '../protocol/server.js';
 import type { TraceEvent, TraceHeader, TraceValue } from './event.js';
 
 /**
- * The events of simulated servers as a trace, as a real system would log them. Its quorums are
+ * Converts simulated events to a trace, as a real system would log them. The trace's quorums are
  * majorities, even if the servers break that rule.
  */
 export function traceOf(
@@ -23,13 +23,13 @@ export function traceOf(
   return { header: { servers: Array.from({ length: servers }, (_, id) => `p${id}`) }, events };
 }
 
-/** A trace as NDJSON. */
+/** Formats a trace as NDJSON. */
 export function formatTrace({ header, events }: ReturnType<typeof traceOf>): string {
   const first = { format: 'sameview/replication-trace', version: 1, ...header };
   return [first, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
-/** What a simulated server does, in the words of a log. A promise reports from `votes`. */
+/** Converts a simulated event to a trace event. A promise takes its reports from `votes`. */
 export function traceEventOf(it: PaxosEvent, votes: PerSlot<Vote> = []): TraceEvent {
   const server = `p${it.server}`;
   if ('slots' in it) {
@@ -50,7 +50,7 @@ export function traceEventOf(it: PaxosEvent, votes: PerSlot<Vote> = []): TraceEv
   return { event: it.kind, server, ballot: it.ballot, slot, value };
 }
 
-/** A request is named by its client and its number, as in `a1`. */
+/** A value's short name. A request is named by its client and sequence number, as in `a1`. */
 export function shortName(value: TraceValue): string {
   if (value === null) return 'no-op';
   return typeof value === 'string' ? value : `${value.client}${value.sequence}`;

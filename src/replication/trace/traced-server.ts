@@ -1,12 +1,12 @@
 import { fault, type TraceFault } from './rule.js';
 
 /**
- * What a trace of either protocol has shown of a server's crashes and of its state machine. Fields
- * that end in `In` are lines; 0 means none yet.
+ * What a trace of either protocol has shown about a server's crashes and state machine. Fields
+ * ending in `In` are line numbers, where 0 means none yet.
  */
 export class TracedServer {
   executedIn = 0;
-  /** It keeps the state after this slot, and need not keep its log up to there. */
+  /** The last slot covered by the server's snapshot. It need not keep its log through that slot. */
   snapshot: number;
   isDown = false;
   crashedIn = 0;
@@ -21,7 +21,7 @@ export class TracedServer {
     this.snapshot = executed;
   }
 
-  /** Its state machine is at this slot from now on. */
+  /** Moves the server's state machine to this slot. */
   reach(slot: number, line: number): undefined {
     this.executed = slot;
     this.executedIn = line;
@@ -45,7 +45,9 @@ export class TracedServer {
     return this.crashedIn > line;
   }
 
-  /** Names an earlier line of this server in a message, and a crash since then. */
+  /**
+   * Cites one of this server's earlier lines in a diagnostic, and mentions any crash since then.
+   */
   when(line: number): string {
     const crash = this.hasCrashedSince(line) ? `, before it crashed on line ${this.crashedIn}` : '';
     return inLine(line) + crash;

@@ -9,8 +9,8 @@ import { setWithoutMajority } from './raft/voters.js';
 import type { TraceFault } from './rule.js';
 
 /**
- * Recognises mistakes in the header or in the logging that look like bugs in Raft. A slip only
- * changes the hint, never the verdict, and is named only if the log has evidence for it.
+ * Recognises header or logging mistakes (slips) that look like Raft bugs. A slip changes only the
+ * hint, never the verdict, and is reported only if the log has evidence for it.
  */
 export class UsageSlips {
   readonly starts = new ClusterStarts();
@@ -26,7 +26,7 @@ export class UsageSlips {
 
   constructor(readonly state: RaftState) {}
 
-  /** Takes each event in the order of the log, before it is checked. */
+  /** Observes each event in log order, before it is checked. */
   observe(event: RaftEvent, line: number): void {
     const { server } = event;
     this.starts.observe(event, line);

@@ -4,7 +4,7 @@ import type { Cluster } from '../../replication/protocol/cluster.js';
 import { type Contest, type Contests, decidedBy } from '../../replication/search/backoff.js';
 import { columns } from '../table.js';
 
-/** The columns of the table, as shares of the horizon. */
+/** The table's columns, as fractions of the horizon. */
 const TIMES = [0.1, 0.2, 0.3, 0.5, 1] as const;
 
 /** A table of how quickly competing leaders decide under each retry strategy. */
@@ -46,7 +46,7 @@ const [WIDTH, LEFT, RIGHT, TOP, PANEL, GAP, BOTTOM] = [720, 136, 24, 52, 96, 26,
 /** The number of points on a curve. */
 const POINTS = 120;
 
-/** One panel for each kind of back-off: the share of decided contests as it grows with time. */
+/** Plots one panel per back-off strategy, showing the share of decided contests over time. */
 export function contestPlot(all: readonly Contests[], horizon: number): Figure {
   const height = TOP + all.length * (PANEL + GAP) + BOTTOM;
   const shares = all.map(

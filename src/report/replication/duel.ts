@@ -4,7 +4,7 @@ import type { Lasso } from '../../replication/search/duel.js';
 import { renderPicture } from '../pictures/render.js';
 import { replayed, runPicture } from './picture.js';
 
-/** An infinite schedule: the prefix, the loop, what it shows, and both as a picture. */
+/** Describes an infinite schedule: its prefix and loop, what it demonstrates, and a diagram. */
 export function duelText(lasso: Lasso): string {
   const { cluster, start, prefix, loop, shift } = lasso;
   const lines = replayed(cluster, start.servers, [...prefix, ...loop]).lines(5);
@@ -25,7 +25,7 @@ export function duelPicture(lasso: Lasso): Picture {
   return runPicture(duelRun(lasso), 'Leaders that pre-empt each other');
 }
 
-/** The prefix and one round of the loop. */
+/** The prefix and one iteration of the loop. */
 export function duelRun({ cluster, start, prefix, loop }: Lasso): Run {
   return replayed(cluster, start.servers, [...prefix, ...loop]).run;
 }

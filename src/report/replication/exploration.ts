@@ -34,7 +34,7 @@ export function counterexampleName({ instance, outcome }: Violated): string {
   return `${instance.cluster.broken ?? 'Multi-Paxos'}: ${violationWords(outcome.violation)}`;
 }
 
-/** Which instance is explored, and which rule its servers break. */
+/** Describes the instance and the rule that its servers break. */
 function instanceText(instance: Instance): string {
   const { broken } = instance.cluster;
   const rule = broken ? `Broken rule: ${broken} (${BREAKABLE_RULES[broken]}).\n` : '';

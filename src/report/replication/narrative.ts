@@ -26,7 +26,7 @@ interface Report extends Vote {
 
 class Narrator {
   #servers: readonly Server[];
-  /** The promises that each leader has received: from whom, and what they reported. */
+  /** The promises that each leader has received: their senders and the votes they reported. */
   readonly #reports = new Map<number, { readonly by: number[]; readonly votes: Report[] }>();
   readonly #lines: string[] = [];
   /** Slots that a server has executed since the last line. */
@@ -68,7 +68,7 @@ class Narrator {
     return [...news, ...proposals, ...events.flatMap(choiceWords)];
   }
 
-  /** What a server does without a message: it campaigns, crashes, recovers or takes a request. */
+  /** Narrates an action other than a delivery, such as a campaign, crash, recovery or request. */
   #begin(event: ActionEvent): readonly string[] {
     const campaign = event.transition.events.find((it) => it.kind === 'campaign');
     if (campaign === undefined) return [`${storyEventWords(event)}.`];
@@ -124,7 +124,7 @@ class Narrator {
     ];
   }
 
-  /** The reported value with the highest ballot counts (slides); the others are named. */
+  /** The highest-ballot report wins, as in the slides. Any other reported values are listed too. */
   #why({ server, slot, why }: Proposing): string {
     if (why.kind !== 'reported') return reasonWords(why);
     const reported = (this.#reports.get(server)?.votes ?? []).filter((vote) => vote.slot === slot);

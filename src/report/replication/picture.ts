@@ -16,7 +16,7 @@ export function smallPicture(run: Run, name: string): string {
   return `\n${renderPicture(runPicture(run, name), { format: 'text' })}`;
 }
 
-/** The messages between servers. A decision is drawn where a server learns a chosen value. */
+/** A diagram of the servers' messages. A decision is drawn where a server learns a chosen value. */
 export function runPicture(run: Run, name: string): Picture {
   return single({ run, name }, { remarks: [LEGEND] });
 }
@@ -25,7 +25,7 @@ const LEGEND =
   '1a, 1b: prepare and promise; @2: ballot 2; 2a: accept request, with slot and value; box: ' +
   'the server learns the chosen value';
 
-/** Actions as a run, without the messages that are never received, and each action in a line. */
+/** Replays actions. Returns the run, without undelivered messages, and one text line per action. */
 export function replayed(cluster: Cluster, start: readonly Server[], actions: readonly Action[]) {
   const { steps, run } = replay(cluster, start, actions);
   const received = new Set(run.events.flat().map((it) => it.kind === 'receive' && it.message));

@@ -20,7 +20,7 @@ const WORDS = {
 /** The number of indexes shown, and how many of them follow the violation. */
 const [SHOWN, AFTER] = [24, 3];
 
-/** The logs of the servers after each of the last events, and the event that breaks a rule. */
+/** The servers' logs after each recent event, followed by any event that violates a rule. */
 export function raftSlots(
   history: RaftHistory,
   verdict: RecordedTrace['verdict'],
@@ -83,7 +83,7 @@ class RaftGrid {
     return index > this.state.root.index && (index < this.first || index > this.last);
   }
 
-  /** The standings, if they have changed since the last call. */
+  /** The servers' statuses, if they have changed since the last call. */
   standings(): Pick<SlotStep, 'standings'> {
     const changed = this.#hasChanged ? { standings: [...this.#standings] } : {};
     this.#hasChanged = false;
@@ -119,7 +119,7 @@ function standingWords(
   return [role, isEndHidden && `ends at ${log.index}`, unwritten].filter(Boolean).join(', ');
 }
 
-/** The cell or the server at fault. An entry that it may not store is shown if its cell is free. */
+/** Marks the cell or server at fault. A rejected entry is shown if its cell is empty. */
 function marks(state: RaftState, { event, after }: RaftMoment): Partial<SlotStep> {
   const server = state.servers.get(event.server)!.place;
   const slot = 'index' in event && event.index > state.root.index ? event.index : undefined;

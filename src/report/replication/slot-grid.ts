@@ -1,7 +1,7 @@
 import type { SlotCell, SlotTable, SlotTables, SlotWords } from '../../draw/slots/slot-tables.js';
 import type { Slots } from '../../replication/protocol/message.js';
 
-/** How the logs of servers change. The first step says what they hold at the start. */
+/** How the servers' logs change over time. The first step gives their initial contents. */
 export interface SlotHistory {
   readonly title: string;
   readonly names: readonly string[];
@@ -16,13 +16,13 @@ export interface SlotStep {
   readonly standings?: readonly string[] | undefined;
   /** The slots that a new leader's phase 1 covers. */
   readonly asked?: Slots | undefined;
-  /** The cells that break a rule. Without a slot, the server does. */
+  /** The cells that violate a rule. An item without a slot marks the server itself. */
   readonly broken?:
     | readonly { readonly server: number; readonly slot?: number | undefined }[]
     | undefined;
 }
 
-/** What a server knows of a slot, with the short name of the command. */
+/** What a server knows about a slot, with the command's short name. */
 export type SlotState =
   | { readonly kind: 'unknown' }
   | { readonly kind: 'accepted'; readonly value: string; readonly ballot: string }
@@ -62,8 +62,8 @@ export function changingSteps({ steps }: SlotHistory): readonly number[] {
 }
 
 /**
- * The tables after some steps, in increasing order; what the step itself changes is marked. The
- * columns are those of the whole history, of which at most `most` are single slots.
+ * The tables after the steps in `shown`, which must be sorted. Each table marks its step's changes.
+ * All tables share the columns for the whole history, at most `most` of which are single slots.
  */
 export function slotTables(history: SlotHistory, shown: readonly number[], most = 24): SlotTables {
   const { title, names, words, steps } = history;
@@ -79,7 +79,7 @@ export function slotTables(history: SlotHistory, shown: readonly number[], most 
   return { kind: 'slot-tables', title, words, servers: names, columns: heads, tables };
 }
 
-/** One slot, or a summary of some. */
+/** A column for one slot, or one that summarises a range of slots. */
 interface SlotColumn {
   readonly from: number;
   readonly to: number;
@@ -87,8 +87,8 @@ interface SlotColumn {
 }
 
 /**
- * The last slots and those that break a rule have a column each. The others share one, as do those
- * that all servers have executed at the start.
+ * The last slots and any that violate a rule each get their own column. The rest share summary
+ * columns, as do the slots that all servers have already executed at the start.
  */
 function columnsOf({ names, steps }: SlotHistory, most: number): readonly SlotColumn[] {
   const broken = steps.flatMap((it) => it.broken ?? []).flatMap(({ slot }) => slot ?? []);
@@ -174,7 +174,7 @@ function summaryOf(log: ReadonlyMap<number, SlotState>, from: number, to: number
   return { kind: executed > to - from ? 'executed' : known > 0 ? 'omitted' : 'unknown' };
 }
 
-/** Commands tend to differ at their ends, so a long one loses its middle. */
+/** Shortens a long command by eliding its middle, because commands tend to differ at their ends. */
 function shortened(value: string): string {
   const signs = [...value];
   return signs.length <= 14 ? value : [...signs.slice(0, 6), '…', ...signs.slice(-7)].join('');

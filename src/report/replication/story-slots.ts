@@ -30,7 +30,7 @@ export function slotsByEvent(story: Story, { events, violation }: StoryOutcome):
   return storyHistory(story, steps, violation);
 }
 
-/** The start of a story and these steps. The last one shows the violation, if there is one. */
+/** A story's initial state followed by these steps. The last step shows the violation, if any. */
 export function storyHistory(
   { title, start }: Pick<Story, 'title' | 'start'>,
   later: readonly SlotStep[] = [],
@@ -51,7 +51,7 @@ export function storyName({ title }: Pick<Story, 'title'>): string {
   return title ?? 'State machine replication';
 }
 
-/** A log begins with slot 1, even if nothing is known of it. */
+/** A server's initial cells. Slot 1 is always included, even if nothing is known about it. */
 function knownTo(server: Server): readonly Learned[] {
   const slots = new Set([{ slot: 1 }, ...server.chosen, ...server.votes].map(({ slot }) => slot));
   return [...slots].map((slot) => ({ server: server.id, slot, state: slotState(server, slot) }));
@@ -68,7 +68,7 @@ export function standingWords({ isUp, promised, leading }: Server): string {
   return leading === undefined ? promise : `leads ballot ${leading.ballot}`;
 }
 
-/** A server that has learned what is chosen does not need its own vote any more. */
+/** Once a server has learned the chosen value, its own vote is no longer shown. */
 export function slotState({ chosen, votes, machine }: Server, slot: number): SlotState {
   const known = atSlot(chosen, slot);
   if (known !== undefined) {
@@ -80,7 +80,7 @@ export function slotState({ chosen, votes, machine }: Server, slot: number): Slo
   return { kind: 'accepted', value: shortValue(vote.value), ballot: String(vote.ballot) };
 }
 
-/** What an event changes in the slots of its server, which is `after` afterwards. */
+/** The changes that an event makes to its server's slots. `after` is the server's new state. */
 function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
   if (!('slot' in event) || event.kind === 'propose') return [];
   const { server, slot, value } = event;
@@ -93,9 +93,10 @@ function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
 }
 
 /**
- * The slots of a story in the stages of the slides: phase 1, phase 2 for what was reported, no-ops,
- * new commands, execution. A leader works on all its slots at once. They are independent, so their
- * events can be sorted into these stages, but never past another ballot, a crash or a recovery.
+ * A story's slots, grouped into the stages used in the slides: phase 1, phase 2 for reported
+ * values, no-ops, new commands, and execution. A leader works on all its slots at once. Slots are
+ * independent, so their events can be sorted into these stages, but never across another ballot, a
+ * crash or a recovery.
  */
 export function slotsByStage(story: Story, found: StoryOutcome): SlotHistory {
   const standings = story.start.map(standingWords);
@@ -125,7 +126,7 @@ interface StagedEvent {
   readonly stage: Stage;
 }
 
-/** The events, cut wherever the ballot changes, and at crashes and recoveries. */
+/** Splits the events into stretches at every ballot change, crash and recovery. */
 function stretchesOf({ events }: StoryOutcome): readonly (readonly StagedEvent[])[] {
   const stretches: StagedEvent[][] = [[]];
   const reasons = new Map<string, ProposalReason['kind']>();
@@ -143,13 +144,13 @@ function stretchesOf({ events }: StoryOutcome): readonly (readonly StagedEvent[]
   return stretches;
 }
 
-/** What the events of one stretch have in common; undefined for one that fits into any. */
+/** The key shared by the events in a stretch, or undefined for an event that fits any stretch. */
 function stretchOf(event: PaxosEvent): number | string | undefined {
   if ('ballot' in event) return event.ballot;
   return event.kind === 'execute' ? undefined : event.kind;
 }
 
-/** Undefined for the events of phase 2, which go by the reason for the proposal. */
+/** Returns undefined for phase-2 events, whose stage depends on the reason for the proposal. */
 function stageOf(event: PaxosEvent): Stage | undefined {
   if ('slot' in event) return event.kind === 'execute' ? 'execute' : undefined;
   return 'slots' in event ? 'phase 1' : 'failure';

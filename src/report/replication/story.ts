@@ -108,13 +108,13 @@ export function storyData({ title, start: before }: Story, found: StoryOutcome):
 /** Maximum number of slots shown, counting back from the last. */
 const MANY = 40;
 
-/** What each server knows of each slot. Slots that all servers have executed share a column. */
+/** A table of what each server knows about each slot. Slots executed by all share a column. */
 export function slotTable(servers: readonly Server[], style: Style = PLAIN): string {
   const all = slotTables(storyHistory({ title: undefined, start: servers }), [0], MANY);
   return tableText(all, all.tables[0]!, { paint: slotColours(style) });
 }
 
-/** The colours of cells in a terminal. */
+/** The terminal colours for cells. */
 export function slotColours(style: Style): SlotTextOptions['paint'] {
   const { faint, warning, hint, good, bad } = style;
   const looks = { unknown: faint, omitted: faint, accepted: warning, chosen: hint, executed: good };

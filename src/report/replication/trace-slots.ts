@@ -11,7 +11,7 @@ import {
 } from './slot-grid.js';
 import { traceEventWords } from './words.js';
 
-/** How the logs of the servers change in a trace of either protocol. */
+/** How the servers' logs change in a Raft log or Paxos trace. */
 export function traceSlots(trace: RecordedTrace): SlotHistory {
   return trace.raft
     ? raftSlots(trace.raft, trace.verdict, 'Raft log')
@@ -35,7 +35,7 @@ function loggedSlots({ run, steps, wrong }: RecordedTrace, title: string): SlotH
 }
 
 class LoggedServers {
-  /** The names of the chosen commands, by their slots: all, and those that each server knows. */
+  /** By slot: the names of all chosen commands, and what each server knows about them. */
   readonly #chosen = new Map<number, string>();
   readonly #known: readonly Map<number, SlotState['kind']>[];
   #standings: readonly string[];

@@ -10,7 +10,7 @@ import { shortName, traceEventOf } from '../../replication/trace/trace-of.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
-/** Slots in increasing order, as in `1–10, 13 and 15`. */
+/** Formats sorted slots as ranges, as in `1–10, 13 and 15`. */
 export function ranges(slots: readonly number[]): string {
   const found: { from: number; to: number }[] = [];
   for (const slot of slots) {
@@ -21,13 +21,13 @@ export function ranges(slots: readonly number[]): string {
   return list(found.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`)));
 }
 
-/** The slots of a phase-1 message. */
+/** Describes the slots that a phase-1 message covers. */
 export function slotsWords({ listed, onward }: Slots): string {
   if (listed.length === 0) return `slots ${onward} and above`;
   return `${plural(listed.length, 'slot')} ${listed.join(', ')}, and ${onward} and above`;
 }
 
-/** What an acceptor has accepted in the slots of a promise. */
+/** Describes the votes that an acceptor reports in a promise. */
 export function votesWords(votes: readonly Vote[]): string {
   if (votes.length === 0) return 'has accepted no values';
   const words = votes.map(
@@ -41,14 +41,14 @@ export function reasonWords(why: ProposalReason): string {
   return why.kind === 'gap' ? 'to fill the gap' : 'the next client command';
 }
 
-/** An event of a story in one line. */
+/** Describes a story event in one line. */
 export function storyEventWords(event: StoryEvent): string {
   if (event.kind === 'action') return transitionWords(event.action, event.transition);
   const { from, to } = event.message;
   return `"${messageLabel(event.message)}" from p${from} to p${to} is lost`;
 }
 
-/** An action and its effects in one line. */
+/** Describes an action and its effects in one line. */
 export function transitionWords(action: Action, { events, sent }: Transition): string {
   const effects = events.filter((it) => !isImplied(it, events)).map(effectWords);
   const reports = sent.flatMap((it) => (it.kind === 'promise' ? [votesWords(it.votes)] : []));
@@ -59,7 +59,7 @@ export function transitionWords(action: Action, { events, sent }: Transition): s
   return `${cause}: ${effect.join('; ')}`;
 }
 
-/** A leader always promises its own ballot and accepts its own proposals: this is not said. */
+/** A leader always promises its own ballot and accepts its own proposals, so these are omitted. */
 function isImplied(it: PaxosEvent, all: readonly PaxosEvent[]): boolean {
   if (it.kind === 'promise') return all.some(({ kind }) => kind === 'campaign');
   return (
@@ -116,11 +116,11 @@ export function violationWords(violation: SafetyViolation): string {
   }
 }
 
-/** What holds in a state that violates nothing. */
+/** Describes the properties of a safe state. */
 export const SAFETY_WORDS =
   'servers agree on every slot, choose only client requests, and execute them in order';
 
-/** The size of an instance, and what the network may do. */
+/** Describes an instance's size and the network's possible behaviour. */
 export function instanceWords({ cluster, ballots, crashes, commands }: Instance): string {
   const { servers, leaders, slots, fill } = cluster;
   const parts = [
@@ -133,12 +133,12 @@ export function instanceWords({ cluster, ballots, crashes, commands }: Instance)
   return `${list(parts)}.\n${gaps}. Messages may be delayed, lost, duplicated or reordered`;
 }
 
-/** An event of a trace in a few words. */
+/** Describes a trace event in a few words. */
 export function traceEventWords(event: TraceEvent): string {
   return ('server' in event ? `${event.server} ` : '') + eventWords(event, showValue);
 }
 
-/** The same without its server. */
+/** Describes a trace event without naming its server. */
 function eventWords(event: TraceEvent, name: (value: TraceValue) => string): string {
   const slot = 'slot' in event ? ` slot ${event.slot}` : '';
   switch (event.event) {

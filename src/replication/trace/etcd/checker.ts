@@ -22,16 +22,19 @@ export function etcdJudge(header: TraceHeader, history?: RaftHistory): TraceJudg
 }
 
 /**
- * etcd traces a step when it is made in memory. Its writes and messages start with the server's
- * next `Ready`. So lines count from then on, and a restart before that undoes them.
+ * etcd traces a step when it happens in memory, but the step's writes and messages only start at
+ * the server's next `Ready`. Lines therefore take effect at that `Ready`, and an earlier restart
+ * discards them.
  */
 class WhenReady implements EventOrder<EtcdEvent> {
   readonly #unstored = new Map<string, Logged<EtcdLine>[]>();
   readonly #backlog = new Backlog();
-  /** In a trace from which `Ready` was filtered out, each line counts once a message arrives. */
+  /**
+   * False if `Ready` was filtered out. Once a message arrives, lines then take effect immediately.
+   */
   #tellsReady: boolean | undefined;
 
-  /** The restarts by line, since one may turn out to be wrong only at the end. */
+  /** Restarts by line number, because a restart may only prove invalid at the end of the trace. */
   readonly #restarts = new Map<number, Logged<EtcdLine>>();
 
   constructor(
@@ -95,10 +98,12 @@ class EtcdChecker {
   #hasBegun = false;
   /** The servers that have taken part in an election or heard of a leader. */
   readonly #active = new Set<string>();
-  /** For each server, the index before the entries of the last request that it has received. */
+  /** For each server, the index just before the entries in the last request it received. */
   readonly #previous = new Map<string, number>();
   readonly #durability = new Map<string, EtcdDurability>();
-  /** In a trace from which received responses were filtered out, every write is durable at once. */
+  /**
+   * Stays false if received responses were filtered out. Every write is then durable immediately.
+   */
   #tellsReceipts = false;
 
   constructor(
@@ -172,7 +177,9 @@ class EtcdChecker {
     return undefined;
   }
 
-  /** The log of the first candidate is how the servers were set up. Its terms are not told. */
+  /**
+   * The first candidate's log is taken as every server's initial log. The trace omits its terms.
+   */
   #activate({ name, nid, log }: EtcdEvent): TraceFault | undefined {
     if (!this.#hasBegun) {
       if (name !== 'BecomeCandidate')
@@ -218,14 +225,17 @@ function* eventsOf(
     else if (name === 'SendAppendEntriesResponse' && msg.type === 'MsgAppResp' && msg.to !== server)
       yield* acknowledged(state, own, msg, previous);
   }
-  // These two are traced in the middle of a change of the log.
+  // These two events are traced partway through a log change.
   if (name === 'Replicate' || name === 'ApplyConfChange') return;
   if (Math.max(log, state.root.index) < own.log.index)
     yield { event: 'remove', server, index: log + 1, currentTerm: term };
   if (commit > own.committed) yield { event: 'commit', server, index: commit };
 }
 
-/** A change of the voters is not always traced, nor is its entry; later lines show both. */
+/**
+ * A configuration change and its entry are not always traced, so both are inferred from later
+ * lines.
+ */
 function* ofLeader(
   own: RaftServer,
   { name, nid: server, conf, log, state: { term } }: EtcdEvent,
@@ -241,7 +251,7 @@ function* ofLeader(
       yield { event: 'append', server, index, term };
 }
 
-/** A longer jump of a leader's last index is a gap in its log. */
+/** If a leader's last index jumps by more than this, its log has a gap. */
 const MOST_UNTRACED = 8;
 
 /** A follower's acknowledgement shows that it has stored the leader's log through that index. */
@@ -256,7 +266,7 @@ function* acknowledged(
   for (let index = known + 1; index <= last; index++) {
     const term = led?.at(index)?.term.name ?? currentTerm;
     yield { event: 'append', server: own.name, index, term, currentTerm };
-    // A leader that acknowledges to others would create entries without end.
+    // Otherwise a leader that sends acknowledgements could create an unbounded number of entries.
     if (own.leads()) return;
   }
 }

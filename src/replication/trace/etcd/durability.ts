@@ -15,15 +15,18 @@ import type { EtcdEvent } from './event.js';
 export class EtcdDurability {
   /** For each term, the highest received acknowledgement that has not become a `persist` yet. */
   readonly #acknowledged = new Map<RaftTerm, number>();
-  /** Its votes that have been received, each as term and candidate. */
+  /** This server's votes that have been received, each as a term and a candidate. */
   readonly #voted = new Set<string>();
-  /** Merged traces only: the versions of its log that receipts have proven since its restart. */
+  /** Merged traces only: the log versions that receipts have proven durable since the restart. */
   #proven: RaftEntry[] = [];
-  /** Merged traces only: a restart that is wrong unless the server gets these entries again. */
+  /**
+   * Merged traces only: a restart that is invalid unless the server receives these entries again.
+   */
   loss: { log: RaftEntry; fault: TraceFault; line: number } | undefined;
   /**
-   * A restart tells only the log's length, which may fit several versions of the log. The oldest
-   * is assumed until a line shows otherwise. These are the others, and the writes that made them.
+   * A restart gives only the log's length, which may match several versions of the log. The oldest
+   * is assumed until a line shows otherwise. This holds the other versions and the writes that
+   * produced them.
    */
   #doubt: { assumed: RaftEntry; logs: RaftEntry[]; writes: readonly LogWrite[] } | undefined;
   #isStarting = false;
@@ -33,7 +36,7 @@ export class EtcdDurability {
     readonly server: RaftServer,
   ) {}
 
-  /** Records that one of its responses has arrived. */
+  /** Records that a response from this server has arrived. */
   received({ type, term: name, index, to }: NonNullable<EtcdEvent['msg']>): void {
     const term = this.state.term(name);
     if (type === 'MsgVoteResp') this.#voted.add(`${name} ${to}`);
@@ -41,7 +44,7 @@ export class EtcdDurability {
       this.#acknowledged.set(term, Math.max(index, this.#acknowledged.get(term) ?? 0));
   }
 
-  /** The writes that are proven by now. In a merged trace, a receipt may precede its write. */
+  /** Yields the writes proven so far. In a merged trace, a receipt may precede its write. */
   *persists(): Generator<RaftEvent> {
     const disk = this.server.disk!;
     if (this.loss && this.server.log.has(this.loss.log)) this.loss = undefined;
@@ -56,7 +59,9 @@ export class EtcdDurability {
     }
   }
 
-  /** The `recover` event for a restart with `length` entries, unless that loses durable ones. */
+  /**
+   * The `recover` event for a restart with `length` entries, or a fault if durable ones are lost.
+   */
   restart(length: number, line: number): RaftEvent | TraceFault {
     const { state, server } = this;
     const { name, disk } = server;
@@ -84,7 +89,9 @@ export class EtcdDurability {
     return { event: 'recover', server: name, ...last };
   }
 
-  /** Corrects the outcome of the last restart by what one of this server's lines shows. */
+  /**
+   * Revises the assumed outcome of the last restart, using evidence from one of the server's lines.
+   */
   *observe(told: EtcdEvent, previous: number, line: number): Generator<RaftEvent> {
     if (this.#isStarting && told.name === 'BecomeFollower') this.#loadVote(told.state, line);
     if (this.#doubt === undefined) return;
@@ -118,7 +125,7 @@ export class EtcdDurability {
     return { event: 'persist', server: this.server.name, index, term: term.name };
   }
 
-  /** Withdraws the votes that the restart has lost, unless another server has relied on them. */
+  /** Withdraws the votes lost in the restart, unless another server has relied on them. */
   #loadVote(loaded: EtcdEvent['state'], line: number): void {
     const { state, server } = this;
     const current = state.term(loaded.term);

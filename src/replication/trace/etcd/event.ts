@@ -1,6 +1,6 @@
 import { name, whole } from '../fields.js';
 
-/** What is read of a `TracingEvent` of etcd-io/raft (state_trace.go, build tag `with_tla`). */
+/** The fields read from an etcd-io/raft `TracingEvent` (state_trace.go, build tag `with_tla`). */
 export interface EtcdEvent {
   readonly name: string;
   readonly nid: string;
@@ -8,7 +8,7 @@ export interface EtcdEvent {
   readonly state: { readonly term: number; readonly vote?: string; readonly commit: number };
   /** The index of the last entry. */
   readonly log: number;
-  /** The voters, and during joint consensus the old ones. */
+  /** The voters and, during joint consensus, the old voters. */
   readonly conf: readonly (readonly string[])[];
   readonly msg?: {
     readonly type: string;
@@ -21,7 +21,7 @@ export interface EtcdEvent {
   };
 }
 
-/** The event in a line, by itself or in the field `event` of a logger. Its shape is not checked. */
+/** Extracts a line's event, bare or in a logger's `event` field, without validating its shape. */
 export function etcdEventIn(line: object): object | undefined {
   const event = 'event' in line ? line.event : line;
   return typeof event === 'object' && event !== null && 'nid' in event && 'name' in event

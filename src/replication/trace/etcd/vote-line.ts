@@ -1,4 +1,4 @@
-/** How etcd's ordinary log begins a vote: with the last entry of the voter's own log. */
+/** Matches the start of a vote in etcd's ordinary log, which gives the voter's last entry. */
 const VOTE = /\[logterm: (\d+), index: (\d+), vote: \w+\] cast MsgVote for /;
 
 /**

@@ -3,19 +3,19 @@ import type { BallotName, SlotRange } from '../event.js';
 import { Rank } from '../rank.js';
 import { fault, type TraceFault } from '../rule.js';
 
-/** A ballot, and its part of the trace so far. */
+/** A ballot and what the trace has shown about it so far. */
 export class BallotRecord extends Rank {
-  /** The server that may propose in it. A ballot that is a number belongs to its first user. */
+  /** The server that may propose in this ballot. A numeric ballot belongs to its first user. */
   owner = this.place < 0 ? undefined : this.place;
-  /** The line in which its owner begins phase 1; 0 until then. */
+  /** The line on which its owner starts phase 1, or 0 until then. */
   begunIn = 0;
-  /** The first line in which its owner uses it; 0 until then. */
+  /** The first line on which its owner uses it, or 0 until then. */
   usedIn = 0;
   /** The servers that have promised it, and for which slots. */
   readonly promises = new Map<number, Coverage>();
 }
 
-/** The slots of a promise: single ones, and all from `from` on, which may be Infinity. */
+/** The slots a promise covers: individual slots, plus `from` and above. `from` may be Infinity. */
 export type PromisedSlots = Required<SlotRange>;
 
 /** The slots for which one server has promised one ballot. */
@@ -23,7 +23,7 @@ export class Coverage {
   #from = Number.POSITIVE_INFINITY;
   readonly #slots = new Set<number>();
 
-  /** `line` has the first promise. */
+  /** `line` is the line of the first promise. */
   constructor(readonly line: number) {}
 
   add({ slots, from }: PromisedSlots): void {
@@ -36,7 +36,7 @@ export class Coverage {
   }
 }
 
-/** All ballots of a trace, with one record for each. */
+/** The ballots in a trace, with one record each. */
 export class BallotTable {
   readonly known = new Map<BallotName, BallotRecord>();
   /** No ballot may be below this one. */
@@ -50,14 +50,14 @@ export class BallotTable {
     if (found instanceof BallotRecord) this.#first = found;
   }
 
-  /** Whether no ballot can be lower, so that nothing can have been accepted before it. */
+  /** Whether this is the lowest possible ballot, so nothing can have been accepted before it. */
   isFirst(ballot: BallotRecord): boolean {
     return this.#first === undefined
       ? ballot.round === 0 && ballot.place <= 0
       : ballot === this.#first;
   }
 
-  /** The ballot of an event, or what is wrong with the name at `path`. */
+  /** Looks up a ballot by name. Returns a fault at `path` if the name is invalid. */
   find(name: BallotName, path?: Path): BallotRecord | TraceFault {
     return this.known.get(name) ?? this.#add(name, path ?? ['ballot']);
   }

@@ -53,7 +53,7 @@ export class TraceChecker {
     return this.#events;
   }
 
-  /** True if a server has accepted a proposal, or can have learnt that it is chosen. */
+  /** True if the server accepted the proposal, or could have learned that it was chosen. */
   mayReport(name: string, { slot, ballot }: ReportedProposal): boolean {
     const { servers, slots } = this.#state;
     const proposal = slots.get(slot)?.proposals.find((it) => it.ballot.name === ballot);
@@ -98,8 +98,8 @@ function checkServer(at: PaxosContext, event: TraceEvent): TraceFault | undefine
 }
 
 /**
- * Other servers vote from a slot on. A command in a lower slot has said so, and nothing was
- * proposed yet in the slots that it concerns.
+ * The set of acceptors changes from a given slot onward. The change must be chosen in an earlier
+ * slot, and nothing may have been proposed yet in the affected slots.
  */
 function checkReconfigure(state: TraceState, event: ReconfigureEvent): TraceFault | undefined {
   const { slot, command, acceptors } = event;

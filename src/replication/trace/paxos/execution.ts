@@ -13,7 +13,7 @@ import type { ServerRecord } from './server.js';
 import type { ProposalRecord, SlotRecord } from './slot.js';
 import type { PaxosContext, TraceState } from './state.js';
 
-/** A server learns the chosen value of a slot. A quorum must have accepted it before. */
+/** A server learns a slot's chosen value. A quorum must already have accepted that value. */
 export function checkChosen(at: PaxosContext, event: ChosenEvent): TraceFault | undefined {
   const { state, server } = at;
   const ballot = event.ballot === undefined ? undefined : state.ballots.find(event.ballot);
@@ -47,7 +47,7 @@ function acceptances(state: TraceState, slot: number, all: readonly ProposalReco
   return `${subject} accepted it, and ${quorumWords(voters, voters.accepts)}`;
 }
 
-/** A server executes the next slot, or skips a request in it that it has executed before. */
+/** A server executes the next slot, or skips its request because it was already applied. */
 export function checkExecute(at: PaxosContext, event: ExecuteEvent): TraceFault | undefined {
   const { state, server, line } = at;
   const slot = state.slot(event.slot);
@@ -85,7 +85,7 @@ function isNotChosen({ state, server, event, slot }: Executing): TraceFault | un
   return early('trace.execute-unchosen', ['slot'], `${but} nothing is chosen there yet: ${votes}`);
 }
 
-/** The first server that executes a slot decides whether it is skipped. All must do the same. */
+/** The first server to execute a slot determines whether it is skipped. All others must agree. */
 function checkOnce({ state, line, event, slot }: Executing): TraceFault | undefined {
   const { value, skipped = false } = event;
   if (slot.isApplied === !skipped) return undefined;
@@ -126,7 +126,7 @@ function isRequest(value: TraceValue): value is ClientRequest {
   return typeof value === 'object' && value !== null;
 }
 
-/** `executed`: the state machine of the server is back at this slot. */
+/** A server recovers. If `executed` is given, its state machine is reset to that slot. */
 export function checkRecover(at: PaxosContext, { executed }: RecoverEvent): TraceFault | undefined {
   const { state, server, line } = at;
   const words = `${server.name} recovers`;
@@ -149,7 +149,7 @@ export function checkInstall(at: PaxosContext, slot: number): TraceFault | undef
   return slot > server.executed ? server.reach(slot, line) : undefined;
 }
 
-/** A server forgets what it has accepted through a slot. It must have executed that slot. */
+/** A server discards its accepted values through a slot. It must have executed that slot. */
 export function checkSnapshot(server: ServerRecord, slot: number): TraceFault | undefined {
   if (slot > server.executed) {
     const message =

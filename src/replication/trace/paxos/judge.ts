@@ -58,7 +58,10 @@ function advice({ order }: TraceHeader, { code, isEarly }: TraceFault): string {
   return (isOfMerging ? IF_MERGED : '') + (isOfArrival ? ifReceived : '');
 }
 
-/** Some events have no place in such an order: nothing tells which lines come before them. */
+/**
+ * Creates the event order that the header asks for. Some events are rejected, because there is no
+ * way to know which lines precede them.
+ */
 function reordering(
   { order, servers }: TraceHeader,
   check: CheckEvent<TraceEvent>,
@@ -79,7 +82,7 @@ function reordering(
   };
 }
 
-/** `report` is set for an acceptance that is known only from this position in a promise. */
+/** `report` is set for an acceptance inferred from a promise, and is its index in that promise. */
 interface Message extends Logged<TraceEvent> {
   readonly report?: number;
 }
@@ -108,7 +111,7 @@ class AsReceived implements EventOrder<TraceEvent> {
     if (event.event === 'chosen') this.#chosen.push(logged);
     else if ('ballot' in event) this.#of(event.ballot).push(logged);
     else this.#local.push(logged);
-    // The message that told of an acceptance may have been lost.
+    // The message that announced an acceptance may have been lost.
     if (event.event === 'promise')
       for (const [report, it] of (event.accepted ?? []).entries())
         this.#of(it.ballot).push({

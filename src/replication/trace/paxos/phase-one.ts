@@ -23,7 +23,7 @@ export function checkPrepare(at: PaxosContext, event: PrepareEvent): TraceFault 
   return undefined;
 }
 
-/** Gives a ballot without an owner to a proposer. It must not belong to another one. */
+/** Assigns an unowned ballot to the proposer. Fails if the ballot belongs to another proposer. */
 export function claimBallot(at: PaxosContext, ballot: BallotRecord): TraceFault | undefined {
   const { state, server, line } = at;
   const wrong = server.lacksRole('proposer');
@@ -58,7 +58,7 @@ function reuses({ state, server }: PaxosContext, ballot: BallotRecord): TraceFau
   return fault('trace.ballot-reused', ['ballot'], message);
 }
 
-/** An acceptor promises to accept no lower ballot any more, and reports what it has accepted. */
+/** An acceptor promises to reject lower ballots, and reports what it has accepted. */
 export function checkPromise(at: PaxosContext, event: PromiseEvent): TraceFault | undefined {
   const { state, server, line } = at;
   const ballot = server.lacksRole('acceptor') ?? state.ballots.find(event.ballot);
@@ -87,7 +87,7 @@ interface Promising extends PaxosContext {
   readonly reported: Map<number, BallotRecord>;
 }
 
-/** The part of a range after a slot. */
+/** The part of a slot range above `through`. */
 function beyond({ slots, from }: SlotRange, through: number): PromisedSlots {
   return {
     slots: slots?.filter((slot) => slot > through) ?? [],
@@ -124,7 +124,10 @@ function isBelowPromise(at: Promising, range: PromisedSlots): TraceFault | undef
   return at.server.contradicts(before.line, 'trace.promise-not-higher', 'ballot', how);
 }
 
-/** The server has accepted a higher ballot in a slot, or does not report the highest lower one. */
+/**
+ * Rejects a promise if the server accepted a higher ballot in the slot, or fails to report its
+ * highest vote from a lower ballot.
+ */
 function ignoresVote(at: Promising, number: number): TraceFault | undefined {
   const { state, server, ballot } = at;
   const { name, place } = server;

@@ -39,7 +39,7 @@ function propose(at: Voting, promises: readonly string[] | undefined): TraceFaul
   return broken;
 }
 
-/** If the proposal is not in the log yet, the acceptance shows that there was one. */
+/** If the proposal has not been logged yet, the acceptance implies it. */
 function accept(at: Voting): TraceFault | undefined {
   const known = at.slot.find(at.ballot);
   const broken = known ? differs(at, known) : whyUnsafe(at);
@@ -68,8 +68,8 @@ function addVote({ state, server, line, event, slot }: Voting, proposal: Proposa
 }
 
 /**
- * A proposer that has used a ballot before a crash can only propose more in it if its stable
- * storage tells what it has proposed.
+ * After a crash, a proposer may continue in an earlier ballot only if it keeps its proposals in
+ * stable storage.
  */
 function goesOnAfterCrash(at: Voting): TraceFault | undefined {
   const { state, server, ballot } = at;
@@ -82,7 +82,7 @@ function goesOnAfterCrash(at: Voting): TraceFault | undefined {
   return fault('trace.ballot-reused', ['ballot'], message);
 }
 
-/** The acceptor has promised or accepted a higher ballot in this slot. */
+/** Rejects an acceptance if the acceptor has promised or accepted a higher ballot in this slot. */
 function isOutdated({ server, event, ballot, slot }: Voting): TraceFault | undefined {
   const but = (did: string) => `accepts ballot ${ballot.name} in slot ${event.slot}, but it ${did}`;
   const promised = server.promised.at(event.slot);
@@ -103,7 +103,7 @@ function differs(at: Voting, { value, line }: ProposalRecord): TraceFault | unde
   return fault('trace.two-values-in-ballot', ['value'], `${words(at)}, but ${why}`);
 }
 
-/** A proposer may accept its own proposal before it logs it. Other servers cannot. */
+/** A proposer may accept its own proposal before logging the proposal. Other servers may not. */
 function isTooLate(at: Voting, { proposedIn, acceptedIn }: ProposalRecord): TraceFault | undefined {
   if (proposedIn > 0) return undefined;
   if (!at.state.isOrdered) return goesOnAfterCrash(at);
@@ -113,7 +113,7 @@ function isTooLate(at: Voting, { proposedIn, acceptedIn }: ProposalRecord): Trac
   return fault('trace.accept-before-propose', ['ballot'], `${words(at)}, but ${why}`);
 }
 
-/** A proposal names the promise of a server that has not made it. */
+/** Rejects a proposal that cites a promise that was never made. */
 function namesOutsider(at: Voting, names: readonly string[] = []): TraceFault | undefined {
   const { servers } = at.state;
   const unknown = names.findIndex((name) => !servers.has(name));
@@ -129,11 +129,12 @@ function hasPromised({ ballot, event }: Voting, place: number): boolean {
 }
 
 /**
- * Why a value may not be proposed in a ballot and slot. A quorum must have promised the ballot, and
- * either none of its servers has accepted a lower ballot, or the highest lower ballot that they
- * have accepted has this value ("Paxos Made Simple", P2c). Promises were checked before, so what
- * they report is what their servers have accepted. `members`: the quorum must consist of these
- * servers. Below the first ballot there is nothing to ask about, so it needs no promises.
+ * Returns a fault if the value is not safe to propose in this ballot and slot. A quorum must have
+ * promised the ballot, and either none of its servers has accepted a lower ballot, or the highest
+ * lower ballot that they have accepted has this value ("Paxos Made Simple", P2c). Promises have
+ * already been checked, so their reports match what their servers accepted. If `members` is given,
+ * the quorum must consist of those servers. The first ballot needs no promises, because there is no
+ * lower ballot to ask about.
  */
 function whyUnsafe(at: Voting, members?: readonly string[]): TraceFault | undefined {
   const { state, event, ballot, slot } = at;

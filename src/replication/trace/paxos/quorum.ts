@@ -1,14 +1,14 @@
 import type { TraceVoting } from '../event.js';
 
-/** Who votes, with which weight, and how much weight a quorum of each phase has. */
+/** The voting weights, and the weight that a quorum needs in each phase. */
 export interface Voters {
-  /** For each server, in the order of the header; 0 where it does not vote. */
+  /** Each server's weight, in header order, or 0 if it does not vote. */
   readonly weights: readonly number[];
   readonly promises: number;
   readonly accepts: number;
 }
 
-/** The voters of a header or of a new configuration. A quorum is a majority unless it says more. */
+/** The voters given by a header or a reconfiguration. The quorum defaults to a majority. */
 export function votersOf(
   servers: readonly string[],
   { roles, weights, quorum }: TraceVoting,
@@ -28,9 +28,9 @@ export function weightOf(weights: readonly number[]): number {
 }
 
 /**
- * Whether every quorum of promises has a server in common with every quorum of acceptances. Two
- * quorums of phase 1 need not (Flexible Paxos). They do not meet if the servers can be divided into
- * one of each, so this looks for the weights that some of the servers have together.
+ * Whether every phase-1 quorum intersects every phase-2 quorum. Two phase-1 quorums need not
+ * intersect (Flexible Paxos). The check fails if the servers can be partitioned into one quorum of
+ * each kind, so it computes the subset sums of the weights.
  */
 export function doMeet({ weights, promises, accepts }: Voters): boolean {
   const total = weightOf(weights);
@@ -41,7 +41,7 @@ export function doMeet({ weights, promises, accepts }: Voters): boolean {
   return divided === 0n;
 }
 
-/** How large a quorum is, for a message. */
+/** Describes the quorum size for a diagnostic. */
 export function quorumWords({ weights }: Voters, size: number): string {
   return weights.some((weight) => weight > 1)
     ? `a quorum needs weight ${size}`

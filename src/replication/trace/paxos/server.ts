@@ -3,14 +3,14 @@ import { fault, type TraceFault } from '../rule.js';
 import { TracedServer } from '../traced-server.js';
 import type { BallotRecord, PromisedSlots } from './ballot.js';
 
-/** One server of Multi-Paxos in the trace so far. */
+/** What the trace has shown so far about one Multi-Paxos server. */
 export class ServerRecord extends TracedServer {
   readonly promised = new Promised();
   /** The slots in which it has accepted a value. */
   readonly accepted = new SlotList();
   /** The highest ballot that it has begun. */
   begun: BallotRecord | undefined;
-  /** A server that the header does not let vote can join later. */
+  /** A server that is not an acceptor in the header can become one later. */
   readonly roles = { proposer: true, acceptor: true };
 
   lacksRole(role: 'proposer' | 'acceptor'): TraceFault | undefined {
@@ -19,7 +19,10 @@ export class ServerRecord extends TracedServer {
     return fault('trace.wrong-role', ['server'], message);
   }
 
-  /** It goes against an earlier line of its own. If it has crashed since, it has forgotten that. */
+  /**
+   * The fault for contradicting the server's own earlier line. If the server has crashed since that
+   * line, the fault is reported as forgotten state.
+   */
   contradicts(line: number, rule: keyof typeof FORGOTTEN, field: string, how: string): TraceFault {
     const code = this.hasCrashedSince(line) ? FORGOTTEN[rule] : rule;
     return fault(code, [field], `${this.name} ${how} ${this.when(line)}`);
@@ -33,16 +36,16 @@ const FORGOTTEN = {
   'trace.accept-below-accepted': 'trace.accepted-forgotten',
 } as const;
 
-/** A promise to accept no lower ballot than this one, and its line in the trace. */
+/** A promise to reject ballots below this one, and its line in the trace. */
 interface Pledge {
   readonly ballot: BallotRecord;
   readonly line: number;
 }
 
 /**
- * The highest promise of one server for every slot. Promises for all slots from one on form steps
- * with increasing ballots: a new one is never lower than those that it covers, so it replaces all
- * that begin at its first slot or later.
+ * One server's highest promise for each slot. Open-ended promises form a step function with
+ * increasing ballots. A new promise is never lower than those it covers, so it replaces every step
+ * that starts at or after its first slot.
  */
 class Promised {
   readonly #first: number[] = [];
@@ -54,7 +57,7 @@ class Promised {
     return higher(this.#step(slot), this.#single.size === 0 ? undefined : this.#single.get(slot));
   }
 
-  /** The highest promise for all slots from some slot on that includes this slot. */
+  /** The highest open-ended promise that covers this slot. */
   #step(slot: number): Pledge | undefined {
     return this.#steps[countBelow(this.#first, slot + 1) - 1];
   }
@@ -70,7 +73,7 @@ class Promised {
     return found;
   }
 
-  /** Adds a promise. It must not be lower than `over` of its range. */
+  /** Adds a promise, which must not be lower than what `over` returns for its range. */
   add({ slots, from }: PromisedSlots, pledge: Pledge): void {
     for (const slot of slots) if (isHigher(pledge, this.at(slot))) this.#addSingle(slot, pledge);
     if (from === Number.POSITIVE_INFINITY || !isHigher(pledge, this.#step(from))) return;
@@ -94,17 +97,17 @@ function isHigher(a: Pledge, b: Pledge | undefined): boolean {
   return b === undefined || b.ballot.isBelow(a.ballot);
 }
 
-/** The higher one of two promises; of equal ones the first, which is older. */
+/** The higher of two promises. On a tie, returns the first, which is older. */
 function higher(a: Pledge | undefined, b: Pledge | undefined): Pledge | undefined {
   return b !== undefined && isHigher(b, a) ? b : a;
 }
 
-/** A set of slots. They are mostly added in increasing order, otherwise sorted later. */
+/** A set of slots. Slots usually arrive in increasing order, and are sorted lazily otherwise. */
 class SlotList {
   #slots: number[] = [];
   #isSorted = true;
 
-  /** Adds a slot that the set does not have. */
+  /** Adds a slot, which must not already be in the set. */
   add(slot: number): void {
     this.#isSorted &&= this.#slots.length === 0 || this.#slots.at(-1)! < slot;
     this.#slots.push(slot);

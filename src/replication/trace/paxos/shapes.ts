@@ -13,7 +13,7 @@ import {
 
 const slot = whole(0, 'Slots are numbered from 1, or from "firstSlot" in the header.');
 
-/** No vote counts more than this. */
+/** Maximum voting weight. */
 const MAX_WEIGHT = 1000;
 
 const flag: Field = { schema: { type: 'boolean' }, isValid: (it) => typeof it === 'boolean' };
@@ -28,7 +28,7 @@ const range = {
 
 const weight = whole(0, 'The voting weight of a server.');
 
-/** How much the votes of some servers count. */
+/** The voting weights of individual servers. */
 const weights: Field = {
   schema: {
     type: 'object',
@@ -59,7 +59,7 @@ const quorum: Field = {
 const by = { server: name };
 const proposal = { ...by, ballot, slot, value };
 
-/** What events of each kind have. */
+/** The fields of each kind of event. */
 export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
   prepare: {
     description: 'A proposer begins phase 1 of a ballot.',
@@ -137,7 +137,7 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
   },
 });
 
-/** The schemas of the fields that only a header of Multi-Paxos has. */
+/** The schemas of the header fields specific to Multi-Paxos. */
 export const PAXOS_HEADER = {
   roles: {
     description: 'The servers in each role. An omitted role defaults to all servers.',

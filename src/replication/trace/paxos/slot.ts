@@ -3,16 +3,16 @@ import type { BallotRecord } from './ballot.js';
 
 /** A proposal in a ballot and a slot, and the servers that have accepted it. */
 export class ProposalRecord {
-  /** The line with the event "propose"; 0 while only acceptances show that there was one. */
+  /** The line of the "propose" event, or 0 while the proposal is known only from acceptances. */
   proposedIn = 0;
-  /** For each server the line in which it has accepted the proposal; 0 if it has not. */
+  /** The line on which each server accepted the proposal, or 0 if it has not. */
   readonly acceptedIn: number[];
   /** The weight of the servers that have accepted it. */
   accepts = 0;
-  /** Whether they are a quorum. */
+  /** Whether those servers form a quorum. */
   isChosen = false;
 
-  /** `line` is the first one that mentions the proposal. */
+  /** `line` is the first line that mentions the proposal. */
   constructor(
     readonly ballot: BallotRecord,
     readonly value: TraceValue,
@@ -26,7 +26,7 @@ export class ProposalRecord {
     return this.acceptedIn[server]! > 0;
   }
 
-  /** Whether a server has accepted it, or can have learnt that it is chosen. */
+  /** Whether the server accepted this proposal, or could have learned that it was chosen. */
   mayBeKnownTo(server: number): boolean {
     return this.isChosen || this.isAcceptedBy(server);
   }
@@ -36,7 +36,7 @@ export class ProposalRecord {
 export class SlotRecord {
   readonly proposals: ProposalRecord[] = [];
   chosen: ProposalRecord | undefined;
-  /** The line in which the last server of a quorum has accepted it. */
+  /** The line of the acceptance that completed the quorum. */
   chosenIn = 0;
   /** Whether the first server to execute the slot applied its command; undefined before that. */
   isApplied: boolean | undefined;

@@ -6,7 +6,7 @@ import { type Voters, votersOf } from './quorum.js';
 import { ServerRecord } from './server.js';
 import { SlotRecord } from './slot.js';
 
-/** What a rule looks at: the trace so far, and the server and line of the next event. */
+/** The input to a rule: the trace so far, and the next event's server and line. */
 export interface PaxosContext {
   readonly state: TraceState;
   readonly server: ServerRecord;
@@ -14,8 +14,8 @@ export interface PaxosContext {
 }
 
 /**
- * All that the checker remembers of a trace. It grows with slots that are not truncated, with
- * ballots and with executed requests.
+ * The checker's state for a Paxos trace. It grows with the number of untruncated slots, ballots and
+ * executed requests.
  */
 export class TraceState {
   readonly names: readonly string[];
@@ -24,10 +24,10 @@ export class TraceState {
   readonly requests = new Requests();
   /** The slots that the trace has mentioned. */
   readonly slots = new Map<number, SlotRecord>();
-  /** The voters from each slot on, the latest first. */
+  /** Each configuration and the slot at which it starts, latest first. */
   readonly configurations: { readonly from: number; readonly voters: Voters }[];
   readonly firstSlot: number;
-  /** Whether a proposer still knows after a crash what it has proposed. */
+  /** Whether a proposer remembers its proposals after a crash. */
   readonly areProposersStable: boolean;
   /** Whether lines from different servers are in causal order. */
   readonly isOrdered: boolean;
@@ -65,7 +65,9 @@ export class TraceState {
     throw new Error(`slot ${slot} has no voters`);
   }
 
-  /** The slot of an event. */
+  /**
+   * Returns the record for a slot, creating it if needed, or a fault if the slot is out of range.
+   */
   slot(number: number): SlotRecord | TraceFault {
     const known = this.slots.get(number);
     if (known !== undefined) return known;
@@ -101,14 +103,14 @@ export function beforeFirst({ firstSlot }: TraceState, slot: number, path: Path)
 class Requests {
   readonly #clients = new Map<string, { highest: number; readonly slots: Map<number, number> }>();
 
-  /** The slot in which it was executed. */
+  /** The slot in which the request was executed. */
   slotOf({ client, sequence }: ClientRequest): number | undefined {
     return this.#clients.get(client)?.slots.get(sequence);
   }
 
   /**
-   * Whether this or a later request of its client was executed. Many systems remember only the last
-   * one of each client.
+   * Whether this request or a later one from the same client was executed. Many systems remember
+   * only each client's latest request.
    */
   isOutdated({ client, sequence }: ClientRequest): boolean {
     return (this.#clients.get(client)?.highest ?? -1) >= sequence;

@@ -99,7 +99,7 @@ function check(at: RaftContext, event: RaftEvent): TraceFault | undefined {
   }
 }
 
-/** The fields of events in which a server can be named. */
+/** The event fields that can name a server. */
 interface Naming
   extends Partial<Record<'term' | 'lastTerm' | 'voterLastTerm' | 'currentTerm', TermName>> {
   readonly server: string;
@@ -121,7 +121,7 @@ function unknownName({ servers }: RaftState, event: Naming): TraceFault | undefi
   );
 }
 
-/** Checks a Raft log that is written in our own events. */
+/** Checks a Raft log that uses sameview's event vocabulary. */
 export function raftJudge(header: TraceHeader, checker: RaftChecker): TraceJudge<RaftEvent> {
   const judge = orderedJudge(header, checker);
   return {
@@ -134,7 +134,7 @@ export function raftJudge(header: TraceHeader, checker: RaftChecker): TraceJudge
   };
 }
 
-/** What the events so far would have needed more detail for. */
+/** Describes the checks that were skipped because the events so far lack detail. */
 function* uncheckedSoFar(state: RaftState): Generator<string> {
   if (state.uncomparedVotes > 0)
     yield `Not checked in ${groupedCount(state.uncomparedVotes, 'vote')}: whether the ` +
@@ -145,7 +145,7 @@ function* uncheckedSoFar(state: RaftState): Generator<string> {
       'state machine.';
 }
 
-/** Feeds a checker, of our events or of etcd's, in the order that the header asks for. */
+/** Feeds a Raft or etcd checker its events in the order that the header specifies. */
 export function orderedJudge<Event extends { readonly server: string }>(
   { order, servers, without = [] }: TraceHeader,
   checker: { readonly push: CheckEvent<Event>; readonly summary: TraceSummary },

@@ -34,7 +34,7 @@ export function countCopies(
   return undefined;
 }
 
-/** A server takes its entries through an index as committed; `does` says how that shows. */
+/** A server treats its entries through `index` as committed. `does` is the verb for diagnostics. */
 export function checkCommit(at: RaftContext, index: number, does: string): TraceFault | undefined {
   const { state, server } = at;
   if (!state.hasEntries || index <= server.committed) return undefined;

@@ -15,7 +15,9 @@ export class RaftDisk {
     public term: RaftTerm,
   ) {}
 
-  /** Completes the writes up to the one that added `last`, and returns those that `last` keeps. */
+  /**
+   * Completes the writes through the one that added `last`, and returns those contained in `last`.
+   */
   flush(last: RaftEntry): readonly LogWrite[] {
     const count = this.pending.findIndex(({ log }) => log === last) + 1;
     if (count > 0) this.log = last;

@@ -7,7 +7,7 @@ import { unannounced } from './opt-in.js';
 import type { RaftServer } from './server.js';
 import type { RaftContext, RaftState } from './state.js';
 
-/** A server's log is durable through an entry, which it may have replaced in memory since. */
+/** A server's log is durable through an entry, which it may since have replaced in memory. */
 export function checkPersist(
   at: RaftContext,
   { index, term }: RaftEventOf<'persist'>,
@@ -68,7 +68,9 @@ function countWrites(at: RaftContext, writes: readonly LogWrite[]): TraceFault |
   return undefined;
 }
 
-/** Extra advice for the faults that a log of parallel writes has if it lacks `persist` events. */
+/**
+ * An extra hint for faults that can arise when a system writes in parallel but logs no `persist`.
+ */
 export function parallelWriteHint(state: RaftState, { code }: TraceFault): string {
   const servers = [...state.servers.values()];
   const mayExplain =

@@ -16,7 +16,7 @@ export function checkVote(at: RaftContext, event: RaftEventOf<'vote'>): TraceFau
   const broken =
     termDecreases(server, term, 'votes', 'term') ??
     votesTwice(server, term, candidate, `votes for ${candidate} in`, 'candidate');
-  // When it repeats a vote, its own log may have become the newer one.
+  // A repeated vote is not checked again, because the voter's log may have become the newer one.
   if (broken || server.votes.has(term)) return broken;
   const outdated = state.hasEntries
     ? (misstatesOwnLog(at, event) ?? compareLogs(at, term, event))

@@ -7,38 +7,39 @@ export class RaftTerm extends Rank {
   leader: Leadership | undefined;
 }
 
-/** What the leader of a term has done in it. */
+/** What a leader has done during its term. */
 export interface Leadership {
   readonly server: string;
   readonly line: number;
   /** The entries that it has created, by index. */
   readonly entries: Map<number, RaftEntry>;
-  /** How far each server has stored them while it was in this term: `matchIndex` at its best. */
+  /** The last index each server stored during this term: an upper bound on `matchIndex`. */
   readonly stored: Map<string, number>;
   voters: VoterSets;
   log: RaftEntry;
   hasCommitted: boolean;
 }
 
-/** The command at an index, once a line has told it. */
+/** The command at an index, once a line has revealed it. */
 export interface ToldValue {
   value: TraceValue | undefined;
   valueIn: number;
 }
 
 /**
- * An entry, and the log that ends with it. Logs with a common entry are the same up to it, so all
- * logs form one tree, and none is ever copied. The root stands for all entries before the trace.
+ * An entry, and the log that ends with it. Logs that share an entry are identical up to that entry,
+ * so all logs form one tree and none is ever copied. The root represents all entries that precede
+ * the trace.
  */
 export class RaftEntry implements ToldValue {
   value: TraceValue | undefined;
   valueIn = 0;
   committedIn = 0;
-  /** The voters in the first line that lists any for this entry, on whichever server. */
+  /** The voters from the first line, on any server, that lists voters for this entry. */
   toldVoters: { readonly voters: VoterSets; readonly line: number } | undefined;
-  /** The last entry of this log that has voters. */
+  /** The last configuration entry in this log. */
   readonly configuration: RaftEntry | undefined;
-  /** The last entry of this log that has another term. */
+  /** The last entry in this log from an earlier term. */
   readonly ofEarlierTerm: RaftEntry | undefined;
   /** An earlier entry, at a distance of 2^k − 1, so that `at` takes logarithmic time. */
   readonly #jump: RaftEntry;

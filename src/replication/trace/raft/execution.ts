@@ -26,7 +26,7 @@ export function checkExecute(
   return server.reach(index, line);
 }
 
-/** A server keeps the state after an entry. */
+/** A server takes a snapshot of the state after an entry. */
 export function checkSnapshot(
   at: RaftContext,
   { index }: RaftEventOf<'snapshot'>,
@@ -70,7 +70,7 @@ export function checkRestore(
   return checkCommit(at, index, 'restores a snapshot through') ?? server.reach(index, line);
 }
 
-/** A server starts again. Few systems can log their crash, so none is needed before it. */
+/** A server restarts. Few systems can log their own crash, so no `crash` event is required. */
 export function checkRecover(
   at: RaftContext,
   event: RaftEventOf<'recover'>,

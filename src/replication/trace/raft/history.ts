@@ -2,7 +2,7 @@ import type { RaftEvent } from '../event.js';
 import type { RaftServer } from './server.js';
 import type { RaftState } from './state.js';
 
-/** A server at one moment. Logs never change, so this needs no copy of one. */
+/** A server's state at one moment. Logs are immutable, so the log is not copied. */
 export interface RaftStanding
   extends Readonly<Pick<RaftServer, 'log' | 'term' | 'committed' | 'executed' | 'isDown'>> {
   readonly isLeader: boolean;
@@ -10,25 +10,25 @@ export interface RaftStanding
   readonly durable: number;
 }
 
-/** An event, and its server after it. */
+/** An event, and its server's state afterwards. */
 export interface RaftMoment {
   readonly event: RaftEvent;
   readonly line: number;
   readonly after: RaftStanding;
 }
 
-/** At least this many of the last events are kept, and at most twice as many. */
+/** The history keeps at least this many recent events, and at most twice as many. */
 const KEPT = 1000;
 
-/** The last events of a trace, to be shown. */
+/** The most recent events in a trace, kept for display. */
 export class RaftHistory {
   state: RaftState | undefined;
   readonly moments: RaftMoment[] = [];
-  /** The servers before the first of these moments, if they had acted by then. */
+  /** The state of each server that acted before the first of these moments. */
   readonly before = new Map<string, RaftStanding>();
   /** The event that breaks a rule. */
   wrong: RaftMoment | undefined;
-  /** Of each server, the event that could not be taken so far. */
+  /** Each server's rejected event, if it has not been accepted on a retry. */
   readonly #refused = new Map<string, RaftMoment>();
   /** The term in which each server has become leader since it last started. */
   readonly #leading = new Map<string, unknown>();
@@ -47,7 +47,7 @@ export class RaftHistory {
     else this.#keep(moment);
   }
 
-  /** The check ends at the event in this line. */
+  /** Records that the check stopped at the event on this line. */
   stopAt(line: number): void {
     this.wrong = [...this.#refused.values()].findLast((it) => it.line === line);
   }

@@ -6,8 +6,8 @@ import type { RaftState } from './state.js';
 const LOOKAHEAD = 1000;
 
 /**
- * Accepting a snapshot is one step, but a server may print its new commit index before `install`.
- * So a line that claims entries which the server lacks waits for that server's next event. If that
+ * Accepting a snapshot is one step, but a server may print its new commit index before `install`. A
+ * line that claims entries the server lacks therefore waits for that server's next event. If that
  * event installs the entries, it is checked first. All other lines keep their order.
  */
 export class InstallFirst implements EventOrder<RaftEvent> {

@@ -24,7 +24,7 @@ export function optInFault(header: TraceHeader): TraceFault | undefined {
   return undefined;
 }
 
-/** The fault of an opt-in event that the header does not announce. */
+/** The fault for an opt-in event that the header does not announce. */
 export function unannounced(event: OptInEvent): TraceFault {
   const message = `add "with":["${event}"] to the header to use "${event}" events`;
   return fault('trace.protocol', ['event'], message);

@@ -4,15 +4,15 @@ import type { RaftDisk } from './disk.js';
 import type { RaftEntry, RaftTerm } from './entry.js';
 import type { VoterSets } from './voters.js';
 
-/** One server of Raft in the trace so far. */
+/** What the trace has shown so far about one Raft server. */
 export class RaftServer extends TracedServer {
   readonly votes = new Map<RaftTerm, { readonly candidate: string; readonly line: number }>();
   termIn = 0;
   logIn = 0;
   committed: number;
-  /** It has restarted with an unknown state, so it may execute entries again. */
+  /** True if the server restarted with an unknown state, so it may execute entries again. */
   mayReplay = false;
-  /** The voters that it uses whatever its log says, if an event has told them. */
+  /** The voters set by a `reconfigure` event, if any. They override the voters in the log. */
   voters: VoterSets | undefined;
   /** The term of its last vote, which is durable as soon as it is logged. */
   lastVote: RaftTerm;
@@ -22,7 +22,7 @@ export class RaftServer extends TracedServer {
   assumedLossIn = 0;
   /** The last snapshot that it has installed, which its state machine may not have loaded yet. */
   installed = { index: 0, line: 0 };
-  /** Of each term the last entry that it has ever had, by increasing term. */
+  /** The last entry that the server has ever held from each term, sorted by term. */
   readonly #had: RaftEntry[];
 
   constructor(
@@ -52,7 +52,7 @@ export class RaftServer extends TracedServer {
     if (!this.votes.has(term)) this.votes.set(term, { candidate, line });
   }
 
-  /** Its log ends with this entry from now on. `term` is the term in which it makes the change. */
+  /** Replaces the server's log with the one ending at `log`. The change is made in `term`. */
   store(log: RaftEntry, line: number, term = this.term): void {
     this.disk?.pending.push({ log, term });
     this.log = log;
@@ -80,7 +80,7 @@ export class RaftServer extends TracedServer {
     return (this.disk ?? this).log.has(entry);
   }
 
-  /** The newest log with which it can have asked for votes in a term. */
+  /** The most up-to-date log that the server could have had when it requested votes in a term. */
   newestBefore(term: RaftTerm): RaftEntry | undefined {
     return this.#had[this.#termsBelow(term) - 1];
   }

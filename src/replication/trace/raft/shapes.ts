@@ -25,7 +25,7 @@ const voters: Field = {
 const by = { server: name };
 const last = { lastIndex: through, lastTerm: term };
 
-/** What events of each kind have. */
+/** The fields of each kind of event. */
 export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
   vote: {
     description:
@@ -95,7 +95,7 @@ export const RAFT_FIELDS = eventShapes<RaftEvent['event']>({
 /** Events that take over part of another event's meaning, so the header must announce them. */
 export const OPT_IN_EVENTS = ['persist', 'restore'] as const;
 
-/** The schemas of the fields that only a header of Raft has. */
+/** The schemas of the header fields specific to Raft. */
 export const RAFT_HEADER = {
   voters: voters.schema,
   start: {

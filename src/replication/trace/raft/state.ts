@@ -6,7 +6,7 @@ import { announces } from './opt-in.js';
 import { RaftServer } from './server.js';
 import { type VoterSets, voterSets } from './voters.js';
 
-/** What a rule looks at: the trace so far, and the server and line of the next event. */
+/** The input to a rule: the trace so far, and the next event's server and line. */
 export interface RaftContext {
   readonly state: RaftState;
   readonly server: RaftServer;
@@ -27,9 +27,9 @@ export class RaftState {
   committed: RaftEntry;
   readonly #terms = new Map<TermName, RaftTerm>();
   readonly #voters: VoterSets;
-  /** Which term has committed each stretch of entries. */
+  /** The term that committed each range of entries. */
   readonly #commits: { readonly by: RaftTerm; through: number }[] = [];
-  /** The commands at indexes whose entries the trace does not tell. */
+  /** The commands at indexes whose entries do not appear in the trace. */
   readonly #values = new Map<number, ToldValue>();
   /** The indexes at which some log has a command, in increasing order. */
   readonly #commands: number[] = [];
@@ -46,7 +46,7 @@ export class RaftState {
     for (const name of servers) this.join(name);
   }
 
-  /** The server of this name. A new one has the log with which all have started. */
+  /** Returns the server with this name, creating it with the common initial log if needed. */
   join(name: string): RaftServer {
     const { servers, header, root } = this;
     if (!servers.has(name)) {
@@ -75,7 +75,7 @@ export class RaftState {
     return server.voters ?? server.log.configuration?.voters ?? this.#voters;
   }
 
-  /** Commits a log that goes beyond the committed one. */
+  /** Commits a log that extends the committed log. */
   commit(log: RaftEntry, by: RaftTerm, line: number): void {
     for (let entry = log; entry !== this.committed; entry = entry.before!) entry.committedIn = line;
     this.committed = log;
@@ -84,7 +84,7 @@ export class RaftState {
     else this.#commits.push({ by, through: log.index });
   }
 
-  /** The first entry from an index on that this term or a lower one has committed. */
+  /** The first entry at or after `from` that was committed in this term or an earlier one. */
   committedBy(term: RaftTerm, from: number): RaftEntry | undefined {
     const commits = this.#commits;
     let i = bisect(0, commits.length, (it) => commits[it]!.through >= from);
@@ -92,7 +92,7 @@ export class RaftState {
     return this.committed.at(Math.max(from, (commits[i - 1]?.through ?? 0) + 1));
   }
 
-  /** What is known of the command at an index of a log. */
+  /** What is known about the command at an index in a log. */
   valueAt(log: RaftEntry, index: number): ToldValue {
     if (this.hasEntries && index > this.root.index) return log.at(index)!;
     if (!this.#values.has(index)) this.#values.set(index, { value: undefined, valueIn: 0 });

@@ -37,7 +37,7 @@ export function checkAppend(at: RaftContext, event: Append): TraceFault | undefi
   return own === term ? acknowledge(at, entry) : undefined;
 }
 
-/** A server removes its entries from an index on. */
+/** A server truncates its log from an index onward. */
 export function checkRemove(
   at: RaftContext,
   { index, currentTerm }: RaftEventOf<'remove'>,
@@ -68,7 +68,7 @@ function isOutOfReach(
   return fault('trace.append-past-gap', ['index'], message);
 }
 
-/** Only a leader creates entries, and only of the term that it is in. */
+/** Only a leader creates entries, and only in its current term. */
 function create(
   at: RaftContext,
   event: Append,
@@ -92,7 +92,7 @@ function create(
   return early('trace.append-unknown', ['term'], message);
 }
 
-/** Followers may have the entries that a leader lost in a crash, so it must not go on leading. */
+/** Followers may hold entries that their leader lost in a crash, so it must stop leading. */
 function lostOwnEntries(server: RaftServer, term: RaftTerm): TraceFault | undefined {
   const { log } = term.leader!;
   if (server.disk === undefined || server.log.has(log)) return undefined;
@@ -105,7 +105,7 @@ function hasOtherVoters(
   entry: RaftEntry,
   { index, term, voters }: Append,
 ): TraceFault | undefined {
-  // The root stands for many entries, whose voters may differ.
+  // The root represents many entries, whose voters may differ.
   const known = entry === state.root ? undefined : entry.toldVoters;
   if (!voters || !known || sameVoters(known.voters, voterSets(voters))) return undefined;
   const message =
@@ -179,7 +179,7 @@ function acknowledge(at: RaftContext, entry: RaftEntry): TraceFault | undefined 
   if (server.leads()) {
     leader.entries.set(entry.index, entry);
     if (!server.disk || server.log.has(leader.log)) leader.log = server.log;
-    // An old change that is logged once more does not bring its voters back.
+    // Logging an old configuration change again does not restore its voters.
     if (entry === server.log.configuration) leader.voters = entry.voters!;
   }
   if (server.hasDurably(entry)) return countCopy(at, entry);
@@ -202,7 +202,7 @@ export function checkReconfigure(
   return countCopies(at);
 }
 
-/** Why a leader may not create an entry with these voters now. */
+/** Returns a fault if the leader may not create an entry with these voters now. */
 function unsafeChange(at: RaftContext, voters: VoterSets): TraceFault | undefined {
   const { state, server } = at;
   const tooEarly = (why: string): TraceFault =>

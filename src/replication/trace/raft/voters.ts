@@ -9,7 +9,7 @@ export function voterSets(voters: RaftVoters): VoterSets {
   return lists.map((names) => [...new Set(names)]);
 }
 
-/** A set of voters of which no majority agrees; undefined if a quorum does. */
+/** Returns a voter set in which no majority agrees, or undefined if a quorum agrees. */
 export function setWithoutMajority(
   voters: VoterSets,
   agrees: (server: string) => boolean,
