@@ -8,8 +8,8 @@ export function modeOf(hash: string, modes: readonly string[], start = 'proof'):
 }
 
 /**
- * Where the reader of the proof is: the number of a link, the process whose view is shown (left
- * out: the witness), and the tab. It is stored in the URL fragment.
+ * The reader's position in the proof: the link number, the process whose view is shown (the witness
+ * by default), and the tab. It is stored in the URL fragment.
  */
 export interface PageAddress {
   readonly link: bigint;
@@ -28,7 +28,7 @@ export function formatAddress({ link, process, tab }: PageAddress): string {
   return `#${parts.join('&')}`;
 }
 
-/** Reads what `formatAddress` writes; whatever is missing or makes no sense is undefined. */
+/** Parses the output of `formatAddress`. Missing or invalid fields are undefined. */
 export function parseAddress(hash: string): {
   readonly [Key in keyof PageAddress]: PageAddress[Key] | undefined;
 } {
@@ -42,7 +42,7 @@ export function parseAddress(hash: string): {
   };
 }
 
-/** The scenes that teach what the steps of the tour and the exercises of earlier releases did. */
+/** Maps the tour steps and exercises of earlier releases to the scenes that replace them. */
 const SUCCESSORS = new Map([
   ...['view', 'second-run', 'similar', 'agreement', 'first-message', 'witness'].map(
     (name) => [name, 'witness'] as const,

@@ -3,29 +3,29 @@ import type { Model } from '../kernel/model/model.js';
 import { type Chain, type Step, stepsFrom } from '../lower-bound/chain/chain.js';
 import { length } from '../lower-bound/chain/derivation.js';
 
-/** How far a check is. Numbers that can be long are their digits. */
+/** The progress of a check. Potentially huge numbers are decimal strings. */
 export interface CheckProgress {
   /** How many links were checked. */
   readonly checked: number;
   /** How many links the chain has. */
   readonly of: string;
-  /** Every link is checked, not only samples all along the chain. */
+  /** Whether every link is checked, rather than samples along the chain. */
   readonly isWhole: boolean;
   readonly isDone: boolean;
-  /** The link that does not hold. */
+  /** The invalid link, if any. */
   readonly fault: string | undefined;
 }
 
-/** Chains of at most this many links are checked as a whole. */
+/** Chains with at most this many links are checked in full. */
 const WHOLE = 1_000_000n;
 
-/** Of a longer chain, this many samples of this many links are checked. */
+/** For longer chains, the number of samples to check and the number of links in each. */
 const [SAMPLES, SAMPLE_LENGTH] = [200n, 50n];
 
-/** The progress is told after this many links. */
+/** The number of links between progress reports. */
 const BATCH = 2000;
 
-/** Lets the kernel check a chain: all of it, or samples that are spread evenly over it. */
+/** Checks a chain with the kernel, either in full or in evenly spaced samples. */
 export function* checkChain(chain: Chain): Generator<CheckProgress> {
   const links = length(chain.derivation);
   if (links <= WHOLE) return yield* checkSteps(chain.model, stepsFrom(chain), links);
@@ -43,7 +43,7 @@ export function* checkChain(chain: Chain): Generator<CheckProgress> {
   }
 }
 
-/** Lets the kernel check this many links. The witness of the first execution does not matter. */
+/** Checks `links` links with the kernel. The first execution's witness is ignored. */
 export function* checkSteps(
   model: Model,
   steps: Iterable<Step>,

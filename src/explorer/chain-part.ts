@@ -7,16 +7,18 @@ import {
 } from '../lower-bound/chain/derivation.js';
 
 /**
- * A lemma or a single link at its place in a chain. On the way to one link of a hundred processes
- * there are thousands of parts, so a part is made only when it is asked for.
+ * A lemma or a single link, with its position in a chain. Parts are created on demand, because with
+ * a hundred processes there are thousands of them on the way to a single link.
  */
 export class ChainPart {
   readonly length: bigint;
   #division: { readonly parts: Parts; readonly firsts: readonly bigint[] } | undefined;
-  /** The part in which the latest path goes on. The next link is usually in the same one. */
+  /** The child on the most recent path. Cached because it usually contains the next link too. */
   #entered: ChainPart | undefined;
 
-  /** `first` is the number of its first link, from 1; `index` its place in its parent, from 0. */
+  /**
+   * `first` is the part's first link number (from 1), and `index` its index in `parent` (from 0).
+   */
   constructor(
     readonly derivation: Derivation,
     readonly first = 1n,
@@ -26,7 +28,7 @@ export class ChainPart {
     this.length = length(derivation);
   }
 
-  /** The number of the first link of each of its parts. A single link has no parts. */
+  /** The first link number of each child. A single link has no children. */
   get firsts(): readonly bigint[] {
     return this.#divided().firsts;
   }
@@ -37,18 +39,18 @@ export class ChainPart {
     return new ChainPart(parts.at(index)!, firsts[index], this, index);
   }
 
-  /** Those of its parts that are a single link. */
+  /** The children that consist of a single link. */
   links(): readonly ChainPart[] {
     const { parts, firsts } = this.#divided();
     return firsts.flatMap((_, i) => (linksOf(parts, i) === 1n ? [this.part(i)] : []));
   }
 
-  /** Which of its parts contains a link, or is the nearest one. */
+  /** The index of the child that contains a link, or else of the nearest child. */
   indexOf(link: bigint): number {
     return this.firsts.findLastIndex((first, i) => i === 0 || first <= link);
   }
 
-  /** The lemmas that contain a link, from this one on, and then the link. */
+  /** The path from this part down to a link: the enclosing lemmas, then the link itself. */
   pathTo(link: bigint): readonly ChainPart[] {
     const path: ChainPart[] = [this];
     for (let it = path[0]!; it.derivation.kind !== 'link'; path.push(it)) {

@@ -3,10 +3,10 @@ import { chainWriter } from '../lower-bound/chain/format/write.js';
 import { embeddedChain } from './embedded-chain.js';
 import type { PageSubject } from './subject/subject.js';
 
-/** More executions than this are too many to edit by hand. */
+/** The maximum number of executions that is practical to edit by hand. */
 const MOST = 1000n;
 
-/** Whether the chain of a page is short enough to edit. */
+/** Whether a page's chain is short enough to edit. */
 export function isEditable(subject: PageSubject): boolean {
   if ('steps' in subject) return false;
   if (subject.kind === 'given') return subject.total === subject.executions.length;
@@ -14,7 +14,7 @@ export function isEditable(subject: PageSubject): boolean {
   return last - first < MOST;
 }
 
-/** The chain of a page as a file, with names that are short enough for a narrow editor. */
+/** A page's chain as file text, with names shortened to fit a narrow editor. */
 export function editableText(subject: PageSubject): string {
   if ('steps' in subject) return '';
   const { model, first, last, at } = embeddedChain(subject);

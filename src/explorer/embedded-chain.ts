@@ -11,33 +11,33 @@ import type {
   RefutedAlgorithm,
 } from './subject/subject.js';
 
-/** The chain of a page, which holds it as plain JSON. */
+/** Loads the chain that a page embeds as plain JSON. */
 export function embeddedChain(subject: ChainSubject): IndexedChain {
   return subject.kind === 'generated'
     ? indexChain(STRATEGIES[subject.strategy](subject.model))
     : indexSteps(subject.model, BigInt(subject.from), stepsOf(subject));
 }
 
-/** Lets the kernel check the chain of a page. */
+/** Checks a page's chain with the kernel. */
 export function checkEmbedded(subject: ChainSubject): Generator<CheckProgress> {
   return subject.kind === 'generated'
     ? checkChain(STRATEGIES[subject.strategy](subject.model))
     : checkSteps(subject.model, stepsOf(subject), BigInt(subject.executions.length - 1));
 }
 
-/** Why the chain of a page is rejected, if it is. */
+/** Why a page's chain is rejected, or undefined if it is not. */
 export function rejectionOf(subject: ChainSubject): PageRejection | undefined {
   return subject.kind === 'given' && subject.verdict.kind === 'rejected'
     ? subject.verdict
     : undefined;
 }
 
-/** The algorithm that fails on the chain of a page, if there is one. */
+/** The algorithm that fails on a page's chain, if there is one. */
 export function refutedIn(subject: ChainSubject): RefutedAlgorithm | undefined {
   return subject.kind === 'generated' ? subject.algorithm : undefined;
 }
 
-/** Reads an execution that we wrote ourselves. */
+/** Parses an execution that sameview itself embedded, so it is expected to be valid. */
 export function embeddedExecution(notation: string): Execution {
   const result = parseExecution(notation);
   if (result.kind === 'invalid') throw new Error(`not an execution, but on the page: ${notation}`);

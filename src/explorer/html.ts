@@ -4,27 +4,29 @@ import { visible } from '../text/escape.js';
 import { isEditable } from './editable-text.js';
 import type { PageSubject } from './subject/subject.js';
 
-/** The script and the style sheet of the page, as they are built. */
+/** The page's built scripts and style sheet. */
 export interface PageAssets {
   /** The script for a chain, and the one for a run or a ring. */
   readonly script: string;
   readonly steps: string;
   readonly style: string;
-  /** The script of the editor. The page runs it when the user begins to edit. */
+  /** The editor script, which the page runs when the user starts editing. */
   readonly editor: string;
   /** The script that runs an algorithm. */
   readonly algorithm: string;
 }
 
-/** Another script that opens the page. It finds its data in #front, and may start #behind. */
+/**
+ * An alternative entry script. It reads its data from #front, and may run the script in #behind.
+ */
 interface Front {
   readonly script: string;
   readonly data: object;
 }
 
 /**
- * A page that needs no other file. Its security policy allows nothing from elsewhere, and no script
- * but its own, which it names by its hash. So text from a chain file cannot run as code.
+ * A self-contained page. Its content security policy blocks external resources and allows only the
+ * page's own scripts, identified by hash, so text from a chain file cannot run as code.
  */
 export function explorerPage(
   subject: PageSubject | undefined,
@@ -51,14 +53,14 @@ export function inert(type: string, id: string, text: string | undefined): reado
   return text ? [`<script type="${type}" id="${id}">${text}</script>`] : [];
 }
 
-/** A script that cannot end the element around it, in ASCII. */
+/** Escapes a script to ASCII, and so that it cannot close its enclosing element. */
 export function escapedScript(script: string): string {
   return ascii(script.trim().replaceAll('</script', '<\\/script'));
 }
 
 const WITHOUT_SCRIPTS = 'Enable JavaScript to see the diagrams. This page works offline.';
 
-/** A document that can send no request. `allowed` are further rules of its security policy. */
+/** A document that cannot make network requests. `allowed` adds content security policy rules. */
 export function htmlPage(
   title: string,
   allowed: readonly string[],
@@ -91,21 +93,21 @@ ${body.join('\n')}
 `;
 }
 
-/** The fingerprints by which a security policy names these scripts or style sheets. */
+/** The hashes that identify these scripts or style sheets in a content security policy. */
 export function named(...texts: readonly string[]): string {
   const fingerprint = (it: string) =>
     `'sha256-${createHash('sha256').update(it).digest('base64')}'`;
   return texts.filter(Boolean).map(fingerprint).join(' ');
 }
 
-/** JSON that cannot end the element around it. */
+/** Serialises to JSON, escaped so that it cannot close its enclosing element. */
 function embedded(subject: object): string {
   return ascii(visible(JSON.stringify(subject)).replaceAll('<', '\\u003c'));
 }
 
 /**
- * A script or JSON without other characters than ASCII: a browser holds a page of such characters
- * in half the memory, and shows it sooner.
+ * Escapes non-ASCII characters in a script or JSON, because browsers store an ASCII-only page in
+ * half the memory and display it sooner.
  */
 function ascii(script: string): string {
   return script.replace(
@@ -114,7 +116,7 @@ function ascii(script: string): string {
   );
 }
 
-/** The colours of the system, unless the reader has chosen others; on paper always light. */
+/** CSS for the system colour scheme, unless the reader picks another. Print is always light. */
 export function colours(): string {
   const [light, dark] = [properties('light'), `${properties('dark')};color-scheme:dark`];
   return [

@@ -8,21 +8,23 @@ import { type LinkReason, linkReason } from '../lower-bound/link/link-reason.js'
 import { ChainPart } from './chain-part.js';
 import type { Milestone, PositionRange } from './position.js';
 
-/** A chain, or a part of one, of which any execution can be looked up by its number. */
+/** A chain, or part of one, whose executions can be looked up by number. */
 export interface IndexedChain extends PositionRange {
   readonly model: Model;
-  /** Where α^0, α^1 … stand. */
+  /** The positions of α^0, α^1 … */
   readonly milestones: readonly Milestone[];
   /** The lemmas of the chain; undefined for a chain that the user wrote. */
   readonly lemmas: ChainPart | undefined;
-  /** @throws RangeError if there is no execution of this number */
+  /** @throws RangeError if no execution has this number */
   readonly at: (index: bigint) => NumberedStep;
 }
 
-/** This many executions are kept, for going back and forth. */
+/** The number of executions cached for stepping back and forth. */
 const REMEMBERED = 64;
 
-/** A generated chain of any length. The next execution costs much less than any other. */
+/**
+ * Indexes a generated chain of any length. Sequential access is much cheaper than random access.
+ */
 export function indexChain(chain: Chain): IndexedChain {
   let [walk, reached] = [new Walk(chain), 0n];
   const known = new Map<bigint, NumberedStep>();
@@ -87,7 +89,7 @@ function changed(execution: Execution, change: Change): Execution {
   return { ...execution, crashes: change.to === undefined ? others : [...others, change.to] };
 }
 
-/** The two executions of a link, and what the kernel says of them. */
+/** A link's two executions, and the kernel's comparison of them. */
 export interface ComparedLink {
   readonly before: NumberedStep;
   readonly after: NumberedStep;
@@ -96,8 +98,8 @@ export interface ComparedLink {
 }
 
 /**
- * The links of a chain, each compared when it is asked for. Link i leads to execution i. A chain of
- * one execution has no link; its only execution is compared with itself.
+ * A chain's links, compared on demand. Link i leads to execution i. A chain with a single execution
+ * has no links, so that execution is compared with itself.
  */
 export class ComparedLinks {
   #latest: ComparedLink | undefined;
@@ -109,7 +111,7 @@ export class ComparedLinks {
     this.range = { first: last === first ? first : first + 1n, last };
   }
 
-  /** The latest answer is kept: a step that changes only the tab asks for the same link again. */
+  /** Caches the latest result, because switching tabs requests the same link again. */
   at(link: bigint): ComparedLink {
     if (this.#latest?.after.index === link) return this.#latest;
     const { first, model } = this.chain;

@@ -1,18 +1,18 @@
 import { type Derivation, title } from '../lower-bound/chain/derivation.js';
 import type { ChainPart } from './chain-part.js';
 
-/** What the reader has done to the tree. A part has the same key as its line. */
+/** The parts that the reader has expanded or collapsed, identified by their lines' keys. */
 export interface TreeState {
   readonly opened: ReadonlySet<string>;
   readonly closed: ReadonlySet<string>;
-  /** Parts that list all their parts, however many they are. */
+  /** Parts that list all their children, however many there are. */
   readonly full: ReadonlySet<string>;
 }
 
 /** The line of a lemma, or of a single link. */
 export interface LemmaLine {
   readonly kind: 'part';
-  /** The path to it from the root, as in `2.0.5`. */
+  /** The path from the root, as in `2.0.5`. */
   readonly key: string;
   readonly level: number;
   readonly title: string;
@@ -28,30 +28,30 @@ export interface LemmaLine {
   readonly siblings: number;
 }
 
-/** A line for parts, or for levels, that are left out. */
+/** A placeholder line for omitted parts or levels. */
 interface OmittedLine {
   readonly kind: 'more' | 'levels';
   readonly key: string;
   readonly level: number;
-  /** The number of the first one among its siblings, from 1. */
+  /** The position of the first omitted part among its siblings, from 1. */
   readonly position: number;
   readonly count: number;
 }
 
 export type TreeLine = LemmaLine | OmittedLine;
 
-/** All parts are listed if they are not more than this. */
+/** Lemmas with at most this many parts are listed in full. */
 const FEW = 8;
 
-/** Of a deeper path to the current link, this many levels are shown above and below. */
+/** The number of levels shown at the top and bottom of a deep path to the current link. */
 const [TOP, BOTTOM] = [5, 5];
 
-/** The key with which the reader asks for all levels of a deep path. */
+/** The key of the line that expands all levels of a deep path. */
 const LEVELS = 'levels';
 
 /**
- * The lemmas of a chain as a list of lines. It is open along the path to the current link, and
- * wherever the reader has opened it.
+ * A chain's lemma tree as a list of lines. The tree is expanded along the path to the current link,
+ * and wherever the reader has expanded it.
  */
 export function treeLines(root: ChainPart, link: bigint, state: TreeState): readonly TreeLine[] {
   const path = root.pathTo(link);
@@ -85,7 +85,7 @@ export function treeLines(root: ChainPart, link: bigint, state: TreeState): read
   return linesOf(root);
 }
 
-/** Of many parts: the first two, the last one, and those around the current link. */
+/** If there are many parts, lists only the first two, the last, and those near the current link. */
 function listedParts(lemma: ChainPart, link: bigint, isFull: boolean): readonly number[] {
   const current = lemma.indexOf(link);
   const indices = [...lemma.firsts.keys()];
@@ -114,7 +114,7 @@ function lineOf(part: ChainPart, isWithin: boolean, { opened, closed }: TreeStat
   };
 }
 
-/** What a part of a chain is called in the outline: a stretch by both of its ends, `α^0 ≈ α^1`. */
+/** A part's title in the outline. A segment is named after its two ends, as in `α^0 ≈ α^1`. */
 export function outlineTitle(derivation: Derivation): string {
   const words = title(derivation);
   const [, turn] = /^α\^(\d+)$/.exec(words) ?? [];

@@ -2,7 +2,7 @@ import { type Room, stretched } from '../draw/layout/geometry.js';
 import { METRICS, type Metrics } from '../draw/layout/metrics.js';
 import type { Diagram } from '../draw/model/diagram.js';
 
-/** How both diagrams of a link are drawn: each `width` pixels wide, and `scale` times larger. */
+/** The layout of a link's two diagrams. Each is `width` pixels wide and magnified by `scale`. */
 export interface PairArrangement {
   readonly isBeside: boolean;
   readonly width: number;
@@ -10,18 +10,18 @@ export interface PairArrangement {
   readonly metrics: Metrics;
 }
 
-/** The space between two diagrams for the sign between them, and above each one for its name. */
+/** The gap between the diagrams for the relation symbol, and the space for each caption. */
 const [GAP, CAPTION] = [44, 30];
 
 const LIMITS = { row: [19, 64], column: [60, 300] } as const;
 const GOOD = { row: 36, column: 135, scale: 1.7 } as const;
 
 /**
- * Beside each other or below each other, whichever makes the diagrams larger. Where the least rows
- * do not fit into the room, the reader scrolls.
+ * Places the diagrams side by side or stacks them, whichever makes them larger. If the rows do not
+ * fit even at their minimum height, the reader has to scroll.
  */
 export function arrange(shown: Diagram, { width, height }: Room): PairArrangement {
-  // There is room for the longest names and for decisions, so nothing jumps from link to link.
+  // Reserve space for the longest names and for decisions, so the layout is stable across links.
   const rows = shown.rows.map((row) => ({ ...row, name: 'p00!?', omits: undefined }));
   const [diagram, base] = [
     { ...shown, rows, marks: [] },

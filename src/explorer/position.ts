@@ -17,7 +17,7 @@ export function clamp(position: bigint, { first, last }: PositionRange): bigint 
   return position < first ? first : position > last ? last : position;
 }
 
-/** The position that has this share (0 to 1) of the range before it. */
+/** The position at a given fraction (0 to 1) of the range. */
 export function positionAt(share: number, { first, last }: PositionRange): bigint {
   const scale = 2 ** 40;
   const part = BigInt(Math.round(Math.min(1, Math.max(0, share)) * scale));
@@ -31,7 +31,7 @@ export function shareBefore(position: bigint, range: PositionRange): number {
   return Number(((clamp(position, range) - first) * 1_000_000n) / (last - first)) / 1_000_000;
 }
 
-/** The position that the user types: a number, the name of a milestone, or a percentage. */
+/** Parses a position typed by the user: a number, a milestone name or a percentage. */
 export function parsePosition(
   text: string,
   range: PositionRange,
@@ -42,7 +42,7 @@ export function parsePosition(
   return milestone?.index ?? parsePercent(typed, range) ?? parseNumber(typed, range);
 }
 
-/** Exact, for ranges that are longer than a floating-point number can tell. */
+/** Uses exact arithmetic, because ranges can exceed floating-point precision. */
 function parsePercent(text: string, range: PositionRange): bigint | undefined {
   const [, whole, decimals = ''] = /^(\d{1,3})(?:\.(\d{1,30}))? ?%$/.exec(text) ?? [];
   if (whole === undefined || Number(whole) > 100) return undefined;
@@ -59,8 +59,8 @@ function parseNumber(text: string, { first, last }: PositionRange): bigint | und
 }
 
 /**
- * The number of an execution or a link. Of a very long number the first and the last digits are
- * left: its neighbours differ from it in the last ones.
+ * Formats an execution or link number. A very long number keeps its first and last digits, because
+ * the last digits distinguish it from its neighbours.
  */
 export function positionWords(position: bigint): string {
   const digits = String(position);

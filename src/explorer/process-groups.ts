@@ -4,14 +4,14 @@ import { faultyWords } from '../lower-bound/chain/explain-standing.js';
 import type { Comparison } from '../lower-bound/link/comparison.js';
 import { plural } from '../text/count.js';
 
-/** Processes with the same role in a link, and in words what they have in common. */
+/** Processes with the same role in a link, and a description of what they have in common. */
 export interface ProcessGroup {
   readonly role: 'witness' | 'differs' | 'faulty';
   readonly processes: readonly number[];
   readonly words: string;
 }
 
-/** All processes by their role in a link. The faulty ones are grouped by what they do wrong. */
+/** Groups all processes by their role in a link. Faulty processes are grouped by how they fail. */
 export function processGroups({
   standings,
   witnesses,

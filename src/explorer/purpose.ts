@@ -3,8 +3,8 @@ import type { ChainPart } from './chain-part.js';
 import { positionWords } from './position.js';
 
 /**
- * What a link is for, read from the tree of lemmas: a process falls silent for the sake of a later
- * link that it will notice, and speaks again afterwards. Undefined for other links.
+ * Derives a link's purpose from the lemma tree: either a process is silenced to hide a later link
+ * that it will notice, or it resumes sending afterwards. Undefined for other links.
  */
 export function purposeOf(root: ChainPart, link: bigint): string | undefined {
   const path = root.pathTo(link);
@@ -40,7 +40,7 @@ interface ChangedMessage {
   readonly isLost: boolean;
 }
 
-/** The message that a link takes away or gives back, if it does nothing else. */
+/** The message that a link drops or restores, if that is its only change. */
 function messageOf(part: Derivation): ChangedMessage | undefined {
   const [change, other] = part.kind === 'link' ? part.changes : [];
   if (other !== undefined || change?.kind !== 'crash' || change.receiver === undefined)
@@ -51,7 +51,7 @@ function messageOf(part: Derivation): ChangedMessage | undefined {
   return { from: process, to: receiver, round, isLost };
 }
 
-/** The links among the parts of a lemma that the sender of a message notices before it sends. */
+/** The links directly under a lemma that the sender of `own` notices before sending it. */
 function noticedIn(lemma: ChainPart, own: ChangedMessage): { at: bigint; event: string }[] {
   return lemma.links().flatMap(({ derivation, first }) => {
     const event = eventOf(derivation, own);

@@ -1,7 +1,7 @@
 import { type Invalid, invalid } from '../input/diagnostic.js';
 import type { ChainReader, ChainSink } from '../lower-bound/chain/format/result.js';
 
-/** Stands in the editor's script for the reader of chains in JSON, which needs much more code. */
+/** A stub that replaces the much larger JSON chain reader in the editor script. */
 class NoJson implements ChainReader {
   readonly limit = Number.POSITIVE_INFINITY;
 

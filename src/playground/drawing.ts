@@ -2,12 +2,12 @@ import { commandsOf } from '../scenario/command-line.js';
 
 type Words = readonly string[];
 
-/** How many executions of a long chain are drawn: one can still see them. */
+/** Draws only the first executions of a long chain, so that they stay legible. */
 const BEGINNING = ['--count', '24'] as const;
 
 /**
- * The commands that draw what a command line is about, if there is a picture of it, in at most so
- * many pixels. `again` is the line that repeats its counterexample.
+ * The commands that draw a command line's subject at most `width` pixels wide, or undefined if it
+ * has no diagram. `again` is the command line that reproduces its counterexample.
  */
 export function drawingOf(
   commands: readonly Words[],
@@ -17,7 +17,7 @@ export function drawingOf(
   const drawing = plainDrawing(commands, again);
   const last = drawing?.at(-1);
   if (drawing === undefined || last === undefined) return undefined;
-  // One execution is as wide as it is.
+  // A single execution is drawn at its natural width.
   const most = last[0] === 'run' ? [] : ['--width', `${Math.max(300, width)}`];
   return [...drawing.slice(0, -1), [...last, '--format', 'svg', ...most]];
 }
@@ -57,7 +57,7 @@ function plainDrawing(
   }
 }
 
-/** The commands that write the explorer's page about the same. */
+/** The commands that write an explorer page for a command line's subject. */
 export function exploringOf(commands: readonly Words[]): readonly Words[] | undefined {
   const [before, last = []] = [commands.slice(0, -1), commands.at(-1)];
   const [name, ...rest] = withoutFormat(last);

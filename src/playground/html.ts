@@ -3,20 +3,20 @@ import type { PageAssets } from '../explorer/html.js';
 import { colours, escapedScript, htmlPage, inert, named } from '../explorer/html.js';
 import type { Example } from './session.js';
 
-/** What the page is made of: scripts and a style sheet, as they are built, and the examples. */
+/** The page's contents: the built scripts and style sheet, and the examples. */
 export interface PlaygroundParts {
-  /** The script of the workers. */
+  /** The worker script. */
   readonly program: string;
   readonly page: string;
-  /** The explorer's page is opened in a frame. Its editor is that of the playground, too. */
+  /** The assets for the explorer, which opens in a frame. The playground shares its editor. */
   readonly explorer: PageAssets;
   readonly style: string;
   readonly examples: readonly Example[];
 }
 
 /**
- * The playground: one file that needs no other. Its security policy forbids network requests.
- * Algorithms that the user writes there are evaluated, which other pages of ours forbid.
+ * The playground as one self-contained file. Its content security policy forbids network requests.
+ * Unlike our other pages it allows eval, to run the algorithms that the user writes.
  */
 export function playgroundPage(parts: PlaygroundParts): string {
   const { script, steps, editor, algorithm } = parts.explorer;

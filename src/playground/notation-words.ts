@@ -38,7 +38,7 @@ const RUN: readonly Meaning[] = [
   [/^x$/, () => 'The process crashes.'],
 ];
 
-/** What the word at a column (from 0) of a line means, in a file with a chain or a run. */
+/** Explains the word at a zero-based column of a line in a chain or run file. */
 export function notationWords(file: string, line: string, column: number): string | undefined {
   const words = [...line.replace(/#.*|^sameview\/.*/, '').matchAll(/\S+/g)];
   const [word = ''] =

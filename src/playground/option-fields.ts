@@ -12,7 +12,7 @@ export class OptionFields {
   readonly element = h('div', { class: 'options' });
   #line = '';
 
-  /** `changed` hears the new line. */
+  /** `changed` is called with the new command line. */
   constructor(readonly changed: (line: string) => void) {
     const numbers = NUMBERS.map(({ option, name }) =>
       this.#field(option, name, h('input', { type: 'number', min: 0, max: 200 })),
@@ -21,7 +21,7 @@ export class OptionFields {
     this.element.append(...numbers, this.#field('--failures', 'Failures', h('select', {}, kinds)));
   }
 
-  /** A line without -f is not about a model, and needs no fields. */
+  /** Updates the fields, or hides them if the command line has no -f and therefore no model. */
   follow(line: string): void {
     this.#line = line;
     set(this.element, 'hidden', optionIn(line, '-f') === undefined);
@@ -50,7 +50,7 @@ function optionIn(line: string, option: string): string | undefined {
   return patternOf(option).exec(line)?.[1];
 }
 
-/** The line with another value for an option; an empty value takes the option away. */
+/** Sets an option in a command line. An empty value removes the option. */
 function withOption(line: string, option: string, value: string): string {
   const its = value === '' ? '' : ` ${option} ${value}`;
   const pattern = patternOf(option);

@@ -17,7 +17,7 @@ import { CHOSEN, QUESTIONS, STARTS } from './starts.js';
 
 const { Editor, languageOf, codeMirror } = editorParts();
 
-/** Algorithms are written in JavaScript or TypeScript, all else in formats of ours. */
+/** Algorithms are JavaScript or TypeScript. All other files use sameview's own formats. */
 function languageIn(name: string): Extension {
   return /\.[cm]?[jt]s$/.test(name)
     ? codeMirror.StreamLanguage.define(typescript)
@@ -34,13 +34,13 @@ function notationOnHover(name: string): Extension {
   });
 }
 
-/** Milliseconds without a key after which a text is checked. */
+/** The delay between the last keystroke and checking the text, in milliseconds. */
 const PAUSE = 150;
 
-/** Where the files seem to be. */
+/** The virtual directory that contains the files. */
 const FOLDER = '/playground/here';
 
-/** The page: a command line and its files, and what the program says about them. */
+/** The page: a command line, its files, and the program's output. */
 class Playground {
   readonly #program = new Program();
   readonly #result = new ResultPanel();
@@ -108,7 +108,7 @@ class Playground {
   }
 
   #header(): HTMLElement {
-    // Only the copy on the site knows where the documentation is.
+    // Only the copy on the website has a link to the documentation.
     const docs = document.querySelector<HTMLLinkElement>('link[rel=help]')?.href;
     const share = textButton('Copy URL', () => {
       void navigator.clipboard?.writeText(location.href).then(() => fill(share, 'Copied'));
@@ -172,12 +172,12 @@ class Playground {
     this.#change({ ...this.#session, files });
   }
 
-  /** Takes over what the user wrote, and runs it after a pause. */
+  /** Applies the user's edit, and runs the command line after a delay. */
   #change(session: Session, pause = PAUSE): void {
     this.#session = session;
     if (this.#line.value !== session.line) this.#line.value = session.line;
     this.#options.follow(session.line);
-    // Whatever is still on its way is an answer to something else.
+    // Any pending result is now stale.
     this.#turn++;
     this.#result.wait();
     fill(this.#remarks);

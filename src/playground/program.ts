@@ -1,7 +1,7 @@
 import type { Remark } from '../editor/editor.js';
 import { embeddedText } from '../explorer/browser/embedded.js';
 
-/** A pipeline of the command line: the words of each command, and the files that it finds. */
+/** A command pipeline: each command's arguments, and the files available to the commands. */
 export interface ProgramInput {
   readonly commands: readonly (readonly string[])[];
   readonly files: readonly (readonly [path: string, content: string | Uint8Array])[];
@@ -10,33 +10,33 @@ export interface ProgramInput {
 
 /** The scripts that a worker gets from the page. */
 export interface ProgramScripts {
-  /** Its own, with which it starts others. */
+  /** The worker's own script, which it uses to start other workers. */
   readonly script: string;
-  /** That of the editor, for the pages that it writes. */
+  /** The editor script, for the pages that the worker writes. */
   readonly editor: string;
 }
 
-/** What it wrote, and the exit code of its last command. */
+/** A pipeline's output, and the exit code of its last command. */
 export interface ProgramOutput {
   readonly exit: number;
   readonly stdout: string;
   readonly stderr: string;
   readonly remarks?: readonly FileRemark[];
-  /** The command line that runs a counterexample again. */
+  /** The command line that reproduces a counterexample. */
   readonly again?: string;
 }
 
-/** A diagnostic or a note about a place in a file. */
+/** A diagnostic or note about a location in a file. */
 export interface FileRemark extends Remark {
   readonly file: string;
 }
 
-/** Seconds after which a command is ended. */
+/** The time limit for a command, in seconds. */
 export const LONGEST = 30;
 
 /**
- * Runs command lines in workers, which can be ended at any time. The next worker is always ready:
- * it takes longer to start one than to check a chain.
+ * Runs command lines in workers, which can be terminated at any time. A spare worker is always
+ * ready, because starting one takes longer than checking a chain.
  */
 export class Program {
   readonly #scripts: ProgramScripts = {
@@ -49,7 +49,10 @@ export class Program {
   #ready = new Worker(this.#address);
   #running: Worker | undefined;
 
-  /** Ends what still runs. The result runs command lines in a new worker, one after the other. */
+  /**
+   * Terminates the current worker. The returned function runs command lines one at a time in a new
+   * worker.
+   */
   begin(): (input: ProgramInput) => Promise<ProgramOutput | undefined> {
     const worker = this.#ready;
     this.#running?.terminate();
@@ -58,13 +61,13 @@ export class Program {
     return (input) => this.#perform(worker, input);
   }
 
-  /** Runs a command line without ending the one that runs. */
+  /** Runs a command line without interrupting the current one. */
   aside(input: ProgramInput): Promise<ProgramOutput | undefined> {
     const worker = new Worker(this.#address);
     return this.#perform(worker, input).finally(() => worker.terminate());
   }
 
-  /** What a command line prints; undefined if its time is over. */
+  /** Resolves to a command line's output, or to undefined if it times out. */
   #perform(worker: Worker, input: ProgramInput): Promise<ProgramOutput | undefined> {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {

@@ -3,7 +3,7 @@ import { button } from '../explorer/browser/controls.js';
 import { fill, h, set } from '../explorer/browser/dom.js';
 import type { ProgramOutput } from './program.js';
 
-/** What a command says by the exit codes 0 and 1. The others judge nothing. */
+/** What exit codes 0 and 1 mean for each command. Other exit codes carry no verdict. */
 const JUDGEMENTS: Readonly<Record<string, readonly [good: string, bad: string]>> = {
   check: ['Accepted', 'Rejected'],
   similar: ['Similar', 'Not similar'],
@@ -16,10 +16,10 @@ const JUDGEMENTS: Readonly<Record<string, readonly [good: string, bad: string]>>
 
 const OTHERS: Readonly<Record<number, string>> = { 2: 'No answer', 3: 'Not finished' };
 
-/** Pixels on each side of a picture. */
+/** The margin on each side of a diagram, in pixels. */
 const MARGIN = 16;
 
-/** Shows what a command printed, and the picture that belongs to it. */
+/** Shows a command's output and its diagram. */
 export class ResultPanel {
   readonly #verdict = h('p', { class: 'verdict', role: 'status' });
   readonly #picture = h('div', {
@@ -42,19 +42,19 @@ export class ResultPanel {
     this.#picture.attachShadow({ mode: 'open' });
   }
 
-  /** How many pixels wide a picture can be. */
+  /** The maximum width of a diagram, in pixels. */
   get width(): number {
     return this.#text.parentElement!.clientWidth - 2 * MARGIN;
   }
 
-  /** The old verdict and its text go at once. The picture stays, but paler. */
+  /** Removes the old verdict and its text immediately. The diagram stays, but is dimmed. */
   wait(): void {
     set(this.element, 'aria-busy', 'true');
     this.#verdict.className = 'verdict';
     fill(this.#verdict, 'Working …');
   }
 
-  /** `command` is the name of the one that printed this. */
+  /** `command` is the name of the command that produced the output. */
   show({ exit, stdout, stderr }: ProgramOutput, command = ''): void {
     const isJudged = exit === 0 || exit === 1;
     const words = isJudged
@@ -65,13 +65,13 @@ export class ResultPanel {
     this.#tell(words, kind, `${stderr}${isPicture ? '' : stdout}`);
   }
 
-  /** Says that a command was ended. */
+  /** Reports that a command timed out. */
   showStopped(seconds: number): void {
     this.#tell('Stopped', 'unclear', `This took longer than ${seconds} seconds.\n`);
     this.draw(undefined);
   }
 
-  /** Shows a picture in SVG; undefined: there is none. */
+  /** Shows an SVG diagram, or hides the diagram if `svg` is undefined. */
   draw(svg: string | undefined): void {
     set(this.#picture, 'hidden', svg === undefined);
     this.#picture.shadowRoot!.innerHTML = svg === undefined ? '' : withColoursOfPage(svg);
@@ -86,7 +86,7 @@ export class ResultPanel {
   }
 }
 
-/** A picture has the light colours in its style sheet; on the page they may be others. */
+/** Replaces the light-theme colours in a diagram's style sheet with the page's current colours. */
 function withColoursOfPage(svg: string): string {
   const colours = [...properties('light').matchAll(/(--[\w-]+):(#\w+)/g)];
   return svg.replace(/<style>.*?<\/style>/gs, (style) =>
@@ -98,7 +98,7 @@ function withColoursOfPage(svg: string): string {
   );
 }
 
-/** Shows a page of the explorer in front of this one. It can be saved as a file of its own. */
+/** Shows an explorer page in a modal dialog. The page can be saved as a standalone file. */
 export class ExplorerDialog {
   readonly #frame = h('iframe', { title: 'Explorer' });
   readonly #save = h('a', { download: 'sameview.html' }, 'Save this page');

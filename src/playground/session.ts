@@ -1,12 +1,12 @@
 import { packText, unpackText } from '../editor/packed-text.js';
 
-/** A command line, and the files that it finds. A file that is not text is a list of bytes. */
+/** A command line and the files available to it. A binary file is stored as a list of bytes. */
 export interface Session {
   readonly line: string;
   readonly files: Readonly<Record<string, string | readonly number[]>>;
 }
 
-/** One to begin with. */
+/** A named session to start from. */
 export interface Example extends Session {
   readonly name: string;
 }
@@ -16,7 +16,7 @@ export function formatSession({ line, files }: Session): string {
   return packText(JSON.stringify({ line, files }));
 }
 
-/** Reads what `formatSession` writes; undefined for everything else. */
+/** Parses the output of `formatSession`. Returns undefined for anything else. */
 export function parseSession(address: string): Session | undefined {
   try {
     const value = JSON.parse(unpackText(address) ?? '') as Partial<Session>;

@@ -1,4 +1,4 @@
-/** What the tabs begin with: a bundled scenario, and what one can try with it. */
+/** Each tab's initial content: a bundled scenario, and a hint about what to try. */
 export const STARTS: readonly {
   readonly tab: string;
   readonly example: string;
@@ -37,7 +37,7 @@ export const STARTS: readonly {
   },
 ];
 
-/** The last tab: lines that need no file. */
+/** The last tab's command lines, which need no files. */
 export const QUESTIONS: readonly { readonly title: string; readonly line: string }[] = [
   { title: 'The chain for any n and f', line: 'generate -n 4 -f 2' },
   { title: 'The proof for 100 processes', line: 'generate -n 100 -f 98 --format proof' },

@@ -6,19 +6,19 @@ import { serveAlgorithm } from '../isolation/browser/algorithm-worker.js';
 import { place } from '../isolation/browser/place.js';
 import type { FileRemark, ProgramInput, ProgramOutput, ProgramScripts } from './program.js';
 
-/* The script of every worker of the playground: it judges an algorithm, or answers a pipeline. */
+/* The script for every playground worker. It either checks an algorithm or runs a pipeline. */
 
 self.onmessage = async ({ data }: MessageEvent) => {
   if ('task' in data) await serveAlgorithm(data);
   else self.postMessage(await serveProgram(data));
 };
 
-/** Put in by the build. */
+/** Injected by the build. */
 declare const PAGE_ASSETS: Omit<PageAssets, 'editor'>;
 
 const nothing = async (): Promise<void> => undefined;
 
-/** Answers a pipeline, with files in memory. The page stops it by ending the worker. */
+/** Runs a pipeline on in-memory files. The page stops it by terminating the worker. */
 async function serveProgram(input: ProgramInput & ProgramScripts): Promise<ProgramOutput> {
   const files = new MemoryFiles(input.files, input.folder, true);
   Object.assign(place, { files: files.contents, script: input.script });

@@ -15,7 +15,7 @@ import type { ShownRun } from './questions.js';
 import { RoundTable } from './round-table.js';
 import { AlgorithmRunner } from './runner.js';
 
-/** An algorithm in one execution, which the reader steps through and changes. */
+/** Shows an algorithm running in one execution, which the reader can step through and edit. */
 export class AlgorithmPage {
   readonly element: HTMLElement;
   readonly #runner: AlgorithmRunner;
@@ -35,7 +35,7 @@ export class AlgorithmPage {
   #handles = new Map<string, Handle>();
   #shown: ShownRun | undefined;
 
-  /** `onMove` hears where the reader went, and whether that is another execution. */
+  /** `onMove` is called with the reader's new position, and whether the execution was edited. */
   constructor(
     readonly subject: AlgorithmSubject,
     worker: string,
@@ -95,7 +95,7 @@ export class AlgorithmPage {
     );
   }
 
-  /** Runs the algorithm in the execution of a place, and shows it. */
+  /** Runs the algorithm in the execution at `place`, and shows the result. */
   open(place: RunPlace): void {
     this.place = place;
     this.#shown = undefined;
@@ -111,7 +111,7 @@ export class AlgorithmPage {
     });
   }
 
-  /** Says something beside the buttons. That ends a search. */
+  /** Shows a notice next to the buttons, and stops any running search. */
   tell(words: string): void {
     this.#searcher.stop();
     this.#stop.hidden = true;

@@ -31,7 +31,7 @@ const strict = asserting(Object.is);
 const isLooselyEqual = (a: unknown, b: unknown) => a == b;
 const loose = Object.assign(asserting(isLooselyEqual), { strict });
 
-/** The usual part of `node:assert`, for algorithms in a page; undefined for any other module. */
+/** A common subset of `node:assert` for algorithms in a page. Undefined for other modules. */
 export function assertModule(name: string): object | undefined {
   if (!/^(node:)?assert(\/strict)?$/.test(name)) return undefined;
   return name.endsWith('strict') ? strict : loose;

@@ -16,7 +16,7 @@ export function withNextInput(run: Execution, p: number, { values = 2 }: Model):
   return { ...run, inputs: run.inputs.with(p, (run.inputs[p]! + 1) % values) };
 }
 
-/** The process crashes in this round and reaches these; without a round it does not crash. */
+/** Crashes `process` in `round`, reaching only `reaches`. Without a round, removes its crash. */
 export function withCrash(
   run: Execution,
   process: number,
@@ -30,7 +30,7 @@ export function withCrash(
   };
 }
 
-/** Delivers a lost message. Loses any other one, if possible without a new faulty process. */
+/** Delivers a lost message or drops a delivered one, avoiding a new faulty process if possible. */
 export function withMessageToggled(run: Execution, slot: MessageSlot, model: Model): Execution {
   if (lossAt(run, slot)) return withoutIdleFailures(delivering(run, slot), slot);
   const { from, to, round } = slot;
@@ -66,7 +66,9 @@ function omitting(
   };
 }
 
-/** A second click undoes the first: a failure that loses nothing in this round any more is gone. */
+/**
+ * Removes failures that no longer lose a message in this round, so a second click undoes the first.
+ */
 function withoutIdleFailures(run: Execution, { from, round }: MessageSlot): Execution {
   const losesSome = run.inputs.some(
     (_, to) => round < crashRound(run, to) && lossAt(run, { from, to, round }),

@@ -8,11 +8,11 @@ import { AlgorithmPage } from './algorithm-page.js';
 import { type AlgorithmSubject, hashOf, placeAt, readRun } from './place.js';
 
 /*
- * The script of an algorithm's page. If the proof refutes the algorithm, the file also contains the
- * chain page, whose script handles every URL that does not name an execution.
+ * The script for an algorithm's page. If the proof refutes the algorithm, the file also contains
+ * the chain page, whose script handles every URL that does not name an execution.
  */
 
-/** Put in by the build. */
+/** Injected by the build. */
 declare const ASSETS: { readonly worker: string; readonly style: string };
 
 const TIPPING_POINT = '#tour=tipping-point';
@@ -39,7 +39,7 @@ let showsChain = false;
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(ASSETS.style);
 document.adoptedStyleSheets = [sheet];
-// `AddressBar.follow` would take the links of the chain's page away from its own address bar.
+// Avoid `AddressBar.follow`, which would intercept links meant for the chain page's address bar.
 window.addEventListener('hashchange', () => {
   addressBar = new AddressBar();
   follow();
@@ -70,7 +70,7 @@ function showChain(script: string): void {
   showsChain = true;
   page.tell('');
   page.element.remove();
-  // The way back loads the page again, which the frame of the playground may not do.
+  // Going back reloads the page, which is not allowed in the playground's frame.
   const hidden = location.protocol === 'blob:';
   const back = h('a', { href: hashOf(page.place) }, '← Run the algorithm');
   document.body.append(

@@ -6,33 +6,33 @@ import { explainExecutionFault } from '../../lower-bound/chain/explain-execution
 import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
 import type { Demands } from '../../refute/simulator/problem.js';
 
-/** The largest model whose board can still be read and touched. */
+/** The largest model whose board is still readable and clickable. */
 export const MOST_EXPLORED = { n: 10, rounds: 60 };
 
-/** What the page of an algorithm holds: the code itself, which it runs. */
+/** The data embedded in an algorithm's page, including the code that the page runs. */
 export interface AlgorithmSubject {
-  /** As it was named on the command line, and the export that this names. */
+  /** The algorithm as named on the command line, and the export that this name selects. */
   readonly reference: string;
   readonly exported: string | undefined;
-  /** None for a bundled algorithm. */
+  /** Empty for a bundled algorithm. */
   readonly modules: readonly TranslatedModule[];
   readonly model: Model;
   readonly demands: Demands;
   /** The execution that the page opens with, in notation, and its coin. */
   readonly start: string;
   readonly coin: number | undefined;
-  /** The most seconds for one execution. */
+  /** The time limit for one execution, in seconds. */
   readonly timeout: number;
 }
 
-/** Where the reader is: in an execution, after one of its rounds. */
+/** The reader's position: an execution, and the round that has just ended. */
 export interface RunPlace {
   readonly execution: Execution;
   readonly round: number;
   readonly coin: number | undefined;
 }
 
-/** As in `#run=0111+p0@1:p1&round=2`. */
+/** The URL fragment for a position, such as `#run=0111+p0@1:p1&round=2`. */
 export function hashOf({ execution, round, coin }: RunPlace): string {
   const run = formatExecution(execution).replaceAll(' ', '+');
   return `#run=${run}&round=${round}${coin === undefined ? '' : `&coin=${coin}`}`;
@@ -57,7 +57,7 @@ export function readRun(text: string, model: Model): Execution | string {
   return `syntax error at column ${read.fault.column}; write an execution such as "0111 p0@1:p1"`;
 }
 
-/** The execution itself, or why the model does not allow it. */
+/** Returns the execution if the model allows it, or else the reason why not. */
 export function inModel(execution: Execution, model: Model): Execution | string {
   const fault = new PackedExecution(model).load(execution);
   return fault ? explainExecutionFault(fault, model).message : execution;

@@ -27,22 +27,22 @@ export interface ShownRun {
   readonly name: string;
   readonly coin: number | undefined;
   readonly holds: boolean;
-  /** The verdict, and then its causes. */
+  /** The verdict, followed by its causes. */
   readonly sentences: readonly string[];
   readonly decisions: readonly string[];
-  /** Up to an exception, if there is one. */
+  /** Ends early if the algorithm throws. */
   readonly trace: readonly TracedRound[];
   /** The messages that are sent to a running process. */
   readonly sent: readonly MessageSlot[];
 }
 
-/** What a search says, and where it leads. */
+/** A search's result message, and the position to jump to. */
 export interface SearchReply {
   readonly words: string;
   readonly place?: RunPlace;
 }
 
-/** What the page asks its worker. The algorithm is guarded. */
+/** The requests that the page can send to its worker. Each takes a guarded algorithm. */
 export const QUESTIONS = { run, fromHere, anywhere };
 
 function* run(

@@ -10,7 +10,7 @@ import { withCrash, withMessageToggled, withNextInput } from './edits.js';
 
 const HEADS = ['Process', 'Sends', 'Receives', 'New state', 'Decides', 'Reaches', 'Change'];
 
-/** What each process does in one round. A value that the reader opens stays open in the next. */
+/** Shows what each process does in one round. Expanded values stay expanded in the next round. */
 export class RoundTable {
   readonly #body = h('tbody');
   readonly #opened = new Set<string>();
@@ -61,7 +61,7 @@ export class RoundTable {
     return details;
   }
 
-  /** Among many processes this is easier to hit than the message on the board. */
+  /** With many processes, this button is easier to click than the message on the board. */
   #delivery(run: Execution, slot: MessageSlot): HTMLElement {
     const { from, to } = slot;
     return textButton(`p${to}`, () => this.onEdit(withMessageToggled(run, slot, this.model)), {

@@ -15,8 +15,8 @@ export type RunnerReply<Answer = ShownRun | SearchReply> =
   | { readonly steps: number };
 
 /**
- * Runs the user's code, away from the document. Each question gets a new worker, which ends the one
- * before: so a loop cannot freeze the page, and the module remembers nothing.
+ * Runs the user's code off the main thread. Each request terminates the previous worker and starts
+ * a new one, so an infinite loop cannot freeze the page and no module state carries over.
  */
 export class AlgorithmRunner {
   readonly #address: string;

@@ -12,9 +12,9 @@ import type { AlgorithmSubject } from './place.js';
 import { QUESTIONS } from './questions.js';
 import type { RunnerReply, RunnerRequest } from './runner.js';
 
-/* The worker in which the page runs the algorithm. It answers one question. */
+/* The worker in which the page runs the algorithm. It handles a single request. */
 
-/** The user's modules as functions; the runner puts them before this script. */
+/** The user's modules as functions. The runner prepends them to this script. */
 declare const MODULES: readonly ModuleFactory[];
 
 const REPORT_EVERY_MS = 200;

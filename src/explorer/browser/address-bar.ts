@@ -1,7 +1,9 @@
 /** The minimum time between URL updates in milliseconds, because browsers rate-limit them. */
 const PAUSE = 150;
 
-/** How the reader came to a place: `write` is a step on, `push` a jump, which Back undoes. */
+/**
+ * How a move is recorded in the history: `write` for a step, `push` for a jump that Back undoes.
+ */
 export type Movement = 'write' | 'push';
 
 /** The URL fragment. It records the reader's position and works in any copy of the page. */
@@ -17,14 +19,14 @@ export class AddressBar {
     return this.current(location.hash);
   }
 
-  /** The reader goes on, as to the next link. Back does not return to each such place. */
+  /** Records a small move, such as to the next link, without adding a history entry. */
   write(hash: string): void {
     this.#latest = hash;
     window.clearTimeout(this.#timer);
     this.#timer = window.setTimeout(() => this.#replace(), PAUSE);
   }
 
-  /** The reader goes somewhere else. Back returns to where the reader was. */
+  /** Records a jump as a new history entry, so that Back returns to the previous position. */
   push(hash: string): void {
     this.#replace();
     if (hash === this.#written) return;
@@ -41,7 +43,7 @@ export class AddressBar {
 
   /** Calls `show` now, and again whenever the reader navigates. */
   follow(show: () => void): void {
-    // In the frame of a playground that was opened as a file, the browser refuses to follow links.
+    // The browser blocks links in the playground's frame if the playground was opened as a file.
     document.addEventListener('click', (event) => {
       const link = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#"]');
       if (link === null || event.defaultPrevented || location.protocol !== 'blob:') return;

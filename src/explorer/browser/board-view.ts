@@ -7,7 +7,7 @@ import { fill, h, pointIn, set } from './dom.js';
 import { legendItem, legendList } from './drawing.js';
 import { arrowKeys, onKeys } from './keys.js';
 
-/** A board that fills its room, and its legend. It reports the names of touched handles. */
+/** A board that fills the available space, with a legend. Reports clicked handles by name. */
 export class BoardView {
   readonly element = h('div', {
     class: 'board',
@@ -34,14 +34,14 @@ export class BoardView {
   /** `motion`: the handles pulse, the difference spreads round by round, or the board shakes. */
   show(board: Board, motion?: 'pulse' | 'spread' | 'shake'): void {
     this.#board = board;
-    // The legend comes first: the board gets the room that it leaves.
+    // Fill the legend first, because the board gets the remaining space.
     const diagram = boardDiagram(board, new BoardLayout(board.comparison.model, 0, 0));
     fill(this.legend, boardLegend(board, diagram).map(legendItem));
     set(this.element, 'data-motion', motion);
     this.#draw();
   }
 
-  /** The board that is shown, for a file. */
+  /** The current board as a figure to download. */
   figure(title: string): Figure {
     return boardFigure(this.#board!, title);
   }
@@ -58,7 +58,7 @@ export class BoardView {
       (buttons.find((it) => nameOf(it) === focused) ?? buttons[0])?.focus({ preventScroll: true });
   }
 
-  /** A difference travels: what happens in a later round appears later. */
+  /** Delays the changes in later rounds, so that the difference appears to spread. */
   #delay({ geometry }: BoardLayout): void {
     const parts = [...this.element.querySelectorAll<SVGGraphicsElement>('.changed')];
     const rounds = parts.map((it) => geometry.edges.findLastIndex((x) => x < it.getBBox().x + 9));
@@ -90,7 +90,7 @@ function nameOf(target: EventTarget | null): string | undefined {
   );
 }
 
-/** The room in an element at a font of 16 pixels: a picture grows with the text around it. */
+/** An element's size normalised to a 16-pixel font, so that diagrams scale with the text. */
 export function roomIn(element: HTMLElement): readonly [width: number, height: number] {
   const scale = Number.parseFloat(getComputedStyle(element).fontSize) / 16;
   return [element.clientWidth / scale, element.clientHeight / scale];

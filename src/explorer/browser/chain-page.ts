@@ -24,7 +24,7 @@ import { linkSentence, motionPanel } from './views/motion-panel.js';
 import { ViewPanel } from './views/view-panel.js';
 import { WhoKnows } from './views/who-knows.js';
 
-/** The proof link by link: the outline of its lemmas, one link in pictures, and why it holds. */
+/** Shows the proof link by link: the lemma outline, one link's diagrams, and why it is valid. */
 export class ChainPage implements Mode, ChainContext {
   readonly element: HTMLElement;
   readonly chain: IndexedChain;
@@ -38,7 +38,7 @@ export class ChainPage implements Mode, ChainContext {
   /** A summary above the diagrams, for layouts that put the explanation below them. */
   readonly #gist = h('p', { class: 'gist' });
   readonly #announcement = h('p', { class: 'hidden', role: 'status' });
-  /** Chooses the process whose view is lit. */
+  /** Selects the process whose view is highlighted. */
   readonly #viewer: HTMLSelectElement = h('select', {
     onchange: () => {
       const index = this.#viewer.selectedIndex;
@@ -51,7 +51,7 @@ export class ChainPage implements Mode, ChainContext {
     h('span', {}, 'as seen by '),
     this.#viewer,
   );
-  /** The title of the tab. Other modes have their own. */
+  /** The browser tab's title. Other modes set their own. */
   readonly #title: string;
   #address: PageAddress;
 
@@ -79,7 +79,7 @@ export class ChainPage implements Mode, ChainContext {
       ...this.#bar.keys,
       w: () => this.go({ process: undefined }),
       v: () => this.go({ tab: this.#address.tab === 'process' ? undefined : 'process' }),
-      // A presenter sees the picture that moves, one sentence, and nothing else.
+      // Presentation mode shows only the animation and one sentence.
       ...presenterKeys(this.element, (isPresented) => isPresented && this.go({ tab: 'motion' })),
     });
   }
@@ -100,7 +100,10 @@ export class ChainPage implements Mode, ChainContext {
     this.addressBar[how](formatAddress(this.#address));
   };
 
-  /** A rejected chain opens at the wrong link, or else at the last execution that is accepted. */
+  /**
+   * The initial link. A rejected chain opens at its invalid link, or else at the last accepted
+   * execution.
+   */
   #opened(): bigint {
     const { first, last } = this.#links.range;
     const rejection = rejectionOf(this.subject);
@@ -165,7 +168,7 @@ export class ChainPage implements Mode, ChainContext {
     const [shown, panel] = [this.#shownLink(this.#links.at(link), process), this.#panel];
     this.#showHead(shown, panel);
     fill(this.#gist, panel === this.#linkView ? label(linkSentence(shown)) : undefined);
-    // Both executions are always drawn: a step back to them, or the menu for files, finds them.
+    // Always draw both executions, so that they are ready for their tab and the download menu.
     this.#linkView.show(shown);
     if (panel !== this.#linkView) panel.show(shown);
     this.#reason.show(shown, faultAt(link, rejectionOf(this.subject)));

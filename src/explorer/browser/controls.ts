@@ -8,7 +8,9 @@ export function textButton(
   return h('button', { type: 'button', onclick, ...more }, content);
 }
 
-/** A button with a character or an icon on it. `name` says what it does, its key in parentheses. */
+/**
+ * A button labelled with a character or icon. `name` gives its action and, in parentheses, its key.
+ */
 export function button(content: Child, name: string, onclick: () => void): HTMLButtonElement {
   return relabel(textButton('', onclick), content, name);
 }
@@ -20,7 +22,7 @@ export function relabel(it: HTMLButtonElement, content: Child, name: string): HT
   return it;
 }
 
-/** A list that does something with the chosen entry, and then shows its title again. */
+/** A drop-down menu that calls `onChoose` with the selected entry, then resets to its title. */
 export function menu<Entry>(
   name: string,
   title: string,
@@ -37,7 +39,7 @@ export function menu<Entry>(
   return list;
 }
 
-/** A pane at the side. Its heading folds it away, and opens it again. */
+/** A side pane. Clicking its heading collapses or expands it. */
 export function sidePane(side: 'left' | 'right', title: string, body: HTMLElement): HTMLElement {
   const [tag, kind] =
     side === 'left' ? (['nav', 'outline'] as const) : (['aside', 'reason'] as const);
@@ -61,7 +63,7 @@ const NAMES: Readonly<Record<Theme, string>> = {
   dark: 'Dark',
 };
 
-/** The button that goes from the system's colours to light to dark. Each mode has one. */
+/** A button that cycles through the system, light and dark themes. Each mode has its own. */
 export function themeButton(): HTMLElement {
   const root = document.documentElement;
   const current = () => (root.dataset['theme'] ?? 'auto') as Theme;
@@ -74,7 +76,7 @@ export function themeButton(): HTMLElement {
   return show(textButton('', turn, { class: 'theme' }));
 }
 
-/** The icons are drawn, because not every font has these characters. All are 16 by 16. */
+/** The icons are 16×16 SVG paths, because not every font has these characters. */
 const PATHS = {
   first: 'M4 3v10M13 3 6 8l7 5z',
   previous: 'M11 3 4 8l7 5z',
@@ -94,7 +96,7 @@ const PATHS = {
 
 export type IconName = keyof typeof PATHS;
 
-/** An icon without a name of its own: the button around it says what it does. */
+/** An icon with no accessible name, because the enclosing button provides one. */
 export function icon(name: IconName): SVGElement {
   const size = { viewBox: '0 0 16 16', width: '16', height: '16' };
   const svg = svgElement('svg', { ...size, class: `icon ${name}`, 'aria-hidden': 'true' });

@@ -7,8 +7,8 @@ type Value = string | number | boolean | undefined;
 export type DomAttributes = Readonly<Record<string, Value | ((event: never) => void)>>;
 
 /**
- * An HTML element. An attribute that is true has no value, one that is false or undefined is left
- * out, and a function listens to an event. Strings are text, never markup.
+ * Creates an HTML element. An attribute set to true gets an empty value, false or undefined omits
+ * it, and a function becomes an event listener. Strings are inserted as text, never as markup.
  */
 export function h<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
@@ -18,7 +18,7 @@ export function h<Tag extends keyof HTMLElementTagNameMap>(
   return built(document.createElement(tag), attributes, children);
 }
 
-/** The same for SVG. */
+/** Like `h`, but creates an SVG element. */
 export function svgElement<Tag extends keyof SVGElementTagNameMap>(
   tag: Tag,
   attributes: DomAttributes = {},
@@ -30,7 +30,7 @@ export function svgElement<Tag extends keyof SVGElementTagNameMap>(
 function built<E extends HTMLElement | SVGElement>(it: E, all: DomAttributes, children: Child): E {
   for (const [name, value] of Object.entries(all)) {
     if (typeof value === 'function') it.addEventListener(name.slice(2), value as EventListener);
-    // The security policy forbids the attribute, but not the property.
+    // The content security policy forbids the style attribute, but not the property.
     else if (name === 'style') it.style.cssText = String(value);
     else set(it, name, value);
   }
@@ -38,12 +38,12 @@ function built<E extends HTMLElement | SVGElement>(it: E, all: DomAttributes, ch
   return it;
 }
 
-/** Where the pointer is, in the coordinates of a picture. */
+/** The pointer's position in an SVG's coordinate system. */
 export function pointIn(svg: SVGSVGElement | null, { clientX, clientY }: MouseEvent): DOMPoint {
   return new DOMPoint(clientX, clientY).matrixTransform(svg?.getScreenCTM()?.inverse());
 }
 
-/** A path of an SVG picture; the style sheet knows its class. */
+/** An SVG path, styled by its CSS class `kind`. */
 export function path(kind: string, d: string): SVGElement {
   return svgElement('path', { class: kind, d });
 }
@@ -82,17 +82,17 @@ function nodes(child: Child): (Node | string)[] {
   return typeof child === 'string' || child instanceof Node ? [child] : child.flatMap(nodes);
 }
 
-/** An element around each of these contents. */
+/** Wraps each item in its own `tag` element. */
 export function each(tag: keyof HTMLElementTagNameMap, contents: readonly Child[]): HTMLElement[] {
   return contents.map((it) => h(tag, {}, it));
 }
 
-/** The first row of a table. */
+/** A table's header row. */
 export function headRow(heads: readonly Child[]): HTMLElement {
   return h('tr', {}, ...heads.map((it) => h('th', { scope: 'col' }, it)));
 }
 
-/** Text in which symbols have their indices and exponents: α_1^0, p2, 10^6. */
+/** Renders text with subscripts and superscripts, as in α_1^0, p2 and 10^6. */
 export function label(text: string): readonly Node[] {
   return labelParts(text).flatMap((piece) => {
     if (piece.kind === 'plain') return powers(piece.text);

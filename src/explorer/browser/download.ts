@@ -5,13 +5,13 @@ import { textButton } from './controls.js';
 import { h, set } from './dom.js';
 import { onKeys } from './keys.js';
 
-/** A picture, and the name of its file without the ending. */
+/** A figure and its file name, without the extension. */
 export interface Downloadable {
   readonly name: string;
   readonly figure: Figure;
 }
 
-/** A PNG has this many pixels per pixel of the screen, in each direction. */
+/** PNG pixels per screen pixel, along each axis. */
 const RESOLUTION = 2;
 
 /** The formats, and how to write a figure in each. */
@@ -25,7 +25,7 @@ const FORMATS: Readonly<Record<string, (name: string, figure: Figure) => void>> 
   PNG: (name, figure) => void savePixels(`${name}.png`, figure),
 };
 
-/** The menu that saves the current picture as a file. */
+/** The menu that saves the current figure as a file. */
 export function downloadMenu(current: () => Downloadable, title = 'Download'): HTMLElement {
   const close = (): void => set(menu, 'open', false);
   const menu = h('details', { class: 'menu', onkeydown: onKeys({ Escape: close }) });
@@ -51,7 +51,7 @@ export function svgBlob(content: string): Blob {
   return new Blob([content], { type: 'image/svg+xml' });
 }
 
-/** Lets the browser save a file. */
+/** Triggers a file download in the browser. */
 export function save(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   h('a', { href: url, download: name }).click();

@@ -9,22 +9,22 @@ import { type DomAttributes, fill, h, path, svgElement } from './dom.js';
 /** How much a diagram may be scaled to fit into the page. */
 export const [SMALLEST, LARGEST] = [0.92, 1.4];
 
-/** On a page, a run is also shown while it goes on. */
+/** Legend labels that also suit a run in progress, as shown on a page. */
 const WORDS: LegendWords = { kept: 'not rolled back', cut: 'current states' };
 
-/** A diagram with its legend. It is drawn again whenever its room changes. */
+/** A diagram with its legend. It is redrawn whenever the available space changes. */
 export class Drawing {
   readonly #panels = h('div', { class: 'drawing' });
   readonly #legend = legendList();
   readonly element = h('div', {}, this.#panels, this.#legend);
   #redraw: (() => void) | undefined;
 
-  /** A diagram that would be smaller than `SMALLEST` takes several panels. */
+  /** A diagram that would have to shrink below `SMALLEST` is split into several panels. */
   constructor() {
     new ResizeObserver(() => requestAnimationFrame(() => this.#redraw?.())).observe(this.element);
   }
 
-  /** The description is for readers who do not see the diagram. `room` counts pixels. */
+  /** `description` is the text alternative for screen readers. `room` is the width in pixels. */
   show(diagram: Diagram, description: string, room?: number): void {
     this.#redraw = room ? undefined : () => this.show(diagram, description);
     const width = room ?? this.element.clientWidth;
@@ -53,7 +53,7 @@ export function legendItem({ items, words }: LegendEntry): HTMLElement {
   return h('li', {}, items.length === 0 ? undefined : sign, words);
 }
 
-/** A legend for a picture of paths, whose looks are in the style sheet: words for each class. */
+/** A legend for a diagram of CSS-styled paths. `words` maps each class to its label. */
 export function pathLegend(shape: string, words: Readonly<Record<string, string>>): HTMLElement {
   const items = Object.entries(words).map(([kind, meaning]) => {
     const sign = svgElement(
@@ -66,7 +66,7 @@ export function pathLegend(shape: string, words: Readonly<Record<string, string>
   return legendList(...items);
 }
 
-/** A block as a picture on the page. */
+/** Renders a block as an SVG element. */
 export function blockElement({ width, height, items }: Block, scale: number, more: DomAttributes) {
   const size = { width: width * scale, height: height * scale, viewBox: `0 0 ${width} ${height}` };
   return Object.assign(svgElement('svg', { ...size, ...more }), { innerHTML: elements(items) });

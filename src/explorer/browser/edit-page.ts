@@ -8,13 +8,13 @@ import { fill, h, set } from './dom.js';
 import { editorParts } from './embedded.js';
 import { type Mode, modeLink } from './page-frame.js';
 
-/** Milliseconds without a key after which the chain is checked. */
+/** The delay between the last keystroke and checking the chain, in milliseconds. */
 const PAUSE = 250;
 
-/** The line of the text in which execution 0 stands. */
+/** The line number of execution 0 in the text. */
 const FIRST_LINE = 4;
 
-/** An editor for the chain, and beside it the page of the edited chain. */
+/** An editor for the chain, next to a live page for the edited chain. */
 export class EditPage implements Mode {
   readonly element = h('div', { class: 'mode edit' });
   readonly #parts = editorParts();
@@ -24,7 +24,7 @@ export class EditPage implements Mode {
   #page: ChainPage | undefined;
   #timer: number | undefined;
 
-  /** `linkInProof`: where the reader was before editing. */
+  /** `linkInProof` returns the link that the reader was viewing before editing. */
   constructor(
     readonly subject: ChainSubject,
     readonly addressBar: AddressBar,
@@ -60,7 +60,7 @@ export class EditPage implements Mode {
     }, PAUSE);
   }
 
-  /** What cannot be shown leaves the page as it was before. */
+  /** If the text cannot be displayed as a chain, the previous page stays in place. */
   async #check(text: string, link = this.#page?.link): Promise<void> {
     const result = await this.#parts.givenChainSubject(
       [new TextEncoder().encode(text)],
@@ -81,7 +81,7 @@ export class EditPage implements Mode {
     set(this.#result, 'data-old', remark !== undefined && this.#page !== undefined);
   }
 
-  /** A chain that is rejected opens at its fault. */
+  /** A rejected chain opens at its error. */
   #open(subject: GivenChain, link: bigint | undefined): void {
     const place = subject.verdict.kind === 'accepted' ? `#link=${link ?? ''}` : '';
     // The page next to the editor does not update the URL.

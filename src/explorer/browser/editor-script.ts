@@ -7,8 +7,8 @@ import { editableText } from '../editable-text.js';
 import { givenChainSubject } from '../subject/given-chain.js';
 
 /*
- * A script of its own, which the page runs only when the user edits the chain: it is larger than
- * all the rest. The playground runs it, too, so that it holds CodeMirror only once.
+ * A separate script that the page runs only when the user edits the chain, because it is larger
+ * than everything else combined. The playground reuses it to avoid a second copy of CodeMirror.
  */
 
 const codeMirror = { StreamLanguage, hoverTooltip };

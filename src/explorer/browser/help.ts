@@ -39,13 +39,13 @@ const ON_EVERY_PAGE: readonly KeyRow[] = [
 
 const KEYS = { chain: CHAIN_KEYS, run: RUN_KEYS, lesson: LESSON_KEYS } as const;
 
-/** The pages that have keys of their own. */
+/** The pages that have their own keyboard shortcuts. */
 export type HelpPage = keyof typeof KEYS;
 
 const OUTLINE_HELP =
   'In the outline, use the arrow keys to move and Enter to jump to a lemma’s first link. ';
 
-/** The button that says what the keys do on a page. The key ? does the same. */
+/** The button that lists a page's keyboard shortcuts. Pressing ? also opens the list. */
 export function helpButton(page: HelpPage): HTMLElement {
   const it = button('?', 'Keyboard shortcuts (?)', () => openHelp(page));
   listenTo(it, { '?': () => openHelp(page) });

@@ -1,11 +1,11 @@
 /**
- * The elements of a list that changes. An entry that was in the list before keeps its element, so
- * that the browser lays out only what is new. No two entries of a list are equal.
+ * Caches the elements of a changing list. Existing entries keep their elements, so the browser lays
+ * out only the new ones. Entries must be unique within a list.
  */
 export class KeyedList<Entry> {
   #elements: ReadonlyMap<string, HTMLElement> = new Map();
 
-  /** `make` gives the element of an entry, which must depend on the entry alone. */
+  /** `make` creates an entry's element, which must depend only on that entry. */
   constructor(readonly make: (entry: Entry) => HTMLElement) {}
 
   of(entries: readonly Entry[]): readonly HTMLElement[] {

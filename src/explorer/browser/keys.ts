@@ -3,26 +3,26 @@ import { isShown } from './dom.js';
 /** What each key does; `ShiftArrowLeft` is the left arrow with Shift. */
 export type Keys = Readonly<Record<string, () => void>>;
 
-/** A listener for these keys. It leaves alone the browser's shortcuts, and keys that are taken. */
+/** A listener for these keys. It ignores browser shortcuts and events that are already handled. */
 export function onKeys(keys: Keys): (event: KeyboardEvent) => void {
   return (event) => {
     const { key, shiftKey, altKey, ctrlKey, metaKey, defaultPrevented, target } = event;
     const act = (shiftKey && keys[`Shift${key}`]) || keys[key];
     if (act === undefined || defaultPrevented || altKey || ctrlKey || metaKey) return;
-    // A section has the focus so that the arrows scroll it.
+    // A section is focused so that the arrow keys can scroll it, so keep the default action.
     if ((target as Element).localName !== 'section') event.preventDefault();
     act();
   };
 }
 
-/** The left and the right arrow go one step back, and one step on. */
+/** Binds the left and right arrow keys to one step back and one step forward. */
 export function arrowKeys(step: (by: -1 | 1) => void): Keys {
   return { ArrowLeft: () => step(-1), ArrowRight: () => step(1) };
 }
 
 /**
- * The keys that begin and end a presentation, in which a mode fills the screen. If the browser
- * refuses that, it fills the window.
+ * The keys that start and end a presentation, which shows a mode in full screen. If the browser
+ * denies full screen, the mode fills the window instead.
  */
 export function presenterKeys(mode: HTMLElement, onChange: (isPresented: boolean) => void) {
   const toggle = (): void => {
@@ -35,7 +35,7 @@ export function presenterKeys(mode: HTMLElement, onChange: (isPresented: boolean
   return { p: toggle, Escape: () => mode.hasAttribute('data-presented') && toggle() };
 }
 
-/** Listens to keys on the whole page while `element`, a mode of the page, is shown. */
+/** Listens for keys on the whole page while `element`, one of the page's modes, is visible. */
 export function listenTo(element: HTMLElement, keys: Keys): void {
   const listener = onKeys(keys);
   document.addEventListener('keydown', (event) => {

@@ -24,7 +24,7 @@ import { Minimap, ZoomControls } from './zoom-controls.js';
 /** Longer execution names appear only in the explanation. */
 export const LONGEST_NAME = 24;
 
-/** The height of the legend below the diagrams, and that of the notes, in pixels. */
+/** The height in pixels of the legend below the diagrams, and also of the notes. */
 const NOTES = 34;
 
 /**
@@ -88,15 +88,15 @@ export class LinkView implements Panel {
   }
 
   /**
-   * Asks for the size only when it changes, and not at each step: the browser has to lay out the
-   * whole page before it can answer.
+   * Measures only on resize rather than at every step, because measuring forces the browser to lay
+   * out the whole page.
    */
   #measure(): void {
     const pane = this.element.closest('main');
     const bar = this.element.closest('.proof')?.querySelector('.bar');
     if (!pane || !bar) return;
     const { top, width } = this.element.getBoundingClientRect();
-    // In a narrow window the page scrolls, in a wide one the pane.
+    // In a narrow window the page scrolls, and in a wide window the pane does.
     const start = top + pane.scrollTop + window.scrollY;
     const height = bar.getBoundingClientRect().top - start - NOTES;
     if (this.#room?.width === width && this.#room.height === height) return;
@@ -104,7 +104,7 @@ export class LinkView implements Panel {
     this.#draw();
   }
 
-  /** Draws both executions as large as there is space; nothing while the tab is hidden. */
+  /** Draws both executions as large as space allows. Does nothing while the tab is hidden. */
   #draw(): void {
     if (this.#shown === undefined || this.#room === undefined || this.#room.width === 0) return;
     const { before, after } = this.#shown;
@@ -132,7 +132,7 @@ export class LinkView implements Panel {
     return this.#zoom ?? defaultZoom(this.#link.comparison.model);
   }
 
-  /** The part that is drawn stays the same until a link does not fit into it. */
+  /** The viewport stays the same until a link no longer fits in it. */
   #viewport(): Viewport {
     const { comparison, reason, process, witness } = this.#link;
     const zoom = this.#currentZoom();
@@ -155,7 +155,7 @@ export class LinkView implements Panel {
     return linkDiagrams({ comparison, reason, viewer, viewport, messages, decisions });
   }
 
-  /** The map and the controls are there only if not everything is drawn. */
+  /** Shows the minimap and zoom controls only if part of the diagram is out of view. */
   #showZoom(viewport: Viewport): void {
     const { comparison, witness } = this.#link;
     const { n, rounds } = comparison.model;

@@ -1,4 +1,4 @@
-/** The build puts the text of such a file into the page. */
+/** The build embeds Markdown files in the page as text. */
 declare module '*.md' {
   const text: string;
   // biome-ignore lint/style/noDefaultExport: esbuild exports a text in this way.

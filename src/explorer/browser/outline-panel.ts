@@ -9,7 +9,7 @@ import { type Keys, onKeys } from './keys.js';
 /** Deeper levels are not indented further. */
 const MOST_INDENTED = 6;
 
-/** The lemmas of the chain as a tree, which is open along the path to the current link. */
+/** The chain's lemmas as a tree, expanded along the path to the current link. */
 export class OutlinePanel {
   readonly #list = h('div', {
     role: 'tree',
@@ -32,8 +32,8 @@ export class OutlinePanel {
   ) {}
 
   /**
-   * Opens the path to a link, one frame after its pictures. Parts that the reader has closed open
-   * again if it leads there.
+   * Expands the path to a link, one frame after its diagrams are drawn. Parts on that path are
+   * expanded even if the reader collapsed them.
    */
   show(link: bigint): void {
     if (link === this.#link) return;
@@ -58,7 +58,7 @@ export class OutlinePanel {
     if (hadFocus) items.find((it) => it.tabIndex === 0)?.focus();
   }
 
-  /** One item always can have the focus: the same as before, or else the current link. */
+  /** Keeps one item focusable: the same item as before, or else the current link. */
   #keepFocusable(): void {
     if (this.#lines.some((line) => idOf(line) === this.#focused)) return;
     const isCurrent = (line: TreeLine) => line.kind === 'part' && line.current !== undefined;
@@ -66,7 +66,7 @@ export class OutlinePanel {
     this.#focused = current && idOf(current);
   }
 
-  /** Scrolls the list, and nothing else, until the current link can be seen. */
+  /** Scrolls the current link into view without scrolling anything but the list. */
   #reveal(): void {
     const here = this.#list.querySelector<HTMLElement>('[aria-current=true]');
     if (here === null) return;
@@ -106,7 +106,7 @@ export class OutlinePanel {
     fill(item, this.#twist(line), title, expanded === undefined ? undefined : lengthLabel(line));
   }
 
-  /** The sign that opens and closes a part; a single link has none. */
+  /** The toggle that expands and collapses a part. A single link has no toggle. */
   #twist(line: LemmaLine): HTMLElement {
     const { expanded } = line;
     const onclick = (event: Event): void => {
@@ -134,7 +134,7 @@ export class OutlinePanel {
     this.#render();
   }
 
-  /** The usual keys of a tree: right opens, left closes or goes to the parent. */
+  /** Standard tree keys: Right expands, and Left collapses or moves to the parent. */
   #keys(): Keys {
     const lines = this.#lines;
     const at = lines.findIndex((line) => idOf(line) === this.#focused);
@@ -174,7 +174,7 @@ function lengthLabel({ length }: LemmaLine): HTMLElement {
   return h('span', { class: 'length', title: `${length} links` }, label(shortNumber(length)));
 }
 
-/** Of a long number only the first two digits. */
+/** Shortens a long number to its first two digits and a power of ten. */
 function shortNumber(length: bigint): string {
   const digits = String(length);
   return digits.length <= 7

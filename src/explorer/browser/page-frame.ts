@@ -7,7 +7,7 @@ import { type HelpPage, helpButton } from './help.js';
 import { listenTo } from './keys.js';
 import { toggleGlossary } from './views/glossary-panel.js';
 
-/** Sets up what every page has, and reads its subject from the element #subject. */
+/** Performs the setup common to all pages, and reads the page's subject from #subject. */
 export function openPage(): PageSubject {
   listenTo(document.body, { g: toggleGlossary });
   return JSON.parse(embeddedText('subject')) as PageSubject;
@@ -20,7 +20,7 @@ export interface Mode {
   readonly follow: () => void;
 }
 
-/** Whether the page has the script of the editor. */
+/** Whether the page includes the editor script. */
 export function hasEditor(): boolean {
   return document.getElementById('editor') !== null;
 }
@@ -32,11 +32,11 @@ export interface Heading {
   readonly facts: readonly string[];
   readonly help: HelpPage;
   readonly picture: () => Downloadable;
-  /** Whether the page has the lesson, too. */
+  /** Whether the page also includes the lesson. */
   readonly hasLesson?: boolean;
 }
 
-/** What the page is about and the verdict; on the right the tools for the whole page. */
+/** The header: the page's subject and verdict, with the page-wide tools on the right. */
 export function header({ title, verdict, facts, help, picture, hasLesson }: Heading): HTMLElement {
   document.title = `sameview: ${title}`;
   const list = each('li', facts.map(label));
@@ -62,12 +62,12 @@ export function header({ title, verdict, facts, help, picture, hasLesson }: Head
   );
 }
 
-/** The pane in the middle, with the pictures. */
+/** The centre pane, which holds the diagrams. */
 export function mainPane(head: Child, ...content: readonly Child[]): HTMLElement {
   return h('main', { id: 'stage', tabindex: -1 }, h('div', { class: 'head row' }, head), content);
 }
 
-/** Leads to another mode of the page. */
+/** A hyperlink to another mode of the page. */
 export function modeLink(mode: string, title: string): HTMLElement {
   return h('a', { class: 'to-mode', href: `#${mode}` }, title);
 }

@@ -10,9 +10,7 @@ import { LessonPage } from './lesson/lesson-page.js';
 import { hasEditor, type Mode, modeLink, openPage } from './page-frame.js';
 import { serve } from './verdict-line.js';
 
-/*
- * The script of a page about a chain. It also runs in the worker, where there is no document.
- */
+/* The script for a chain page. It also runs in the worker, which has no document. */
 
 if (typeof document === 'undefined') serve();
 else open();

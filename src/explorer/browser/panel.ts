@@ -8,14 +8,14 @@ import { textButton } from './controls.js';
 import { fill, h, set } from './dom.js';
 import { arrowKeys, onKeys } from './keys.js';
 
-/** One tab of the page of a chain, and what it shows of the current link. */
+/** A tab on the chain page, showing one aspect of the current link. */
 export interface Panel {
   /** The tab's name in the URL. */
   readonly name: string;
-  /** Stands on the tab. */
+  /** The tab's label. */
   readonly title: string;
   readonly element: HTMLElement;
-  /** Whether the panel lights the view of one process, which the reader then can choose. */
+  /** Whether the panel highlights the view of one process, which the reader can select. */
   readonly hasViewer: boolean;
   show(link: ShownLink): void;
   /** The figure to download. Defaults to both executions. */
@@ -25,21 +25,23 @@ export interface Panel {
 /** A link of the chain as it is shown. */
 export interface ShownLink extends ComparedLink {
   readonly witness: number | undefined;
-  /** The process whose view is lit, if it is not the witness. */
+  /** The process whose view is highlighted, if it is not the witness. */
   readonly process: number | undefined;
   /** What an algorithm decides in both executions, if that is known. */
   readonly decisions: { readonly before: Decisions; readonly after: Decisions } | undefined;
 }
 
-/** What a panel knows of its page. */
+/** The parts of the page that a panel can access. */
 export interface ChainContext {
   readonly subject: ChainSubject;
   readonly chain: IndexedChain;
-  /** Goes to another place; what is left out stays as it is. Back undoes a jump (the default). */
+  /**
+   * Navigates to a position, keeping omitted fields unchanged. Back undoes a jump (the default).
+   */
   readonly go: (to: Partial<PageAddress>, how?: Movement) => void;
 }
 
-/** Tabs, and their panels, of which one is shown. */
+/** A row of tabs and their panels. One panel is visible at a time. */
 export class Tabs {
   readonly element = h('div', {
     class: 'tabs group',

@@ -6,11 +6,11 @@ interface Playable {
   /** Prepares the first step; false if there is none. */
   begin(): boolean;
   step(): void;
-  /** Before each step, in milliseconds. */
+  /** The delay before each step, in milliseconds. */
   pause(): number;
 }
 
-/** A button that goes on by itself, step by step, until it is stopped or hidden. */
+/** A play button that advances step by step until it is stopped or hidden. */
 export class Player {
   readonly button = button('', '', () => this.toggle());
   #timer: number | undefined;

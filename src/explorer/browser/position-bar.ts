@@ -10,7 +10,7 @@ import { Slider, type Track } from './slider.js';
 /** Steps per second. */
 const SPEEDS = [1, 2, 5, 10, 25];
 
-/** The bar that shows the current position, with every way to go to another one. */
+/** The bar that shows the current position and holds all the navigation controls. */
 export class PositionBar {
   readonly element: HTMLElement;
   readonly #slider: Slider;
@@ -79,7 +79,7 @@ export class PositionBar {
     if (position === this.track.last) this.#player.stop();
   }
 
-  /** What the keys do, wherever the focus is. */
+  /** The keyboard shortcuts, which apply wherever the focus is. */
   get keys(): Keys {
     return {
       ...arrowKeys((by) => this.#step(BigInt(by))),
@@ -102,7 +102,7 @@ export class PositionBar {
     this.#go(this.#position + by, 'write');
   }
 
-  /** To the next milestone, or the one before; without milestones, a twentieth of the track. */
+  /** Jumps to the next or previous milestone, or by 5% of the track if there is none. */
   #leap(direction: 1 | -1): void {
     const { milestones, first, last } = this.track;
     const positions = milestones.map(({ index }) => clamp(index, this.track));
@@ -128,7 +128,7 @@ function decisionLegend(): HTMLElement {
   );
 }
 
-/** Where the reader types a position to go to. */
+/** The form in which the reader types a position to jump to. */
 class JumpForm {
   readonly element: HTMLElement;
   readonly #input = h('input', {

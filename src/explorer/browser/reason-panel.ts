@@ -12,13 +12,13 @@ import { KeyedList } from './keyed-list.js';
 import type { ShownLink } from './panel.js';
 import { explained } from './views/glossary-panel.js';
 
-/** A group of more processes than this has no button for each. */
+/** The maximum group size at which each process gets its own button. */
 const MOST_BUTTONS = 14;
 
-/** A name that is a path through more lemmas than this is shortened. */
+/** Names whose path has more lemmas than this are shortened. */
 const MOST_LEMMAS = 8;
 
-/** A group of processes as it is shown: `chosen` is the process whose view is lit. */
+/** A process group as displayed. `chosen` is the process whose view is highlighted. */
 interface ShownGroup extends ProcessGroup {
   readonly chosen: number | undefined;
 }
@@ -30,7 +30,7 @@ export class ReasonPanel {
   readonly #list = h('ul', { class: 'groups' });
   readonly element = sidePane('right', 'Why', this.#body);
 
-  /** `lemmas`: those of the textbook's recursion, if the chain is made of them. */
+  /** `lemmas` are the lemmas of the textbook recursion, if this is the textbook chain. */
   constructor(
     readonly lemmas: ChainPart | undefined,
     readonly onChoose: (process: number) => void,
@@ -71,7 +71,7 @@ export class ReasonPanel {
   }
 }
 
-/** What a link is for, and how deep in the recursion it stands. */
+/** Shows a link's purpose and its depth in the recursion. */
 function purposeBox(lemmas: ChainPart, { after, comparison }: ShownLink): HTMLElement | undefined {
   const purpose = purposeOf(lemmas, after.index);
   if (purpose === undefined) return undefined;
@@ -115,7 +115,7 @@ function faultWords(words: string): HTMLElement {
   return h('p', { class: 'fault' }, label(words));
 }
 
-/** The middle of a name that is a long path through the lemmas is shown when it is asked for. */
+/** Shows an execution's name. The middle of a long lemma path is hidden until expanded. */
 function nameWords(name: string): HTMLElement {
   const lemmas = name.split(' · ');
   if (lemmas.length <= MOST_LEMMAS)

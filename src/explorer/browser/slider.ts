@@ -5,18 +5,18 @@ import type { DecisionSample } from '../subject/subject.js';
 import type { Movement } from './address-bar.js';
 import { h, label, set } from './dom.js';
 
-/** What the position bar shows: positions that are each a `noun`, a link or a step. */
+/** The positions on the position bar. `noun` says whether they are links or steps. */
 export interface Track extends PositionRange {
-  /** Where the slider begins: before link 1 there is execution 0. */
+  /** Where the slider begins. This can precede `first`, as execution 0 precedes link 1. */
   readonly start: bigint;
   readonly noun: string;
   readonly milestones: readonly Milestone[];
   readonly samples: readonly DecisionSample[];
-  /** The link at which the decision of an algorithm changes. */
+  /** The link at which an algorithm's decision changes. */
   readonly tipping?: bigint | undefined;
 }
 
-/** At most this many milestones have their name below the slider. */
+/** The maximum number of milestones labelled below the slider. */
 const MOST_NAMES = 12;
 
 /** The slider: the whole track, and a thumb at the current position. */
@@ -81,7 +81,7 @@ export class Slider {
   }
 }
 
-/** Marks at the milestones. Of many milestones only some have their name, the last one always. */
+/** Marks the milestones. If there are many, only some are labelled, always including the last. */
 function milestoneMarks(track: Track): readonly HTMLElement[] {
   const { milestones } = track;
   const every = Math.ceil(milestones.length / MOST_NAMES);
@@ -127,7 +127,7 @@ function decisionStrips(track: Track): HTMLElement {
   const strips = track.samples.map(({ decides }, i) => {
     const strip = h('span', { class: `decides-${decides}` });
     strip.style.left = percent(edges[i]!);
-    // Strips that only touch leave a gap between pixels.
+    // Overlap the strips, because strips that merely touch leave subpixel gaps.
     strip.style.width = `calc(${percent(edges[i + 1]! - edges[i]!)} + 1px)`;
     return strip;
   });

@@ -11,13 +11,13 @@ import { blockElement, SMALLEST } from './drawing.js';
 import { explained } from './views/glossary-panel.js';
 import { Dominoes, RunDrawing } from './views/run-drawing.js';
 import { SlotView } from './views/slot-table.js';
-/** What a page shows of its subject in each step. */
+/** Displays a page's subject at each step. */
 export interface StepView {
   readonly elements: readonly Child[];
   show(step: number): void;
-  /** For what depends on the width, in pixels. */
+  /** Draws the parts that depend on the width, which is in pixels. */
   draw?(step: number, width: number): void;
-  /** The picture to download. */
+  /** The figure to download. */
   figure(step: number): Figure;
 }
 
@@ -53,7 +53,7 @@ export function runView(subject: AnnotatedRun): StepView {
   };
 }
 
-/** A saved picture is this much wider than its diagram, which is to break as on the page. */
+/** The extra width a saved figure needs for its diagram to wrap as it does on the page. */
 const MARGINS = 20;
 
 const LEGEND = { kept: 'done', cut: 'current states' };

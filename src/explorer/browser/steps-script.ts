@@ -10,12 +10,12 @@ import { PositionBar } from './position-bar.js';
 import { ringView, runView, type StepView } from './step-views.js';
 import { explained } from './views/glossary-panel.js';
 
-/* The script of a page about a run or a ring. A page about a chain has page.ts instead. */
+/* The script for a run or ring page. Chain pages use page.ts instead. */
 
-/** Left and right of the diagram, in pixels. */
+/** The horizontal padding around the diagram, in pixels. */
 const PADDING = 40;
 
-/** Up to this width the style sheet sets everything below each other, and the page scrolls. */
+/** Up to this width, the style sheet stacks the panes vertically and the page scrolls. */
 const NARROW = 960;
 
 const subject = openPage();

@@ -4,12 +4,12 @@ import { checkEmbedded, rejectionOf } from '../embedded-chain.js';
 import type { ChainSubject, GivenChain, VerdictWords } from '../subject/subject.js';
 import { fill, h, label, set } from './dom.js';
 
-/** The check begins after this many milliseconds, so that it does not delay the first picture. */
+/** Milliseconds to wait before checking, so that the check does not delay the first diagram. */
 const AFTER_FIRST_PICTURE = 400;
 
 /**
- * The verdict on a chain: what it proves, or why it is rejected. A chain that was not rejected is
- * checked once more by the page itself.
+ * The verdict on a chain: what it proves, or why it is rejected. Unless the chain was rejected, the
+ * page rechecks it in the browser.
  */
 export function verdictLine(subject: ChainSubject): HTMLElement {
   if (rejectionOf(subject))
@@ -58,7 +58,7 @@ function verdictParagraphs(verdict: VerdictWords): readonly HTMLElement[] {
     : [reason, h('p', { class: 'hint' }, label(`hint: ${hint}`))];
 }
 
-/** Says so if the page holds only a part of the chain. */
+/** Adds a note if the page contains only part of the chain. */
 function partOf({ total, executions, from }: GivenChain): readonly HTMLElement[] {
   if (executions.length === total) return [];
   const numbers = [total, from, from + executions.length - 1];
@@ -67,10 +67,10 @@ function partOf({ total, executions, from }: GivenChain): readonly HTMLElement[]
   return [h('p', { class: 'part' }, words)];
 }
 
-/** The text of this script, which the worker runs, too; undefined in the worker. */
+/** This script's source, which the worker also runs. Undefined inside the worker. */
 const SOURCE = typeof document === 'undefined' ? undefined : document.currentScript?.textContent;
 
-/** Checks a chain in a thread of its own. If the browser allows no worker, there is no answer. */
+/** Checks a chain in a worker. If the browser blocks workers, no progress is reported. */
 function startCheck(chain: ChainSubject, onProgress: (progress: CheckProgress) => void): void {
   if (!SOURCE) return;
   const url = URL.createObjectURL(new Blob([SOURCE], { type: 'text/javascript' }));

@@ -9,7 +9,7 @@ import { button, type IconName, icon } from './controls.js';
 import { fill, h, path, pointIn, svgElement } from './dom.js';
 import { pathLegend } from './drawing.js';
 
-/** No more than this many rounds and processes can be drawn at once. */
+/** The maximum numbers of rounds and processes drawn at once. */
 const [MOST_ROUNDS, MOST_PROCESSES] = [16, 30];
 
 /** Buttons that choose which rounds, and how many processes, are drawn. */
@@ -105,7 +105,7 @@ export class Minimap {
   }
 }
 
-/** The row of a process, from the end of one round to the end of another. */
+/** A bar in a process's row, from the end of round `from` to the end of round `to`. */
 function bar(process: number, from: number, to: number): string {
   return to <= from ? '' : `M${from},${process}H${to}V${process + 1}H${from}z`;
 }
@@ -116,8 +116,8 @@ function lastRound({ crashOf }: ComparedExecution, process: number, rounds: numb
 }
 
 /**
- * From the first round in which a process sees a difference to the last one in which it is alive. A
- * difference between inputs is shown in round 1.
+ * A bar from the round in which a process first sees a difference to the last round in which it is
+ * alive. A difference in inputs is shown in round 1.
  */
 function partedBar(comparison: Comparison, process: number): string {
   const { model, first, second, hasParted } = comparison;

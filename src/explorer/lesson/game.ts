@@ -9,7 +9,7 @@ import { SCENES } from './scenes.js';
 export class Game {
   readonly start: Play;
 
-  /** `given`: the moves that solve the puzzle which this one continues. */
+  /** `given` holds the moves that solve the puzzle that this one continues. */
   constructor(
     readonly puzzle: Puzzle,
     readonly given: readonly Handle[],
@@ -36,7 +36,7 @@ export class Game {
     return actions.reduce((play, action) => this.act(play, action), this.start);
   }
 
-  /** The puzzle as the hints solve it. */
+  /** Solves the puzzle by following the hints. */
   solved(): Play {
     let play = this.start;
     while (!play.isDone) play = this.act(play, this.hint(play));
@@ -61,7 +61,7 @@ export class Game {
     if (next === undefined && !this.mustUndo(play))
       return replied({ ...play, isRefused: true, film: [] }, whenForbidden!(play, move));
     if (!play.isBroken) return this.#move(play, move);
-    // A touch after a broken step takes that step back, and then counts as usual.
+    // A tap after an invalid step first undoes that step, and is then handled as usual.
     const back = this.#undo(play);
     return next && isSame(next, back.run, model.rounds) ? back : this.act(back, action);
   }
@@ -118,8 +118,8 @@ function replied(play: Play, reply: SceneReply): Play {
 }
 
 /**
- * What the reader has done in each scene, as in `witness=021-d1&trick=322`. Only actions are kept:
- * they are played and judged again, so a text from elsewhere cannot make a wrong proof.
+ * The reader's progress in each scene, as in `witness=021-d1&trick=322`. Only actions are stored,
+ * and they are replayed and rechecked, so untrusted text cannot produce an invalid proof.
  */
 export class LessonProgress {
   readonly #actions: URLSearchParams;

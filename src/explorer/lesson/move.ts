@@ -3,8 +3,8 @@ import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 
 /**
- * The execution after a touch: with the other input, without a message, or with it again. Undefined
- * if that takes more failures than the model has.
+ * The execution after a tap, which flips an input or drops or restores a message. Undefined if that
+ * needs more failures than the model allows.
  */
 export function moved(model: Model, run: Execution, move: Handle): Execution | undefined {
   const { inputs } = run;
@@ -25,7 +25,7 @@ function byLoss(run: Execution, move: MessageHandle): Execution {
   return { ...run, omissions: others.length < omissions.length ? others : [...others, lost] };
 }
 
-/** A crash that loses nothing is a crash in the next round; after the last round it is none. */
+/** A crash that loses no message moves to the next round, or is removed after the last round. */
 function byCrash({ rounds }: Model, run: Execution, move: MessageHandle): Execution {
   const { process, round } = move;
   const reaches = messagesOf(run, process, round)
@@ -33,7 +33,7 @@ function byCrash({ rounds }: Model, run: Execution, move: MessageHandle): Execut
     .map(({ to }) => to);
   const others = run.crashes.filter((it) => it.process !== process);
   const next = { ...run, crashes: [...others, { process, round, reaches }] };
-  // Another crash may have lost only the message to this process, which no longer listens.
+  // Another crash may have lost only its message to this process, which no longer receives.
   const crashes = next.crashes.map((it) =>
     messagesOf(next, it.process, it.round).every((sent) => isSent(next, sent))
       ? { ...it, round: it.round + 1, reaches: [] }
@@ -53,13 +53,13 @@ export function crashIn({ crashes }: Execution, p: number): Crash | undefined {
   return crashes.find(({ process }) => process === p);
 }
 
-/** False if the crash of its sender loses the message. */
+/** False if the message is lost because its sender crashes. */
 export function isSent(run: Execution, { process, to, round }: MessageHandle): boolean {
   const crash = crashIn(run, process);
   return !crash || round < crash.round || (round === crash.round && crash.reaches.includes(to));
 }
 
-/** The messages of a process in a round, lost or not, to those that still listen. */
+/** A process's messages in a round, lost or not, to the processes that are still running. */
 export function messagesOf(run: Execution, from: number, round: number): readonly MessageHandle[] {
   const listens = (p: number): boolean => round < (crashIn(run, p)?.round ?? Infinity);
   return [...run.inputs.keys()]
@@ -75,7 +75,7 @@ export function input(process: number): Handle {
   return { kind: 'input', process };
 }
 
-/** The same move, made by other processes. */
+/** The same move with its processes renamed. */
 export function renamed(move: Handle, name: (p: number) => number): Handle {
   const process = name(move.process);
   return move.kind === 'message' ? { ...move, process, to: name(move.to) } : { ...move, process };

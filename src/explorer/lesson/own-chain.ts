@@ -14,7 +14,7 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { moved, renamed } from './move.js';
 
-/** Moves, of which some are grouped into lemmas. */
+/** A list of moves, some of which are grouped into lemmas. */
 export type MovePlan = readonly (Handle | MovePlan)[];
 
 /**
@@ -48,12 +48,12 @@ function planFor(plan: MovePlan, name: (p: number) => number): MovePlan {
   return plan.map((it) => ('kind' in it ? renamed(it, name) : planFor(it, name)));
 }
 
-/** The way back: each move undoes itself. */
+/** Reverses a plan. Each move is its own inverse. */
 export function backwards(plan: MovePlan): MovePlan {
   return plan.map((it) => ('kind' in it ? it : backwards(it))).reverse();
 }
 
-/** A chain of crashes as a file for `check`. */
+/** Formats a crash-model chain as a file for `check`. */
 export function chainFile(chain: Chain): string {
   const { n, f, rounds } = chain.model;
   const lines = Array.from(

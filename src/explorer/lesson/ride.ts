@@ -7,7 +7,7 @@ import { type IndexedChain, indexChain } from '../indexed-chain.js';
 import { purposeOf } from '../purpose.js';
 import { firstToNotice, newsOf, stillZero } from './step-words.js';
 
-/** The strip of a longer chain shows a sample of its executions. */
+/** For longer chains, the strip shows only a sample of the executions. */
 const MOST_COLUMNS = 600;
 
 /** A whole chain, with a board and a sentence for each of its steps. */

@@ -16,7 +16,7 @@ interface SceneWords {
   readonly more: string;
 }
 
-/** The moves that solve a puzzle: the reader's, or else those of the textbook. */
+/** Returns the moves that solve a puzzle: the reader's solution, or else the textbook's. */
 export type Solutions = (puzzle: Puzzle) => readonly Handle[];
 
 /** A scene in which the reader carries the decision 0 along a whole chain. */
@@ -30,7 +30,7 @@ export interface Puzzle extends SceneWords {
   readonly start: Execution;
   /** The puzzle whose solution this one continues. */
   readonly continues?: Puzzle;
-  /** The columns of the strip; left out: no strip. */
+  /** The number of columns in the strip. If omitted, there is no strip. */
   readonly columns?: number;
   /** True if a step needs no witness. */
   readonly isFree?: boolean;
@@ -40,36 +40,36 @@ export interface Puzzle extends SceneWords {
   /** Expands one tap into several moves; `given` is the solution to the previous puzzle. */
   readonly shortcut?: (move: Handle, given: readonly Handle[]) => readonly Handle[];
   readonly reply: (play: Play, move: Handle) => SceneReply;
-  /** The answer to a move that takes one failure too many. */
+  /** The reply to a move that exceeds the failure limit. */
   readonly whenForbidden?: (play: Play, move: Handle) => SceneReply;
-  /** What to say after a step was taken back; left out: what was said before it. */
+  /** The text to show after a step is undone. Defaults to the text shown before that step. */
   readonly retry?: (play: Play) => string;
-  /** A move that leads on towards the goal. */
+  /** A move towards the goal. */
   readonly hint: (play: Play) => Handle;
-  /** Where the board is not the usual picture of a step. */
+  /** Overrides for a board that differs from the usual diagram of a step. */
   readonly board?: (play: Play) => Partial<Board>;
 }
 
-/** A sentence; `done` is one that ends the scene. */
+/** A sentence to show. The `done` form also ends the scene. */
 export type SceneReply = string | { readonly done: string };
 
 /** The state of a puzzle. */
 export interface Play {
-  /** The chain so far, without circles: `moves[i]` leads from `runs[i]` to the next one. */
+  /** The chain so far, without cycles. `moves[i]` leads from `runs[i]` to `runs[i + 1]`. */
   readonly runs: readonly Execution[];
   readonly moves: readonly Handle[];
   /** The execution on the board, and how it compares with the one before. */
   readonly run: Execution;
   readonly comparison: Comparison;
-  /** True if all processes notice the last step. Then it is not part of the chain. */
+  /** True if all processes notice the last step, in which case it is not part of the chain. */
   readonly isBroken: boolean;
   readonly isRefused: boolean;
   readonly isDone: boolean;
   /** The number of steps that all processes noticed. */
   readonly mistakes: number;
   readonly words: string;
-  /** Where Undo leads. */
+  /** The state that Undo restores. */
   readonly previous: Play | undefined;
-  /** The small steps of a shortcut that came before this one. */
+  /** The intermediate steps of a shortcut that led to this state. */
   readonly film: readonly Play[];
 }

@@ -20,7 +20,7 @@ export const ENDING: Ride = {
   chain: wholeChain.chain,
 };
 
-/** The lesson, in its order. */
+/** The lesson's scenes, in order. */
 export const SCENES: readonly Scene[] = [
   validity,
   noticed,
@@ -38,7 +38,7 @@ export const SCENES: readonly Scene[] = [
   ENDING,
 ];
 
-/** After the ending: the textbook's chains for models that are too large to do by hand. */
+/** Extra scenes after the ending: textbook chains for models too large to solve by hand. */
 export const LARGER: readonly Ride[] = [3, 4].map((f) => ({
   name: `crashes-${f}`,
   title: `Why ${f} rounds fail with ${f} crashes`,

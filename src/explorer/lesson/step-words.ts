@@ -2,7 +2,7 @@ import type { Comparison } from '../../lower-bound/link/comparison.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
-/* Sentences about a step. They come from the kernel's comparison, as the picture does. */
+/* Sentences that describe a step. Like the diagram, they derive from the kernel's comparison. */
 
 /** `p1 sees`, `p1 and p2 see`. */
 export function subjectAnd(processes: readonly number[], verb: string): string {

@@ -21,7 +21,7 @@ import { sentence } from '../../text/sentence.js';
 import { LimitReached, runToEnd } from '../../work.js';
 import type { ExecutionGraph, GeneratedChain, RefutedAlgorithm } from './subject.js';
 
-/** The chain of the proof as the subject of a page, with an algorithm that fails on it, if any. */
+/** Builds the page subject for the proof's chain, optionally with an algorithm that fails on it. */
 export function generatedChainSubject(
   model: Model,
   strategy: Strategy,
@@ -58,7 +58,7 @@ function refutedAlgorithm(refuted: Refuted): RefutedAlgorithm {
   };
 }
 
-/** The counterexample that was made as small as possible. */
+/** The shrunk counterexample. */
 function counterexampleOf({ shrunk }: Refuted): RefutedAlgorithm['counterexample'] {
   const { counterexample } = shrunk;
   return {
@@ -73,12 +73,12 @@ function decisionsOf({ decisions }: Outcome): Decisions {
 }
 
 /**
- * More states take too long to list, more nodes cannot be told apart in a picture, and more links
- * cannot be followed in it.
+ * Limits on the graph. More states take too long to enumerate, more nodes blur together in the
+ * diagram, and more links are too hard to follow.
  */
 const [MOST_STATES, MOST_NODES, MOST_LINKS] = [60_000, 3000, 10_000n];
 
-/** All executions that are connected with α^0, with a chain among them; undefined if too many. */
+/** The executions connected to α^0, with the chain's path through them. Undefined if too many. */
 function executionGraph(chain: Chain): ExecutionGraph | undefined {
   const { model, derivation } = chain;
   if (model.n > 6 || model.rounds === 0 || length(derivation) > MOST_LINKS) return undefined;

@@ -16,12 +16,12 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { conclusion } from '../../report/chain/conclusion.js';
 import { refused, type SubjectResult, type VerdictWords } from './subject.js';
 
-/** A page holds at most this many executions, and this many characters of them. */
+/** The maximum number of executions on a page, and their maximum total length in characters. */
 const [MOST, MOST_CHARACTERS] = [20_000, 6_000_000];
 
 /**
- * A chain that the user wrote as the subject of a page, checked while it is read. A rejected chain
- * has a page too, if it has an execution to show.
+ * Builds the page subject for a user-written chain, checking the chain while reading it. A rejected
+ * chain also gets a page if it has an execution to show.
  */
 export async function givenChainSubject(chunks: Chunks, file: string): Promise<SubjectResult> {
   const collector = new Collector();
@@ -47,12 +47,12 @@ export async function givenChainSubject(chunks: Chunks, file: string): Promise<S
   };
 }
 
-/** Checks what is read, and keeps the first and the last of it. */
+/** Checks executions as they are read, and keeps the first and last `MOST` of them. */
 class Collector implements ChainSink {
   readonly firsts: Step[] = [];
   readonly #ring: Step[] = [];
   checker: Checker | undefined;
-  /** How many executions of the model there were; a link that does not hold leads to one, too. */
+  /** The number of valid executions read, including one reached by an invalid link. */
   count = 0;
 
   model(model: Model): void {
@@ -74,7 +74,7 @@ class Collector implements ChainSink {
   }
 }
 
-/** Why a chain is not accepted, at its place in the file. */
+/** Why a chain is not accepted, with the location in the file. */
 function faultOf(
   result: ReadResult,
   checker: Checker | undefined,
@@ -91,7 +91,7 @@ function faultOf(
       };
 }
 
-/** Whether there is something to show: executions before the first one that is wrong. */
+/** Whether there is anything to show, namely executions before the first invalid one. */
 function isShowable(result: ReadResult, checker: Checker | undefined): boolean {
   const isChain = result.kind !== 'invalid' || result.diagnostic.code.startsWith('execution.');
   return isChain && checker !== undefined && checker.count > 0;
@@ -110,7 +110,7 @@ function verdictOf(file: string, fault: Diagnostic | undefined, checker: Checker
   return { ...fault, kind: 'rejected', place, ...link };
 }
 
-/** The first of these steps, as many as there is space for. */
+/** Formats as many of these steps as fit on a page, starting from the first. */
 function onPage(steps: readonly Step[]) {
   const shown = [];
   let characters = 0;

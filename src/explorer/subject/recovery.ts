@@ -8,9 +8,7 @@ import { grouped, groupedCount } from '../../text/count.js';
 import { sentence } from '../../text/sentence.js';
 import { type RunStep, runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
-/**
- * The recovery of a run as the subject of a page. The steps are what happened, and the dominoes.
- */
+/** Builds the page subject for a run's recovery. The steps show the run, then each rollback. */
 export function recoverySubject(subject: NamedRun, file: string): SubjectResult {
   const recovery = recover(subject.run);
   const { extent, steps } = recovery;
@@ -33,7 +31,7 @@ export function recoverySubject(subject: NamedRun, file: string): SubjectResult 
   });
 }
 
-/** With more than this, each step of the page takes seconds. */
+/** Above these limits, each step on the page takes seconds. */
 const [MOST_STEPS, MOST_MESSAGES] = [1000, 5000];
 
 function tooLarge(steps: number, messages: number): SubjectResult {
@@ -44,7 +42,7 @@ function tooLarge(steps: number, messages: number): SubjectResult {
   );
 }
 
-/** Says so if the diagrams leave out messages. */
+/** Adds a remark if the diagrams omit messages. */
 function messageRemarks({ run }: NamedRun): readonly string[] {
   return run.messages.length <= MOST_DRAWN_MESSAGES
     ? []
@@ -56,7 +54,7 @@ function messageRemarks({ run }: NamedRun): readonly string[] {
 
 const TONES = { none: 'good', contained: 'good', propagated: 'neutral', domino: 'bad' } as const;
 
-/** Before a process goes back because of an orphan, a step of its own marks the orphan. */
+/** Each rollback caused by an orphan message is preceded by a step that highlights the orphan. */
 function stepsOf(subject: NamedRun, recovery: Recovery): readonly RunStep[] {
   const stages = recoveryStages(subject, recovery);
   return stages.flatMap(({ kept, orphan, description }, i): readonly RunStep[] => {

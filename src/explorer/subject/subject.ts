@@ -14,7 +14,7 @@ export type PageSubject = ChainSubject | AnnotatedRun | RingSubject;
 
 export type ChainSubject = GeneratedChain | GivenChain;
 
-/** A chain that the page generates itself, each part of it when it is shown. */
+/** A chain that the page generates itself, computing each part on demand. */
 export interface GeneratedChain {
   readonly kind: 'generated';
   readonly strategy: Strategy;
@@ -27,16 +27,16 @@ export interface GeneratedChain {
 }
 
 /**
- * All executions of a small model that are connected with α^0. A node is a class of executions that
- * no correct process tells apart, written as one of them.
+ * All executions of a small model that are connected to α^0. A node is a class of executions that
+ * no correct process can distinguish, represented by one of its members.
  */
 export interface ExecutionGraph {
   readonly nodes: readonly string[];
-  /** For each view that a correct process has in several nodes: these nodes. */
+  /** For each view that a correct process has in several nodes, the list of those nodes. */
   readonly views: readonly (readonly number[])[];
-  /** How many links each node is away from α^0. */
+  /** Each node's distance from α^0, in links. */
   readonly distances: readonly number[];
-  /** The number of all classes, connected or not. */
+  /** The total number of classes, connected or not. */
   readonly of: number;
   /** The node of each execution of the chain. */
   readonly chain: readonly number[];
@@ -45,8 +45,8 @@ export interface ExecutionGraph {
 }
 
 /**
- * A chain that the user wrote. The page holds all executions that were read; of a very long chain
- * only the first ones, or, if it is rejected, the last ones.
+ * A user-written chain. The page contains every execution that was read. For a very long chain it
+ * contains only the first executions, or the last ones if the chain is rejected.
  */
 export interface GivenChain {
   readonly kind: 'given';
@@ -58,7 +58,7 @@ export interface GivenChain {
   /** The number of executions that were read. */
   readonly total: number;
   readonly executions: readonly string[];
-  /** The witness that the file names for the link to each of them. */
+  /** For each execution, the witness that the file names for the link leading to it. */
   readonly witnesses: readonly (number | null)[];
 }
 
@@ -71,7 +71,7 @@ export interface PageRejection extends Diagnostic {
   readonly kind: 'rejected';
   /** As in `mine.chain:6:2`. */
   readonly place: string;
-  /** The link that does not hold, if a link is the reason. */
+  /** The invalid link, if a link caused the rejection. */
   readonly link: number | undefined;
   /** Why that link is invalid. Unlike `message`, this does not name the link. */
   readonly reason: string | undefined;
@@ -94,13 +94,13 @@ export interface RefutedAlgorithm {
   };
 }
 
-/** What the correct processes decide in execution `index`; `broken`: not all the same. */
+/** What the correct processes decide in execution `index`. `broken` means that they disagree. */
 export interface DecisionSample {
   readonly index: string;
   readonly decides: '0' | '1' | 'broken';
 }
 
-/** Something that is shown step by step. */
+/** A subject that is shown step by step. */
 export interface SteppedSubject {
   readonly file: string;
   readonly title: string;
@@ -126,13 +126,13 @@ export interface AnnotatedRun extends SteppedSubject {
 }
 
 export interface RunStep extends SlotStep {
-  /** How many events of each process are lit in this step. */
+  /** The number of events highlighted for each process in this step. */
   readonly kept: readonly number[];
-  /** The message that is the reason for this step. */
+  /** The message that causes this step. */
   readonly blamed?: number | undefined;
 }
 
-/** The subject of a page, or why there can be no page about an input. */
+/** A page's subject, or the reason why no page can be built from the input. */
 export type SubjectResult =
   | { readonly kind: 'subject'; readonly subject: PageSubject }
   | { readonly kind: 'invalid'; readonly diagnostic: Diagnostic };

@@ -12,7 +12,7 @@ import { sentence } from '../../text/sentence.js';
 import type { AnnotatedRun, RunStep } from './subject.js';
 import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
-/** A log of replication as the subject of a page: a step for each event, up to a broken rule. */
+/** Builds the page subject for a replication log, with one step per event up to any violation. */
 export function traceSubject(trace: RecordedTrace, file: string): SubjectResult {
   if (trace.steps.length > MOST_STEPS) return tooLong(trace.steps.length);
   const { run, names } = trace.run;
@@ -41,8 +41,8 @@ function verdictOf(verdict: RecordedTrace['verdict']): AnnotatedRun['verdict'] {
 }
 
 /**
- * A story of replication as the subject of a page: each step, how far every server has come, and
- * what the servers know of each slot.
+ * Builds the page subject for a replication story. Each step shows every server's progress and what
+ * the servers know about each slot.
  */
 export function replicationSubject(
   { story, found }: { readonly story: Story; readonly found: StoryOutcome },
@@ -77,7 +77,7 @@ function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verd
   return { tone: 'good', words: `Safe so far: ${SAFETY_WORDS}. ${rest} still in transit.` };
 }
 
-/** `lengths`: how many events each server has had after each step but the first. */
+/** `lengths` gives each server's event count after every step except the first. */
 function logSteps(
   steps: readonly SlotStep[],
   servers: number,

@@ -11,8 +11,8 @@ import type { RefutedAlgorithm } from '../subject/subject.js';
 export type ShownDecisions = Pick<Board, 'decisions' | 'wrong'>;
 
 /**
- * The user chooses what all decide in α^0. Along the chain this never changes, so it is wrong at
- * one of the ends: validity requires 0 at the first one and 1 at the last one.
+ * The user chooses what all processes decide in α^0. The decision never changes along the chain, so
+ * it is wrong at one end, because validity requires 0 in the first execution and 1 in the last.
  */
 export function forcedDecisions(
   choice: '0' | '1',
@@ -51,7 +51,7 @@ function decisionsAt(
   return index === BigInt(link) - 1n ? before : undefined;
 }
 
-/** The correct processes that decide otherwise than the witness, or not at all. */
+/** The correct processes that disagree with the witness or do not decide. */
 function wrongDecisions(
   decisions: readonly string[],
   faulty: ReadonlySet<number>,
@@ -63,7 +63,7 @@ function wrongDecisions(
   return { processes, demanded: right };
 }
 
-/** One execution of a link: its number in words, and what each process decides in it. */
+/** One execution of a link: its display name, and what each process decides in it. */
 export interface DecidedExecution {
   readonly name: string;
   readonly decisions: Decisions;
@@ -78,8 +78,8 @@ export function conclusion(witness: number): string {
 }
 
 /**
- * What follows from a link for an algorithm that does not solve consensus: the witness decides the
- * same in both executions, so in one of them another process does not decide the same.
+ * What follows from a link for an algorithm that does not solve consensus. The witness decides the
+ * same value in both executions, so in one execution another process fails to agree with it.
  */
 export function brokenConclusion(
   { first, second }: Comparison,
@@ -93,7 +93,7 @@ export function brokenConclusion(
   return [`${same}, so it decides ${decided} in both.`, ...breaches].join(' ');
 }
 
-/** Which processes are correct in an execution, but do not decide like the witness. */
+/** Describes the processes that are correct in an execution but do not agree with the witness. */
 function breachesOf(
   { pattern }: ComparedExecution,
   { name, decisions }: DecidedExecution,

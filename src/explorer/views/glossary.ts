@@ -1,23 +1,23 @@
-/** A term of the field, with what it means here. */
+/** A technical term and its meaning in this project. */
 export interface Term {
-  /** What it is called: a word, and perhaps a symbol. */
+  /** The term's names: a word, and possibly a symbol. */
   readonly names: readonly string[];
   readonly meaning: string;
 }
 
-/** The terms of one lecture. */
+/** The terms from one lecture. */
 export interface TermGroup {
   readonly title: string;
   readonly terms: readonly Term[];
 }
 
-/** A piece of a text; `term` if it is a word of the glossary. */
+/** A text fragment. `term` is set if the fragment is a glossary term. */
 export interface ExplainedPart {
   readonly text: string;
   readonly term: Term | undefined;
 }
 
-/** Reads the glossary of the documentation: under each heading a table of terms and meanings. */
+/** Parses the documentation's glossary, which has a table of terms and meanings per heading. */
 export function parseGlossary(markdown: string): readonly TermGroup[] {
   return markdown
     .split(/^## /m)
@@ -41,7 +41,7 @@ function termOf(names: string, meaning: string): Term {
   return { names: names.split(', '), meaning };
 }
 
-/** Finds the words of a glossary in a text, also in the plural, each where it first stands. */
+/** Finds the first occurrence of each glossary term in a text, in singular or plural form. */
 export class Explainer {
   readonly #terms = new Map<string, Term>();
   readonly #pattern: RegExp;
@@ -49,7 +49,7 @@ export class Explainer {
   constructor(terms: readonly Term[]) {
     for (const term of terms)
       for (const name of term.names) if (/^[a-z][a-z -]+$/.test(name)) this.#add(name, term);
-    // The longest name comes first, so that `recovery line` is not taken for a `line`.
+    // Try the longest names first, so that `recovery line` is not matched as `line`.
     const names = [...this.#terms.keys()].sort((a, b) => b.length - a.length);
     this.#pattern = new RegExp(`\\b(${names.join('|')})\\b`, 'gi');
   }

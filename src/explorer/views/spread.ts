@@ -11,12 +11,12 @@ import { silenceAfter } from '../../lower-bound/link/link-reason.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 
-/** The most reasons that are given for one round. */
+/** The maximum number of reasons given for one round. */
 const MOST_REASONS = 3;
 
 /**
- * Whether a process can tell the executions apart at the end of a round; 0 is the beginning. After
- * its crash it still knows what it knew, but cannot spread it.
+ * Whether a process can distinguish the executions at the end of a round (0 is the start). A
+ * crashed process keeps its knowledge, but cannot spread it.
  */
 function isInformed({ standings }: Comparison, process: number, round: number): boolean {
   const difference = standings[process]?.difference;
@@ -46,7 +46,9 @@ export function spreadDiagram(comparison: Comparison, round: number, viewport: V
   };
 }
 
-/** Which processes can tell the executions apart after a round, why, and which fall silent. */
+/**
+ * Describes which processes can distinguish the executions after a round, why, and which go silent.
+ */
 export function spreadWords(comparison: Comparison, round: number): string {
   const { processes, standings } = comparison;
   const known = processes.filter((p) => isInformed(comparison, p, round));
@@ -61,7 +63,7 @@ export function spreadWords(comparison: Comparison, round: number): string {
   ].join(' ');
 }
 
-/** Those that hear of the difference from the same process share a sentence. */
+/** Processes that learn of the difference from the same sender share one sentence. */
 function reasons({ standings }: Comparison, processes: readonly number[]): readonly string[] {
   const told = new Map<number, number[]>();
   const sentences: string[] = [];
@@ -96,14 +98,14 @@ function silenceWords(
   return [`${processNames(silent)} ${plural(silent.length, 'is', 'are')} silent afterwards${end}.`];
 }
 
-/** Whether a difference stays hidden from a process that could be the witness, as a title. */
+/** A title that says whether the difference stays hidden from a potential witness. */
 export function hidingWords({ witnesses }: Comparison): string {
   return witnesses.length === 0
     ? 'The change does not stay hidden'
     : `In this link, the change stays hidden from p${witnesses[0]}`;
 }
 
-/** What is left when the rounds are over. */
+/** Describes the outcome after the last round. */
 export function endWords({ witnesses }: Comparison): string {
   return witnesses.length === 0
     ? 'This is not a link, because no process is correct in both and has the same view.'
@@ -111,8 +113,8 @@ export function endWords({ witnesses }: Comparison): string {
 }
 
 /**
- * A link without what hides its change. `unhidden`: the processes that are silent in both
- * executions are correct instead. `longer`: there is one more round.
+ * A variant of a link in which the change is no longer hidden. In `unhidden`, the processes that
+ * are silent in both executions are correct instead. In `longer`, there is one more round.
  */
 export interface Leak {
   readonly kind: 'unhidden' | 'longer';
@@ -134,7 +136,7 @@ export function leakOf({ model, first, second, witnesses }: Comparison): Leak | 
   return leaks.find(({ comparison }) => comparison.witnesses.length === 0);
 }
 
-/** The same executions are executions of this model, too: nothing fails in the last round. */
+/** Adds a round in which nothing fails, so the same executions remain valid in the new model. */
 export function withAnotherRound(model: Model): Model {
   return { ...model, rounds: model.rounds + 1 };
 }

@@ -7,8 +7,8 @@ import { withNames } from '../../report/rollback-recovery/row-names.js';
 import type { AnnotatedRun, RunStep } from '../subject/subject.js';
 
 /**
- * The diagram of a run at one of its steps: what is kept is lit, and the reason of the step is
- * marked. A log has too many names of messages for one picture, so only those of the step are left.
+ * The diagram of a run at one step, with the kept events highlighted and the step's cause marked. A
+ * log has too many message labels for one diagram, so only this step's messages are labelled.
  */
 export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
   const { steps } = subject;
@@ -24,7 +24,7 @@ export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
   return { ...drawn, arrows };
 }
 
-/** The part of a long log that has a step, or the whole run. */
+/** The part of a long log that contains a step, or else the whole run. */
 function partAround({ run, steps }: AnnotatedRun, step: number): RunExcerpt {
   const { first, last } = logPart(steps, step);
   if (last - first === steps.length - 1) return { run, lengthsOf: (prefix) => prefix };
@@ -37,15 +37,15 @@ function messagesOf(run: Run, before: Prefix, after: Prefix): ReadonlySet<number
   return new Set(events.flatMap((event) => ('message' in event ? [event.message] : [])));
 }
 
-/** A part of a run, and how many of its events a prefix of the whole run has. */
+/** Part of a run. `lengthsOf` counts how many of its events are in a prefix of the whole run. */
 export interface RunExcerpt {
   readonly run: Run;
   readonly lengthsOf: (prefix: Prefix) => Prefix;
 }
 
 /**
- * What happens in a run after one prefix and up to another. A message that is only sent there, or
- * only received, is there as a whole, so the excerpt is a run itself. Messages keep their numbers.
+ * The events of a run between two prefixes. If only a message's send or receive is in that range,
+ * its other event is included too, so the excerpt is itself a run. Messages keep their numbers.
  */
 export function runExcerpt(run: Run, from: Prefix, to: Prefix): RunExcerpt {
   const messages = messagesOf(run, from, to);
@@ -61,10 +61,10 @@ export function runExcerpt(run: Run, from: Prefix, to: Prefix): RunExcerpt {
   };
 }
 
-/** A log is shown in parts of so many steps, each with some of the steps before and after it. */
+/** The number of steps in each part of a log, and the number of context steps on either side. */
 const [PART, MARGIN] = [60, 20];
 
-/** The first and the last step of the part that is shown with a step: a short log as a whole. */
+/** The first and last step of the part that is shown for `step`. A short log is shown in full. */
 export function logPart(
   steps: readonly RunStep[],
   step: number,
@@ -79,8 +79,8 @@ export function logPart(
 type Line = NonNullable<Diagram['cut']>;
 
 /**
- * The recovery line on its way from where it is in one diagram of a run to where it is in another;
- * `share` grows from 0 to 1. Without a line everything is kept, and it is at the end.
+ * Interpolates the recovery line between two diagrams of a run, as `share` grows from 0 to 1. A
+ * diagram without a line keeps all events, so its line is taken to be at the end.
  */
 export function sweepingLine(from: Diagram, to: Diagram, share: number): Line {
   const last = to.columns.length - 1;
@@ -94,7 +94,7 @@ export function sweepingLine(from: Diagram, to: Diagram, share: number): Line {
   });
 }
 
-/** Whether a step undoes events that the step before it keeps: a domino falls. */
+/** Whether a step rolls back events that the previous step keeps, so that a domino falls. */
 export function isFall(before: readonly number[] | undefined, kept: readonly number[]): boolean {
   return before !== undefined && kept.some((count, p) => count < before[p]!);
 }

@@ -2,8 +2,8 @@ import { heard } from '../../kernel/model/view.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 
 /**
- * A process whose message is received in a round, in both executions or in one of them. `differs`:
- * its message does not say the same in both.
+ * A process whose message is received in a round, in one or both executions. `differs` is true if
+ * the message's content differs between the executions.
  */
 export interface HeardProcess {
   readonly process: number;
@@ -11,27 +11,23 @@ export interface HeardProcess {
   readonly differs: boolean;
 }
 
-/**
- * What a process sees in the rounds `from` to `to`, in which it hears the same processes.
- */
+/** A process's view of rounds `from` to `to`, in which it hears from the same processes. */
 export interface ViewRow {
   readonly from: number;
   readonly to: number;
-  /** The processes that it hears in at least one of the executions. */
+  /** The processes that it hears from in at least one execution. */
   readonly heard: readonly HeardProcess[];
-  /** The processes that it hears in neither. */
+  /** The processes that it hears from in neither execution. */
   readonly missed: readonly number[];
-  /**
-   * Whether its two views are still equal, differ here for the first time, or have differed before.
-   */
+  /** Whether the two views are still equal, first differ here, or already differed earlier. */
   readonly status: 'same' | 'parts' | 'after';
   /** The executions in which it has crashed. */
   readonly dead: 'first' | 'second' | 'both' | undefined;
 }
 
 /**
- * The views of a process in two executions beside each other, up to the end of round `until`.
- * Rounds in a row with the same content are one row.
+ * A process's views in two executions, side by side, up to the end of round `until`. Consecutive
+ * rounds with the same content are merged into one row.
  */
 export function viewRows(
   comparison: Comparison,
@@ -51,12 +47,14 @@ export function viewRows(
   return rows;
 }
 
-/** Whether the initial states of a process differ. */
+/** Whether a process's input differs between the two executions. */
 export function proposesDifferently({ first, second }: Comparison, process: number): boolean {
   return first.execution.inputs[process] !== second.execution.inputs[process];
 }
 
-/** One round; the senders are undefined in an execution in which the process has crashed. */
+/**
+ * The row for one round. A sender list is undefined if the process has crashed in that execution.
+ */
 function viewRow(
   comparison: Comparison,
   process: number,
@@ -81,7 +79,7 @@ function viewRow(
   };
 }
 
-/** The executions for which something is true. */
+/** Names the executions in which a condition holds. */
 function sidesWith(first = false, second = false): 'first' | 'second' | 'both' | undefined {
   if (first && second) return 'both';
   if (first) return 'first';

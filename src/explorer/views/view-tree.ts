@@ -8,12 +8,12 @@ import { viewRows } from './view-table.js';
  */
 export interface ViewNode {
   readonly process: number;
-  /** The end of this round; at 0 the process knows its input only. */
+  /** The round that has just ended. At round 0, the process knows only its input. */
   readonly round: number;
   readonly side: 'both' | 'first' | 'second';
-  /** Whether it does not say the same in both executions. */
+  /** Whether this view differs between the two executions. */
   readonly differs: boolean;
-  /** The inputs in the first and in the second execution; only at round 0. */
+  /** The process's inputs in the first and second execution. Set only at round 0. */
   readonly inputs: readonly [number, number] | undefined;
   /** The process itself one round earlier, followed by the processes it hears from. */
   readonly parts: readonly ViewNode[];
@@ -22,8 +22,8 @@ export interface ViewNode {
 }
 
 /**
- * The views of a process in both executions, unfolded to at most `room` leaves. What differs is
- * unfolded first.
+ * A process's views in both executions, expanded to at most `room` leaves. Nodes that differ are
+ * expanded first.
  */
 export function viewTree(comparison: Comparison, process: number, room: number): ViewNode {
   const root = seed(comparison, process, lastRound(comparison, process), 'both');
@@ -46,7 +46,7 @@ function lastRound({ model, first, second }: Comparison, process: number): numbe
   return Math.min(...crashes) - 1;
 }
 
-/** A node that is not unfolded yet. */
+/** A node that has not been expanded yet. */
 interface Seed extends Pick<ViewNode, 'process' | 'round' | 'side' | 'differs'> {
   parts?: readonly Seed[];
 }
@@ -60,7 +60,7 @@ function seed(
   return { process, round, side, differs: side === 'both' && hasParted(process, round) };
 }
 
-/** What differs comes first, and then what is nearer to the root. */
+/** Picks nodes that differ first, then those closest to the root. */
 function nextSeed(queue: Seed[]): Seed {
   const found = queue.findIndex(({ differs }) => differs);
   return queue.splice(Math.max(0, found), 1)[0]!;

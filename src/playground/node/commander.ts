@@ -1,6 +1,6 @@
 type Hear = (...details: readonly unknown[]) => void;
 
-/** As much of Node's class as the reader of command lines uses. */
+/** The subset of Node's EventEmitter that commander uses. */
 export class EventEmitter {
   readonly #heard = new Map<string, readonly Hear[]>();
 
@@ -19,5 +19,5 @@ export class EventEmitter {
   }
 }
 
-/** What commander reads of its process. */
+/** The parts of `process` that commander reads. */
 export const [env, stdout, stderr] = [{}, {}, {}];

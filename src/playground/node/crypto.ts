@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { bytesOf } from '../../input/bytes.js';
 
-/** SHA-256 alone: no other digest is asked for. */
+/** Supports only SHA-256, the only digest that the program uses. */
 export function createHash(_name: 'sha256') {
   const hash = sha256.create();
   const digest = (encoding?: 'hex' | 'base64') => {

@@ -1,2 +1,2 @@
-/** Stands for a module of Node that nothing uses on a page. */
+/** A stub for Node modules that are never used in the browser. */
 export const nothing = undefined;

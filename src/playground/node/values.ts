@@ -3,7 +3,7 @@ export { type InspectOptions, inspect } from 'node-inspect-extracted';
 
 const proxies = new WeakSet();
 
-/** No browser tells what is a proxy, so all are noted that are made from now on. */
+/** Browsers cannot detect proxies, so record every proxy created from now on. */
 globalThis.Proxy = new Proxy(Proxy, {
   construct(target, parts, made) {
     const proxy: object = Reflect.construct(target, parts, made);
@@ -20,7 +20,7 @@ globalThis.Proxy = new Proxy(Proxy, {
   },
 });
 
-/** Node's `util`, as far as the program uses it. */
+/** The subset of Node's `util` that the program uses. */
 export const types = {
   isNativeError: (value: unknown): boolean => value instanceof Error,
   isProxy: (value: object): boolean => proxies.has(value),

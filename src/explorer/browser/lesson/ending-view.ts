@@ -12,7 +12,7 @@ import { type LessonStage, type SceneView, StripView } from './stage.js';
 
 const CLAIM = 'No algorithm solves consensus in 2 rounds with 4 processes and up to 2 crashes';
 
-/** The reader's proof: to look at, to save and to share; and the ways on. */
+/** The final scene: the reader's proof to view, save and share, and suggested next steps. */
 export function endingView(
   progress: LessonProgress,
   isShared: boolean,

@@ -79,7 +79,7 @@ export class LessonPage implements Mode, LessonStage {
     this.#shared = address.has(trick.name) ? new LessonProgress(String(address)) : undefined;
     set(this.element, 'data-presented', address.has('present'));
     this.#showHead();
-    // Inside another page, the lesson does not take the keyboard unasked.
+    // When embedded in another page, the lesson must not steal the keyboard focus.
     if (window === top || document.hasFocus()) this.#title.focus();
     this.#view = this.#viewOf(this.#scene);
     fill(this.#content, this.#view.content);
@@ -95,7 +95,7 @@ export class LessonPage implements Mode, LessonStage {
     const restart = this.#shared ? 'Do it yourself' : 'Start again';
     this.#next.textContent = this.#scene === ENDING ? restart : onward;
     set(this.#next, 'data-main', isDone);
-    // The handle that has the focus is about to go.
+    // Move the focus, because the focused handle is about to be removed.
     if (isDone && document.activeElement?.closest('.board')) this.#next.focus();
   }
 
@@ -140,7 +140,7 @@ export class LessonPage implements Mode, LessonStage {
     set(this.#ask, 'aria-expanded', String(isOpen));
   }
 
-  /** One button of a remote control plays the whole lesson. */
+  /** Lets a presenter play the whole lesson with a single button on a remote control. */
   #advance(): void {
     if (this.#isDone) this.#turn(1);
     else this.#view?.showMe?.();
@@ -172,7 +172,7 @@ function withNames(words: string): readonly Child[] {
   return words.split(/\b(p\d)\b/).map((part, i) => (i % 2 === 1 ? h('b', {}, part) : part));
 }
 
-/** The progress in the browser's storage, after `text` has replaced it. A browser may have none. */
+/** Stores `text`, if given, and returns the stored progress. Local storage may be unavailable. */
 function stored(text?: string): string {
   try {
     if (text !== undefined) localStorage.setItem('sameview-lesson', text);

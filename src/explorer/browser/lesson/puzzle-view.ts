@@ -5,7 +5,7 @@ import { textButton } from '../controls.js';
 import { set } from '../dom.js';
 import { type LessonStage, type SceneView, StripView } from './stage.js';
 
-/** How long a small step of a shortcut stays, in milliseconds. */
+/** How long each intermediate step of a shortcut is shown, in milliseconds. */
 const SMALL_STEP = 800;
 
 /** A scene in which the reader changes the execution on the board. */
@@ -35,7 +35,7 @@ export class PuzzleView implements SceneView {
     this.#draw(this.#play, 'pulse');
   }
 
-  /** A puzzle that is solved begins again. */
+  /** Makes the next move for the reader, or restarts the puzzle if it is solved. */
   showMe(): void {
     if (this.#play.isDone) this.#go(this.game.start, []);
     else this.#act(this.game.hint(this.#play));

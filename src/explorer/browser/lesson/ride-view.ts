@@ -5,7 +5,7 @@ import { button, textButton } from '../controls.js';
 import { h } from '../dom.js';
 import { type LessonStage, type SceneView, StripView } from './stage.js';
 
-/** A chain is played in at most this many pictures, each for this many milliseconds. */
+/** The maximum number of frames when playing a chain, and the milliseconds per frame. */
 const [PICTURES, PAUSE] = [24, 350];
 
 /** A scene in which the reader carries the decision along a chain. */

@@ -8,7 +8,7 @@ export interface SceneView {
   readonly buttons: readonly HTMLElement[];
   /** Called once the content is on the page. */
   open(): void;
-  /** Does the next step for the reader. */
+  /** Performs the next step for the reader. */
   showMe?(): void;
   undo?(): void;
 }
@@ -16,9 +16,9 @@ export interface SceneView {
 /** What the page does for a scene. */
 export interface LessonStage {
   say(words: string, isDone: boolean): void;
-  /** Keeps what the reader has done in this scene. */
+  /** Saves the reader's actions in this scene. */
   keep(actions: readonly string[]): void;
-  /** Runs `next` after some milliseconds, unless something is said first, or the reader leaves. */
+  /** Runs `next` after `pause` milliseconds, unless `say` is called or the reader leaves first. */
   later(next: () => void, pause: number): void;
 }
 

@@ -7,7 +7,7 @@ import { onKeys } from '../keys.js';
 
 const GROUPS = parseGlossary(source);
 
-/** The glossary, which stays open while the reader goes on. */
+/** The glossary panel, which stays open while the reader navigates. */
 class GlossaryPanel {
   readonly #entries = new Map<string, HTMLElement>();
   readonly #title = h('h2', { tabindex: -1 }, 'Glossary');
@@ -40,7 +40,7 @@ class GlossaryPanel {
     else this.close();
   }
 
-  /** Shows a term, or the beginning. */
+  /** Opens the glossary at a term, or at the top. */
   open(term: string | undefined): void {
     this.#opener = document.activeElement;
     this.#element.hidden = false;
@@ -49,7 +49,7 @@ class GlossaryPanel {
     target.focus();
   }
 
-  /** The focus goes back to where it was. */
+  /** Closes the glossary and restores the previous focus. */
   close(): void {
     this.#element.hidden = true;
     if (this.#opener instanceof HTMLElement) this.#opener.focus();
@@ -65,8 +65,8 @@ export function toggleGlossary(): void {
 const EXPLAINER = new Explainer(GROUPS.flatMap(({ terms }) => terms));
 
 /**
- * A text in which the words of the glossary are explained where they stand: by a tooltip, and by a
- * click, which opens the glossary. Symbols are written as by `label`.
+ * Renders text in which glossary terms have a tooltip and open the glossary when clicked. Symbols
+ * are formatted with `label`.
  */
 export function explained(text: string): readonly Node[] {
   return EXPLAINER.parts(text).flatMap(({ text: words, term }) => {

@@ -11,9 +11,9 @@ import { pathLegend } from '../drawing.js';
 import type { Panel, ShownLink } from '../panel.js';
 
 /**
- * All executions of a small model that are connected with α^0. A dot is a class of executions that
- * no process tells apart; thin lines lead to each view that classes share. The chain of the page, a
- * shortest chain and the current link are marked.
+ * Shows all executions of a small model that are connected to α^0. Each dot is a class of
+ * indistinguishable executions, and thin lines lead to the views that classes share. The page's
+ * chain, a shortest chain and the current link are highlighted.
  */
 export class GraphView implements Panel {
   readonly name = 'graph';
@@ -104,7 +104,7 @@ function way(...points: readonly Point[]): string {
 
 const GRAPH_SIZE = { width: 700, height: 400 } as const;
 
-/** Where the nodes and the views of a graph stand, within `GRAPH_SIZE`. */
+/** The positions of a graph's nodes and views, within `GRAPH_SIZE`. */
 export interface GraphLayout {
   readonly nodes: readonly Point[];
   readonly views: readonly Point[];
@@ -112,7 +112,7 @@ export interface GraphLayout {
 
 const SWEEPS = 6;
 
-/** The room that a node needs. */
+/** The space that a node needs. */
 const DOT = 5;
 
 /**
@@ -140,7 +140,7 @@ function layOutGraph(graph: ExecutionGraph): GraphLayout {
       for (const [i, { node }] of wishes.sort((a, b) => a.y - b.y).entries())
         node.y = GRAPH_SIZE.height / 2 + (i - (column.length - 1) / 2) * stepOf(column);
     }
-  // In a crowded column, neighbours step aside.
+  // In a crowded column, stagger neighbouring nodes horizontally.
   for (const column of columns) {
     const abreast = Math.ceil(DOT / stepOf(column));
     for (const [i, node] of column.sort((a, b) => a.y - b.y).entries())

@@ -8,15 +8,15 @@ import { fill, h, label } from '../dom.js';
 import type { ChainContext, Panel, ShownLink } from '../panel.js';
 import { explained } from './glossary-panel.js';
 
-/** Of many levels, this many are shown at the top and at the bottom. */
+/** The number of levels shown at the top and at the bottom when there are many. */
 const [TOP, BOTTOM] = [4, 4];
 
-/** A part that is narrower than this has no title on it. */
+/** Parts narrower than this fraction of the bar are not labelled. */
 const NARROWEST = 0.09;
 
 /**
- * The chain as a bar, and below it the part that is opened, and so on, down to the current link. It
- * says why a chain of 10^192 links fits on a page. A chain that the user wrote has no parts.
+ * Shows the chain as a bar, with the expanded part below it, and so on down to the current link.
+ * This explains how a chain of 10^192 links fits on a page. User-written chains have no parts.
  */
 export function lengthPanel({ chain: { lemmas }, go }: ChainContext): Panel | undefined {
   if (lemmas === undefined) return undefined;

@@ -5,7 +5,7 @@ import { BoardView } from '../board-view.js';
 import { each, fill, h, label } from '../dom.js';
 import type { ChainContext, Panel, ShownLink } from '../panel.js';
 
-/** The board of a larger model is unreadable. */
+/** The largest model whose board is still readable. */
 const MOST_DRAWN = { n: 8, rounds: 5 } as const;
 
 export function motionPanel(page: ChainContext): Panel | undefined {
@@ -15,8 +15,8 @@ export function motionPanel(page: ChainContext): Panel | undefined {
 }
 
 /**
- * One picture that moves from link to link, as the position does: what changes is orange, and the
- * witnesses are blue. The decision of the first execution stays.
+ * A single diagram that animates from link to link as the position changes. Changes are orange and
+ * witnesses are blue. The first execution's decision carries through the chain.
  */
 class MotionView implements Panel {
   readonly name = 'motion';
@@ -59,7 +59,7 @@ class MotionView implements Panel {
     if (subject.kind === 'given') return { decisions: execution.inputs.map(() => '?') };
     if (subject.algorithm !== undefined)
       return algorithmDecisions(subject.algorithm, execution, index, witness);
-    // The first link leads away from the first execution: its rule is told there.
+    // The first link starts at the first execution, so that execution's rule is shown there.
     const end = index === chain.last ? 'last' : index === chain.first + 1n ? 'first' : undefined;
     return forcedDecisions(this.#choice.value === '1' ? '1' : '0', execution, end);
   }

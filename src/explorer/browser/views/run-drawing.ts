@@ -7,7 +7,7 @@ import { Drawing } from '../drawing.js';
 /** With more messages than this, a frame takes too long to draw. */
 const MOST_MOVING = 300;
 
-/** The diagram of a run. Where a step undoes something, the recovery line sweeps over it. */
+/** The diagram of a run. When a step rolls back events, the recovery line sweeps over them. */
 export class RunDrawing {
   readonly #drawing = new Drawing();
   readonly element = this.#drawing.element;
@@ -35,12 +35,12 @@ export class RunDrawing {
   }
 }
 
-/** More dominoes than this do not fit beside each other. */
+/** The maximum number of dominoes that fit in a row. */
 const MOST_DOMINOES = 40;
 
-/** A domino for each rollback. It falls when its process goes back. */
+/** Shows one domino per rollback. Each falls when its process rolls back. */
 export class Dominoes {
-  /** The list of steps says the same in words. */
+  /** Hidden from screen readers, because the step list gives the same information. */
   readonly element = h('div', { class: 'dominoes', 'aria-hidden': 'true' });
   readonly #tiles: readonly { readonly step: number; readonly tile: HTMLElement }[];
 
@@ -60,14 +60,14 @@ export class Dominoes {
   }
 }
 
-/** How long a movement takes, in milliseconds. */
+/** The duration of an animation, in milliseconds. */
 const DURATION = 650;
 
-/** One movement at a time. For readers who want no motion, everything is at its end at once. */
+/** Runs one animation at a time. With reduced motion, it jumps straight to the end. */
 class Motion {
   #frame: number | undefined;
 
-  /** Draws again and again; `share` grows from 0 to 1. */
+  /** Calls `draw` on every frame, with `share` growing from 0 to 1. */
   start(draw: (share: number) => void): void {
     this.stop();
     const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;

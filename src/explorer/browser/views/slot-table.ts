@@ -8,10 +8,10 @@ import { each, fill, h, headRow } from '../dom.js';
 import { downloadMenu } from '../download.js';
 import { blockElement } from '../drawing.js';
 
-/** A figure is laid out for print. On a wide screen it is this much larger. */
+/** Figures are laid out for print, so they are enlarged by this factor on wide screens. */
 const ZOOM = 1.25;
 
-/** Slots by servers: the figure that can be saved, and a table for screen readers. */
+/** Shows slots by server, as a downloadable figure and as a table for screen readers. */
 export class SlotView {
   readonly element = h('figure', { class: 'slot-table' });
   readonly #menu = downloadMenu(
@@ -27,7 +27,7 @@ export class SlotView {
     const zoom = room < 600 ? 1 : ZOOM;
     [this.#step, this.#width] = [step, room / zoom];
     const tables = this.#tables();
-    // The page has the caption as its heading.
+    // Omit the caption, because the page already uses it as its heading.
     const bare = { ...tables, tables: [{ ...tables.tables[0]!, caption: '' }] };
     const figure = slotFigure(bare, this.#width);
     const scale = Math.min(zoom, room / figure.width);

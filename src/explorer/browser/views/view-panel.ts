@@ -13,21 +13,21 @@ import { type Child, each, fill, h, headRow, label } from '../dom.js';
 import type { Panel, ShownLink } from '../panel.js';
 
 /**
- * Up to this many processes that are heard have a button each. Of more, only those whose message is
- * different have one.
+ * The maximum number of senders that each get a button. Beyond that, only senders whose messages
+ * differ get one.
  */
 const MOST_BUTTONS = 10;
 
 /**
- * The views of one process in both executions, side by side. The message that it hears from another
- * process can be unfolded: it is the view of that process.
+ * The views of one process in both executions, side by side. Each received message can be expanded
+ * to show its sender's view.
  */
 export class ViewPanel implements Panel {
   readonly name = 'process';
   readonly title = 'One process';
   readonly hasViewer = true;
   readonly element = h('section', { class: 'process-view', 'aria-live': 'off' });
-  /** The messages that are unfolded, by the path to each. */
+  /** The paths of the expanded messages. */
   readonly #unfolded = new Set<string>();
   #shown: { readonly comparison: Comparison; readonly process: number } | undefined;
 
@@ -40,7 +40,7 @@ export class ViewPanel implements Panel {
     this.#render();
   }
 
-  /** If a message tells the process the first difference, this message is unfolded at first. */
+  /** If the process first learns of the difference from a message, expands that message. */
   #unfoldReason({ standings }: Comparison, process: number): void {
     const difference = standings[process]?.difference;
     if (difference?.cause.kind === 'told')
@@ -75,7 +75,7 @@ export class ViewPanel implements Panel {
     );
   }
 
-  /** A row of the table, and below it the messages that are unfolded. */
+  /** A table row, followed by its expanded messages. */
   #rows(comparison: Comparison, row: ViewRow, path: string): readonly HTMLElement[] {
     const { from, to, heard, status, dead } = row;
     const when = from === to ? `round ${from}` : `rounds ${from}–${to}`;
@@ -91,7 +91,7 @@ export class ViewPanel implements Panel {
     ];
   }
 
-  /** The message of a round is the view of its sender at the end of the round before. */
+  /** A message is its sender's view at the end of the previous round. */
   #message(
     comparison: Comparison,
     { process, side }: HeardProcess,
@@ -126,7 +126,7 @@ export class ViewPanel implements Panel {
     ];
   }
 
-  /** Of many processes whose messages are the same, one can be chosen from a list. */
+  /** A drop-down menu for choosing among many senders whose messages do not differ. */
   #select(processes: readonly number[], at: string, isMore: boolean): HTMLElement {
     const title = isMore ? `and ${processes.length} more` : count(processes.length, 'other');
     const unfold = (p: number): void => this.#toggle(`${at}:${p}`);
@@ -175,7 +175,7 @@ function startRow(comparison: Comparison, process: number): HTMLElement {
   return tableRow('start', isDifferent ? 'parts' : 'same', 'initial state', cells);
 }
 
-/** A single cell stands for both executions. */
+/** If there is only one cell, it spans both executions. */
 function tableRow(
   kind: string,
   status: ViewRow['status'],
@@ -194,7 +194,7 @@ const MOST_LEAVES = 18;
 /** A process's views in both executions as two trees, with matching nodes at the same height. */
 function viewTrees(comparison: Comparison, process: number): Child {
   const tree = viewTree(comparison, process, MOST_LEAVES);
-  // Among many processes not even the first branches fit.
+  // With many processes, not even the first level of branches fits.
   if (tree.isFolded) return undefined;
   const sides = (['first', 'second'] as const).map((side) => [
     h('figcaption', {}, label(`p${process} in the ${side} execution`)),

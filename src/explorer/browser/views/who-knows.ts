@@ -19,8 +19,8 @@ import type { Panel, ShownLink } from '../panel.js';
 import { Player } from '../player.js';
 
 /**
- * Which processes can tell the two executions of a link apart, round by round: once as the link
- * hides the difference, and once as it leaks.
+ * Shows which processes can distinguish a link's two executions, round by round. One diagram shows
+ * how the link hides the difference, and the other shows how it could leak.
  */
 export class WhoKnows implements Panel {
   readonly name = 'who-knows';
@@ -75,7 +75,7 @@ export class WhoKnows implements Panel {
     return layOutPicture(picture(LEAD, LEAD, cells, this.#when.value));
   }
 
-  /** A difference spreads within one round, so nothing new comes after the last step. */
+  /** A difference spreads within one round, so nothing changes after the last step. */
   #go(step: number): void {
     if (this.#shown === undefined) return;
     const { comparison, leak } = this.#shown;
@@ -96,10 +96,10 @@ const LEAKS: Readonly<Record<Leak['kind'], string>> = {
   longer: 'It leaks if there is one more round',
 };
 
-/** The round of the change is drawn, and the next one. */
+/** Two rounds are drawn: the round of the change and the next one. */
 const ROUNDS = 2;
 
-/** The spread of one difference: a picture and a sentence. */
+/** Shows how one difference spreads, with a diagram and a sentence. */
 class Spread {
   readonly #figure = new Drawing();
   readonly #title = h('h3');
@@ -115,7 +115,7 @@ class Spread {
     const words = spreadWords(comparison, round);
     fill(this.#title, label(title));
     const diagram = spreadDiagram(comparison, round, viewport);
-    // Below each other, if their texts would be too small beside each other.
+    // Stack the diagrams if their text would be too small side by side.
     const { width } = new Geometry(diagram, { ...METRICS.full, tail: 20 });
     this.element.style.flexBasis = `${Math.ceil(SMALLEST * width)}px`;
     this.element.style.maxWidth = `${Math.round(LARGEST * width)}px`;

@@ -5,7 +5,7 @@ import { ownChain } from '../own-chain.js';
 import type { Play, Puzzle, Ride } from '../scene.js';
 import { newsOf, stillZero } from '../step-words.js';
 
-/* One crash beats one round. */
+/* Scenes showing that one round cannot tolerate one crash. */
 
 const model = { n: 3, f: 1, rounds: 1 };
 const start = { inputs: [0, 0, 0], crashes: [] };

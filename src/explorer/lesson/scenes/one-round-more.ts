@@ -2,7 +2,7 @@ import { crashIn, messagesOf } from '../move.js';
 import type { Play, Puzzle } from '../scene.js';
 import { firstToNotice, newsOf } from '../step-words.js';
 
-/* With one round more than crashes, the trick fails. */
+/* Scenes showing that the trick fails when there is one more round than there are crashes. */
 
 export const secondRound: Puzzle = {
   name: 'second-round',

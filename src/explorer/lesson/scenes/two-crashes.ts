@@ -4,7 +4,9 @@ import { backwards, ownChain } from '../own-chain.js';
 import type { Play, Puzzle, Ride } from '../scene.js';
 import { newsOf, stillZero } from '../step-words.js';
 
-/* Two crashes beat two rounds: the recursion, found by hand. */
+/*
+ * Scenes showing that two rounds cannot tolerate two crashes. The reader discovers the recursion.
+ */
 
 const model = { n: 4, f: 2, rounds: 2 };
 const start = { inputs: [0, 0, 0, 0], crashes: [{ process: 0, round: 2, reaches: [] }] };
@@ -101,7 +103,7 @@ function remaining({ run }: Play): readonly Handle[] {
   return messagesOf(run, 0, 1).filter((it) => isSent(run, it));
 }
 
-/** The moves that hide the loss of p0's message to p3, for another receiver. */
+/** Adapts the moves that hide the loss of p0's message to p3 to another receiver. */
 function trickFor(receiver: number, moves: readonly Handle[]): readonly Handle[] {
   const names = [0, 1, 2, receiver].with(receiver, 3);
   return moves.map((move) => renamed(move, (p) => names[p]!));
