@@ -1,4 +1,4 @@
-/** The first number from `low` below `high` for which `isReached` holds from then on, or `high`. */
+/** The first integer in [`low`, `high`) that satisfies the monotone `isReached`, or else `high`. */
 export function bisect(low: number, high: number, isReached: (i: number) => boolean): number {
   while (low < high) {
     const middle = low + Math.floor((high - low) / 2);

@@ -1,4 +1,4 @@
-/* Sets of at most 31 processes, as bits: process p is bit p. */
+/* Bit sets of at most 31 processes, in which process p is bit p. */
 
 /** The set of all `n` processes. */
 export function fullSet(n: number): number {

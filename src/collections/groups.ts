@@ -1,4 +1,4 @@
-/** The items by their keys, in their order: `Map.groupBy`, which Node 20 lacks. */
+/** Groups items by key, preserving their order. Replaces `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<K, T>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) addToGroup(groups, keyOf(item), item);

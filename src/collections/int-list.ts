@@ -1,5 +1,5 @@
 /**
- * A list of 32-bit integers that can grow, in a typed array: an ordinary array would take
+ * A growable list of 32-bit integers. It uses a typed array, because an ordinary array would take
  * twice the memory.
  */
 export class IntList {
@@ -19,12 +19,12 @@ export class IntList {
     this.#cells[this.#size++] = number;
   }
 
-  /** Number `i`, for `i` from 0 to `size` − 1. */
+  /** The element at index `i`, from 0 to `size` − 1. */
   at(i: number): number {
     return this.#cells[i]!;
   }
 
-  /** Replaces number `i`, for `i` from 0 to `size` − 1. */
+  /** Replaces the element at index `i`, from 0 to `size` − 1. */
   set(i: number, number: number): void {
     this.#cells[i] = number;
   }

@@ -1,6 +1,6 @@
 /**
- * Numbers things from 0 in the order in which they are first met. Things with the same key are
- * equal and have the same number.
+ * Numbers items from 0 in order of first appearance. Items with the same key are considered equal
+ * and get the same number.
  */
 export class Interned<T> {
   readonly #numbers = new Map<string, number>();

@@ -7,7 +7,7 @@ export function once<T>(make: () => T): () => T {
   };
 }
 
-/** A list whose elements are made on first access, and then kept. */
+/** A list whose elements are computed on first access and then cached. */
 export class LazyList<T> {
   readonly #made: T[] = [];
 

@@ -1,15 +1,15 @@
-/** How many rows are put into a larger table in one step. */
+/** The number of rows to rehash per step when the table grows. */
 const PIECE = 1 << 14;
 
 /**
- * Distinct rows of `width` 32-bit integers, numbered from 0 in the order in which they
- * came. It is an open-addressing hash table over one typed array: millions of rows as objects of
- * their own would not fit into memory. Rows are compared in full. A row takes 4 · width bytes, and
- * 8 to 16 more in the hash table; a table that grows needs both at once for a moment.
+ * Distinct rows of `width` 32-bit integers, numbered from 0 in insertion order. This is an
+ * open-addressing hash table over one typed array, because millions of separate row objects would
+ * not fit in memory. Rows are compared in full. A row takes 4 · width bytes, plus 8 to 16 in the
+ * hash table. Growing briefly needs both the old and the new storage.
  */
 export class Rows {
   #cells: Int32Array;
-  /** The numbers of rows, −1 where there is none; at most half of the slots are taken. */
+  /** Row indexes, or −1 for an empty slot. At most half of the slots are occupied. */
   #slots: Int32Array;
   #mask: number;
   #size = 0;
@@ -49,14 +49,14 @@ export class Rows {
     return this.#cells[number * this.width + column]!;
   }
 
-  /** The row itself, not a copy: do not change it, or keep it after adding more. */
+  /** A view of the row, not a copy. Do not modify it, or keep it after adding more rows. */
   row(number: number): Int32Array {
     return this.#cells.subarray(number * this.width, (number + 1) * this.width);
   }
 
   /**
-   * Makes space for `more` rows in short steps. Without it a large table stops for seconds when it
-   * grows. No row may come in between the steps.
+   * Reserves space for `more` rows in short steps, because growing a large table all at once blocks
+   * for seconds. No row may be added between the steps.
    */
   *reserve(more: number): Generator<undefined, void> {
     while (2 * (this.#size + more) > this.#mask + 1) {
@@ -74,7 +74,7 @@ export class Rows {
     }
   }
 
-  /** Where the row is, or where it would be put. */
+  /** The slot that holds the row, or the slot where it would be inserted. */
   #slotOf(row: Int32Array): number {
     let slot = hash(row, 0, this.width) & this.#mask;
     while (this.#slots[slot]! >= 0 && !this.#equals(this.#slots[slot]!, row))
@@ -90,14 +90,14 @@ export class Rows {
 }
 
 /**
- * Distinct lists of 32-bit integers, numbered from 0 in the order in which they came. A
- * list takes 4 bytes for each of its numbers, and 12 to 20 more.
+ * Distinct lists of 32-bit integers, numbered from 0 in insertion order. A list takes 4 bytes per
+ * element, plus 12 to 20 bytes of overhead.
  */
 export class Sequences {
   #cells = new Int32Array(1 << 12);
-  /** Where each list begins, and after the last one where the next will. */
+  /** The start offset of each list, followed by the offset for the next list to be added. */
   #starts = new Int32Array(1 << 10);
-  /** The numbers of lists, −1 where there is none; at most half of the slots are taken. */
+  /** List indexes, or −1 for an empty slot. At most half of the slots are occupied. */
   #slots = new Int32Array(1 << 11).fill(-1);
   #size = 0;
 
@@ -119,7 +119,7 @@ export class Sequences {
     return this.#size - 1;
   }
 
-  /** The list itself, not a copy: do not change it, or keep it after adding more. */
+  /** A view of the list, not a copy. Do not modify it, or keep it after adding more lists. */
   list(number: number): Int32Array {
     return this.#cells.subarray(this.#starts[number], this.#starts[number + 1]);
   }
@@ -148,7 +148,7 @@ export class Sequences {
     this.#starts[this.#size] = end;
   }
 
-  /** Puts all lists into twice as many slots. */
+  /** Rehashes all lists into twice as many slots. */
   #spread(): void {
     this.#slots = new Int32Array(2 * this.#slots.length).fill(-1);
     const mask = this.#slots.length - 1;
@@ -168,8 +168,8 @@ export function doubled(cells: Int32Array): Int32Array<ArrayBuffer> {
 }
 
 /**
- * A hash of the cells from `start` to `end`. Each is multiplied and folded in, so that neighbouring
- * numbers do not meet (the finish is that of MurmurHash3).
+ * Hashes the cells from `start` to `end`. Each cell is multiplied and mixed in, so that nearby
+ * numbers do not collide. The finaliser comes from MurmurHash3.
  */
 function hash(cells: Int32Array, start: number, end: number): number {
   let sum = 0;

@@ -1,13 +1,13 @@
 /**
- * Lists of whole numbers, one for each row, in two typed arrays (compressed sparse rows): those of
- * row i are `items[starts[i]]` … `items[starts[i + 1] − 1]`.
+ * One list of integers per row, stored in two typed arrays (compressed sparse rows). Row i consists
+ * of `items[starts[i]]` … `items[starts[i + 1] − 1]`.
  */
 export interface SparseRows {
   readonly starts: Int32Array;
   readonly items: Int32Array;
 }
 
-/** Puts items into rows, in their order. `emit` is called twice, first to count them. */
+/** Distributes items into rows, in order. Calls `emit` twice, the first time to count items. */
 export function sparseRows(
   rows: number,
   emit: (put: (row: number, item: number) => void) => void,
@@ -22,15 +22,13 @@ export function sparseRows(
 }
 
 /**
- * Gives each row as many places as it has items, one row after the other: first `count` each item,
- * then `allot`, then ask for the `next` place once for each item. Takes 4 bytes a row.
+ * Allocates one position per item, row by row. Call `count` for each item, then `allot`, then
+ * `next` once for each item to get its position. Takes 4 bytes per row.
  */
 export class RowPlaces {
-  /**
-   * Once all places are given out, those of row i begin at `starts[i]` and end at `starts[i+1]`.
-   */
+  /** Once all positions are assigned, row i extends from `starts[i]` to `starts[i+1]`. */
   readonly starts: Int32Array;
-  // While places are given out, entry i + 1 is the next place of row i.
+  // While positions are being assigned, entry i + 1 is the next free position in row i.
   readonly #next: Int32Array;
 
   constructor(rows: number) {
@@ -42,7 +40,7 @@ export class RowPlaces {
     this.#next[row + 2]!++;
   }
 
-  /** How many places there are in all. */
+  /** Allocates the positions and returns their total number. */
   allot(): number {
     const next = this.#next;
     for (let i = 2; i < next.length; i++) next[i]! += next[i - 1]!;

@@ -1,9 +1,6 @@
-/**
- * Disjoint sets over 0 … size−1 (Galler and Fischer; paths are halved, the smaller
- * set joins the larger).
- */
+/** Disjoint sets over 0 … size−1 (Galler and Fischer), with path halving and union by size. */
 export class UnionFind {
-  /** The parent; for a root −(the size of its set). */
+  /** Each element's parent. A root stores the negated size of its set. */
   readonly #parent: Int32Array;
   #sets: number;
 
@@ -12,7 +9,7 @@ export class UnionFind {
     this.#sets = size;
   }
 
-  /** How many sets there are. */
+  /** The number of sets. */
   get sets(): number {
     return this.#sets;
   }

@@ -25,7 +25,7 @@ import { numberBetween, wholeNumber } from './options/number.js';
 import { shardOption } from './options/shard.js';
 import { reporterOption } from './reporters/report.js';
 
-/** The module that checks each format. A file that names none of them is taken for a chain. */
+/** The module that checks each format. A file in none of these formats is treated as a chain. */
 const CHECKS: Partial<Record<FormatName, () => Promise<{ readonly check: CheckFile }>>> = {
   proof: () => import('./check/proof-file.js'),
   simplices: () => import('./check/simplices-file.js'),

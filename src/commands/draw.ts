@@ -195,7 +195,7 @@ async function drawGiven(
   });
 }
 
-/** A file with such a name can be drawn as ./0110. */
+/** A file whose name looks like an execution can be drawn as ./0110. */
 function isExecution(text: string): boolean {
   return /^\d+(\s|$)/.test(text);
 }

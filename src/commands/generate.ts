@@ -95,11 +95,11 @@ async function generate(context: Context, given: OrLying<GenerateOptions>): Prom
   return chainText(chain, { ...options, format });
 }
 
-/** This many states take some gigabytes. */
+/** This many states take a few gigabytes. */
 const LIMIT = 40_000_000;
 
 /**
- * A shortest chain of a model that has one.
+ * Finds a shortest chain. The model must have a chain.
  * @throws CommandError if the search takes too much memory
  */
 async function shortestChain(context: Context, model: Model): Promise<Chain> {
@@ -122,7 +122,7 @@ function tooLarge(model: Model, why: string): CommandError {
   });
 }
 
-/** The textbook's proof of the bound. @throws CommandError for options that only a chain has */
+/** The textbook proof of the bound. @throws CommandError for options that apply only to chains */
 async function proofText(
   model: Model,
   format: 'proof' | 'proof-json',
@@ -156,10 +156,10 @@ function refuseChainOptions(model: Model, { strategy, from, count, shard }: Gene
     );
 }
 
-/** The kinds of failures that formal/Model.v does not have. */
+/** The failure types that formal/Model.v does not cover. */
 const UNPROVEN = FAILURES.filter((failures) => failuresOf({ failures }).coq === undefined);
 
-/** @throws CommandError if Coq could not prove the theorem from what the options ask for */
+/** @throws CommandError if Coq could not prove the theorem from the requested output */
 function refusePart(model: Model, { from, count, shard }: GenerateOptions): void {
   if (!isProvenInCoq(model))
     throw usageError(

@@ -182,7 +182,7 @@ async function overridden(
   return unlessInvalid(withOverrides(book, await tableIn(files, overrides, isOutput)), overrides);
 }
 
-/** True if the changes in the output file are read, and written into it again. */
+/** True if the overrides are read from the output file and written back to it. */
 function keepsOutput({ directory }: Files, options: GradeOptions): boolean {
   const { overrides, output = '-' } = options;
   return (

@@ -102,7 +102,10 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
   return { outcome: 'holds', document: { task: { doing: 'written', unit: 'lines' }, pieces } };
 }
 
-/** The statistics of a similarity graph. Past the limit, only those that need no search. */
+/**
+ * The statistics of a similarity graph. If the limit is exceeded, only those that need no search
+ * are reported.
+ */
 export async function figures(
   context: Context,
   model: Model,
@@ -128,7 +131,7 @@ export async function figures(
   };
 }
 
-/** Whether executions that are renamings of each other are searched once. */
+/** Whether executions that are equal up to renaming are searched only once. */
 function isRenamedIn(model: Model, { symmetry }: GraphOptions): boolean {
   const isPossible = canBeRenamed(model);
   if (symmetry !== true || isPossible) return symmetry ?? isPossible;

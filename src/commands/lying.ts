@@ -65,7 +65,7 @@ export async function check(opened: InputFile | undefined, options: LyingOptions
     const [windows, conclusion] = [proof.windows.length, sentences.join(' ')];
     return acceptedAnswer(file, sentences, { claim: 'bound', model, windows, conclusion });
   } catch (error) {
-    // A file that cannot be read does not stop the check of others.
+    // An unreadable file must not prevent other files from being checked.
     if (!(error instanceof CommandError) || error.source === undefined) throw error;
     const { diagnostic } = error;
     return faultAnswer({ kind: 'invalid', file, expected: 'a Byzantine proof', diagnostic });

@@ -49,7 +49,7 @@ export const declare: Declare = (command, context, answering) => {
     );
 };
 
-/** A program reads the numbers of missing shards, so anything else is an error message. */
+/** The list of missing shards is read by programs, so any other result goes to standard error. */
 function missingAnswer(merged: MergeResult, paths: readonly string[], shell?: UserShell): Answer {
   if (merged.kind === 'accepted') return { outcome: 'holds' };
   if (merged.kind === 'incomplete') return { outcome: 'holds', document: missingList(merged) };
@@ -83,7 +83,7 @@ function answerOf(
   }
 }
 
-/** The results in a folder are its files *.json. */
+/** Expands a folder to the *.json files in it. */
 async function resultsIn(files: Files, path: string): Promise<readonly string[]> {
   try {
     if (path === '-' || (await files.status(path)).kind !== 'folder') return [path];
@@ -115,7 +115,7 @@ async function* mergeFiles(
   return merge(shards, claim);
 }
 
-/** The numbers of the missing shards, one a line. */
+/** The numbers of the missing shards, one per line. */
 function missingList({ missing }: Incomplete): Pieces {
   return { task: { doing: 'listed', unit: 'shards' }, pieces: linesOf(missing) };
 }
@@ -142,7 +142,7 @@ function missingHint(
   );
 }
 
-/** The command that checks one of them, if the shards are of a generated chain. */
+/** Instructions for checking the missing shards, with the command if the chain is generated. */
 function checkWords({ model, shard, generated }: Incomplete['like']): string {
   if (generated === undefined) return 'check the missing shards';
   const { strategy } = generated;

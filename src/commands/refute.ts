@@ -163,7 +163,8 @@ async function reply(
 ): Promise<Reply> {
   const usesCoin = 'coin' in judgement || 'coins' in judgement;
   if ((options.coin ?? options.trials) !== undefined && !usesCoin) {
-    // The user expects a coin, so a proof without one would be about another algorithm.
+    // The user expects a randomised algorithm, so a proof without a coin would be about a different
+    // one.
     if (judgement.kind === 'proven')
       throw usageError('the algorithm does not take a coin', HOW_TO_TAKE_COIN);
     await context.note(TAKES_NO_COIN);

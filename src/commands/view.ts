@@ -76,7 +76,7 @@ async function view(context: Context, text: string, options: ViewOptions): Promi
 /** Maximum number of process names in the output: two rounds with a thousand processes. */
 const MOST_NAMES = 4_000_000;
 
-/** A process hears, misses and knows others in every round. */
+/** In every round, a view lists the processes that were heard, missed and known about. */
 function assertReadable({ n, rounds }: Model, processes: number): void {
   const names = 2 * n * rounds * processes;
   const most = grouped(MOST_NAMES);

@@ -61,7 +61,7 @@ export function refusedAlgorithm(
   return new CommandError(diagnostic, sourceOf(reference, files.directory));
 }
 
-/** What is known when the search is interrupted. */
+/** The progress message for an interrupted search. */
 function soFar({ executions, states, isFound }: SearchProgress): string {
   const tried = states > 0 ? groupedCount(states, 'state') : groupedCount(executions, 'execution');
   return isFound
@@ -70,8 +70,8 @@ function soFar({ executions, states, isFound }: SearchProgress): string {
 }
 
 /**
- * Runs user code within limits. Standard output is for the result, so what the code prints goes to
- * standard error. `total` is how many executions it runs, where that is known.
+ * Runs user code within limits. Anything the code prints goes to standard error, because standard
+ * output is reserved for the result. `total` is the number of executions to run, if known.
  */
 export async function performIsolated<T>(
   context: Context,

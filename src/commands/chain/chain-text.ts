@@ -14,7 +14,10 @@ interface ChainOutput extends ExecutionOptions {
   readonly shard?: Shard | undefined;
 }
 
-/** A chain, or a part of it, as a text. @throws CommandError if the chain does not have the part */
+/**
+ * Formats a chain, or part of one, as text.
+ * @throws CommandError if the requested part is out of range
+ */
 export function chainText(chain: Chain, options: ChainOutput): Pieces {
   const range = rangeOf(chain, options);
   const task = { doing: 'generated', unit: 'links', total: Number(range.to - range.from) };
@@ -34,10 +37,10 @@ function rangeOf(chain: Chain, { from = 0n, count, shard }: ChainOutput): Stretc
   return { from, to: count === undefined || count > last - from ? last : from + count - 1n };
 }
 
-/** Half of what fits into a pipe, so that the reader and the writer can work at the same time. */
+/** Half of a pipe's capacity, so that the reader and the writer can work at the same time. */
 const PIECE = 1 << 15;
 
-/** The executions; `progress` is told how many links there are so far. */
+/** Yields the formatted executions, and calls `progress` with the number of links so far. */
 function* piecesOf(
   chain: Chain,
   { from, to }: Stretch,

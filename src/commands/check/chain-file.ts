@@ -13,7 +13,7 @@ import { demandsFrom } from '../options/demands.js';
 import { type CheckFile, type CheckOptions, poolFor } from './options.js';
 import { keepResult } from './result-file.js';
 
-/** Checks a chain, or a shard of one, while it is read. */
+/** Checks a chain, or a shard of one, while reading it. */
 export const checkChain: CheckFile = async (source, options, context) => {
   const file = source.name;
   const { claim, shard, hints, all } = options;
@@ -37,7 +37,7 @@ export const checkChain: CheckFile = async (source, options, context) => {
   return firstFaultAnswer({ file, diagnostic, model, links }, rejected, first);
 };
 
-/** The size in bytes from which threads save more time than they take to start. */
+/** The file size in bytes above which threads save more time than they take to start. */
 const LARGE = 32e6;
 
 async function judgeFile(

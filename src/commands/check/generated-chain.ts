@@ -33,7 +33,7 @@ import { GeneratedLinks } from './generated-links.js';
 import { type CheckOptions, demandedOf, poolFor } from './options.js';
 import { readResultFile } from './result-file.js';
 
-/** What reports say instead of a file's name. */
+/** The placeholder for the file name in reports. */
 const SOURCE = '<generated>';
 
 /** Generates a chain, or a part of it, and checks every link on the way. */
@@ -73,7 +73,7 @@ function chainOf(options: CheckOptions): Chain {
   return chainFor(strategy, modelOf({ ...options, processes, faulty }));
 }
 
-/** Checks a stretch, after the links that an earlier run has checked, and saves the result. */
+/** Checks a range of links, skipping those that an earlier run checked, and saves the result. */
 async function checked(
   context: Context,
   chain: Chain,
@@ -90,7 +90,7 @@ async function checked(
   };
   const check = new GeneratedLinks(chain, stretch, known, () => poolFor(context, options));
   const task = { doing: 'checked', unit: 'links', total: Number(check.left) };
-  // From the first saved link on, an interrupt has to save the last one, too.
+  // Once saving has started, an interrupt must also save the latest progress.
   const release = file === undefined ? undefined : context.holdInterrupts();
   const outcome = await perform(context, task, checkAndSave(check, save, checkpoint))
     .finally(() => check.close())

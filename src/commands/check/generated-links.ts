@@ -5,20 +5,23 @@ import type { CheckPool, StretchTask } from '../../lower-bound/chain/parallel/ta
 import type { Similar } from '../../lower-bound/chain/shard/shard.js';
 import { StretchCheck } from '../../lower-bound/chain/shard/stretch-check.js';
 
-/** What to check between two looks at the clock and at signals: links, times processes squared. */
+/** The amount of work between checks of the clock and signals, measured as links × n². */
 const BATCH = 1 << 18;
 
-/** Milliseconds on one thread before others start. The links checked in that time make one task. */
+/**
+ * Milliseconds to run on one thread before starting more. The number of links checked in that time
+ * becomes the task size.
+ */
 const TRIAL = 150;
 
-/** Threads pay for their start-up only if this many tasks remain. */
+/** Threads are worth their start-up cost only if this many tasks remain. */
 const MIN_TASKS = 4n;
 
-/** Checks a stretch of a generated chain. It starts on this thread and moves to a pool if long. */
+/** Checks a range of a generated chain, starting on this thread and moving to a pool if long. */
 export class GeneratedLinks {
   #check: StretchCheck | SplitStretchCheck;
   #pool: CheckPool | undefined;
-  /** When the trial ends, or infinity once it has. */
+  /** The time at which the single-threaded trial ends, or infinity once it has ended. */
   #deadline: number;
 
   constructor(
@@ -30,7 +33,7 @@ export class GeneratedLinks {
     const start = performance.now();
     this.#check = new StretchCheck(chain, task, known);
     const now = performance.now();
-    // Each task has to find its first execution, too, which is slow for hundreds of processes.
+    // Each task must also find its first execution, which is slow for hundreds of processes.
     this.#deadline = now + Math.max(TRIAL, 2 * (now - start));
   }
 
@@ -42,7 +45,7 @@ export class GeneratedLinks {
     return this.#check.left;
   }
 
-  /** Checks some more links. */
+  /** Checks the next batch of links. */
   async advance(): Promise<Rejected | undefined> {
     const check = this.#check;
     if (check instanceof SplitStretchCheck) return check.advance();

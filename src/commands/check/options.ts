@@ -14,10 +14,10 @@ export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
   readonly claim?: Claim | undefined;
   readonly strategy?: Strategy | undefined;
   readonly shard?: Shard | undefined;
-  /** The file that keeps the result for `merge`. */
+  /** The file in which to save the result for `merge`. */
   readonly result?: string | undefined;
   readonly resume?: true | undefined;
-  /** Seconds after which the result is saved. */
+  /** Seconds between saves of the result. */
   readonly checkpoint: number;
   /** With `few`, the reader is left to work out why a link is invalid. */
   readonly hints: Hints;
@@ -44,7 +44,7 @@ export async function poolFor(
   return context.checkPool?.(jobs ?? (shard === undefined ? undefined : 1));
 }
 
-/** @throws CommandError for options about shards and results that do not go together */
+/** @throws CommandError for conflicting shard and result options */
 export function assertShardOptions(options: OrLying<CheckOptions>): void {
   const { claim, shard, result, resume } = options;
   if (result === '-')
@@ -71,7 +71,7 @@ export function refuseDemands(options: CheckOptions): void {
     throw usageError('--failures and --values apply only to chains');
 }
 
-/** The first of the options that are for a whole chain in a file. */
+/** The first given option that applies only to a whole chain in a file. */
 export function demandedOf(options: OrLying<CheckOptions>): string | undefined {
   const { from, to, requireWitnesses, minLinks, all } = options;
   const given = Object.entries({

@@ -4,7 +4,7 @@ import { checkProof, proofModel } from '../proof/check-proof.js';
 import { type CheckFile, refuseDemands } from './options.js';
 import { keepResult } from './result-file.js';
 
-/** Reads a proof and checks it in the model of the options, else in its own. */
+/** Reads a proof and checks it in the model given by the options, or else in its own model. */
 export const check: CheckFile = async ({ name: file, input }, options, context) => {
   refuseDemands(options);
   const read = await readProof(input);

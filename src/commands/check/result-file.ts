@@ -8,7 +8,7 @@ import { type InputFile, otherCommand } from '../framework/input.js';
 import { version } from '../framework/version.js';
 import type { CheckOptions } from './options.js';
 
-/** Writes what a file proves, or why it was rejected, for `merge`, if the options ask for that. */
+/** With `--result`, saves what a file proves, or why it was rejected, for `merge`. */
 export async function keepResult(
   context: Context,
   { result, shard = WHOLE }: CheckOptions,
@@ -25,7 +25,7 @@ export async function keepResult(
   await context.files.resultFile(result).write(text);
 }
 
-/** Reads the result of a shard. The schema validator is slow to load, so that waits until now. */
+/** Reads a shard's result. The schema validator is imported lazily because it loads slowly. */
 export async function readResultFile(file: InputFile): Promise<ReadShardResult> {
   const { readShardResult } = await import('../../lower-bound/chain/shard/read.js');
   const other = otherCommand(file, 'merge');

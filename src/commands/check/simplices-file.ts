@@ -10,10 +10,10 @@ import { grouped } from '../../text/count.js';
 import { usageError } from '../framework/command-error.js';
 import { type CheckFile, type CheckOptions, refuseDemands } from './options.js';
 
-/** This many views and faces take some gigabytes. */
+/** This many views and faces take a few gigabytes. */
 const MOST_KEPT = 10_000_000;
 
-/** Checks simplices for k-set agreement while they are read. */
+/** Checks simplices for k-set agreement while reading them. */
 export const check: CheckFile = async ({ name: file, input }, options) => {
   refuseDemands(options);
   refuseProofOptions(options);
@@ -32,7 +32,7 @@ export const check: CheckFile = async ({ name: file, input }, options) => {
   if (verdict.kind === 'accepted') return simplicesAnswer(file, verdict);
   const { fault, index } = verdict;
   const { message, hint } = explainSimplicesFault(fault, index, checker.model);
-  // An open face is found at the end, and belongs to a simplex before.
+  // An open face is only detected at the end, but belongs to an earlier simplex.
   const at = fault.code === 'simplices.open-face' ? { line: lines[index]!, column: 1 } : read.at;
   return reject(diagnosticOf(fault.code, at, message, options.hints === 'all' ? hint : undefined));
 };
@@ -45,7 +45,7 @@ function refuseProofOptions(options: CheckOptions): void {
     throw usageError('--claim, --shard and --result do not apply to simplices');
 }
 
-/** Checks each simplex as it comes, and remembers its line. */
+/** Checks each simplex as it arrives, and records its line number. */
 class CheckingSink implements SimplexSink {
   checker: SimplicesChecker | undefined;
   readonly lines: number[] = [];

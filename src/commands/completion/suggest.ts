@@ -10,13 +10,13 @@ export interface Suggestion {
 /** The parser's state after the words before the cursor. */
 interface Place {
   readonly command: CommandUnknownOpts;
-  /** How many arguments the command has already. */
+  /** The number of arguments that the command has received so far. */
   readonly given: number;
   /** The option whose value comes next. */
   readonly option?: Option | undefined;
 }
 
-/** The completions of the last word, in the order of the help. */
+/** The completions for the last word, in the order in which the help lists them. */
 export function suggestions(
   program: CommandUnknownOpts,
   words: readonly string[],

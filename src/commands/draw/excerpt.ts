@@ -20,7 +20,7 @@ import type { DrawOptions } from './options.js';
 
 /**
  * The executions `from` to `to` of a generated chain.
- * @throws CommandError if one picture cannot show them
+ * @throws CommandError if they do not fit in one diagram
  */
 export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerpt {
   const last = length(chain.derivation);
@@ -30,8 +30,8 @@ export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerp
 }
 
 /**
- * The executions `from` to `to` of a chain in a file, to its end where `to` is left out.
- * @throws CommandError if the file does not have them, or if one picture cannot show them
+ * The executions `from` to `to` of a chain file. `to` defaults to the end of the chain.
+ * @throws CommandError if they are out of range or do not fit in one diagram
  */
 export async function fileExcerpt(
   { name, input }: InputFile,
@@ -68,8 +68,8 @@ function beyondEnd(asked: bigint, last: bigint): CommandError {
 }
 
 /**
- * One or two executions that are written on the command line, in the smallest model that has them
- * unless the options say more. A comment is the name.
+ * One or two executions from the command line, in the smallest model that contains them unless the
+ * options specify another. An execution's comment is used as its name.
  */
 export function givenExecutions(lines: readonly string[], options: DrawOptions): Excerpt {
   const parsed = lines.map((line) => textLine(line, 1));
@@ -105,7 +105,7 @@ export function givenExecutions(lines: readonly string[], options: DrawOptions):
 
 const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
 
-/** Where f counts messages, all of them may be lost: a picture does not show f. */
+/** If f counts messages, it is set to allow losing all of them, since diagrams do not show f. */
 function smallestModel(
   texts: readonly string[],
   { faulty, rounds, failures = mildestFailures(texts) }: DrawOptions,
@@ -123,7 +123,7 @@ function smallestModel(
   };
 }
 
-/** The mildest kind of failures with which messages are lost as in all of these executions. */
+/** The weakest failure type that allows the message losses in all of these executions. */
 function mildestFailures(texts: readonly string[]): Failures {
   const omitted = OMISSION_KINDS.filter((kind) =>
     texts.some((text) => text.includes(OMISSION_SIGNS[kind])),

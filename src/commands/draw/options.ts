@@ -31,8 +31,8 @@ export interface SelectionOptions {
 }
 
 /**
- * The part that the options select; undefined: the whole chain.
- * @throws CommandError if no chain has such a part
+ * The part that the options select, or undefined for the whole chain.
+ * @throws CommandError if the selection is invalid for any chain
  */
 export function selectionOf({ at, link, strip }: SelectionOptions): Selection | undefined {
   if (at !== undefined) return { arrangement: 'single', from: at, to: at };

@@ -30,7 +30,10 @@ type Options = SubjectOptions & ModelOptions;
 /** The number of executions along the chain in which the algorithm runs. */
 const SAMPLES = 160;
 
-/** The page that runs an algorithm; with the chain, if that refutes it. @throws CommandError */
+/**
+ * The page that runs an algorithm. It includes the chain if the chain refutes the algorithm.
+ * @throws CommandError
+ */
 export async function algorithmPage(
   context: Context,
   reference: string,
@@ -71,7 +74,7 @@ export async function algorithmPage(
   return explorerPage(chain, assets, { script: assets.algorithm, data });
 }
 
-/** The model, and an execution to begin with. Any longer search is left to the reader. */
+/** Finds the model and an initial execution. Any longer search is left to the reader. */
 async function firstLook(
   context: Context,
   reference: string,
@@ -136,7 +139,7 @@ function codeOf(reference: string, directory: string) {
       path,
     );
   };
-  // Packages often ask for modules that they can do without.
+  // Packages often import optional modules, so their missing imports are ignored.
   const needed = missing.find(
     ({ name, from }) => !assertModule(name) && !from.includes('node_modules'),
   );
@@ -146,7 +149,7 @@ function codeOf(reference: string, directory: string) {
   return { modules: modules.map((it) => ({ ...it, file: basename(it.file) })), exported: name };
 }
 
-/** Compiles the code, and does not run it. */
+/** Compiles the code without running it. */
 function isFunctionBody(code: string): boolean {
   try {
     return Boolean(new Function(code));

@@ -23,7 +23,7 @@ import { playStoryFile } from '../replicate/story.js';
 import type { SubjectOptions } from './options.js';
 
 /**
- * What a file describes, as the subject of a page.
+ * Reads a file as the subject of a page.
  * @throws CommandError if the page cannot show it
  */
 export async function fileSubject(

@@ -117,7 +117,7 @@ const NAMES = COMMANDS.map(({ name }) => name);
 
 const FIRST_STEPS = `${GET_STARTED}\nRun "sameview --help" for a list of commands.\n`;
 
-/** The commands to load: the one that is called, or those that help or completion is about. */
+/** The commands to load: the one being run, or those needed for help or completion. */
 function loadedFor(argv: readonly string[]): readonly string[] {
   const [first = ''] = argv;
   return ['help', 'completion'].includes(first) ? argv : [first];

@@ -13,8 +13,8 @@ export interface Files {
   status(path: string): Promise<{ readonly kind: FolderEntry['kind']; readonly size: number }>;
   list(folder: string): Promise<readonly FolderEntry[]>;
   /**
-   * Reads an input piece by piece. The command may not overwrite it afterwards. With `isLent`,
-   * which is for plain files, a piece is valid only until the next one is asked for.
+   * Reads an input in chunks. The command may not overwrite the file afterwards. With `isLent`,
+   * which is for regular files, a chunk is valid only until the next one is requested.
    */
   read(path: string, isLent?: boolean): Chunks;
   readWhole(path: string): Promise<Uint8Array>;
@@ -33,7 +33,7 @@ export interface FolderEntry {
   readonly kind: 'file' | 'folder' | 'link' | 'other';
 }
 
-/** Takes text, as a string or in UTF-8. After `write` the caller may reuse the bytes. */
+/** Accepts text as a string or as UTF-8 bytes. After `write`, the caller may reuse the bytes. */
 export interface Sink {
   write(text: string | Uint8Array): Promise<void>;
 }

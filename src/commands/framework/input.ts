@@ -19,7 +19,7 @@ export function sourceName(path: string): string {
 /** A file that a command reads. */
 export interface InputFile {
   readonly path: string;
-  /** What messages call it. */
+  /** The file's name in messages. */
   readonly name: string;
   /** Its path, quoted for the user's shell. */
   readonly quoted: string;

@@ -33,7 +33,7 @@ const GROUPS: Readonly<Record<string, string>> = {
     --steps --outcomes`,
 };
 
-/** A help with fewer options than this is easier to read as one list. */
+/** A help page with fewer options than this is easier to read as one list. */
 const MIN_GROUPED = 7;
 
 /** Assigns each option to its heading. Unlisted options stay in commander's default group. */

@@ -78,7 +78,7 @@ export async function* performOn(
 /** Supervises one task: shows its progress and lets signal handlers run. */
 export class Supervisor {
   readonly #progress: Progress;
-  /** From `Date`, because loading `performance` would slow down every start. */
+  /** Uses `Date`, because loading `performance` would slow down every start. */
   #last = Date.now();
 
   constructor(

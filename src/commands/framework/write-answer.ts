@@ -83,7 +83,7 @@ async function contentOf(
   return page ?? drawn;
 }
 
-/** An output without colours, in which lines can have any length. */
+/** An output without colours or a line length limit. */
 export const FILE: Omit<Stream, 'write'> = { isTerminal: false, screen: { style: PLAIN } };
 
 function wordsOf(answer: Answer, format: string, screen: Screen): Content | undefined {

@@ -57,7 +57,7 @@ async function ofWorksheet(
   const { sheets } = await sheetsFor(context, seed, options, roster);
   const assignment = sheetAssignment(...sheets);
   if (edition === 1) return onlyChains(assignment);
-  // A sheet that was made with one of these options has forms.
+  // A worksheet generated with any of these options has answer forms.
   const hasForms = edition ?? options.points ?? options.partial ?? sheets[1];
   return hasForms === undefined ? ofUnknownEdition(assignment) : assignment;
 }

@@ -1,7 +1,7 @@
 import { relative, resolve, sep } from 'node:path';
 import type { SubmittedFile } from '../../exercises/handed-in/submission.js';
 
-/** What a repository has at its top level, next to the folder with the answers. */
+/** Files typically found at the top level of a repository, next to the answers folder. */
 const REPOSITORY_FILE =
   /^(?:(?:readme|licen[cs]e)(?:\.\w+)?|makefile|[^/]*\.(?:toml|lock)|package(?:-lock)?\.json)$/i;
 

@@ -45,7 +45,7 @@ export async function backUp(
   return copy;
 }
 
-/** A line break between quotes does not end a row. */
+/** Splits a table into rows. A line break inside quotes does not end a row. */
 function rowsIn(table: string): readonly string[] {
   return table.replace(/^\ufeff/, '').match(/(?:"[^"]*"?|[^"\r\n]+)+/g) ?? [];
 }

@@ -74,7 +74,7 @@ const LARGEST_ARCHIVE = 1 << 30;
  */
 async function filesInArchive(files: Files, path: string): Promise<readonly SubmittedFile[]> {
   assertFits(path, (await files.status(path)).size);
-  // Reading it as an input keeps an archive of feedback from being written over it.
+  // Reading the archive as an input prevents a feedback archive from overwriting it.
   const archive = new GrowingBuffer();
   for await (const chunk of files.read(path)) {
     archive.add(chunk);

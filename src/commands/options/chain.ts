@@ -17,7 +17,7 @@ export function strategyOption() {
   );
 }
 
-/** Which executions of a chain to write, and whether with names. */
+/** Which executions of a chain to write, and whether to include their names. */
 export interface ExecutionOptions {
   readonly from?: bigint | undefined;
   readonly count?: bigint | undefined;
@@ -35,7 +35,7 @@ export function withExecutions<A extends unknown[], O extends OptionValues, G ex
     .option('--no-names', 'omit execution names');
 }
 
-/** The chain of a strategy. @throws CommandError if the strategy builds none in this model */
+/** Builds a strategy's chain. @throws CommandError if the strategy has no chain in this model */
 export function chainFor(strategy: Strategy, model: Model): Chain {
   assertBuilt(strategy, model);
   return STRATEGIES[strategy](model);

@@ -19,7 +19,7 @@ export function inferredModel(
   const failures = options.failures ?? mildestFailures(executions);
   const used = executions.flatMap(({ crashes, omissions = [] }) => [...crashes, ...omissions]);
   const lastRound = used.reduce((last, { round }) => Math.max(last, round), 1);
-  // The limits keep the model valid, so that an error is reported in the execution that has it.
+  // Clamping keeps the model valid, so that an error is reported against the offending execution.
   const n = Math.min(...executions.map((it) => it.inputs.length));
   const faulty = failuresOf({ failures }).blamesProcesses
     ? Math.min(n, Math.max(...executions.map((it) => faultyIn(it).size)))

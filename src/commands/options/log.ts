@@ -77,13 +77,13 @@ export function withLogOptions<A extends unknown[], O extends OptionValues, G ex
   return command as unknown as Command<A, O & LogFileOptions, G>;
 }
 
-/** The first of these options that is given, as in `--log`. */
+/** The flag of the first log option that is given, such as `--log`. */
 export function logOptionIn(options: LogFileOptions): string | undefined {
   const given: OptionValues = { ...options };
   return OPTIONS.find((option) => given[option.attributeName()] !== undefined)?.long;
 }
 
-/** How to read a log; undefined if no option says that the file is one. */
+/** How to read a log, or undefined if no option marks the file as a log. */
 export function logOptions(options: LogFileOptions): LogOptions | undefined {
   if (logOptionIn(options) === undefined) return undefined;
   return {

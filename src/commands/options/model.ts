@@ -13,7 +13,7 @@ import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { CommandError } from '../framework/command-error.js';
 import { processCount, wholeNumber } from './number.js';
 
-/** What the command line says about a model. */
+/** The model options from the command line. */
 export interface ModelOptions {
   readonly processes: number;
   readonly faulty: number;
@@ -22,7 +22,7 @@ export interface ModelOptions {
   readonly values?: number | undefined;
 }
 
-/** Adds the options of a model to a command; n and f are required. */
+/** Adds the model options to a command. Both n and f are required. */
 export function withModel<A extends unknown[], O extends OptionValues, G extends OptionValues>(
   command: Command<A, O, G>,
 ) {

@@ -9,7 +9,7 @@ export interface NamingOptions {
   readonly valueNames?: readonly string[] | undefined;
 }
 
-/** Undefined if nothing gets another name. */
+/** The custom names from the options, or undefined if nothing is renamed. */
 export function namingOf(options: NamingOptions): Naming | undefined {
   const { processNames: names, firstProcess: first, valueNames: values } = options;
   if (names === undefined) return (first ?? values) === undefined ? undefined : { first, values };

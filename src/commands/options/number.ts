@@ -13,7 +13,7 @@ function assertWhole(text: string, digits: number): void {
     throw new InvalidArgumentError(`It must have at most ${digits} digits.`);
 }
 
-/** The number of processes. Zero passes here, because the model reports it. */
+/** Parses the number of processes. Zero is allowed here, because model validation reports it. */
 export function processCount(text: string): number {
   if (/^-\d+$/.test(text)) throw new InvalidArgumentError('It must be at least 1.');
   return wholeNumber(text);
@@ -26,7 +26,7 @@ export function processNumber(text: string): number {
   return Number(number);
 }
 
-/** Whole numbers in a range, both ends included. */
+/** Returns a parser for whole numbers in an inclusive range. */
 export function numberBetween(least: number, most: number): (text: string) => number {
   return (text) => {
     const number = wholeNumber(text);

@@ -58,7 +58,7 @@ export function formatOf<const F extends string>(
   return format ?? formatByExtension(formats, output) ?? formats[0];
 }
 
-/** Like `formatOf`, with the formats that a command declares. Without any, it writes text. */
+/** Like `formatOf`, using the formats that a command declares, or text if it declares none. */
 export function formatIn(
   command: CommandUnknownOpts,
   {

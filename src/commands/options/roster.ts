@@ -10,7 +10,7 @@ import type { SheetChoice } from './sheet.js';
 /** Maximum table size in bytes. Moodle's grading worksheet includes online text submissions. */
 const LARGEST = 1 << 24;
 
-/** The class of `--roster`. @throws CommandError */
+/** The class listed in the `--roster` file. @throws CommandError */
 export async function rosterFor(
   files: Files,
   { roster, variants }: SheetChoice,
@@ -20,7 +20,7 @@ export async function rosterFor(
 }
 
 /**
- * Reads a CSV file. Only with `mayBeReplaced` can the command write over it.
+ * Reads a CSV file. The command may overwrite it only if `mayBeReplaced` is set.
  * @throws CommandError
  */
 export async function tableIn(
@@ -44,7 +44,7 @@ export async function tableIn(
   return unlessInvalid(await readTable(buffer.bytes), path);
 }
 
-/** @throws CommandError for what is wrong with the file `source` */
+/** @throws CommandError if the result is a diagnostic for the file `source` */
 export function unlessInvalid<T extends object>(result: T | Invalid, source: string): T {
   if ('diagnostic' in result) throw new CommandError(result.diagnostic, source);
   return result;

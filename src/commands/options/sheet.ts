@@ -85,7 +85,7 @@ export function sheetOptions(): readonly Option[] {
   ];
 }
 
-/** Names of exercises and of subjects, as in `witness,recovery`. */
+/** Parses a list of exercise and subject names, such as `witness,recovery`. */
 function exerciseNames(listed: string): readonly ExerciseName[] {
   return listed.split(',').flatMap((name) => {
     const found = Object.keys(EXERCISES).filter((it) => it === name) as ExerciseName[];

@@ -34,8 +34,8 @@ export interface ProofModelOptions {
 }
 
 /**
- * The model from the options, else the one that the proof names.
- * @throws CommandError without either
+ * The model given by the options, or else the one that the proof declares.
+ * @throws CommandError if there is neither
  */
 export function proofModel(
   written: Model | undefined,

@@ -60,7 +60,7 @@ function assertOnePerProcess(through: readonly Checkpoint[], words: readonly str
   }
 }
 
-/** All paths are kept until they are written. */
+/** Limits the number of paths, which are all kept in memory until they are written. */
 const MOST = 100_000;
 
 const ZIGZAG_HELP = `

@@ -74,7 +74,7 @@ function answerTo(findings: Findings, source: string, options: LineOptions): Ans
   return {
     outcome: isDomino && givesVerdict(options) ? 'fails' : 'holds',
     text: (screen) => textWithPicture(findings, options, screen),
-    // It is larger than the run.
+    // Computed lazily, because the data is larger than the run.
     get data() {
       return recoveryData(findings);
     },
@@ -88,8 +88,8 @@ function answerTo(findings: Findings, source: string, options: LineOptions): Ans
 }
 
 /**
- * Whether the exit code is the verdict. Pictures, graphs and runs are files that `make` builds: it
- * must go on once they are written.
+ * Whether the exit code is the verdict. Diagrams, graphs and runs are files that `make` builds, and
+ * the build must continue once they are written.
  */
 function givesVerdict(options: LineOptions): boolean {
   const format = formatOf(FORMATS, options);
@@ -99,7 +99,7 @@ function givesVerdict(options: LineOptions): boolean {
 function findingsOf(subject: NamedRun, listed: string | undefined): Findings {
   const logged = listed === undefined ? new Set<number>() : messagesNamed(subject, listed);
   const recovery = recover(subject.run, logged);
-  // Whether a checkpoint is useless depends on checkpoints alone, not on what is logged.
+  // Whether a checkpoint is useless depends only on the checkpoints, not on message logging.
   const useless = uselessCheckpoints(logged.size === 0 ? recovery.pattern : patternOf(subject.run));
   return { subject, recovery, useless, garbage: garbage(recovery.pattern, logged) };
 }

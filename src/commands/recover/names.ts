@@ -6,13 +6,13 @@ import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import { usageError } from '../framework/command-error.js';
 
-/** The run in which these processes, listed as in `p1,p2`, crash at the end, and no others. */
+/** The run in which exactly the listed processes (such as `p1,p2`) crash at the end. */
 export function crashedRun(named: NamedRun, listed: string): NamedRun {
   const processes = words(listed).map((name) => processNamed(named, name));
   return { ...named, run: withCrashes(named.run, processes) };
 }
 
-/** The messages with these names, listed as in `m3,m5`. Several messages can share a name. */
+/** The messages with the listed names, such as `m3,m5`. Several messages can share a name. */
 export function messagesNamed({ run }: NamedRun, listed: string): ReadonlySet<number> {
   const numbers = groupBy(run.messages.keys(), (m) => nameOf(run, m));
   const found = words(listed).flatMap((name) => {
@@ -23,7 +23,7 @@ export function messagesNamed({ run }: NamedRun, listed: string): ReadonlySet<nu
   return new Set(found);
 }
 
-/** A checkpoint as in `p0.2`; `p0.0` is the initial state. */
+/** Parses a checkpoint such as `p0.2`. `p0.0` is the initial state. */
 export function checkpointNamed(named: NamedRun, word: string): Checkpoint {
   const [, name, number] = /^(.+)\.(\d{1,9})$/.exec(word) ?? [];
   if (name === undefined)

@@ -28,7 +28,7 @@ export async function readRunFile(
   return readNamedRun(context, await openFor(context, path, command), source);
 }
 
-/** Reads a run, and writes on standard error how it was understood. Throws CommandError. */
+/** Reads a run, and notes on standard error how it was interpreted. Throws CommandError. */
 export async function readNamedRun(
   context: Context,
   { name, input }: InputFile,

@@ -24,7 +24,7 @@ const FORMATS = ['text', 'svg', 'json', 'run'] as const;
 
 const ALL = Object.keys(POLICIES) as PolicyName[];
 
-/** Larger simulations do not fit into memory: they keep a vector per message and process. */
+/** Larger simulations do not fit in memory, because they keep a vector per message and process. */
 const [MAX_PROCESSES, MAX_MESSAGES, MAX_CRASHES] = [1000, 1_000_000, 100_000];
 
 const HELP = `
@@ -82,7 +82,7 @@ function policyOption() {
   return offering(option.argParser(policies).default(ALL, 'all'), ALL);
 }
 
-/** Policies listed as in `coordinated,index-based`. */
+/** Parses a list of policies, such as `coordinated,index-based`. */
 function policies(listed: string): PolicyName[] {
   return listed.split(',').map((name) => {
     const policy = ALL.find((it) => it === name);

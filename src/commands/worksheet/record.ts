@@ -22,7 +22,10 @@ export interface RecordedRoster {
   readonly isContinued: boolean;
 }
 
-/** The class of `--roster`. Students keep the variants of an earlier run. @throws CommandError */
+/**
+ * The class listed in the `--roster` file. Students keep their variants from an earlier run.
+ * @throws CommandError
+ */
 export async function recordedRoster(
   files: Files,
   options: RecordOptions,
@@ -47,7 +50,10 @@ export async function recordedRoster(
   };
 }
 
-/** The record to write, if the roster does not name every variant. Backs up rows that it drops. */
+/**
+ * The record to write, unless the roster already names every student's variant. Backs up the old
+ * record if rows would be dropped.
+ */
 export async function recordOf(
   files: Files,
   { roster, path, isContinued }: RecordedRoster,

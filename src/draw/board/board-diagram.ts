@@ -8,7 +8,7 @@ import { comparedRows } from '../model/execution-diagram.js';
 import { type Board, boardMessages, handleName, lineEnd } from './board.js';
 import { type BoardLayout, spotsOf } from './board-layout.js';
 
-/** The execution on a board. A lost message reaches beyond its bead. */
+/** The diagram of a board's execution. A lost message extends past its bead. */
 export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
   const { comparison, viewer, handles = [], round: now } = board;
   const { second, witnesses } = comparison;
@@ -51,7 +51,7 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
   return { ...diagram, rows, arrows, marks, cut };
 }
 
-/** The legend of a board counts the crashes, and explains beads and decisions, too. */
+/** A board's legend also counts the crashes, and explains beads and decisions. */
 export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntry[] {
   const { comparison, handles, wrong, decisions } = board;
   const signs = legendOf([diagram], {

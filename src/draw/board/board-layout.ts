@@ -7,7 +7,7 @@ import { along, distance } from '../layout/plane.js';
 import type { Diagram } from '../model/diagram.js';
 import type { Handle, MessageHandle } from './board.js';
 
-/** A touch this far from a handle still means it. */
+/** A touch within this distance of a handle selects it. */
 const REACH = 24;
 
 const LARGE: Metrics = {
@@ -23,11 +23,11 @@ const LARGE: Metrics = {
   cross: 6,
 };
 
-/** Where the lines and the handles are on a board that has this much room, in pixels. */
+/** The positions of the lines and handles on a board of the given size, in pixels. */
 export class BoardLayout {
-  /** A narrow board has signs instead of words on the right. */
+  /** A narrow board shows symbols instead of words on the right. */
   readonly isWide: boolean;
-  /** Of the diagram in which nothing happens. */
+  /** The geometry of the empty diagram. */
   readonly geometry: Geometry;
 
   constructor(model: Model, width: number, height: number) {
@@ -37,7 +37,7 @@ export class BoardLayout {
     this.geometry = new Geometry(diagram, stretched(diagram, base, { width, height }, limits));
   }
 
-  /** So far right of the end of a process's line. */
+  /** The point `shift` pixels to the right of the end of a process's line. */
   after(process: number, shift: number): Point {
     return { x: this.geometry.end + shift, y: this.geometry.y(process) };
   }
@@ -47,7 +47,7 @@ export class BoardLayout {
     return [this.geometry.point(from), this.geometry.point(to)];
   }
 
-  /** How far along a message its bead is. A narrow board spreads them, to be a finger apart. */
+  /** How far along a message its bead is. A narrow board spaces beads a finger's width apart. */
   share({ process, to }: MessageHandle): number {
     const shares = this.isWide ? [0.2, 0.42] : [0.25, process === 0 ? 0.39 : 0.78];
     return shares[Math.abs(process - to) - 1] ?? 0.45;
@@ -59,7 +59,7 @@ export class BoardLayout {
     return kind === 'input' ? this.geometry.value(process) : this.after(process, 42);
   }
 
-  /** What a touch means: the nearest bead or value, else the nearest message. */
+  /** The handle that a touch selects: the nearest bead or value, or else the nearest message. */
   nearest(handles: readonly Handle[], touch: Point): Handle | undefined {
     const by = (spotOf: (handle: Handle) => Point): Handle | undefined => {
       const gap = (handle: Handle): number => distance(spotOf(handle), touch);
@@ -90,7 +90,7 @@ function emptyDiagram({ n, rounds }: Model): Diagram {
   };
 }
 
-/** The point of a line that is nearest to another point. */
+/** The point on a line that is nearest to the given point. */
 function foot(a: Point, b: Point, { x, y }: Point): Point {
   const share = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / distance(a, b) ** 2;
   return along(a, b, Math.max(0.1, Math.min(0.95, share)));

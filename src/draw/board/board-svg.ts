@@ -11,12 +11,12 @@ import { boardDiagram, boardLegend } from './board-diagram.js';
 import { BoardLayout } from './board-layout.js';
 import { tag } from './strip-svg.js';
 
-/** Lines are this many times as wide as in print. */
+/** The line width, relative to printed diagrams. */
 const STROKE = 1.4;
 
 /**
- * A board as an element of a page: its diagram, the decisions beside it, and its handles, which are
- * buttons with their name in `data-handle`.
+ * Renders a board as a page element: the diagram, the decisions next to it, and the handles. Each
+ * handle is a button with its name in `data-handle`.
  */
 export function boardSvg(board: Board, layout: BoardLayout): string {
   const { width, height, items } = lines(board, layout);

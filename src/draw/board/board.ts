@@ -1,24 +1,24 @@
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 
-/** One execution, with what differs from the one before, and what the reader can touch. */
+/** One execution, with its differences from the previous one and its interactive handles. */
 export interface Board {
   /** The second execution is drawn. */
   readonly comparison: Comparison;
-  /** What orange shows: nothing, who notices the step, or who hears of the only 0. */
+  /** What orange marks: nothing, who notices the last change, or who learns of the only 0. */
   readonly marks: 'none' | 'step' | 'zero';
   /** What each process decides; `?` if only the algorithm knows. */
   readonly decisions: readonly string[];
   readonly wrong?: WrongDecisions | undefined;
-  /** The process with the band; left out: every witness. */
+  /** The process highlighted by the band. Defaults to every witness. */
   readonly viewer?: number | undefined;
-  /** Which messages an algorithm sends; left out: all. */
+  /** Which messages an algorithm sends. Defaults to all of them. */
   readonly isSent?: (message: MessageHandle) => boolean;
   /** The reader is at the end of this round, and later messages are faint. 0 is the start. */
   readonly round?: number;
   readonly handles?: readonly Handle[];
 }
 
-/** The processes whose decision breaks a rule, and the value that the rule demands. */
+/** The processes whose decision violates a rule, and the value that the rule requires. */
 export interface WrongDecisions {
   readonly processes: readonly number[];
   readonly demanded: string;
@@ -44,13 +44,16 @@ export function handleName(handle: Handle): string {
     : `${handle.kind[0]}${handle.process}`;
 }
 
-/** A message on the board. `isNews`: it differs from the one in the execution before. */
+/** A message on the board. `isNews` is set if it differs from the previous execution's. */
 export interface BoardMessage extends MessageHandle {
   readonly arrives: boolean;
   readonly isNews: boolean;
 }
 
-/** The messages to processes that still listen. Of a crash, only its own round shows losses. */
+/**
+ * The messages to processes that are still running. A crash shows lost messages only in the round
+ * in which it happens.
+ */
 export function boardMessages({
   comparison,
   marks,
@@ -94,7 +97,7 @@ export function lineEnd({ comparison, marks, wrong }: Board, p: number): LineEnd
   return witness ? { sign: '=', words: 'same view' } : { sign: '≠', words: 'notices' };
 }
 
-/** The board for a screen reader. */
+/** Describes the board for a screen reader. */
 export function boardWords(board: Board): string {
   const { processes, second } = board.comparison;
   const lines = processes.map((p) => {

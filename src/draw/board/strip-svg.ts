@@ -6,17 +6,18 @@ import { elements } from '../render/svg.js';
 import { properties } from '../render/svg-style.js';
 
 /**
- * A whole chain at a glance: a row for each process, a column for each execution. A row is as thick
- * as the share of its messages that are not lost; it is hollow for 0, and solid for 1.
+ * An overview of a whole chain, with a row per process and a column per execution. A row's
+ * thickness shows the fraction of the process's messages that are not lost. The row is hollow for
+ * input 0 and solid for input 1.
  */
 export interface ChainStrip {
   readonly model: Model;
   readonly executions: readonly Execution[];
   /** There is room for at least this many executions. */
   readonly columns?: number;
-  /** Where the reader is, from 0 to 1. */
+  /** The reader's position, from 0 to 1. */
   readonly place?: number;
-  /** True if all processes notice the step after the last execution. */
+  /** True if every process notices the change that follows the last execution. */
   readonly isTorn?: boolean;
   readonly words: string;
 }
@@ -36,14 +37,14 @@ const [LEFT, RIGHT] = [48, 28];
 /** Narrower columns have no gap between them. */
 const LEAST_COLUMN = 12;
 
-/** The strip as an element of a page; `row` is the height of a row. */
+/** Renders the strip as a page element. `row` is the row height. */
 export function stripSvg(strip: ChainStrip, width: number, row: number): string {
   const viewBox = `0 0 ${width} ${strip.model.n * row + 30}`;
   const frame = { class: 'signs', role: 'img', 'aria-label': strip.words, viewBox };
   return tag('svg', frame, ...shapes(strip, width, row));
 }
 
-/** The strip as a file, below a title. */
+/** Renders the strip as a standalone SVG file with a title. */
 export function stripPoster(strip: ChainStrip, title: string): string {
   const size = { width: 1000, height: strip.model.n * 40 + 145 };
   const style =
@@ -97,7 +98,7 @@ function shapes(strip: ChainStrip, width: number, row: number): readonly string[
   ];
 }
 
-/** The numbers of the executions, divided wherever p changes its input. */
+/** The indexes of the executions, split into groups wherever p's input changes. */
 function stretches(executions: readonly Execution[], p: number): readonly (readonly number[])[] {
   const found: number[][] = [];
   for (const [i, { inputs }] of executions.entries()) {
@@ -114,7 +115,7 @@ function voice({ n, rounds }: Model, { crashes, omissions = [] }: Execution, p: 
   return (sent - omissions.flatMap((it) => (it.process === p ? it.peers : [])).length) / all;
 }
 
-/* SVG for what only the page shows: the strip, and handles. A style sheet knows their classes. */
+/* SVG helpers for the page-only elements (the strip and handles), which are styled by CSS class. */
 
 type BoardSpot = readonly [x: number, y: number];
 
@@ -132,7 +133,7 @@ function stroke(kind: string, ...spots: readonly BoardSpot[]): string {
   return tag('path', { class: kind, d: `M${d}` });
 }
 
-/** A text whose middle is at the height of the spot. */
+/** Text centred vertically on the given point. */
 function caption(kind: string, [x, y]: BoardSpot, words: string): string {
   return tag('text', { class: kind, x, y, dy: '.35em' }, escapeXml(words));
 }

@@ -2,7 +2,7 @@ import { lines, measure } from '../model/label.js';
 import type { Block, Item, TextRole } from './figure.js';
 import { group, text } from './items.js';
 
-/** Blocks below each other. */
+/** Stacks blocks vertically. */
 export function stack(blocks: readonly Block[], gap: number, align: 'left' | 'centre'): Block {
   const width = Math.max(0, ...blocks.map((block) => block.width));
   let y = 0;
@@ -14,7 +14,7 @@ export function stack(blocks: readonly Block[], gap: number, align: 'left' | 'ce
   return { width, height: Math.max(0, y - gap), items };
 }
 
-/** Blocks in a row, with their lower edges on one line. */
+/** Arranges blocks in a row, aligned at the bottom. */
 export function row(blocks: readonly Block[], gap: number): Block {
   const height = Math.max(0, ...blocks.map((block) => block.height));
   let x = 0;
@@ -37,7 +37,7 @@ export function flowedRows(blocks: readonly Block[], width: number, gap: number)
   return flow(blocks, width, gap).map((it) => row(it, gap));
 }
 
-/** Blocks in rows of at most `width`; a block that is wider has a row for itself. */
+/** Wraps blocks into rows of at most `width`. A wider block gets a row of its own. */
 export function flow<B extends { readonly width: number }>(
   blocks: readonly B[],
   width: number,
@@ -56,7 +56,7 @@ export function flow<B extends { readonly width: number }>(
   return rows;
 }
 
-/** Centred text in as many lines as it takes. */
+/** Centred text, wrapped to `width`. */
 export function textBlock(content: string, width: number, size: number, role: TextRole): Block {
   const broken = lines(content, width, size);
   const widest = Math.max(...broken.map((it) => measure(it, size)));

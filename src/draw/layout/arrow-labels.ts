@@ -3,15 +3,15 @@ import type { CentredBox, Item, Point } from './figure.js';
 import type { Geometry } from './geometry.js';
 import { box, text } from './items.js';
 
-/** What is written at an arrow: its name, or its letter at an end that is in another panel. */
+/** An arrow's label: its name, or its letter at an end that continues in another panel. */
 interface Writing extends Label {
   readonly content: string;
   readonly hidden: boolean | undefined;
 }
 
 /**
- * The names of the messages that are sent in a panel, and letters by which those that are cut can
- * be found in another panel.
+ * The names of the messages sent in a panel, and the letters that identify clipped messages across
+ * panels.
  */
 export function arrowLabels(geometry: Geometry): readonly Item[] {
   const { rows, arrows, marks } = geometry.diagram;
@@ -69,30 +69,33 @@ export interface Label {
   readonly arrow: Stretch;
   readonly width: number;
   readonly height: number;
-  /** The end near which it should stand; undefined: the middle. */
+  /** The end to place the label near, or undefined for the middle. */
   readonly near?: 'from' | 'to' | undefined;
 }
 
 /** What labels should not cover. */
 export interface Obstacles {
   readonly boxes: readonly CentredBox[];
-  /** The heights of horizontal lines. */
+  /** The y coordinates of horizontal lines. */
   readonly lines: readonly number[];
   readonly arrows: readonly Stretch[];
 }
 
-/** Where along its arrow a label can stand, as a part of the arrow's length. */
+/** Candidate label positions, as fractions of the arrow's length. */
 const ALONG = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18];
 
-/** How much of an arrow its label may hide, and how high it may be as a part of its length. */
+/**
+ * The maximum fraction of an arrow that its label may hide. Also the maximum label height, relative
+ * to the arrow's length.
+ */
 const MOST_HIDDEN = 0.25;
 
-/** How bad it is to cover a box or another label, the line of a process, and another arrow. */
+/** The penalties for covering a box or another label, a process line, and another arrow. */
 const [BOX, LINE, ARROW] = [100, 10, 1];
 
 /**
- * Puts every label on its arrow, or beside it, where it covers least: best nothing at all. Of equal
- * places it takes the one closest to where the label should stand.
+ * Places each label on or next to its arrow, where it covers as little as possible. Ties go to the
+ * position closest to the preferred one.
  */
 export function placeLabels(
   labels: readonly Label[],
@@ -142,13 +145,16 @@ function* placesFor({ arrow, width, height, near }: Label): Generator<CentredBox
   yield { at: { x: from.x, y: from.y - behind }, width, height };
 }
 
-/** From one end of an arrow to the other, in steps of half a label. */
+/** Positions from one end of an arrow to the other, in steps of half a label. */
 function partsFrom(end: 'from' | 'to', width: number): readonly number[] {
   const parts = Array.from({ length: Math.ceil(2 / width) }, (_, i) => (i * width) / 2);
   return end === 'from' ? parts : parts.map((part) => 1 - part);
 }
 
-/** A line misses a box if all of the box is above, below, left or right of it, or on one side. */
+/**
+ * A segment misses a box if the box is entirely above, below, left or right of it, or entirely on
+ * one side of the line through it.
+ */
 function isCrossed({ at, width, height }: CentredBox, { from, to }: Stretch): boolean {
   const [left, right] = [at.x - width / 2, at.x + width / 2];
   const [top, bottom] = [at.y - height / 2, at.y + height / 2];

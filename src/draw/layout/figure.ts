@@ -72,7 +72,7 @@ interface RoundItem {
   readonly emphasis: Emphasis;
 }
 
-/** A rectangle, by its centre. */
+/** A rectangle given by its centre and size. */
 export type CentredBox = Pick<BoxItem, 'at' | 'width' | 'height'>;
 
 /** A rounded rectangle centred on `at`. */

@@ -7,20 +7,20 @@ import type { Metrics } from './metrics.js';
 import { type ColumnRange, panels } from './panels.js';
 import { along, distance, moved } from './plane.js';
 
-/** Up to this many rows are as high as there is room for. */
+/** Diagrams with up to this many rows use the full row height. */
 const ROOMY = 7;
 
-/** Where the rows, columns and spots of a diagram are in the plane. */
+/** The coordinates of a diagram's rows, columns and spots. */
 export class Geometry {
   readonly rowHeight: number;
-  /** The width of the initial values; 0 if there are none. */
+  /** The width of the inputs, or 0 if there are none. */
   readonly valueWidth: number;
-  /** Where the lines of the processes begin and end. */
+  /** Where the process lines begin and end. */
   readonly start: number;
   readonly end: number;
   /** Where each column begins, and where the last one ends. */
   readonly edges: readonly number[];
-  /** Whether the rounds have their numbers above them. */
+  /** Whether round numbers are shown above the columns. */
   readonly isHeaded: boolean;
   readonly width: number;
   readonly height: number;
@@ -50,14 +50,14 @@ export class Geometry {
     return this.width - this.edges.at(-1)! + this.edges[0]!;
   }
 
-  /** Equal for two diagrams in which equal spots are equal points. */
+  /** A key that is equal for two diagrams that map the same spots to the same points. */
   get key(): string {
     const { font } = this.metrics;
     const rows = this.diagram.rows.length;
     return [font, rows, this.rowHeight, this.#top, this.start, this.end, ...this.edges].join(' ');
   }
 
-  /** The panels that it takes to keep each within `width`. */
+  /** Splits the columns into panels that each fit within `width`. */
   panels(width: number): readonly ColumnRange[] {
     const { event } = this.metrics;
     const underway = this.#underway();
@@ -67,13 +67,13 @@ export class Geometry {
     return panels(this.edges, underway, isCut ? free - event : free);
   }
 
-  /** Room at an edge of the panel for the letters of the messages that are cut there. */
+  /** Space at a panel edge for the letters of the messages that are clipped there. */
   #roomAt(end: 'from' | 'to'): number {
     const isCut = this.diagram.arrows.some(({ cut }) => cut === end);
     return isCut ? this.metrics.event / 2 : 0;
   }
 
-  /** How many messages are under way where each column begins. */
+  /** The number of messages in transit at the start of each column. */
   #underway(): readonly number[] {
     const { columns, arrows } = this.diagram;
     const changes = columns.map(() => 0);
@@ -103,7 +103,7 @@ export class Geometry {
     return places[side];
   }
 
-  /** Where a column ends. On its way the recovery line is between two columns. */
+  /** Where a column ends. `column` is fractional while the recovery line moves between columns. */
   endOf(column: number): number {
     const before = Math.floor(column);
     const [left, right] = [before, before + 1].map(
@@ -124,7 +124,7 @@ export class Geometry {
     const { dot, cross } = this.metrics;
     const before = (way: number): Point => along(to, from, way / distance(from, to));
     if (fate === 'received') return before(dot / 2);
-    // A message that its receiver omits has come all the way.
+    // A message that its receiver omits is drawn almost all the way to the receiver.
     if (arrow.omitted === 'receive') return before(3 * cross);
     if (arrow.omitted === 'send') return along(from, to, 0.3);
     return along(from, to, arrow.reach ?? (arrow.to.side === 'end' ? 0.64 : 0.8));
@@ -136,12 +136,12 @@ export class Geometry {
     return moved(this.point(at), this.metrics.pad + (at.side === 'start' ? width / 10 : 0));
   }
 
-  /** The middle of the initial value of a row. */
+  /** The centre of a row's input. */
   value(row: number): Point {
     return { x: this.start - this.valueWidth / 2, y: this.y(row) };
   }
 
-  /** Left and right of the lines of the processes. */
+  /** The areas to the left and right of the process lines. */
   margins(): readonly CentredBox[] {
     const [width, height] = [this.start, 2 * this.height];
     return [this.start - width / 2, this.end + this.metrics.edge + width / 2].map((x) => {
@@ -149,7 +149,7 @@ export class Geometry {
     });
   }
 
-  /** The frame of a decision begins where the process makes it. */
+  /** A decision's box starts at the point where the process decides. */
   decision(mark: Mark): CentredBox {
     const { dot, pill } = this.metrics;
     const { x, y } = this.point(mark.at);
@@ -190,7 +190,7 @@ export class Geometry {
     return Math.min(roundMax, Math.max(roundMin, slope));
   }
 
-  /** Room for decisions and the names of checkpoints at the very end of the lines. */
+  /** Space for decisions and checkpoint names at the very end of the lines. */
   #lastTextWidth(): number {
     const last = this.diagram.columns.length - 1;
     const texts = this.diagram.marks.filter((mark) => mark.at.column === last);
@@ -198,7 +198,7 @@ export class Geometry {
   }
 }
 
-/** The only round of a small diagram needs no number. */
+/** A small diagram with a single round needs no round number. */
 function hasHeader({ columns, labels }: Diagram, { isRoomy }: Metrics): boolean {
   const isInRounds = columns.some((column) => column.kind !== 'event');
   return labels && isInRounds && (columns.length > 1 || isRoomy);
@@ -220,10 +220,10 @@ export interface Room {
   readonly height: number;
 }
 
-/** The least and the greatest height of a row, and width of a round or an event. */
+/** The minimum and maximum row height, and width of a round or an event. */
 export type StretchLimits = Readonly<Record<'row' | 'column', readonly [number, number]>>;
 
-/** The metrics with which a diagram fills a room, as far as the limits allow. */
+/** The metrics that make a diagram fill the available space, as far as the limits allow. */
 export function stretched(
   diagram: Diagram,
   base: Metrics,
@@ -235,7 +235,7 @@ export function stretched(
   const gaps = columns.filter(({ kind }) => kind === 'gap').length;
   const width = (room.width - margin - gaps * base.gap) / Math.max(1, columns.length - gaps);
   const height = room.height - (isHeaded ? base.header : base.edge) - base.edge;
-  // Above the first line and below the last one, high rows need less than half their height.
+  // Tall rows need less than half their height above the first line and below the last.
   const high = (height - 4 * base.small) / Math.max(1, rows.length - 1);
   const row = within(Math.max(height / rows.length, high), limits.row);
   const column = within(width, limits.column);

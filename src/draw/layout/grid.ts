@@ -2,8 +2,8 @@ import { columns as causalColumns } from '../../events/causal.js';
 import type { Event, Run } from '../../events/run.js';
 
 /**
- * A stretch of time: a round, a single step of a run without rounds, or the rounds `from` to `to`,
- * which are left out.
+ * A time interval: a round, a single step of a run without rounds, or the omitted rounds `from` to
+ * `to`.
  */
 export type Column =
   | { readonly kind: 'round'; readonly round: number }
@@ -11,9 +11,9 @@ export type Column =
   | { readonly kind: 'gap'; readonly from: number; readonly to: number };
 
 /**
- * A place in the diagram. Rows are processes; columns count from 0. The messages of a round leave
- * at its start and arrive at its end, where the computation stands, too. A message that is cut at
- * the edge of a panel ends at the left or the right of a column, between two rows.
+ * A position in the diagram. Rows are processes, and columns count from 0. A round's messages leave
+ * at its start and arrive at its end, where the computation is also drawn. A message that is
+ * clipped at a panel edge ends at the left or right of a column, between two rows.
  */
 export interface Spot {
   readonly row: number;
@@ -21,7 +21,7 @@ export interface Spot {
   readonly side: 'left' | 'start' | 'middle' | 'end' | 'right';
 }
 
-/** Where the events of a run stand. */
+/** The positions of a run's events. */
 export interface Grid {
   readonly columns: readonly Column[];
   /** Undefined for initial states, and for events that are left out. */
@@ -94,7 +94,7 @@ function roundGrid(run: Run): Grid {
   };
 }
 
-/** The round of each event of a process; an event without one happens in the round before it. */
+/** The round of each of a process's events. An event without one inherits the previous round. */
 function roundsOf(run: Run, log: readonly Event[], first: number): readonly number[] {
   let round = first;
   return log.map((event) => {
@@ -108,7 +108,9 @@ function roundOf(run: Run, event: Event): number | undefined {
   return event.kind === 'compute' || event.kind === 'crash' ? event.round : undefined;
 }
 
-/** One column for each round. In a long run, three or more uneventful rounds in a row are a gap. */
+/**
+ * One column per round. In a long run, three or more consecutive uneventful rounds become a gap.
+ */
 function roundColumns(run: Run): readonly Column[] {
   const { last, eventful } = eventfulRounds(run);
   const columns: Column[] = [];
@@ -123,7 +125,10 @@ function roundColumns(run: Run): readonly Column[] {
   return columns;
 }
 
-/** The end of the uneventful stretch that begins with `round`, without the first and last round. */
+/**
+ * The last of the consecutive uneventful rounds from `round` on. The run's first and last rounds
+ * are never omitted.
+ */
 function lastQuietRound(eventful: ReadonlySet<number>, round: number, last: number): number {
   if (round === 1) return round;
   let to = round - 1;

@@ -61,7 +61,7 @@ function linesOf({ cells }: Picture, size: Size, limit: number): readonly Block[
   return flowedRows(aligned, limit, gap);
 }
 
-/** Later lines begin with a relation; the first one begins with as much room. */
+/** Later rows start with a relation symbol, so the first row is indented by the same amount. */
 function indented([first, ...others]: readonly Block[], size: Size): readonly Block[] {
   if (first === undefined) return [];
   const room = { width: FONTS[size].slot, height: 0, items: [] };
@@ -85,7 +85,7 @@ export function remarks(
   ];
 }
 
-/** A diagram under its name; on its left its relation to the one before. */
+/** A diagram below its name, with its relation to the previous diagram on the left. */
 function cellBlock(
   { diagram, name, relation }: PictureCell,
   size: Size,

@@ -11,14 +11,14 @@ import { moved } from './plane.js';
 import { arrow, cross, disc, dot, equality, halo, stub } from './signs.js';
 
 /**
- * Items that were laid out before, by what they show: the executions of a chain show the same few
- * rounds again and again.
+ * Laid-out items, keyed by what they show. The executions of a chain repeat the same few rounds
+ * many times.
  */
 export type ItemCache = Map<string, readonly Item[]>;
 
 /**
- * Gives a diagram its shape in the plane. It becomes as many panels, to be set below each other, as
- * it takes to keep each within `width`.
+ * Lays out a diagram, splitting it into as many panels as needed to keep each within `width`. The
+ * panels are meant to be stacked vertically.
  */
 export function layOut(
   diagram: Diagram,
@@ -44,7 +44,10 @@ export function panelsOf(whole: Diagram, metrics: Metrics, width: number): reado
   return panels.map(([from, to]) => new Geometry(slice(lettered, from, to), measures));
 }
 
-/** In rounds it goes without saying that a process computes, and hears nothing after its crash. */
+/**
+ * Omits what is implicit in a run with rounds: that a process computes, and that it receives
+ * nothing after crashing.
+ */
 export function drawnPart(diagram: Diagram): Diagram {
   return {
     ...diagram,
@@ -53,7 +56,7 @@ export function drawnPart(diagram: Diagram): Diagram {
   };
 }
 
-/** A message that is under way for more than two columns for each row is hard to follow. */
+/** A message that spans more than two columns per row is hard to follow. */
 function isFlat({ from, to }: Arrow): boolean {
   return to.column - from.column > 2 * Math.abs(to.row - from.row);
 }
@@ -140,7 +143,7 @@ function heading(geometry: Geometry, column: Column, i: number): readonly Item[]
   ];
 }
 
-/** Dots lead from the bar to a process that misses a message only in this execution. */
+/** A dotted line leads from the bar to a process that misses a message only in this execution. */
 function message(geometry: Geometry, it: Arrow): readonly Item[] {
   const [from, tip] = [geometry.point(it.from), geometry.tip(it)];
   const emphasis = isNews(it) ? 'changed' : it.fate === 'received' ? it.emphasis : 'plain';
@@ -192,7 +195,7 @@ function start(geometry: Geometry, row: Row, y: number): readonly Item[] {
   return items;
 }
 
-/** From above the first row to below the last, if it is in this panel. */
+/** The recovery line, from above the first row to below the last, if it is in this panel. */
 function recoveryLine(geometry: Geometry): readonly Item[] {
   const { rowHeight, start, end, diagram, metrics } = geometry;
   const { cut = [] } = diagram;

@@ -7,7 +7,7 @@ import { box, group, line, text } from './items.js';
 import { drawnPart, hasCut, isNews, roleOf } from './layout.js';
 import { arrow, cross, disc, dot, equality, halo, stub } from './signs.js';
 
-/** The size of a sign in a legend. */
+/** The size of a legend symbol. */
 export const KEY = { width: 24, height: 16 } as const;
 
 export const MIDDLE = { x: 12, y: 8 };

@@ -1,8 +1,9 @@
 import type { Role, SimpleItem, TextItem } from './figure.js';
 
 /**
- * Every colour, light and dark. Black is what is; blue (`lit`, `band`) is what a process sees;
- * orange (`lost`, `change`) is what differs. The tints tell ballots and terms apart.
+ * Every colour, for the light and dark themes. Black shows what happens, blue (`lit`, `band`) shows
+ * a process's view, and orange (`lost`, `change`) shows differences. The tints distinguish ballots
+ * and terms.
  */
 export const COLOURS = {
   paper: ['#ffffff', '#15181c'],
@@ -69,7 +70,7 @@ const LOOKS: Readonly<Record<Role, ItemLook>> = {
   tint5: { fill: 'tint5' },
 };
 
-/** An emphasis changes the weight of a line as well as its colour, for print in grey. */
+/** Emphasis changes a line's weight as well as its colour, so that it shows in greyscale print. */
 const EMPHASES = {
   plain: undefined,
   lit: { colour: 'lit', width: 1.7 },
@@ -102,7 +103,7 @@ function textColour({ role, emphasis }: TextItem): ColourName {
   return role === 'round' || role === 'note' || emphasis === 'muted' ? 'line' : 'ink';
 }
 
-/** Items of one kind that have the same name look the same. */
+/** The name of an item's style. Items of the same kind with the same name look the same. */
 export function lookName(item: SimpleItem): string {
   const shape = item.kind === 'cross' ? ' cross' : item.kind === 'line' && item.head ? ' head' : '';
   return `sv ${item.role}${item.emphasis === 'plain' ? '' : ` ${item.emphasis}`}${shape}`;

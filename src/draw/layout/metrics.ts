@@ -1,38 +1,38 @@
-/** How large a diagram is drawn: `full` for one or two, `compact` for many beside each other. */
+/** The diagram size: `full` for one or two diagrams, `compact` for many side by side. */
 export type Size = 'full' | 'compact';
 
-/** The measures of a diagram, in units. */
+/** The dimensions of a diagram, in units. */
 export interface Metrics {
-  /** Whether there is room for things that a reader can do without. */
+  /** Whether there is room for optional details. */
   readonly isRoomy: boolean;
   readonly font: number;
-  /** The font of values, rounds and labels. */
+  /** The font size for values, rounds and labels. */
   readonly small: number;
-  /** The height of a row, and of a row among many. */
+  /** The normal row height, and the row height when there are many rows. */
   readonly row: number;
   readonly crowdedRow: number;
-  /** Half the height of an initial value and of a decision. */
+  /** Half the height of an input or a decision. */
   readonly pill: number;
-  /** The height of the line with the rounds. */
+  /** The height of the header with the round numbers. */
   readonly header: number;
   /** The padding around the diagram and at the end of a column. */
   readonly edge: number;
   readonly pad: number;
-  /** How wide a round is for its height, so that its arrows are not too steep; and its limits. */
+  /** A round's width-to-height ratio, which keeps arrows from being too steep, and width limits. */
   readonly roundSlope: number;
   readonly roundMin: number;
   readonly roundMax: number;
-  /** The width of an event, and of rounds that are left out. */
+  /** The width of an event, and of a gap for omitted rounds. */
   readonly event: number;
   readonly gap: number;
   /** The radius of a computation, and of a crash. */
   readonly dot: number;
   readonly cross: number;
-  /** Rows are this many times as high if some message is under way for long. */
+  /** The factor by which rows grow if some message is in transit for many columns. */
   readonly flat: number;
-  /** Room right of the lines. */
+  /** The space to the right of the lines. */
   readonly tail: number;
-  /** The names of processes have subscripts, or are bold. */
+  /** Whether process names have subscripts or are bold. */
   readonly names: 'process' | 'bold';
 }
 

@@ -85,7 +85,7 @@ function chartOf(rows: readonly BarRow[], width: number): Block {
   return { width, height: rows.length * (HEIGHT + GAP) - GAP, items };
 }
 
-/** From the bar that is opened to the row with its parts. */
+/** A line from the expanded bar to the row that shows its parts. */
 function zoomLine(from: Point, to: Point): Item {
   return line(from, to, 'blank', 'muted');
 }
@@ -99,7 +99,7 @@ function edgesOf({ entries }: BarRow, width: number): readonly number[] {
   return edges;
 }
 
-/** From 6 to 12, so that a single link has room for its name beside a very long part. */
+/** Ranges from 6 to 12, so that a single link has room for its name next to a very long part. */
 function weight(length: bigint): number {
   return Math.min(12, 5 + String(length).length);
 }

@@ -6,11 +6,10 @@ import type { Spot } from './grid.js';
 export type ColumnRange = readonly [from: number, to: number];
 
 /**
- * As few panels as it takes to keep each within `room`, or one column long. Where this leaves a
- * choice, they end where the fewest messages are under way.
- *
- * `edges` are where the columns begin, and where the last one ends. `underway` counts the messages
- * that are under way at the beginning of each column.
+ * Splits the columns into as few panels as possible, each fitting within `room` or consisting of a
+ * single column. Given a choice, panels end where the fewest messages are in transit. `edges` holds
+ * the start of each column and the end of the last one. `underway` counts the messages in transit
+ * at the start of each column.
  */
 export function panels(
   edges: readonly number[],
@@ -32,7 +31,7 @@ export function panels(
   return found.length === 0 ? [[0, 0]] : found;
 }
 
-/** For each column, where a panel ends at the latest that begins with it. */
+/** For each column, the latest possible end of a panel that starts there. */
 function latestEnds(edges: readonly number[], room: number): readonly number[] {
   const count = edges.length - 1;
   let to = 0;
@@ -127,8 +126,8 @@ function sliceArrow(
 }
 
 /**
- * Where messages cross the edge before a column: in rows between two whole numbers. Those that
- * cross it between the same two lines are equally apart.
+ * The fractional rows at which messages cross the left edge of a column. Messages that cross
+ * between the same two lines are evenly spaced.
  */
 function crossings(arrows: readonly Arrow[], column: number): ReadonlyMap<Arrow, number> {
   const crossing = arrows
@@ -142,7 +141,7 @@ function crossings(arrows: readonly Arrow[], column: number): ReadonlyMap<Arrow,
   );
 }
 
-/** The row, between two whole numbers, in which a message crosses a column. */
+/** The fractional row at which a message crosses a column. */
 function rowAt({ from, to }: Arrow, column: number): number {
   return from.row + ((to.row - from.row) * (column - from.column)) / (to.column - from.column);
 }

@@ -13,14 +13,14 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
-/** The two points left and right of the end of a line. */
+/** The two points on either side of a line's end, perpendicular to the line. */
 export function across(from: Point, end: Point, half: number): readonly [Point, Point] {
   const scale = half / (distance(from, end) || 1);
   const [x, y] = [(from.y - end.y) * scale, (end.x - from.x) * scale];
   return [moved(end, x, y), moved(end, -x, -y)];
 }
 
-/** The corners of an arrow's head, its tip first. They leave room for the width of the pen. */
+/** The corners of an arrowhead, tip first. They are inset to allow for the stroke width. */
 export function arrowHead(arrow: LineItem, stroke: number): readonly Point[] {
   const { from, to } = arrow;
   const back = (way: number): Point => along(to, from, way / (distance(from, to) || 1));
@@ -28,7 +28,7 @@ export function arrowHead(arrow: LineItem, stroke: number): readonly Point[] {
   return [back(inset), ...across(from, back(inset + size), 0.37 * size)];
 }
 
-/** A number with at most two decimals, and no needless zeros. */
+/** Formats a number with at most two decimals and no trailing zeros. */
 export function decimal(value: number): string {
   return String(Math.round(value * 100) / 100 || 0);
 }

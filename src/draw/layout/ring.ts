@@ -5,7 +5,7 @@ import { box, group, text } from './items.js';
 import { distance } from './plane.js';
 import { arrow } from './signs.js';
 
-/** Processes around a ring, and windows on it that are lit in turn. */
+/** Processes arranged in a ring, and windows on the ring that are highlighted in turn. */
 export interface Ring {
   readonly title: string;
   /** Clockwise from the left. `hears` and `members` are indexes of nodes. */
@@ -30,7 +30,7 @@ export function nodeName({ name, value }: RingNode): string {
   return `${name}=${value}`;
 }
 
-/** `to` hears `from`. A mutual edge is listed once. */
+/** `to` hears from `from`. A mutual edge is listed once. */
 export function edgesOf({ nodes }: Ring): { from: number; to: number; isMutual: boolean }[] {
   return nodes
     .flatMap(({ hears }, to) =>
@@ -43,7 +43,7 @@ const RING_LEGEND = 'Blue: the correct processes, with their inputs. Dashed: Byz
 
 const [MARGIN, NODE, GAP] = [16, 24, 20];
 
-/** The ring once for each window, in rows of at most `width`. */
+/** Draws the ring once per window, in rows of at most `width`. */
 export function ringFigure(ring: Ring, width = 960): Figure {
   const rings = ring.windows.map((it) => windowBlock(ring, it));
   const height = Math.max(...rings.map((it) => it.height));
@@ -58,7 +58,7 @@ export function ringFigure(ring: Ring, width = 960): Figure {
   };
 }
 
-/** A slide for each window, with the words beside the ring. */
+/** One slide per window, with the text next to the ring. */
 export function ringSlides(ring: Ring, room: number): readonly Figure[] {
   return ring.windows.map(({ title, note, members }) => {
     const drawing = ringDrawing(ring, members);
@@ -85,7 +85,7 @@ function windowBlock(ring: Ring, { title, note, members }: RingWindow): Block {
   );
 }
 
-/** The ring alone, with these nodes lit. */
+/** Draws only the ring, with the given nodes highlighted. */
 export function ringDrawing({ nodes }: Ring, members: readonly number[]): Block {
   const size = Math.max(NODE, ...nodes.map((it) => measure(it.value, 13) + 10));
   const radius = Math.max(78, 0.5 * size * nodes.length);
@@ -125,7 +125,7 @@ function nodeItems(
   ];
 }
 
-/** An arrow keeps clear of its nodes, and keeps right, so that the opposite one has room. */
+/** An arrow stops short of its nodes, and is shifted right to leave room for the reverse arrow. */
 function arrowEnds(from: Point, to: Point, clearance: number): [Point, Point] {
   const length = distance(from, to);
   const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length];

@@ -4,7 +4,7 @@ import { box, line, text } from './items.js';
 import type { Metrics } from './metrics.js';
 import { across, moved } from './plane.js';
 
-/* The signs of which every diagram and its legend are made. */
+/* The symbols that make up every diagram and its legend. */
 
 /** A message that arrives. */
 export function arrow(from: Point, to: Point, emphasis?: Emphasis, role: Role = 'message'): Item {
@@ -24,7 +24,7 @@ export function dot(at: Point, radius: number, emphasis: Emphasis = 'plain'): It
   return { kind: 'dot', at, radius, role: 'compute', emphasis };
 }
 
-/** A value: solid for 1, else hollow. An empty one is to be filled in. */
+/** A value, solid for 1 and hollow otherwise. An empty value is a blank to be filled in. */
 export function disc(
   at: Point,
   value: string,
@@ -40,12 +40,15 @@ export function disc(
     : [frame, text(at, 'middle', value, size, isOne ? 'inverse' : 'value')];
 }
 
-/** The ring around something of this size that differs. */
+/** The ring that marks an item of this size as changed. */
 export function halo(at: Point, width: number, height: number): Item {
   return box(at, width + 0.3 * height, 1.3 * height, 0.65 * height, 'sign', 'changed');
 }
 
-/** Sees the same, or notices. The sign is made of lines, to be as heavy in every font. */
+/**
+ * The symbol for an equal or different view. It is drawn with lines, so that its weight does not
+ * depend on the font.
+ */
 export function equality(at: Point, sign: '=' | '≠', radius: number): Item[] {
   const stroke = (x: number, y: number, down: number): Item =>
     line(moved(at, -x, down - y), moved(at, x, down + y), 'sign', sign === '=' ? 'lit' : 'changed');

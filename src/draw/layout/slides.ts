@@ -11,7 +11,7 @@ import { layOutPanel, panelsOf } from './layout.js';
 import { METRICS, type Metrics } from './metrics.js';
 import { SlidesTooLarge } from './slides-too-large.js';
 
-/** No text has less than 11 units, which are 8.25 points. */
+/** No text is smaller than 11 units (8.25 points). */
 const SLIDE: Metrics = {
   ...METRICS.full,
   font: 13,
@@ -30,8 +30,9 @@ const [FONT, GAP, SIGN, LEAST_ROW] = [12, 2, 44, 16];
 const MAX_STEPS = 400;
 
 /**
- * A picture step by step, in figures that fill a slide. Text keeps its size: what does not fit goes
- * to a further overlay. Only a diagram of very many processes is higher than the room.
+ * Shows a picture step by step, as figures that fill a slide. Text keeps its size, and anything
+ * that does not fit moves to another overlay. Only a diagram with very many processes exceeds the
+ * available height.
  */
 export function pictureSlides(
   picture: Picture,
@@ -71,7 +72,7 @@ export function pictureSlides(
   });
 }
 
-/** The fonts of TeX are narrower than `measure` assumes, so a line holds this much more. */
+/** TeX's fonts are narrower than `measure` assumes, so a line holds more text by this factor. */
 const TEX = 1.15;
 
 function wordsBlock(picture: Picture, width: number, legend: SheetOptions['legend']): Block {
@@ -91,7 +92,7 @@ function highest(blocks: readonly Block[]): number {
   return Math.max(...blocks.map((it) => it.height));
 }
 
-/** Of a run that grows, the panels up to the one in which something happened last. */
+/** A diagram's panels. For a growing run, they stop at the panel with the latest visible event. */
 function panels(diagram: Diagram, room: Room): readonly Geometry[] {
   const longest = Math.max(0, ...diagram.arrows.map(({ label = '' }) => label.length));
   const least = diagram.columns[0]?.kind === 'event' ? Math.min(40, 8 + 3 * longest) : 60;
@@ -105,7 +106,7 @@ function panels(diagram: Diagram, room: Room): readonly Geometry[] {
   );
 }
 
-/** The lemmas of a chain as a list: bars would leave no room for readable titles. */
+/** A chain's lemmas as a list, because bars would leave no room for readable titles. */
 export function outlineSlides(outline: ChainOutline, { width, height }: Room): readonly Figure[] {
   const [lines, high] = [outlineLines(outline, 5), 1.4 * FONT];
   const most = Math.floor(height / high) - 1;
@@ -135,9 +136,9 @@ export function outlineSlides(outline: ChainOutline, { width, height }: Room): r
 }
 
 /**
- * A picture step by step, as on slides. A strip shows each execution beside the one before (slides,
- * Indistinguishability); a rollback shows one domino after the other (slides, The Domino Effect);
- * a single run without rounds grows message by message.
+ * Splits a picture into steps, as in the slides. A strip shows each execution next to the previous
+ * one (slides, Indistinguishability). A rollback shows one domino at a time (slides, The Domino
+ * Effect). A single run without rounds grows message by message.
  */
 export function frames(picture: Picture): readonly Picture[] {
   const { cells } = picture;
@@ -158,7 +159,7 @@ export function frames(picture: Picture): readonly Picture[] {
   });
 }
 
-/** A run without rounds up to each of its columns in which something new is seen. */
+/** The prefixes of a run without rounds, one for each column in which something new appears. */
 function grown(diagram: Diagram): readonly Diagram[] {
   if (diagram.columns.some((column) => column.kind !== 'event')) return [diagram];
   const events = [...diagram.arrows.map(({ to }) => to), ...diagram.marks.map(({ at }) => at)];
@@ -171,7 +172,7 @@ function grown(diagram: Diagram): readonly Diagram[] {
   return columns.length === 0 ? [diagram] : columns.map((column) => until(diagram, column));
 }
 
-/** What has happened up to a column: messages that have arrived by then, or that never will. */
+/** The diagram up to a column, showing messages that have arrived by then or never will. */
 function until(diagram: Diagram, last: number): Diagram {
   return {
     ...diagram,
@@ -180,7 +181,7 @@ function until(diagram: Diagram, last: number): Diagram {
   };
 }
 
-/** What changed earlier would distract from what changes now. */
+/** Clears the change marks, because earlier changes would distract from the current one. */
 function withoutChanges(diagram: Diagram): Diagram {
   const unchanged = <T>(it: T) => ({ ...it, changed: false });
   return {

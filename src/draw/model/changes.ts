@@ -1,7 +1,7 @@
 import { crashRounds, fateIfLost, fates } from '../../events/fates.js';
 import type { Message, Run } from '../../events/run.js';
 
-/** What is different in a run from another one: processes, and messages by their numbers. */
+/** The differences between two runs, as sets of process and message numbers. */
 export interface Changes {
   readonly values: ReadonlySet<number>;
   readonly messages: ReadonlySet<number>;
@@ -11,10 +11,10 @@ export interface Changes {
 }
 
 /**
- * What is different in `run` from `other`: initial values, and messages that are received in only
- * one of the runs, or received with another content. A message that is not
- * received because its receiver crashed is not different. A crash is marked if it changes messages
- * of several rounds, or if it is there in only one of the runs and changes none.
+ * How `run` differs from `other`: in its inputs, and in messages that are received in only one run
+ * or with different content. A message that is not received because its receiver crashed does not
+ * count. A crash is marked if it changes messages in several rounds, or if it occurs in only one
+ * run and changes no messages.
  */
 export function changes(run: Run, other: Run): Changes {
   const processes = run.events.map((_, p) => p);
@@ -37,7 +37,7 @@ export function changes(run: Run, other: Run): Changes {
   };
 }
 
-/** The process that loses a message in one of the runs, and whether by its crash. */
+/** The process that loses a message in one of the runs, and whether its crash is the cause. */
 interface Loss {
   readonly process: number;
   readonly round: number;
@@ -70,8 +70,8 @@ function isFaulty(process: number, { events, omitters = [] }: Run): boolean {
 }
 
 /**
- * What became of the messages, by round, sender and receiver: `lost`, `unseen`, or what was
- * received. A message that is not sent at all is as good as lost.
+ * The fate of each message, keyed by round, sender and receiver: `lost`, `unseen`, or the received
+ * content. A message that is never sent counts as lost.
  */
 function fatesIn(run: Run): (key: number) => string {
   const [n, crashes] = [run.events.length, crashRounds(run)];

@@ -9,7 +9,7 @@ import { list } from '../../text/list.js';
 /** More processes than this are counted, not listed. */
 const MOST_LISTED = 6;
 
-/** What happens in a run, in words, for readers who do not see the picture. */
+/** Describes a run in words, for readers who cannot see the diagram. */
 export function describe(run: Run): string {
   const lost = lostByCrash(run);
   const events = run.events.flatMap((log, process) =>
@@ -36,7 +36,7 @@ function valueSentence(run: Run): readonly string[] {
   return values.length === 0 ? [] : [`Inputs, starting with p0: ${values.join(', ')}.`];
 }
 
-/** `lost`: the receivers of the messages that the process loses by its crash. */
+/** `lost` lists the receivers of the messages that are lost because the process crashes. */
 function eventSentence(process: number, event: Event, lost: readonly number[]): readonly string[] {
   if (event.kind === 'decide') return [`p${process} decides ${event.value}.`];
   if (event.kind !== 'crash') return [];
@@ -51,7 +51,7 @@ function lossWords(lost: readonly number[]): string {
     : `, and its message to ${processWords(lost)} is lost`;
 }
 
-/** By sender: the receivers that have not crashed themselves. */
+/** For each sender, the receivers that miss a message due to its crash and have not crashed. */
 function lostByCrash(run: Run): ReadonlyMap<number, readonly number[]> {
   const lost = new Map<number, number[]>();
   for (const [message, fate] of fates(run).entries()) {
@@ -61,7 +61,7 @@ function lostByCrash(run: Run): ReadonlyMap<number, readonly number[]> {
   return lost;
 }
 
-/** A sentence for each omission, and for each faulty process that loses no message by it. */
+/** One sentence per omission, and one per faulty process that omits no messages. */
 function omissionSentences({ messages, omitters = [] }: Run): readonly string[] {
   const omissions = groupBy(
     messages.flatMap(omissionOf),
@@ -75,7 +75,7 @@ function omissionSentences({ messages, omitters = [] }: Run): readonly string[] 
   ];
 }
 
-/** A lost message from the side of the process that omits it. */
+/** A lost message, from the perspective of the process that omits it. */
 interface Omission {
   readonly process: number;
   readonly peer: number;
@@ -89,7 +89,7 @@ function omissionOf({ from, to, omitted: kind, round }: Message): readonly Omiss
   return [{ process, peer, kind, round }];
 }
 
-/** The messages of one round that one process omits. */
+/** Describes the messages that one process omits in one round. */
 function omissionSentence(omissions: readonly Omission[]): string {
   const { process, kind, round } = omissions[0]!;
   const peers = processWords(omissions.map(({ peer }) => peer));
@@ -98,11 +98,11 @@ function omissionSentence(omissions: readonly Omission[]): string {
   return `p${process} ${omissionWords([kind])} ${direction} ${peers} in round ${round}.`;
 }
 
-/** What a process omits. `changed`: in the other execution it omits something else. */
+/** What a process omits. `changed` is set if it omits something else in the other execution. */
 export interface ShownOmissions {
   readonly kinds: readonly OmissionKind[];
   readonly changed: boolean;
-  /** Whether the process keeps a change from the others by what it omits. */
+  /** Whether the process's omissions hide a change from the other processes. */
   readonly hides?: boolean | undefined;
 }
 
@@ -111,7 +111,7 @@ export function omissionWords(kinds: readonly OmissionKind[]): string {
   return `omits ${kinds.map((kind) => `to ${kind}`).join(' and ')}`;
 }
 
-/** The meaning of the signs that occur in the diagrams. */
+/** Legend entries for the omission symbols that occur in the diagrams. */
 export function omissionLegend(
   diagrams: readonly {
     readonly rows: readonly { readonly omits?: ShownOmissions | undefined }[];

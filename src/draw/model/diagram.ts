@@ -8,25 +8,25 @@ import type { Changes } from './changes.js';
 import type { ShownOmissions } from './describe.js';
 
 /**
- * `lit` is what the highlighted process has seen, or what a rollback keeps; `muted` is the rest.
- * `plain`: nothing is highlighted. `changed`: an item of a figure that shows a difference.
+ * `lit` is what the highlighted process has seen, or what a rollback keeps, and `muted` is the
+ * rest. `plain` is used when nothing is highlighted. `changed` marks a difference.
  */
 export type Emphasis = 'plain' | 'lit' | 'muted' | 'changed';
 
 /** The line of a process. */
 export interface Row {
   readonly process: number;
-  /** The name, if it is not that of the process: several processes can share a line. */
+  /** Overrides the process name, since several processes can share a line. */
   readonly name?: string | undefined;
   readonly value: string | undefined;
   readonly changed: boolean;
   readonly emphasis: Emphasis;
-  /** How far the line is lit: up to this spot, or to its end. */
+  /** How far the line is highlighted: up to this spot, or to its end. */
   readonly lit: Spot | 'end' | undefined;
   /** Where the process crashes, which can be before this panel. */
   readonly crash: Spot | 'before' | undefined;
   readonly omits?: ShownOmissions | undefined;
-  /** From where on the process can tell this execution from the other one. */
+  /** The point from which the process can distinguish this execution from the other one. */
   readonly notices?: Spot | 'before' | undefined;
   /** Whether a process that is correct in both executions has the same final view. */
   readonly sign?: '=' | '≠' | undefined;
@@ -34,44 +34,44 @@ export interface Row {
   readonly dots?: boolean | undefined;
 }
 
-/** The name of the process, with the signs of what it omits. */
+/** The process name, followed by the symbols for its omissions. */
 export function rowName({ process, name = `p${process}`, omits }: Row): string {
   return name + (omits?.kinds ?? []).map((kind) => OMISSION_SIGNS[kind]).join('');
 }
 
 /** A message. */
 export interface Arrow {
-  /** Its number in the run. */
+  /** The message's index in the run. */
   readonly message: number;
   readonly from: Spot;
   readonly to: Spot;
   readonly fate: Fate;
-  /** Whether its sender or its receiver omits it; undefined if it is lost by a crash. */
+  /** Whether the sender or the receiver omits the message. Undefined if a crash loses it. */
   readonly omitted?: OmissionKind | undefined;
   readonly control: boolean;
   readonly emphasis: Emphasis;
   readonly changed: boolean;
-  /** Whether its receiver first hears of a change by it. */
+  /** Whether the receiver first learns of a change through this message. */
   readonly tells?: boolean | undefined;
   readonly label: string | undefined;
   /** The end that is in another panel. */
   readonly cut: 'from' | 'to' | undefined;
-  /** The letter by which the parts in several panels are known. */
+  /** The letter that identifies the message's parts across panels. */
   readonly letter?: string | undefined;
-  /** How far a lost message gets, from 0 to 1, if the layout is not to choose. */
+  /** How far a lost message gets, from 0 to 1. By default the layout chooses. */
   readonly reach?: number | undefined;
-  /** There is room for it, but it is not drawn yet. */
+  /** Space is reserved for the message, but it is not drawn yet. */
   readonly hidden?: boolean | undefined;
 }
 
-/** What a process does at a spot of its line. */
+/** An event on a process's line. */
 export interface Mark {
   readonly kind: 'compute' | 'decide' | 'crash' | 'checkpoint';
   readonly at: Spot;
   readonly text: string | undefined;
   readonly emphasis: Emphasis;
   readonly changed: boolean;
-  /** Whether this crash keeps a change from the others. */
+  /** Whether this crash hides a change from the other processes. */
   readonly hides?: boolean | undefined;
   readonly hidden?: boolean | undefined;
 }
@@ -85,25 +85,25 @@ export interface Diagram {
   readonly labels: boolean;
   /** The word before the number of a round; default `round`. */
   readonly roundWord?: string | undefined;
-  /** The recovery line: after which spot it crosses each row, or before or after all of them. */
+  /** The recovery line. In each row it crosses after a given spot, or before or after all spots. */
   readonly cut: readonly (Spot | 'before' | 'after')[] | undefined;
   /** What the diagram leaves out. */
   readonly notes: readonly string[];
 }
 
-/** How to draw a run. By default everything is drawn that can be told apart. */
+/** How to draw a run. By default, everything that would be legible is drawn. */
 export interface DiagramOptions {
-  /** Names of processes, rounds and messages; default true. */
+  /** Whether to label processes, rounds and messages (default true). */
   readonly labels?: boolean | undefined;
-  /** Initial values; default true. */
+  /** Whether to show inputs (default true). */
   readonly values?: boolean | undefined;
-  /** The process whose causal past is lit, while the rest is muted. */
+  /** The process whose causal past is highlighted, while the rest is muted. */
   readonly highlight?: number | undefined;
-  /** The events that a rollback keeps: they are lit, and those that are undone are muted. */
+  /** The events that a rollback keeps. They are highlighted, and undone events are muted. */
   readonly kept?: Prefix | undefined;
   /** Messages that are not received; default `show`. */
   readonly lost?: 'show' | 'hide' | undefined;
-  /** Only lines, rounds and boxes for the values, to be filled in by hand. */
+  /** Draw only the lines, rounds and value boxes, to be filled in by hand. */
   readonly blank?: boolean | undefined;
   /** What to mark as changed. */
   readonly changes?: Changes | undefined;
@@ -133,9 +133,9 @@ export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
 
 class DiagramBuilder {
   readonly grid: Grid;
-  /** The texts that were shortened, in full. */
+  /** The full text of each truncated label. */
   readonly fullTexts: string[] = [];
-  /** The events that are lit; undefined if nothing is highlighted. */
+  /** The highlighted events, or undefined if nothing is highlighted. */
   readonly #lit: Prefix | undefined;
   readonly #fates: readonly Fate[];
   readonly #seen: ReadonlySet<number>;
@@ -192,7 +192,7 @@ class DiagramBuilder {
     return count === length ? 'end' : this.grid.spotOf(process, count - 1);
   }
 
-  /** After the events that are kept; undefined if no event is undone, except crashes. */
+  /** The recovery line after the kept events. Undefined if nothing but crashes is undone. */
   cut(): Diagram['cut'] {
     const { kept } = this.options;
     if (kept === undefined) return undefined;
@@ -237,8 +237,8 @@ class DiagramBuilder {
   }
 
   /**
-   * Of too many messages only those that are lost or changed, and those that a process sends in the
-   * round of its crash.
+   * If there are too many messages, keeps only those that are lost, changed, or sent in the round
+   * in which their sender crashes.
    */
   interesting(arrows: readonly Arrow[]): readonly Arrow[] {
     if (arrows.length <= MOST_MESSAGES) return arrows;

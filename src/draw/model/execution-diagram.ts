@@ -6,25 +6,27 @@ import type { Column, Spot } from '../layout/grid.js';
 import type { Arrow, Diagram, Emphasis, Mark, Row } from './diagram.js';
 import type { Viewport } from './viewport.js';
 
-/** For each process (p0 first) its decision, and the round after which it decides; null: none. */
+/**
+ * Each process's decision (p0 first) and the round after which it decides, or null if undecided.
+ */
 export type Decisions = readonly ({ readonly value: number; readonly round: number } | null)[];
 
 /** An execution, and how it is drawn. */
 export interface ExecutionDrawing {
   readonly model: Model;
   readonly shown: ComparedExecution;
-  /** What is marked; undefined: nothing. */
+  /** What to mark, if anything. */
   readonly marks?: LinkMarks | undefined;
-  /** The causal past that is lit, while the rest is muted. */
+  /** The causal past to highlight, while the rest is muted. */
   readonly past?: CausalPast | undefined;
   readonly viewport: Viewport;
   readonly decisions?: Decisions | undefined;
 }
 
 /**
- * The space-time diagram of the part of an execution that is in the viewport. Processes in a row
- * that are left out share a line. The result is the diagram of the execution's run, but the run
- * itself, which can have a million messages, is not needed.
+ * The space-time diagram of the part of an execution that is in the viewport. Consecutive omitted
+ * processes share a line. The result is the diagram of the execution's run, but it is built without
+ * the run itself, which can have a million messages.
  */
 export function executionDiagram(drawing: ExecutionDrawing): Diagram {
   const builder = new DiagramBuilder(drawing);
@@ -79,7 +81,7 @@ class DiagramBuilder {
     return kinds.length === 0 ? undefined : { kinds, changed, hides };
   }
 
-  /** How far the line of a process belongs to the causal past. */
+  /** How much of a process's line belongs to the causal past. */
   #litUntil(process: number): Row['lit'] {
     const { past, viewport } = this.drawing;
     if (past === undefined) return undefined;
@@ -91,7 +93,7 @@ class DiagramBuilder {
       : this.#spot(process, last, 'start');
   }
 
-  /** The messages of a process to the other processes in the viewport. */
+  /** The messages from a process to the other processes in the viewport. */
   arrows(process: number): readonly Arrow[] {
     const { viewport, shown } = this.drawing;
     const last = Math.min(viewport.to, shown.crashOf(process)?.round ?? viewport.to);
@@ -121,7 +123,7 @@ class DiagramBuilder {
     };
   }
 
-  /** What a process does in the rounds in the viewport. */
+  /** A process's events in the viewport's rounds. */
   marks(process: number): readonly Mark[] {
     const { viewport, shown, past } = this.drawing;
     const crash = shown.crashOf(process)?.round ?? Number.POSITIVE_INFINITY;
@@ -174,12 +176,12 @@ function columnsOf(rounds: number, { from, to }: Viewport): readonly Column[] {
   return to < rounds ? [...columns, { kind: 'gap', from: to + 1, to: rounds }] : columns;
 }
 
-/** The column of a round, or of the gap in which it is. */
+/** The column of a round, or of the gap that contains it. */
 function columnOf(round: number, columns: readonly Column[]): number {
   return columns.findIndex((column) => lastRoundOf(column) >= round);
 }
 
-/** Processes in a row that are not in the viewport. */
+/** Consecutive processes that are outside the viewport. */
 interface OmittedProcesses {
   readonly first: number;
   readonly count: number;
@@ -230,8 +232,8 @@ function notesOf({ model, viewport }: ExecutionDrawing): readonly string[] {
 }
 
 /**
- * The rows of a diagram of one of two executions, with what the kernel says about each process up
- * to the end of a round: since when it can tell them apart, and whether it is a witness.
+ * The diagram rows for one of two executions, annotated with the kernel's findings up to the end of
+ * round `until`: when each process can first distinguish them, and whether it is a witness.
  */
 export function comparedRows(
   { rows, columns }: Diagram,

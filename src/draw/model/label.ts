@@ -1,7 +1,7 @@
 import stringWidth from 'fast-string-width';
 import { visible } from '../../text/escape.js';
 
-/** A part of a label: plain text, or a mathematical symbol with its index and its exponent. */
+/** A part of a label: plain text, or a mathematical symbol with its subscript and superscript. */
 export type LabelPart =
   | { readonly kind: 'plain'; readonly text: string }
   | {
@@ -13,7 +13,7 @@ export type LabelPart =
 
 const BRACED = '\\{[0-9A-Za-z+−-]{1,12}\\}';
 
-/** An index, an exponent or both, in any order. */
+/** Matches a subscript, a superscript or both, in either order. */
 function scripts(bare: string): string {
   const script = `(?:${BRACED}|${bare})`;
   return `(?:_${script}(?:\\^${script})?|\\^${script}(?:_${script})?)`;
@@ -31,7 +31,7 @@ const SYMBOL = new RegExp(
   'gu',
 );
 
-/** A label as its symbols, written like `α_1^0`, `p_{i-1}` and `p2`, and the text between them. */
+/** Splits a label into symbols, such as `α_1^0`, `p_{i-1}` and `p2`, and the text between them. */
 export function labelParts(label: string): readonly LabelPart[] {
   const text = visible(label);
   const parts: LabelPart[] = [];
@@ -57,8 +57,8 @@ function symbolsOf([, sign = '', name = '']: RegExpMatchArray): readonly LabelPa
 }
 
 /**
- * The greatest width of a label, in the units of `size`. The reader's fonts are unknown: this is
- * the width in a wide one (DejaVu), so that nothing overlaps in the others.
+ * An upper bound on a label's width, in the units of `size`. The reader's fonts are unknown, so
+ * this assumes a wide font (DejaVu) to avoid overlaps in the others.
  */
 export function measure(label: string, size: number): number {
   return size * labelParts(label).reduce((sum, part) => sum + partWidth(part), 0);
@@ -70,7 +70,7 @@ function partWidth(part: LabelPart): number {
   return plainWidth(base) + Math.max(scriptWidth(below), scriptWidth(above)) + 0.05;
 }
 
-/** The width of an index or an exponent, for a font of size 1. */
+/** The width of a subscript or superscript at font size 1. */
 export function scriptWidth(text: string): number {
   return 0.75 * plainWidth(text);
 }
@@ -93,7 +93,7 @@ const NARROW = new Set(" .,:;'|!iIjl");
 const WIDEST = new Set('mwMW@%—…→');
 const WIDE = /[A-Z~≈=+−<>#]/u;
 
-/** A label in lines of at most `width`, broken at spaces; a wider word has a line for itself. */
+/** Wraps a label at spaces into lines of at most `width`. A wider word gets a line of its own. */
 export function lines(label: string, width: number, size: number): readonly string[] {
   const broken: string[] = [];
   for (const word of label.split(' ')) {
@@ -105,7 +105,7 @@ export function lines(label: string, width: number, size: number): readonly stri
   return broken;
 }
 
-/** The code of a character, as in `U+00E9`. */
+/** A character's code point, such as `U+00E9`. */
 export function codePoint(character: string): string {
   const code = character.codePointAt(0)!.toString(16).toUpperCase();
   return `U+${code.padStart(4, '0')}`;

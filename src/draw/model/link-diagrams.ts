@@ -6,10 +6,10 @@ import type { Arrow, Diagram } from './diagram.js';
 import { comparedRows, type Decisions, executionDiagram } from './execution-diagram.js';
 import type { Viewport } from './viewport.js';
 
-/** What the pictures of a link show of the messages; `essential`: only what the link is about. */
+/** Which messages a link's diagrams show. `essential` shows only those relevant to the link. */
 export type ShownMessages = 'all' | 'essential';
 
-/** Between this many processes there are too many messages to see the ones that matter. */
+/** With this many processes, there are too many messages to spot the ones that matter. */
 const CROWD = 6;
 
 export function defaultMessages(n: number): ShownMessages {
@@ -19,9 +19,9 @@ export function defaultMessages(n: number): ShownMessages {
 /** The two executions of a link, and how they are drawn. */
 export interface LinkDrawing {
   readonly comparison: Comparison;
-  /** What to mark; undefined: nothing. */
+  /** What to mark, if anything. */
   readonly reason: LinkReason | undefined;
-  /** The process whose view is lit, usually the witness. */
+  /** The process whose view is highlighted, usually the witness. */
   readonly viewer: number | undefined;
   readonly viewport: Viewport;
   readonly messages: ShownMessages;
@@ -46,8 +46,8 @@ export function linkDiagrams(drawing: LinkDrawing): readonly [Diagram, Diagram] 
 const LEFT_OUT = 'messages unrelated to the change are not shown';
 
 /**
- * Leaves the messages that are marked, those that the viewer receives, and those that a process
- * does not send any more that would tell of the change.
+ * Keeps only the marked messages, those that the viewer receives, and those that would reveal the
+ * change but are no longer sent.
  */
 function withEssentials(
   diagram: Diagram,

@@ -14,7 +14,7 @@ export interface OutlineEntry extends ChainOutline {
   readonly isRest?: true;
 }
 
-/** If there are no more parts than this, all are shown; else the first ones and the last ones. */
+/** Up to `ALL` parts are shown in full. With more, only the first and last ones are shown. */
 const [ALL, FIRST, LAST] = [8, 4, 1];
 
 export function outlineEntries(outline: ChainOutline): readonly OutlineEntry[] {
@@ -31,9 +31,7 @@ export function isOpened(entry: OutlineEntry): boolean {
   return entry.parts().length > 0;
 }
 
-/**
- * A line of an outline. `path` says for each level whether it is the last of its siblings there.
- */
+/** A line of an outline. For each level, `path` says whether the entry is the last sibling. */
 export interface OutlineLine {
   readonly title: string;
   readonly length: bigint;
@@ -41,8 +39,8 @@ export interface OutlineLine {
 }
 
 /**
- * The outline as lines, at most `depth` levels deep. Of siblings only the first one that has parts
- * is opened, since the others are like it.
+ * The outline as lines, at most `depth` levels deep. Only the first sibling that has parts is
+ * expanded, because the others are similar.
  */
 export function outlineLines(
   outline: ChainOutline,

@@ -3,7 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
 import type { LinkReason } from '../../lower-bound/link/link-reason.js';
 
-/** The part of two executions that is drawn: these processes, in increasing order, and rounds. */
+/** The processes (in increasing order) and rounds of two executions that are drawn. */
 export interface Viewport {
   readonly processes: readonly number[];
   readonly from: number;
@@ -14,12 +14,12 @@ export interface Viewport {
 export interface Zoom {
   readonly processes: number;
   readonly rounds: number;
-  /** The round to look at; undefined: the first one with a difference. */
+  /** The round to centre on. Defaults to the first round with a difference. */
   readonly centre: number | undefined;
   readonly pinned: readonly number[];
 }
 
-/** If there are no more processes, or rounds, than this, all are drawn; else only some. */
+/** Up to this many processes or rounds are all drawn. With more, only some are drawn. */
 const ALL = { processes: 10, rounds: 7 } as const;
 const SOME = { processes: 5, rounds: 3 } as const;
 
@@ -48,7 +48,7 @@ export function viewportOf(comparison: Comparison, zoom: Zoom): Viewport {
   return { processes: [...chosen].sort((a, b) => a - b), from, to };
 }
 
-/** Whether a viewport holds the witness, and everything that the words about a link name. */
+/** Whether a viewport contains the witness and everything that the link's explanation mentions. */
 export function holdsLink(
   { processes, from, to }: Viewport,
   { changes, informed, news }: LinkReason,
@@ -94,9 +94,9 @@ function sendsDifferently(
 }
 
 /**
- * All processes, the most interesting ones first: the pinned ones, those that change and those that
- * notice it, a witness, those that see a difference, and those that fail in these rounds. A process
- * can come several times.
+ * All processes, most interesting first: those that are pinned, those that change, those that
+ * notice the change, a witness, those that see a difference, and those that fail in these rounds. A
+ * process may be yielded more than once.
  */
 function* byInterest(
   comparison: Comparison,
@@ -138,7 +138,7 @@ function omissionsOf({ execution }: ComparedExecution, p: number): readonly Omis
   return execution.omissions?.filter((it) => it.process === p) ?? [];
 }
 
-/** The processes that get the message of `p` in only one of the executions. */
+/** The processes that receive the message from `p` in only one of the executions. */
 function receiversOfChange(
   { processes, first, second }: Comparison,
   p: number,

@@ -6,19 +6,19 @@ import { SlidesTooLarge } from '../layout/slides-too-large.js';
 import { tex } from './tex.js';
 import { type TikzOptions, tikz, UNIT } from './tikz.js';
 
-/** The room below the title of a slide, in units: for 4:3, and for 16:9. */
+/** The space below a slide's title, in units, for 4:3 and for 16:9. */
 const NARROW: Room = { width: 409, height: 273 };
 const WIDE: Room = { width: 530, height: 273 };
 
 export interface BeamerOptions extends Omit<TikzOptions, 'within'> {
-  /** The greatest width: in points, or a length of TeX. Default: that of the slide. */
+  /** The maximum width, in points or as a TeX length. Defaults to the slide width. */
   readonly width?: number | string | undefined;
 }
 
 /**
- * Figures as overlays for LaTeX's `beamer`, in one frame if TeX can hold it. They are laid out for
- * both shapes of a slide. TeX takes those that suit the document, and scales them to the room that
- * its theme leaves.
+ * Renders figures as LaTeX `beamer` overlays, in one frame if TeX has enough memory. They are laid
+ * out for both slide aspect ratios. TeX picks the layout that matches the document, and scales it
+ * to the space that the theme leaves.
  * @throws SlidesTooLarge
  */
 export function beamer(
@@ -86,7 +86,7 @@ const PREAMBLE = [
   '\\begin{document}',
 ];
 
-/** All overlays have one size, so nothing moves between two of them. */
+/** All overlays have the same size, so nothing moves from one to the next. */
 function overlays(
   figures: readonly Figure[],
   room: Room,

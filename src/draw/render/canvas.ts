@@ -1,16 +1,16 @@
 import stringWidth from 'fast-string-width';
 
 /**
- * Box-drawing characters (Unicode block 2500) by the lines that leave the cell up, right, down and
- * left. Each line is a digit of a number to the base 3: 0 none, 1 light, 2 heavy.
+ * Box-drawing characters (Unicode block 2500), indexed by the lines that leave the cell up, right,
+ * down and left. Each direction is a base-3 digit: 0 none, 1 light, 2 heavy.
  */
 const BOX = ' ╴╸╷┐┑╻┒┓╶─╾┌┬┭┎┰┱╺╼━┍┮┯┏┲┳╵┘┙│┤┥╽┧┪└┴┵├┼┽┟╁╅┕┶┷┝┾┿┢╆╈╹┚┛╿┦┩┃┨┫┖┸┹┞╀╃┠╂╉┗┺┻┡╄╇┣╊╋';
 
 const [UP, RIGHT, DOWN, LEFT] = [27, 9, 3, 1] as const;
 
 /**
- * A grid of characters on which lines join where they meet. Columns and rows count from 0. Text
- * covers lines, and earlier text.
+ * A character grid on which lines join where they meet. Columns and rows count from 0. Text
+ * overwrites lines and earlier text.
  */
 export class Canvas {
   readonly #strokes: (number | undefined)[][] = [];
@@ -25,7 +25,7 @@ export class Canvas {
     }
   }
 
-  /** The same, but the line fills its first and its last cell. */
+  /** Like `horizontal`, but the line fills its first and last cells. */
   line(y: number, from: number, to: number, heavy: boolean): void {
     this.horizontal(y, from, to, heavy);
     const weight = heavy ? 2 : 1;
@@ -54,7 +54,7 @@ export class Canvas {
     }
   }
 
-  /** Text that is left out if there is something in its first cell. */
+  /** Like `put`, but skips the text if its first cell is occupied. */
   putBehind(x: number, y: number, text: string): void {
     if (this.#texts[y]?.[x] === undefined && this.#strokes[y]?.[x] === undefined)
       this.put(x, y, text);
@@ -69,13 +69,13 @@ export class Canvas {
     return part;
   }
 
-  /** Another canvas, its upper left corner at (x, y). */
+  /** Draws another canvas with its upper left corner at (x, y). */
   place(x: number, y: number, other: Canvas): void {
     overlay(this.#strokes, other.#strokes, x, y);
     overlay(this.#texts, other.#texts, x, y);
   }
 
-  /** The lines, without blanks at their ends. */
+  /** The lines, without trailing spaces. */
   lines(): readonly string[] {
     const height = Math.max(this.#strokes.length, this.#texts.length);
     return Array.from({ length: height }, (_, y) => this.#line(y).trimEnd());
@@ -87,7 +87,7 @@ export class Canvas {
     return Array.from({ length: width }, (_, x) => texts[x] ?? BOX[strokes[x] ?? 0]).join('');
   }
 
-  /** Adds a line to a cell; a heavier line that leaves it in this direction stays. */
+  /** Adds a line to a cell, unless the cell already has a heavier line in this direction. */
   #stroke(x: number, y: number, direction: number, weight: number): void {
     const row = rowAt(this.#strokes, y);
     const cell = row[x] ?? 0;
@@ -96,7 +96,7 @@ export class Canvas {
   }
 }
 
-/** The row of a grid; rows come into being when they are needed. */
+/** A row of the grid, created on demand. */
 function rowAt<T>(grid: T[][], y: number): T[] {
   grid[y] ??= [];
   return grid[y];
@@ -128,10 +128,10 @@ const SINGLE = /^[ -~\u00a0-\u02ff\u2010-\u2027\u2070-\u20cf\u2100-\u2bff]*$/;
 
 let segmenter: Intl.Segmenter | undefined;
 
-/** The characters of a text as a reader counts them: an accent belongs to its letter. */
+/** Splits text into user-perceived characters, so that an accent stays with its letter. */
 export function graphemes(text: string): readonly string[] {
   if (text.length === 1 || SINGLE.test(text)) return [...text];
-  // Node takes over ten milliseconds to make one, and few texts need it.
+  // Created lazily, because Node takes over ten milliseconds to build one and few texts need it.
   segmenter ??= new Intl.Segmenter();
   return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }

@@ -1,7 +1,7 @@
 import { visible } from '../../text/escape.js';
 import { codePoint } from '../model/label.js';
 
-/** The characters of a text picture. Each of them is one cell wide. */
+/** The characters used in text diagrams. Each is one cell wide. */
 export interface Glyphs {
   readonly send: string;
   readonly down: string;
@@ -13,13 +13,13 @@ export interface Glyphs {
   readonly unseen: string;
   readonly dashed: string;
   readonly changed: string;
-  /** Beside the crash that keeps a change from the others, and the message that tells of it. */
+  /** Markers for the crash that hides a change, and for the message that reveals it. */
   readonly hides: string;
   readonly tells: string;
   readonly heavy: string;
-  /** Replaces the characters of a text that cannot be shown. */
+  /** Replaces unsupported characters in a piece of text. */
   readonly text: (text: string) => string;
-  /** Replaces the characters of a finished line that cannot be shown. */
+  /** Replaces unsupported characters in a finished line. */
   readonly line: (line: string) => string;
 }
 
@@ -82,7 +82,7 @@ const SPELLED: Readonly<Record<string, string>> = {
   '—': '--',
 };
 
-/** Greek letters become their names, other characters that ASCII lacks their codes. */
+/** Replaces Greek letters with their names, and other non-ASCII characters with code points. */
 function asciiText(text: string): string {
   return visible(text).replace(
     /[^ -~]/gu,

@@ -3,23 +3,23 @@ import type { Spot } from '../layout/grid.js';
 import type { Arrow, Diagram } from '../model/diagram.js';
 
 /**
- * The columns of a text picture, in characters from where the lines of the processes begin. A
- * vertical lane carries the messages of one sender in a round. In a run without rounds it carries
- * one message, or one end of it.
+ * The columns of a text diagram, in characters from the start of the process lines. A vertical lane
+ * carries one sender's messages in a round. In a run without rounds, it carries one message or one
+ * end of a message.
  */
 export interface Lanes {
-  /** The lane of a spot; the messages of a round stay in the lane of their sender. */
+  /** The lane of a spot. In a round, messages stay in their sender's lane. */
   readonly x: (spot: Spot) => number;
   /** Where the columns of the diagram begin, and where the last one ends. */
   readonly edges: readonly number[];
-  /** Where the picture may be broken into panels. */
+  /** Where the diagram may be split into panels. */
   readonly breaks: readonly number[];
 }
 
-/** A gap, and the narrowest round. */
+/** The width of a gap, and the minimum width of a round. */
 const [GAP, NARROWEST] = [7, 8];
 
-/** Lanes for a diagram in rounds; `step` is the distance between two. */
+/** Lanes for a diagram with rounds. `step` is the distance between adjacent lanes. */
 export function roundLanes(diagram: Diagram, step: number): Lanes {
   const edges = [0];
   const lanes = new Map<string, number>();
@@ -42,7 +42,7 @@ export function roundLanes(diagram: Diagram, step: number): Lanes {
   };
 }
 
-/** Room for a decision, or for the name of a checkpoint, at the end of a round. */
+/** Space for a decision or a checkpoint name at the end of a round. */
 function endWidth({ marks }: Diagram, column: number): number {
   const texts = marks.flatMap((mark) =>
     mark.at.column === column && mark.text !== undefined ? [mark.text] : [],
@@ -79,7 +79,7 @@ export function eventLanes(diagram: Diagram, step: number): Lanes {
   };
 }
 
-/** How wide the widest label at each spot is. */
+/** The width of the widest label at each spot. */
 function labelWidths({ arrows, marks }: Diagram): ReadonlyMap<string, number> {
   const widths = new Map<string, number>();
   const note = (spot: Spot, label = ''): void => {
@@ -95,7 +95,7 @@ function labelWidths({ arrows, marks }: Diagram): ReadonlyMap<string, number> {
  * runs backwards.
  */
 class LaneOrder {
-  /** By row: the spots that have no lane yet, in their order. */
+  /** For each row, the spots that have no lane yet, in order. */
   readonly #left: Spot[][];
   readonly #sent: ReadonlyMap<string, Arrow>;
   readonly #received: ReadonlyMap<string, Arrow>;
@@ -108,7 +108,7 @@ class LaneOrder {
     this.#received = new Map(received.map((arrow) => [key(arrow.to), arrow]));
   }
 
-  /** Spots that share a lane: a send and the receive event, if nothing comes between them. */
+  /** Yields each lane's spots. A send and its receive share a lane if nothing comes between. */
   *lanes(): Generator<readonly Spot[]> {
     while (this.#left.some((spots) => spots.length > 0)) {
       const spot = this.#take(this.#next());
@@ -159,9 +159,9 @@ function key(spot: Spot | undefined): string {
 }
 
 /**
- * The rows of a text picture. Between the lines of two processes there are tracks, on which
- * messages run from their sender's lane to their receiver's: as many as it takes that no message
- * runs over another, and one more for labels. A message uses a track next to its receiver.
+ * The rows of a text diagram. Between two process lines are tracks, along which messages run from
+ * the sender's lane to the receiver's. There are enough tracks to keep messages from overlapping,
+ * plus one for labels. A message uses a track next to its receiver.
  */
 export class Tracks {
   readonly #trackOf = new Map<number, number>();
@@ -183,7 +183,7 @@ export class Tracks {
     this.#rows = lines;
   }
 
-  /** Where the line of a process stands. */
+  /** The y coordinate of a process's line. */
   line(row: number): number {
     return this.#rows[row]!;
   }
@@ -194,8 +194,8 @@ export class Tracks {
   }
 
   /**
-   * The first track that is free. The messages come in the order of their sending, so a track is
-   * free when the last message on it has arrived.
+   * Takes the first free track. Messages are processed in sending order, so a track is free once
+   * its last message has arrived.
    */
   #take(gap: number, from: number, to: number): number {
     const ends = this.#ends[gap]!;

@@ -62,7 +62,7 @@ function rowLines({ process, value, changed, omits }: Row): readonly string[] {
   ];
 }
 
-/** First the messages that are sent in a column, and then everything else. */
+/** Lists the messages sent in a column first, followed by the other events. */
 function columnLines({ arrows, marks, rows }: Diagram, column: number): readonly string[] {
   const nameOf = (row: number) => `p${rows[row]!.process}`;
   const messages = arrows
@@ -78,7 +78,7 @@ function arrowSign({ fate }: Arrow): string {
   return { received: '->>', lost: '--x', unseen: '--)' }[fate];
 }
 
-/** A message without any text is not allowed. */
+/** Mermaid does not allow a message without text. */
 function arrowWords({ label, fate, omitted, emphasis, changed }: Arrow): string {
   const loss = isFault(omitted) ? `not ${{ send: 'sent', receive: 'received' }[omitted]}` : 'lost';
   const words = [

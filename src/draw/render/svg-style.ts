@@ -10,8 +10,8 @@ const TAGS = { line: 'path', cross: 'path', dot: 'circle', box: 'rect', text: 't
 const FONT = 'text.sv{font-family:"Helvetica Neue",Helvetica,Arial,"Liberation Sans",sans-serif}';
 
 /**
- * The style sheet of a document, with a rule for each of these items. A rule names no ancestor,
- * because then it would not reach into a shared group.
+ * A document's style sheet, with a rule for each of these items. Rules have no ancestor selectors,
+ * because those would not match inside a shared group.
  */
 export function style(items: readonly SimpleItem[], stroke: number, theme: PictureTheme): string {
   const rules = (shade: 0 | 1): string[] =>
@@ -23,14 +23,14 @@ export function style(items: readonly SimpleItem[], stroke: number, theme: Pictu
   return [FONT, ...rules(theme === 'dark' ? 1 : 0), ...dark].join('\n');
 }
 
-/** The look of an item as attributes, for a page that has the `properties`. */
+/** An item's style as attributes, for a page that defines the CSS `properties`. */
 export function pageLook(item: SimpleItem, stroke: number): string {
   return paint(item, stroke, (name) => `var(--sv-${name})`)
     .map(([name, value]) => ` ${name}="${value}"`)
     .join('');
 }
 
-/** The colours as custom properties. */
+/** The colours as CSS custom properties. */
 export function properties(theme: 'light' | 'dark'): string {
   return Object.entries(COLOURS)
     .map(([name, [light, dark]]) => `--sv-${name}:${theme === 'light' ? light : dark}`)

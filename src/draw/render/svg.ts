@@ -48,7 +48,7 @@ export function svg(figure: Figure, { scale = 1, theme = 'light' }: SvgOptions =
   ].join('\n');
 }
 
-/** Items as elements of a page, in its colours. All text in them is escaped. */
+/** Renders items as page elements that use the page's colours. All text is escaped. */
 export function elements(items: readonly Item[], stroke = 1, origin = ORIGIN): string {
   const dress = (item: SimpleItem) => `class="${lookName(item)}"${pageLook(item, stroke)}`;
   return items
@@ -60,13 +60,13 @@ export function elements(items: readonly Item[], stroke = 1, origin = ORIGIN): s
     .join('');
 }
 
-/** `dress` gives the attributes by which an item gets its look. */
+/** `dress` returns the attributes that style an item. */
 interface Pen {
   readonly stroke: number;
   dress(item: SimpleItem): string;
 }
 
-/** A part of a group: an element as it is written in the group's coordinates, or a group in it. */
+/** A part of a group: an element rendered in the group's coordinates, or a nested group. */
 type Part =
   | { readonly item: SimpleItem; readonly element: string }
   | { readonly group: SharedGroup; readonly at: Point };
@@ -78,7 +78,7 @@ interface SharedGroup {
 }
 
 class Writer implements Pen {
-  /** One item of each look that was written. */
+  /** One sample item for each style written so far. */
   readonly samples = new Map<string, SimpleItem>();
   readonly #groups = new Map<string, SharedGroup>();
   readonly #known = new Map<readonly Item[], SharedGroup>();
@@ -91,7 +91,7 @@ class Writer implements Pen {
     return `class="${name}"`;
   }
 
-  /** The lines of a figure. Afterwards, `definitions` are the groups to which they refer. */
+  /** The SVG lines of a figure. Afterwards, `definitions` returns the groups that they refer to. */
   body(items: readonly Item[]): readonly string[] {
     const parts = this.#parts(items);
     for (const group of [{ parts }, ...this.#groups.values()])
@@ -113,7 +113,7 @@ class Writer implements Pen {
     });
   }
 
-  /** Equal contents are one group. The same array need not even be compared. */
+  /** Identical contents share one group. An array that was seen before needs no comparison. */
   #group(items: readonly Item[]): SharedGroup {
     const known = this.#known.get(items) ?? this.#groupOf(this.#parts(items));
     this.#known.set(items, known);
@@ -131,7 +131,7 @@ class Writer implements Pen {
     return group;
   }
 
-  /** A group that is used once is written where it stands, in the coordinates around it. */
+  /** A group that is used only once is inlined, in its parent's coordinates. */
   #lines(parts: readonly Part[], at: Point): readonly string[] {
     return parts.flatMap((part) => {
       if (!('group' in part)) return [at === ORIGIN ? part.element : element(part.item, at, this)];
@@ -153,7 +153,7 @@ function use({ id }: SharedGroup, at: Point): string {
   return `<use href="#${id}"${x === '0' ? '' : ` x="${x}"`}${y === '0' ? '' : ` y="${y}"`}/>`;
 }
 
-/** An item as it is written if its origin is at `origin`. */
+/** Renders an item with its origin at `origin`. */
 function element(item: SimpleItem, origin: Point, pen: Pen): string {
   if (item.kind === 'line') return lineElement(item, origin, pen);
   const kind = pen.dress(item);
@@ -165,7 +165,7 @@ function element(item: SimpleItem, origin: Point, pen: Pen): string {
   return `<circle ${kind} cx="${cx}" cy="${cy}" r="${r}"/>`;
 }
 
-/** The head of a dashed arrow is solid, and so a path of its own. */
+/** The head of a dashed arrow is solid, so it needs a separate path. */
 function lineElement(item: LineItem, origin: Point, pen: Pen): string {
   const way = (...points: readonly Point[]) =>
     `M${points.map((it) => point(sum(origin, it))).join('L')}`;
@@ -190,8 +190,8 @@ function crossElement(kind: string, { x, y }: Point, r: number): string {
 }
 
 /**
- * Renderers centre text differently, so its baseline is set: a third of the font size below the
- * middle.
+ * Renderers centre text differently, so the baseline is set explicitly, a third of the font size
+ * below the middle.
  */
 function textElement(
   { size, anchor, text, role }: TextItem,
@@ -205,8 +205,8 @@ function textElement(
 }
 
 /**
- * The parts of a label one after the other. Text that is set higher or lower moves everything that
- * follows, so each part first undoes the move before.
+ * Renders a label's parts in sequence. Raising or lowering text shifts everything after it, so each
+ * part first undoes the previous shift.
  */
 function spans(label: string, size: number): string {
   let [height, ahead] = [0, 0];
@@ -227,7 +227,7 @@ function spans(label: string, size: number): string {
     const italic = ' font-style="italic"';
     const slant = /[a-z]/.test(below + above) ? italic : '';
     const small = ` font-size="${decimal(0.75 * size)}"${slant}`;
-    // The exponent goes back over the index. What follows must pass the wider one of them.
+    // The superscript moves back above the subscript. Later text must clear the wider of the two.
     const [low, high] = [0.7 * scriptWidth(below), 0.7 * scriptWidth(above)];
     const symbol =
       span(base, italic, 0) +
@@ -248,8 +248,8 @@ function point({ x, y }: Point): string {
 }
 
 /**
- * A short name for a text. Two different texts have the same one with a probability of 2^−52
- * (FNV-1a twice, after Fowler, Noll and Vo).
+ * A short hash of a text. Two different texts collide with probability 2^−52 (FNV-1a twice, after
+ * Fowler, Noll and Vo).
  */
 function fingerprint(text: string): string {
   let [low, high] = [0x811c9dc5, 0x01000193];

@@ -1,6 +1,6 @@
 import { codePoint, type LabelPart, labelParts } from '../model/label.js';
 
-/** A label as TeX: its symbols as mathematics, everything else as text without commands. */
+/** Converts a label to TeX. Symbols are set in math mode, and everything else is escaped text. */
 export function tex(label: string): string {
   return labelParts(label).map(texPart).join('');
 }
@@ -68,12 +68,12 @@ function escapeTex(text: string): string {
 }
 
 /**
- * What LaTeX reads as UTF-8 since 2018, and finds in its usual font: the letters of Latin-1 and of
- * Latin Extended-A, but for those with an ogonek and a few others, and quotation marks.
+ * The characters that LaTeX has read as UTF-8 since 2018 and has in its default font: quotation
+ * marks, and the Latin-1 and Latin Extended-A letters except those with an ogonek and a few others.
  */
 const KNOWN = /[À-ÏÑ-ÖØ-Ýß-ïñ-öø-ýÿ-ăĆ-ďĒ-ėĚ-ĥĨ-ĭİ-ķĹ-ľŁ-ňŌ-ťŨ-űŴ-žȘ-țẞ¡¿‘’“”]/u;
 
-/** A letter with at most one of its accents, or the code of a character. */
+/** Reduces a letter to at most one of its accents. Other characters become code points. */
 function substitute(character: string): string {
   if (/\p{M}/u.test(character)) return '';
   const [letter = '', ...marks] = character.normalize('NFD');
@@ -93,7 +93,7 @@ const UPPER =
     ' ',
   );
 
-/** Greek letters in mathematics. Those that look like Latin letters have no command. */
+/** Greek letters in math mode. Those that look like Latin letters have no command. */
 const MATH: Readonly<Record<string, string>> = Object.fromEntries([
   ['∼', '\\sim'],
   ['≁', '\\not\\sim'],

@@ -6,7 +6,7 @@ import { Canvas } from './canvas.js';
 import type { Glyphs } from './glyphs.js';
 import { eventLanes, type Lanes, roundLanes, Tracks } from './lanes.js';
 
-/** A piece of a text picture, in characters. */
+/** A piece of a text diagram, measured in characters. */
 export interface TextBlock {
   readonly canvas: Canvas;
   readonly width: number;
@@ -16,15 +16,15 @@ export interface TextBlock {
 }
 
 /**
- * A diagram in characters. It becomes as many panels as it takes to keep each within `width`
- * columns of a terminal.
+ * A diagram drawn with characters. It is split into as many panels as needed to keep each within
+ * `width` terminal columns.
  */
 export class TextDiagram {
-  /** Everything right of the names and the initial values. */
+  /** Everything to the right of the names and inputs. */
   readonly #canvas = new Canvas();
   readonly #nameWidth: number;
   readonly #margin: number;
-  /** From one lane to the next. */
+  /** The distance between adjacent lanes. */
   readonly #step: number;
   readonly #lanes: Lanes;
   readonly #tracks: Tracks;
@@ -60,7 +60,7 @@ export class TextDiagram {
     });
   }
 
-  /** Between the lines of two processes. */
+  /** The vertical middle, which falls between two process lines if there are several. */
   #middle(): number {
     const { length } = this.diagram.rows;
     return length === 1 ? this.#y(0) : this.#y(Math.ceil(length / 2) - 1) + 1;
@@ -84,7 +84,7 @@ export class TextDiagram {
     canvas.put(this.#nameWidth, y, value + (row.changed ? this.glyphs.changed : ''));
   }
 
-  /** The line of a process. */
+  /** The y coordinate of a process's line. */
   #y(row: number): number {
     return this.#top + this.#tracks.line(row);
   }
@@ -114,7 +114,7 @@ export class TextDiagram {
     return this.#lanes.x(at) + (at.side === 'middle' ? 0 : this.#step - 2);
   }
 
-  /** Down or up the lane of the sender, and along a track if the receiver has another lane. */
+  /** Runs up or down the sender's lane, then along a track if the receiver is in another lane. */
   #arrowLine(arrow: Arrow): void {
     const [x, target] = [this.#lanes.x(arrow.from), this.#targetX(arrow)];
     const [from, to] = [this.#y(arrow.from.row), this.#y(arrow.to.row)];
@@ -125,7 +125,7 @@ export class TextDiagram {
     this.#canvas.vertical(target, turn, to, isHeavy);
   }
 
-  /** Stands only if no other message in the lane gets through, which would be a line anyway. */
+  /** Visible only if no other message in the lane is delivered, since that draws a solid line. */
   #dashedLine(arrow: Arrow): void {
     const x = this.#lanes.x(arrow.from);
     const [from, to] = [this.#y(arrow.from.row), this.#y(arrow.to.row)];
@@ -169,7 +169,7 @@ export class TextDiagram {
   }
 }
 
-/** The name of a process with the signs of what it omits, and a mark if that is changed. */
+/** A process name with its omission symbols, and a marker if the omissions changed. */
 function nameOf(row: Row, glyphs: Glyphs): string {
   return `${glyphs.text(rowName(row))}${row.omits === undefined ? '' : markOf(row.omits, glyphs)}`;
 }
@@ -186,7 +186,7 @@ function valueWidth({ value }: Row, glyphs: Glyphs): number {
   return value === undefined ? 0 : Math.max(1, stringWidth(glyphs.text(value))) + 2;
 }
 
-/** The end of a message; the sign of an omission says whether sender or receiver omits it. */
+/** The end of a message. An omission's symbol shows whether the sender or receiver omits it. */
 function endOf({ fate, omitted }: Arrow, isDown: boolean, glyphs: Glyphs): string {
   if (fate === 'received') return isDown ? glyphs.down : glyphs.up;
   if (fate === 'unseen') return glyphs.unseen;
@@ -201,8 +201,8 @@ function headerOf(column: Column, width: number, glyphs: Glyphs, word = 'round')
 }
 
 /**
- * The panels, each as long as `width` allows. They consist of whole columns, or, if this would
- * leave half of the width empty, end at a break within a column.
+ * The panels, each as wide as `width` allows. A panel consists of whole columns unless that would
+ * leave half of the width empty, in which case it ends at a break within a column.
  */
 function panelRanges(
   { edges, breaks }: Lanes,

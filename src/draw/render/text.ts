@@ -26,10 +26,10 @@ export interface TextOptions {
   readonly legend?: boolean | undefined;
 }
 
-/** Between two diagrams in a row. */
+/** The space between adjacent diagrams. */
 const GAP = 2;
 
-/** The name of a diagram may be at least this wide, even if the diagram is not. */
+/** A diagram's name may always use this width, even if the diagram is narrower. */
 const NARROWEST_NAME = 16;
 
 /** Renders a picture as plain text, followed by its legend and notes. */
@@ -52,7 +52,7 @@ export function text(picture: Picture, options: TextOptions = {}): string {
   return lines.map((line) => `${glyphs.line(line).trimEnd()}\n`).join('');
 }
 
-/** A diagram under its name, with its relation to the one before on its left. */
+/** A diagram below its name, with its relation to the previous diagram on the left. */
 function cellBlock(
   { diagram, name, relation }: PictureCell,
   glyphs: Glyphs,
@@ -83,7 +83,7 @@ function relationText(relation: NonNullable<PictureCell['relation']>, glyphs: Gl
   return `${glyphs.text(sign)}${witness} `;
 }
 
-/** Blocks in a row, with their lower edges on one line. */
+/** Arranges blocks in a row, aligned at the bottom. */
 function beside(blocks: readonly TextBlock[]): Canvas {
   const canvas = new Canvas();
   const height = Math.max(...blocks.map((block) => block.height));
@@ -96,19 +96,20 @@ function beside(blocks: readonly TextBlock[]): Canvas {
 }
 
 /**
- * No line begins with a word and a colon, as verdicts do: a name in a note must not look like one.
+ * Splits text so that no line starts with a word and a colon, which would make a name in a note
+ * look like a verdict.
  */
 function wordsOf(content: string): readonly string[] {
   return content.split(/ (?!\S*:(?: |$))/);
 }
 
-/** Lines of at most `width`, broken between words; a longer word has a line for itself. */
+/** Wraps words into lines of at most `width`. A longer word gets a line of its own. */
 function wrapped(words: readonly string[], space: string, width: number): readonly string[] {
   const sized = words.map((word) => ({ word, width: stringWidth(word) }));
   return flow(sized, width, space.length).map((line) => line.map((it) => it.word).join(space));
 }
 
-/** The meaning of each sign that occurs. */
+/** The meaning of each symbol that occurs. */
 function legend({ cells }: Picture, glyphs: Glyphs): readonly string[] {
   const diagrams = cells.map((cell) => cell.diagram);
   const arrows = diagrams.flatMap((diagram) => diagram.arrows);
@@ -178,7 +179,7 @@ function branch(path: OutlineLine['path']): string {
   return `${above.join('')}${path.at(-1) ? '└─ ' : '├─ '}`;
 }
 
-/** The ring in two lines for each window. Edges that do not follow the ring are listed below. */
+/** Renders the ring as two lines per window. Edges that do not follow the ring are listed below. */
 export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): string {
   const glyphs = ascii ? ASCII : UNICODE;
   const names = ring.nodes.map((it) => glyphs.text(nodeName(it)));
@@ -210,7 +211,7 @@ function loop({ nodes }: Ring, cells: readonly string[]): readonly string[] {
   const size = nodes.length;
   const half = Math.ceil(size / 2);
   const width = Math.max(...cells.map((it) => stringWidth(it)));
-  /** The signs between node i and the next one, or blanks where they do not hear each other. */
+  /** The connector between node i and the next, or spaces unless they hear from each other. */
   const after = (i: number, signs: string): string => {
     const next = (i + 1) % size;
     const isJoined = nodes[i]!.hears.includes(next) && nodes[next]!.hears.includes(i);

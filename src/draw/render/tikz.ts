@@ -65,7 +65,7 @@ const PREAMBLE = [
   '\\setbox0\\hbox{%',
 ];
 
-/** Each TeX engine has its own names for the size of the page; so no further package is needed. */
+/** TeX engines name the page size differently. Handling both names avoids needing a package. */
 const POSTAMBLE = [
   '}%',
   '\\ifdefined\\pagewidth\\pagewidth=\\wd0\\pageheight=\\ht0' +
@@ -75,7 +75,7 @@ const POSTAMBLE = [
 ];
 
 class Writer {
-  /** A style for each look that was written. */
+  /** A TikZ style for each look used so far. */
   readonly #styles = new Map<string, string>();
 
   constructor(

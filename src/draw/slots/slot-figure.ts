@@ -81,7 +81,7 @@ interface SizedColumn {
   readonly width: number;
 }
 
-/** Blocks of one size. Columns that do not fit side by side go on below. */
+/** Equally sized blocks. Columns that do not fit side by side continue below. */
 function tableBlocks(all: SlotTables, room: number): readonly Block[] {
   const rows = all.tables.flatMap((table) => table.rows);
   const left = Math.max(
@@ -166,8 +166,8 @@ function isSolid({ kind, tint }: SlotCell): boolean {
 const TINTS = ['tint0', 'tint1', 'tint2', 'tint3', 'tint4', 'tint5'] as const;
 
 /**
- * What is chosen has a frame, so that no state is told by colour alone. What is executed is solid,
- * or has a solid foot where the colour of its ballot must show.
+ * A chosen cell has a frame, so that no state is shown by colour alone. An executed cell is solid,
+ * or has a solid bottom edge if its ballot's colour must stay visible.
  */
 function shapes(cell: SlotCell, at: Point, width: number, height: number): readonly Item[] {
   const { kind, tint, mark } = cell;

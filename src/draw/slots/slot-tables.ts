@@ -1,8 +1,8 @@
 import { list } from '../../text/list.js';
 
 /**
- * Replicated logs as tables of servers by slots, one table for each moment. All have the same rows
- * and columns. Nothing here depends on the protocol: it brings its own words.
+ * Replicated logs as server-by-slot tables, one per point in time. All tables have the same rows
+ * and columns. Nothing here depends on the protocol, which supplies its own terms.
  */
 export interface SlotTables {
   readonly kind: 'slot-tables';
@@ -21,31 +21,31 @@ export type SlotWords = Readonly<
 export interface SlotTable {
   readonly caption: string;
   readonly rows: readonly SlotRow[];
-  /** The columns about which a new leader asks. */
+  /** The columns that a new leader asks about. */
   readonly asked: readonly number[];
 }
 
 interface SlotRow {
-  /** What is said of the server, such as the ballot that it has promised. */
+  /** The server's status, such as the ballot that it has promised. */
   readonly standing: string;
-  /** The server violates a rule that is about no slot. */
+  /** The server violates a rule that does not concern a particular slot. */
   readonly isBroken: boolean;
   readonly cells: readonly SlotCell[];
 }
 
-/** A cell that stands for several slots is `executed` without a value, or `omitted`. */
+/** A cell that represents several slots is either `executed` without a value, or `omitted`. */
 export interface SlotCell {
   readonly kind: 'unknown' | 'omitted' | 'accepted' | 'chosen' | 'executed';
   readonly value?: string | undefined;
   readonly ballot?: string | undefined;
-  /** Cells of one ballot have the same number, and with it the same colour. */
+  /** Cells of the same ballot have the same number, and therefore the same colour. */
   readonly tint?: number | undefined;
   readonly mark?: keyof typeof MARKS | undefined;
 }
 
 const MARKS = { new: 'changed', broken: 'violates a rule' } as const;
 
-/** A sample of each look that the tables have, with its meaning. */
+/** A sample of each cell style in the tables, with its meaning. */
 export function slotLegend({ tables, words }: SlotTables): readonly [SlotCell, string][] {
   const rows = tables.flatMap((table) => table.rows);
   const cells = rows.flatMap((row) => row.cells);
@@ -63,7 +63,7 @@ export function slotLegend({ tables, words }: SlotTables): readonly [SlotCell, s
 
 const isBroken = (row: SlotRow): boolean => row.isBroken;
 
-/** A cell for readers who do not see it. */
+/** Describes a cell for readers who cannot see it. */
 export function cellWords({ kind, value, ballot, mark }: SlotCell, words: SlotWords): string {
   const state = { ...words, unknown: 'empty', omitted: 'not shown' }[kind];
   const parts = [value, state, ballot && `${words.ballot} ${ballot}`, mark && MARKS[mark]];
@@ -77,7 +77,7 @@ export function describeSlots({ tables, servers, columns, words }: SlotTables): 
   return tables.flatMap(({ caption, rows }) => [caption, ...rows.map(rowWords)]).join('. ');
 }
 
-/** The tables with other names for the servers. Commands keep theirs. */
+/** Renames the servers in the tables. Commands keep their names. */
 export function renameServers(it: SlotTables, rename: (text: string) => string): SlotTables {
   return {
     ...it,

@@ -4,9 +4,9 @@ import { flow } from '../layout/arrange.js';
 import { type SlotCell, type SlotTable, type SlotTables, slotLegend } from './slot-tables.js';
 
 export interface SlotTextOptions {
-  /** In characters; default 80. */
+  /** The width in characters (default 80). */
   readonly width?: number | undefined;
-  /** Gives the text of a cell its colour. */
+  /** Colours a cell's text. */
   readonly paint?: ((text: string, cell: SlotCell) => string) | undefined;
 }
 
@@ -23,7 +23,7 @@ export function slotText(all: SlotTables, options: SlotTextOptions = {}): string
   return `${[...tables, keys.join('   ')].join('\n')}\n`;
 }
 
-/** One table. Columns that do not fit side by side go on below. */
+/** One table. Columns that do not fit side by side continue below. */
 export function tableText(
   { words, servers, columns }: SlotTables,
   { rows, asked }: SlotTable,

@@ -29,7 +29,7 @@ import { linkReason } from '../../lower-bound/link/link-reason.js';
 import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
 import type { Work } from '../../work.js';
 
-/** How executions of a chain are arranged: one alone, two that are compared, or a row of them. */
+/** How a chain's executions are arranged: a single one, a pair to compare, or a row. */
 export type Arrangement = 'single' | 'link' | 'strip';
 
 /** `blank` draws only the lines, so that the executions can be filled in by hand. */
@@ -43,7 +43,7 @@ export interface ChainPictureOptions extends PictureOptions {
  */
 const LONGEST_NAME = 20;
 
-/** The picture of an excerpt; tells how many of its executions are drawn. */
+/** Builds the picture of an excerpt, yielding the number of executions drawn so far. */
 export function* chainPicture(
   excerpt: Excerpt,
   arrangement: Arrangement,
@@ -70,13 +70,13 @@ export function* chainPicture(
   return { ...stripOf(shown, cells, options), links: blank ? undefined : links };
 }
 
-/** The first link of an excerpt that does not hold, by the number of its second execution. */
+/** The first invalid link in an excerpt, identified by the index of its second execution. */
 export function brokenLink(excerpt: Excerpt): bigint | undefined {
   return excerpt.steps.find((_, i) => i > 0 && linkTo(excerpt, i).relation.kind !== 'similar')
     ?.index;
 }
 
-/** The first and the last execution with ≈ between them. The excerpt has no `brokenLink`. */
+/** The first and last executions with ≈ between them. The excerpt must have no `brokenLink`. */
 export function endsPicture(
   { model, steps }: Excerpt,
   { blank, ...options }: ChainPictureOptions,
@@ -125,8 +125,8 @@ export function shownSteps(excerpt: Excerpt, arrangement: Arrangement): readonly
 }
 
 /**
- * Execution `i` as a run with a name. The kernel judges how it relates to the one before; what a
- * file claims is not believed.
+ * Execution `i` as a named run. The kernel computes its relation to the previous execution, because
+ * a file's claims are not trusted.
  */
 function shownStep(excerpt: Excerpt, i: number, arrangement: Arrangement): DrawnStep {
   const step = excerpt.steps[i]!;
@@ -146,7 +146,7 @@ function longName({ name, index }: NumberedStep): readonly string[] {
   return name === undefined || name.length <= LONGEST_NAME ? [] : [`execution ${index}: ${name}`];
 }
 
-/** How step `i` relates to the one before, and which processes can tell them apart. */
+/** How execution `i` relates to the previous one, and which processes can distinguish them. */
 function linkTo({ model, steps }: Excerpt, i: number): Pick<DrawnLink, 'relation' | 'differ'> {
   const [before, step] = [steps[i - 1], steps[i]];
   const result = before && step && similarity(model, before.execution, step.execution);
@@ -167,12 +167,13 @@ export interface PicturedLink {
   readonly relation: DrawnLink['relation'];
 }
 
-/** The run of more processes has too many messages to be told. */
+/** With more processes than this, a run has too many messages to describe. */
 const MOST_TOLD = 10;
 
 /**
- * Both executions of a link, as the page shows them: with what changes, which processes notice it,
- * and the view of the witness. Of many processes and rounds only those are drawn that matter.
+ * Both executions of a link as the page shows them, with the changes, the processes that notice
+ * them, and the witness's view. If there are many processes or rounds, only the relevant ones are
+ * drawn.
  */
 export function linkPicture(
   { model, executions, names, relation }: PicturedLink,

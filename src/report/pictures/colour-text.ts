@@ -1,6 +1,6 @@
 import type { Meaning, Style } from '../style.js';
 
-/** The signs of a text picture that have a meaning of their own, with the colour of each. */
+/** The symbols that carry meaning in a text diagram, each with its colour. */
 const SIGNS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
   [/[*†+](?= |[─━◦]|$)/gmu, 'warning'],
   [/[━┃┏┓┗┛┣┫┳┻╋╂┿╀╁╃╄╅╆╇╈╉╊]+/gu, 'hint'],
@@ -8,7 +8,7 @@ const SIGNS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
   [/[┆◦]/gu, 'faint'],
 ];
 
-/** A text picture in colour; its legend has the same signs, and so the same colours. */
+/** Colours a text diagram. The legend uses the same symbols, so it gets the same colours. */
 export function colourText(text: string, style: Style): string {
   return SIGNS.reduce(
     (coloured, [sign, meaning]) => coloured.replace(sign, (found) => style[meaning](found)),

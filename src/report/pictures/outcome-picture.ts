@@ -5,15 +5,15 @@ import type { Model } from '../../kernel/model/model.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/simulator/trace.js';
 
-/** With more processes, or longer texts, there is no room for messages beside their arrows. */
+/** With more processes or longer text, there is no room to label arrows with their messages. */
 const [MOST_LABELLED, LONGEST_LABEL] = [5, 12];
 
-/** With longer lines, or more of them, the states are a table and not part of a picture. */
+/** With more or longer lines than this, the states are left to a table instead of the picture. */
 const [LONGEST_LINE, MOST_LINES] = [160, 10];
 
 /**
- * What an algorithm did in an execution: its messages, and what each process decides at the end of
- * which round. With a trace also what the messages say, and below it the states.
+ * Shows what an algorithm did in an execution: its messages, and what each process decides in which
+ * round. With a trace, it also shows message contents, and the states below the diagram.
  */
 export function outcomePicture(
   outcome: Outcome,
@@ -29,15 +29,15 @@ export function outcomePicture(
 interface OutcomeDetails {
   readonly name?: string;
   readonly trace?: Trace | undefined;
-  /** The messages that were sent; left out: every process sends to all others. */
+  /** The messages that were sent. By default, every process sends to all others. */
   readonly run?: Run | undefined;
 }
 
 type Trace = readonly TracedRound[];
 
 /**
- * The run with the decisions of the outcome, each after the computation of its round (round 0:
- * after the input).
+ * Adds the outcome's decisions to the run, each after its round's computation (or after the input,
+ * for round 0).
  */
 function decided(run: Run, { decisions }: Outcome): Run {
   const events = run.events.map((log, p) => {
@@ -52,7 +52,7 @@ function decided(run: Run, { decisions }: Outcome): Run {
   return { ...run, events };
 }
 
-/** The run with what its messages say. */
+/** Labels the run's messages with their contents. */
 function labelled(run: Run, trace: Trace): Run {
   if (run.events.length > MOST_LABELLED) return run;
   const messages = run.messages.map((message) => {
@@ -67,7 +67,7 @@ function textOf({ from, to, round = 0 }: Message, trace: Trace): string | undefi
   return step?.sends.find(({ peers }) => peers.includes(to))?.message;
 }
 
-/** The states of each round on one line; none where there is no room. */
+/** One line of states per round, or no lines if they do not fit. */
 function statesOf(trace: Trace): readonly string[] {
   const lines = trace.map(({ round, steps }) => {
     const states = steps.flatMap(({ process, state }) =>

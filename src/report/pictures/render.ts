@@ -85,7 +85,7 @@ function renderRing(original: Ring, how: Rendering): string {
     : renderFigure((width) => ringFigure(ring, width), how);
 }
 
-/** A table that is this much wider than a slide still has text of 8 points on it. */
+/** A table this much wider than a slide still has 8-point text once it is scaled to fit. */
 const SLOTS_WIDER = 1.1;
 
 function renderSlots(original: SlotTables, how: Rendering): string {
@@ -120,12 +120,12 @@ function slides(title: string, layOut: (room: Room) => readonly Figure[], how: R
   return beamer(title, layOut, { ...how, width: width?.kind === 'tex' ? width.length : points });
 }
 
-/** How much smaller a picture may become so that it fits on a page. */
+/** The scale factors to try when fitting a picture on a page. */
 const SMALLER = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3];
 
 /**
- * Lays a figure out for its width, and makes it smaller if it is too wide all the same, or too high
- * for a page. A smaller one has room for more diagrams in a line.
+ * Lays out a figure for the requested width, and shrinks it if it is still too wide, or too tall
+ * for a page. Shrinking also makes room for more diagrams per row.
  */
 function fitted(layOut: LayOut, how: Rendering): { figure: Figure; scale: number } {
   const { scale: asked = 1, format, height = TEXT_HEIGHT } = how;
@@ -144,7 +144,7 @@ function fitted(layOut: LayOut, how: Rendering): { figure: Figure; scale: number
   return found;
 }
 
-/** The greatest width in the units of a figure. */
+/** The maximum width in figure units. */
 function roomOf({ width, format }: Rendering): number | undefined {
   if (width?.kind === 'plain') return width.value;
   if (format === 'tikz') return (width?.kind === 'length' ? width.points : TEXT_COLUMN) / UNIT;

@@ -35,5 +35,5 @@ export function pixels(points: number): number {
   return (points / INCH) * 96;
 }
 
-/** The text on a page of LaTeX's `article`, in points. It is this high on letter paper. */
+/** The text area of LaTeX's `article` class, in points. The height is for letter paper. */
 export const [TEXT_COLUMN, TEXT_HEIGHT] = [345, 550];

@@ -34,7 +34,7 @@ export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring |
   };
 }
 
-/** The most nodes, and the most windows, of a picture. */
+/** The maximum number of nodes, and of windows, in a diagram. */
 export const MOST_ON_RING = 48;
 
 type Doubles = readonly number[];
@@ -51,7 +51,7 @@ function alikeDoubles(proof: NamedWindows): readonly Doubles[] {
   return [...groups.values()];
 }
 
-/** Puts groups that hear each other side by side, in whatever order a file declares them. */
+/** Places groups that hear from each other side by side, regardless of their order in the file. */
 function aroundRing({ doubles }: WindowProof, groups: readonly Doubles[]): readonly Doubles[] {
   const hears = ([one]: Doubles, [other]: Doubles) => doubles[one!]!.hears.includes(other!);
   const [placed, rest] = [groups.slice(0, 1), groups.slice(1)];
@@ -76,7 +76,7 @@ function processesIn({ doubles }: WindowProof, group: Doubles): string {
   return processNames(group.map((it) => doubles[it]!.process));
 }
 
-/** The input, with the letter that the double may have. */
+/** A double's input, including its optional letter. */
 function valueIn({ names }: NamedWindows, double: number): string {
   return names[double]!.split('=')[1]!;
 }
