@@ -84,7 +84,7 @@ test.each(largest(32))('with n=%i, all executions are searched in place of that 
   const request = { n, f: 2, rounds: 1, agreement: 2 };
   expect(refute(floodset, request)).toMatchObject({
     kind: 'refuted',
-    notByProof: 'the proof is too large: n=32 exceeds the limit of 31 processes',
+    notByProof: 'the proof is too large (n=32 exceeds the limit of 31 processes)',
   });
 });
 
