@@ -23,8 +23,10 @@ import {
   HOW_TO_TAKE_COIN,
   type LimitOptions,
   type ProblemOptions,
+  referenceOf,
   TAKES_NO_COIN,
   trialsOption,
+  withLanguages,
   withLimits,
   withProblem,
 } from './options/algorithm.js';
@@ -100,10 +102,6 @@ export const declare: Declare = (command, context, answering) => {
     )
     .option('--accept-unproven', 'exit with 0 if an incomplete search finds no counterexample')
     .option(
-      '--assume-stateless',
-      "assume that variables outside a process's state, such as a cache, never affect a result",
-    )
-    .option(
       '--shrink <executions>',
       'maximum number of executions for shrinking the counterexample',
       wholeNumber,
@@ -112,11 +110,13 @@ export const declare: Declare = (command, context, answering) => {
     .option('--smallest', 'also find the smallest n, and then f, with a counterexample')
     .option('--why', 'explain how the counterexample was found')
     .option('--watch', 'rerun whenever the file or its imports change');
-  withLimits(withProblem(ofAlgorithm))
+  withLimits(withProblem(withLanguages(ofAlgorithm)))
     .addOption(reporterOption())
     .addOption(jsonReporterOption())
     .addHelpText('after', HELP)
-    .action(answering((reference, options) => refute(context, reference, options)));
+    .action(
+      answering((algorithm, options) => refute(context, referenceOf(algorithm, options), options)),
+    );
 };
 
 interface RefuteOptions extends ModelOptions, MethodOptions, LimitOptions {

@@ -1,6 +1,7 @@
 import { Option } from '@commander-js/extra-typings';
 import type { Picture } from '../draw/model/picture.js';
 import { replayIsolated } from '../isolation/isolate.js';
+import { isExternal } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import type { Replayed } from '../refute/replay.js';
@@ -22,8 +23,10 @@ import {
   demandsOf,
   type LimitOptions,
   type ProblemOptions,
+  referenceOf,
   TAKES_NO_COIN,
   trialsOption,
+  withLanguages,
   withLimits,
   withProblem,
 } from './options/algorithm.js';
@@ -58,12 +61,12 @@ export const declare: Declare = (command, context, answering) => {
         'properties are violated.',
     )
     .addArgument(algorithmArgument())
-    .argument('<execution>', 'the execution, such as "0000 p0@1-p3"')
+    .argument('[execution]', 'the execution, such as "0000 p0@1-p3"')
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
     .addOption(failuresOption())
     .addOption(firstOption());
-  withLimits(withProblem(ofAlgorithm))
+  withLimits(withProblem(withLanguages(ofAlgorithm)))
     .option('--trace', 'show every message and state, round by round')
     .option('--why', 'explain the cause of a violation (runs extra executions)')
     .addOption(
@@ -89,7 +92,8 @@ export const declare: Declare = (command, context, answering) => {
     .option('-o, --output <file>', 'write a diagram to this file (- for standard output)')
     .addHelpText('after', HELP)
     .action(
-      answering(async (reference, text, options) => {
+      answering(async (one, two, options) => {
+        const [reference, text] = argumentsOf(one, two, options);
         const { format, output, reporter, first } = options;
         const isDrawn = (format ?? output) !== undefined;
         const isReported = !isDrawn || reporter !== 'human';
@@ -114,6 +118,8 @@ interface RunOptions
     LimitOptions,
     ProblemOptions {
   readonly first?: number | undefined;
+  readonly exec?: string | undefined;
+  readonly assumeStateless?: true | undefined;
   readonly why?: true | undefined;
   readonly inspect?: true | undefined;
   readonly inspectPort?: number | undefined;
@@ -121,6 +127,24 @@ interface RunOptions
   readonly coin?: number | undefined;
   readonly trials?: number | undefined;
   readonly seed?: number | undefined;
+}
+
+/** The algorithm's reference and the execution. With `--exec`, the execution comes first. */
+function argumentsOf(
+  one: string | undefined,
+  two: string | undefined,
+  options: RunOptions,
+): readonly [string, string] {
+  const isShifted = options.exec !== undefined && two === undefined;
+  const [reference, text] = [
+    referenceOf(isShifted ? undefined : one, options),
+    isShifted ? one : two,
+  ];
+  if (text !== undefined) return [reference, text];
+  throw usageError(
+    "missing required argument 'execution'",
+    'give an execution such as "0111 p0@1:p1"',
+  );
 }
 
 async function replay(
@@ -132,11 +156,17 @@ async function replay(
   const { faulty: f, rounds, failures, coin, trials, inspectPort = 9229 } = options;
   if (options.seed !== undefined && trials === undefined)
     throw usageError('--seed requires --trials');
-  const shown = { isTraced: options.trace, explain: options.why };
+  const shown = {
+    isTraced: options.trace,
+    explain: options.why,
+    assumeStateless: options.assumeStateless,
+  };
   const coins = { coin, trials, seed: options.seed ?? anySeed() };
   const { execution, errorAt } = parseArgument(text, 'the execution', options.first);
   const setting = { execution, f, rounds, failures, ...shown, ...coins, ...demandsOf(options) };
   if (options.inspect) {
+    if (isExternal(reference))
+      throw usageError('--inspect only works for JavaScript and TypeScript', 'use --trace instead');
     if (!context.developerTools) throw needsShell('--inspect');
     await context.developerTools.inspect(reference, execution, setting, inspectPort);
   }

@@ -284,6 +284,8 @@ export const CODES = {
     'the algorithm sends something other than plain data, or modifies a message while sending',
   'algorithm.decision': 'the algorithm decides an invalid value',
   'algorithm.not-deterministic': 'a process makes different decisions from the same view',
+  'algorithm.side-effect': 'a Python class or a program depends on more than its view',
+  'algorithm.protocol': 'a program does not follow the line protocol of --exec',
   'algorithm.refuted': 'the algorithm violates a property in some execution',
   'algorithm.not-reached': 'no execution satisfies one of the algorithm\'s "sometimes" checks',
   'algorithm.not-proven': 'no counterexample was found, but the search was not exhaustive',

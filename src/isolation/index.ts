@@ -11,6 +11,7 @@
  *   load/        finds the algorithm that a path or a package name refers to
  *   job/         what to do with it, and the confirmation of a counterexample in a fresh thread
  *   node/        a child process with time and memory limits, or the caller's own thread
+ *   external/    algorithms in Python, and programs that speak the line protocol
  *   browser/     a web worker, and modules that are kept in memory
  *   platform.ts  the interface that node/ and browser/ implement
  *

@@ -51,7 +51,7 @@ export async function performIsolatedTask(
   const known = bundled.get(task.reference);
   if (known && isSmall(known, task.job, limits)) return runToEnd(performing(known, task.job));
   const answer = await platform.performSupervised(
-    { ...task, isBundled: known !== undefined },
+    { ...task, isBundled: known !== undefined, python: limits.python },
     limits,
   );
   if (answer.kind === 'bug') throw new Error(answer.error);

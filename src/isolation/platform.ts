@@ -1,4 +1,6 @@
+import type { Algorithm } from '../refute/algorithm/algorithm.js';
 import type { Limits } from '../refute/algorithm/limits.js';
+import type { ExternalOptions } from './external/options.js';
 import type { Task, TaskResult } from './job/task.js';
 import type { Exports, Translations } from './load/modules.js';
 
@@ -22,6 +24,11 @@ export interface Platform {
    * platforms that cannot detect module state, because only such modules need it.
    */
   instantiator?(path: string, directory: string): () => Exports;
+  /**
+   * Starts a Python file or a program. Missing on platforms that cannot start processes.
+   * @throws NoAnswer
+   */
+  loadExternal?(reference: string, directory: string, options: ExternalOptions): Promise<Algorithm>;
 }
 
 /** Both methods throw if the module is missing or invalid. */

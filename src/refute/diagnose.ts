@@ -23,13 +23,13 @@ type Rename = (text: string) => string;
 
 /** Like `diagnose`, but renames the processes. */
 export function diagnoseRenamed(fault: AlgorithmFault, rename: Rename): Diagnostic {
-  const hint = hintFor(fault);
+  const hint = [hintFor(fault) || [], fault.details ?? []].flat().map(visible).join('\n  ');
   const coin = fault.coin !== undefined && 'execution' in fault ? ` with coin ${fault.coin}` : '';
   return diagnosticOf(
     fault.code,
     undefined,
     visible(messageOf(fault, rename) + coin),
-    hint && visible(hint),
+    hint || undefined,
   );
 }
 
@@ -40,6 +40,8 @@ function messageOf(fault: AlgorithmFault, rename: Rename): string {
     case 'algorithm.unloadable':
     case 'algorithm.shape':
     case 'algorithm.size':
+    case 'algorithm.protocol':
+    case 'algorithm.side-effect':
       return fault.reason;
     case 'algorithm.rounds':
       return `rounds(n, f) returned ${fault.found}`;
@@ -90,7 +92,7 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
     'send only null, booleans, numbers, strings, arrays and plain objects ' +
     '(for a Set, send [...set])',
   'algorithm.decision':
-    'return one of the possible input values, or undefined if there is no decision yet',
+    'return one of the possible input values, or undefined (None in Python) for no decision yet',
   'algorithm.not-deterministic':
     'remove random numbers, clocks and variables that outlive an execution ' +
     '(for randomness, use the coin parameter of init)',

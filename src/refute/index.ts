@@ -29,6 +29,7 @@ export type {
   Call,
   MisbehaviourFault,
   NotDeterministicFault,
+  ProgramFault,
   StoppedFault,
   Unjudged,
 } from './algorithm/fault.js';

@@ -47,6 +47,8 @@ export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
   /** Whether to find the causes of a violation, which runs additional executions. */
   readonly explain?: boolean | undefined;
   readonly isTraced?: boolean | undefined;
+  /** Skips the check for data outside the processes' states, as in `refute`. */
+  readonly assumeStateless?: boolean | undefined;
   /** Counts the failures with this many coins, drawn from `seed` (default 1). */
   readonly trials?: number | undefined;
   readonly seed?: number | undefined;

@@ -2,7 +2,7 @@ import { relative, resolve } from 'node:path';
 import { performIsolatedTask } from '../isolation/isolate.js';
 import { largestModel, type Task } from '../isolation/job/task.js';
 import { loadAlgorithm } from '../isolation/load/load.js';
-import { isFile } from '../isolation/load/modules.js';
+import { commandOf, isFile } from '../isolation/load/modules.js';
 import { readReference } from '../isolation/load/reference.js';
 import { performInThisThread } from '../isolation/node/in-this-thread.js';
 import type { Execution } from '../kernel/model/execution.js';
@@ -48,6 +48,8 @@ export interface Expectation<State = unknown>
   readonly timeout?: number;
   /** Memory limit in MiB for an algorithm that runs in its own process. Default: 1024. */
   readonly memory?: number;
+  /** The interpreter for a Python file. Default: the active environment's, or one on the PATH. */
+  readonly python?: string;
 }
 
 /**
@@ -63,14 +65,20 @@ export async function expectCorrect<State>(
 ): Promise<void> {
   const subject =
     typeof algorithm === 'string' || algorithm instanceof URL ? String(algorithm) : algorithm;
-  const { method, acceptUnproven = method === 'random', checks } = expectation;
+  const {
+    method,
+    acceptUnproven = method === 'random',
+    checks,
+    python,
+    assumeStateless,
+  } = expectation;
   const result = await judge(subject, expectation);
   if (result.kind === 'proven' || (result.kind === 'replayed' && result.violations.length === 0))
     return;
   if (result.kind === 'not-found' && acceptUnproven && unreached(result).length === 0) return;
   const error = errorFor(result, (it) =>
     typeof subject === 'string' && !checks
-      ? `npx ${runCommand(nameInShell(subject), it, shellOf(process.env))}`
+      ? `npx ${runCommand(nameInShell(subject), it, shellOf(process.env), { python, assumeStateless })}`
       : optionsFor(it),
   );
   Error.captureStackTrace(error, expectCorrect);
@@ -81,9 +89,9 @@ async function judge(
   subject: Algorithm | string,
   expectation: Expectation,
 ): Promise<Refutation | Replay> {
-  const { timeout = 10_000, memory = 1024, signal, checks, ...asked } = expectation;
+  const { timeout = 10_000, memory = 1024, python, signal, checks, ...asked } = expectation;
   const [job, directory] = [jobOf(asked), process.cwd()];
-  const limits = { timeout, memory, ...(signal && { signal }) };
+  const limits = { timeout, memory, python, ...(signal && { signal }) };
   if (typeof subject === 'string' && !checks)
     return performIsolatedTask({ reference: subject, directory, job }, limits);
   const fault = modelFault(largestModel(job));
@@ -129,7 +137,7 @@ function executionOf(given: string | Execution, n: number): Execution {
 
 function nameInShell(reference: string): string {
   const { path, name } = readReference(reference, process.cwd());
-  if (!isFile(path)) return reference;
+  if (!isFile(path) || commandOf(reference)) return reference;
   const near = relative(process.cwd(), resolve(path));
   return `${near.startsWith('..') ? near : `./${near}`}${name === undefined ? '' : `#${name}`}`;
 }

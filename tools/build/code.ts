@@ -50,6 +50,7 @@ const ENTRIES = Object.values(exports).flatMap(
 const LIBRARY = [
   ...ENTRIES.filter((it) => !PROGRAM.includes(it)),
   'src/cli/check-worker.ts',
+  'src/isolation/external/relay.ts',
   'src/isolation/node/host.ts',
   'src/isolation/node/worker.ts',
 ];

@@ -76,7 +76,7 @@ function soFar({ executions, states, isFound }: SearchProgress): string {
 export async function performIsolated<T>(
   context: Context,
   algorithm: string,
-  { timeout, memory }: LimitOptions,
+  { timeout, memory, python }: LimitOptions,
   run: (limits: Limits) => Promise<T>,
   total?: number,
 ): Promise<T> {
@@ -95,6 +95,7 @@ export async function performIsolated<T>(
     return await run({
       timeout: timeout * 1000,
       memory,
+      python,
       signal: context.signal,
       log: (text) => printed.add(text),
       progress: (begun) => void supervisor.look(begun[begun.unit], begun.unit),

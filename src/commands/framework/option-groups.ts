@@ -15,7 +15,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Class options:': '--roster --variants --split --feedback --overrides --gradebook',
   'Page options:': '--title --course --date --language --paper --hide-seed',
   'Algorithm options:': `--algorithm --run --coin --property --validity --assume-stateless
-    --timeout --memory`,
+    --exec --python --timeout --memory`,
   'Recovery options:': '--crash --logged',
   'Search options:': `--exhaustive --random --limit --symmetry --no-symmetry --eccentricity
     --shrink --smallest --accept-unproven`,

@@ -5,8 +5,10 @@ import {
   Option,
   type OptionValues,
 } from '@commander-js/extra-typings';
+import { isExternal, programReference } from '../../isolation/load/modules.js';
 import { DEMANDS, VALIDITIES, type Validity } from '../../refute/algorithm/property.js';
 import { bundled } from '../../refute/bundled/bundled.js';
+import { usageError } from '../framework/command-error.js';
 import { agreementOption, valuesOption } from './model.js';
 import { numberBetween, wholeNumber } from './number.js';
 import { offering } from './offered.js';
@@ -14,11 +16,51 @@ import { offering } from './offered.js';
 export function algorithmArgument() {
   return offering(
     new Argument(
-      '<algorithm>',
-      `a file such as ./mine.ts, a package, or one of ${ALGORITHMS.join(', ')}`,
+      '[algorithm]',
+      `a file such as mine.py or mine.ts, a package, or one of ${ALGORITHMS.join(', ')}`,
     ),
     ALGORITHMS,
   );
+}
+
+/** Options for algorithms in other languages. */
+export function withLanguages<A extends unknown[], O extends OptionValues, G extends OptionValues>(
+  command: Command<A, O, G>,
+) {
+  return command
+    .option('--exec <command>', 'test a program in any language that speaks the line protocol')
+    .option(
+      '--python <path>',
+      'interpreter for a .py file (default: the active virtual environment, python3, python or py)',
+    )
+    .option(
+      '--assume-stateless',
+      "assume that variables outside a process's state, such as a cache, never affect a result",
+    );
+}
+
+/**
+ * The reference to the algorithm that the argument or `--exec` names.
+ * @throws CommandError unless exactly one of them is given
+ */
+export function referenceOf(
+  argument: string | undefined,
+  { exec, python }: { readonly exec?: string | undefined; readonly python?: string | undefined },
+): string {
+  if (argument !== undefined && exec !== undefined)
+    throw usageError(
+      'give either an algorithm or --exec, not both',
+      'put the whole command in quotes: --exec "java FloodSet.java"',
+    );
+  const reference = exec?.trim() ? programReference(exec) : argument;
+  if (reference === undefined)
+    throw usageError(
+      "missing required argument 'algorithm'",
+      'give a file such as mine.py, a bundled algorithm such as floodset, or --exec "COMMAND"',
+    );
+  if (python !== undefined && (exec !== undefined || !isExternal(reference)))
+    throw usageError('--python requires a .py file');
+  return reference;
 }
 
 /** The names of the bundled algorithms. */
@@ -28,6 +70,7 @@ export const ALGORITHMS: readonly string[] = [...bundled.keys()];
 export interface LimitOptions {
   readonly timeout: number;
   readonly memory: number;
+  readonly python?: string | undefined;
 }
 
 export function withLimits<A extends unknown[], O extends OptionValues, G extends OptionValues>(

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { nondeterminism } from '../../refute/algorithm/fault.js';
+import { type AlgorithmFault, nondeterminism } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { Refuted } from '../../refute/refutation.js';
@@ -19,18 +19,30 @@ export async function performConfirmed(
   if (answer.kind !== 'refuted' || task.isBundled) return answer;
   const begun = { executions: answer.runs, states: 0, unit: 'executions', isFound: true } as const;
   const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
+  const { assumeStateless } = task.job.setting;
   const sizes = typeof answer.smallest === 'string' ? [answer] : [answer, answer.smallest];
   for (const refuted of sizes)
     for (const outcome of counterexamplesOf(refuted)) {
       const { execution } = outcome;
-      const setting = { ...refuted.model, coin: refuted.coin };
+      const setting = { ...refuted.model, coin: refuted.coin, assumeStateless };
       const again = await perform({ ...task, job: { kind: 'replay', execution, setting } }, quiet);
       if (again.kind !== 'replayed') return again;
       const fault = nondeterminism(outcome, { ...again.outcome, execution });
-      if (fault) return { kind: 'faulty', fault };
+      if (fault) return unconfirmed(refuted, fault);
     }
   return answer;
 }
+
+/** A search merges a program's views by its printed state, but a single execution does not. */
+function unconfirmed({ sideEffects }: Refuted, fault: AlgorithmFault): TaskResult {
+  return { kind: 'faulty', fault: sideEffects?.program === 'states' ? INCOMPLETE_STATE : fault };
+}
+
+const INCOMPLETE_STATE: AlgorithmFault = {
+  code: 'algorithm.side-effect',
+  reason: 'the printed state is incomplete: views with the same state led to different decisions',
+  hint: 'print every variable on the "state" line, or remove that line',
+};
 
 /** The original counterexample, and the shrunk one if it differs. */
 function counterexamplesOf({ counterexample, shrunk }: Refuted): readonly Outcome[] {

@@ -1,6 +1,7 @@
 import { inspect, types } from 'node:util';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
+import { NoAnswer, type StoppedFault } from '../../refute/algorithm/fault.js';
 import type { Recorder } from '../../refute/algorithm/recorder.js';
 import type { Refutation } from '../../refute/refutation.js';
 import { refuting } from '../../refute/refute.js';
@@ -37,12 +38,19 @@ export function performing(
 function judgeLoaded(it: Loaded, job: Task['job'], recorder: Recorder): TaskResult {
   if (it.kind === 'faulty') return it;
   try {
-    return runToEnd(performing(it.algorithm, job, recorder));
+    return located(runToEnd(performing(it.algorithm, job, recorder)), recorder);
   } catch (error) {
+    if (error instanceof NoAnswer) return { kind: 'faulty', fault: error.fault };
     // sameview only throws Errors, so anything else came from a trap in the algorithm.
     if (types.isNativeError(error)) return { kind: 'bug', error: inspect(error) };
     return stopped('algorithm.exited', recorder, describe(error));
   }
+}
+
+/** The loader that stops another process does not know which execution was running. */
+function located(result: Refutation | Replay, { execution, call }: Recorder): TaskResult {
+  if (result.kind !== 'faulty' || !('call' in result.fault) || result.fault.call) return result;
+  return { ...result, fault: { ...(result.fault as StoppedFault), execution, call } };
 }
 
 function changedFault(name: string | undefined): TaskResult | undefined {

@@ -3,6 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
 import type { StoppedFault, Unjudged } from '../../refute/algorithm/fault.js';
 import { modelWith, type Setting } from '../../refute/algorithm/judged-model.js';
+import type { Limits } from '../../refute/algorithm/limits.js';
 import type { CurrentCall } from '../../refute/algorithm/recorder.js';
 import type { Refutation } from '../../refute/refutation.js';
 import type { Request } from '../../refute/refute.js';
@@ -15,6 +16,8 @@ export interface Task {
   readonly directory: string;
   /** A bundled algorithm has no module state, so reloading it would reveal nothing. */
   readonly isBundled?: boolean;
+  /** The interpreter for a Python file. */
+  readonly python?: string | undefined;
   readonly job:
     | { readonly kind: 'refute'; readonly setting: Request }
     | {
@@ -33,6 +36,7 @@ export type TaskResult = Refutation | Replay | { readonly kind: 'bug'; readonly 
  */
 export interface WorkerInput {
   readonly task: Task;
+  readonly limits: Pick<Limits, 'timeout' | 'memory'>;
   readonly cells: Int32Array;
   readonly port: MessagePort;
   readonly translations: Translations;

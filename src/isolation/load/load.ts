@@ -3,23 +3,25 @@ import { platform } from '#platform';
 import { once } from '../../collections/lazy.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe, safeSnippet } from '../../refute/algorithm/describe.js';
-import type { AlgorithmFault, Unjudged } from '../../refute/algorithm/fault.js';
+import { type AlgorithmFault, NoAnswer, type Unjudged } from '../../refute/algorithm/fault.js';
 import { guarded } from '../../refute/algorithm/guarded.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { closest } from '../../text/closest.js';
 import { quote } from '../../text/json.js';
+import { DEFAULT_OPTIONS, type ExternalOptions } from '../external/options.js';
 import { chooseAlgorithm } from './choose-algorithm.js';
-import { isFile, type Translations } from './modules.js';
+import { isExternal, isFile, type Translations } from './modules.js';
 import { readReference, sourceOf } from './reference.js';
 
 /** A loaded algorithm, or the reason why loading failed. */
 export type Loaded = { readonly kind: 'loaded'; readonly algorithm: Algorithm } | Unjudged;
 
 /**
- * Loads a bundled algorithm (`floodset`), a JavaScript or TypeScript file (`./mine.ts` or its URL),
- * or an installed package (`their-package/consensus`). `#name` selects an export. Without it, the
- * candidates are the default export, the export `algorithm`, the only export that is an algorithm,
- * and the module itself. Loading runs the module's code.
+ * Loads a bundled algorithm (`floodset`), a JavaScript, TypeScript or Python file (`./mine.ts` or
+ * its URL), an installed package (`their-package/consensus`), or a program (`exec:./mine`). `#name`
+ * selects an export or a class. Without it, the candidates in a module are the default export, the
+ * export `algorithm`, the only export that is an algorithm, and the module itself. Loading runs the
+ * code.
  * @param directory the base for resolving files and packages
  * @param translations a cache of transpiled sources, which this call extends
  */
@@ -28,8 +30,32 @@ export async function loadAlgorithm(
   directory: string,
   translations: Translations = new Map(),
 ): Promise<Loaded> {
-  return load(reference, directory, translations, guarded);
+  return loadWith(reference, directory, translations, DEFAULT_OPTIONS);
 }
+
+/** Like `loadAlgorithm`, with options for code in other languages. */
+export async function loadWith(
+  reference: string,
+  directory: string,
+  translations: Translations,
+  options: ExternalOptions,
+): Promise<Loaded> {
+  if (!isExternal(reference)) return load(reference, directory, translations, guarded);
+  try {
+    const algorithm = await platform.loadExternal?.(reference, directory, options);
+    return algorithm ? { kind: 'loaded', algorithm } : { kind: 'faulty', fault: ONLY_SCRIPTS };
+  } catch (error) {
+    const fault =
+      error instanceof NoAnswer ? error.fault : unloadable(error, sourceOf(reference, directory));
+    return { kind: 'faulty', fault };
+  }
+}
+
+const ONLY_SCRIPTS: AlgorithmFault = {
+  code: 'algorithm.unloadable',
+  reason: 'a web page can only run JavaScript and TypeScript',
+  hint: 'install sameview to test algorithms in other languages',
+};
 
 /** Loads an algorithm for a debugger, which needs the module's unwrapped functions. */
 export function loadForDebugger(reference: string, directory: string): Promise<Loaded> {

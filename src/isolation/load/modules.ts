@@ -8,7 +8,24 @@ export type Translations = Map<string, string>;
 
 /** A bare word is a package name, unless it has the extension of a source file. */
 export function isFile(path: string): boolean {
-  return /^\.\.?[/\\]|\.[cm]?[jt]sx?$/.test(path) || isAbsolute(path);
+  return /^\.\.?[/\\]|\.([cm]?[jt]sx?|py)$/.test(path) || isAbsolute(path);
+}
+
+const EXEC = 'exec:';
+
+/** The reference to a program that speaks the line protocol. */
+export function programReference(command: string): string {
+  return EXEC + command;
+}
+
+/** The command line in a reference such as `exec:java FloodSet.java`, or else undefined. */
+export function commandOf(reference: string): string | undefined {
+  return reference.startsWith(EXEC) ? reference.slice(EXEC.length) : undefined;
+}
+
+/** Whether a reference names a program, or a Python file with an optional `#Class`. */
+export function isExternal(reference: string): boolean {
+  return reference.startsWith(EXEC) || /\.py(#[^#/\\.]+)?$/i.test(reference);
 }
 
 /** Matches `sameview` and its subpaths. */

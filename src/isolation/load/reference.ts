@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isFile } from './modules.js';
+import { commandOf, isFile } from './modules.js';
 
 /** A module and the selected export, which is undefined if none is named. */
 export interface Reference {
@@ -28,10 +28,10 @@ export function readReference(reference: string, directory: string): Reference {
   return { path, name };
 }
 
-/** The file or package part of a reference, for display. An invalid reference is returned as is. */
+/** The file, package or command in a reference, for display. An invalid one is returned as is. */
 export function sourceOf(reference: string, directory: string): string {
   try {
-    return readReference(reference, directory).path;
+    return commandOf(reference) ?? readReference(reference, directory).path;
   } catch {
     return reference;
   }

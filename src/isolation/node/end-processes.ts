@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 
 /**
@@ -10,7 +11,14 @@ const MOST_ATTEMPTS = 20;
 
 /** Kills a process and its process group. */
 export function endGroup(leader: number): void {
-  end(process.platform === 'win32' ? leader : -leader);
+  const isWindows = process.platform === 'win32';
+  // Windows has no process groups, but taskkill follows the tree of child processes.
+  if (isWindows)
+    spawnSync('taskkill', ['/pid', `${leader}`, '/t', '/f'], {
+      stdio: 'ignore',
+      windowsHide: true,
+    });
+  end(isWindows ? leader : -leader);
 }
 
 /**

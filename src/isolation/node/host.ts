@@ -85,9 +85,16 @@ async function serve({ task, timeout, memory }: HostInput): Promise<void> {
 /** Runs a task in a new thread. If the thread exceeds a limit, it ends with this process. */
 function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
   const recorder = Recorder.sized(largestModel(task.job));
+  const { timeout, memory } = limits;
   const { port1, port2: port } = new MessageChannel();
   const worker = new Worker(WORKER, {
-    workerData: { task, cells: recorder.cells, port, translations } satisfies WorkerInput,
+    workerData: {
+      task,
+      limits: { timeout, memory },
+      cells: recorder.cells,
+      port,
+      translations,
+    } satisfies WorkerInput,
     transferList: [port],
     resourceLimits: { maxOldGenerationSizeMb: limits.memory, maxYoungGenerationSizeMb: YOUNG },
     stdout: true,

@@ -6,6 +6,8 @@ export const platform: Platform = {
   importModule,
   moduleReader,
   instantiator,
+  loadExternal: async (...given) =>
+    (await import('../external/load-external.js')).loadExternal(...given),
   // Small jobs never start a process, so they do not load this code either.
   performSupervised: async (task, limits) =>
     (await import('./own-process.js')).performInProcess(task, limits),

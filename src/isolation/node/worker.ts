@@ -2,7 +2,7 @@ import { workerData } from 'node:worker_threads';
 import { Recorder } from '../../refute/algorithm/recorder.js';
 import { judge, watchBuiltIns } from '../job/judge.js';
 import type { ThreadMessage, WorkerInput } from '../job/task.js';
-import { loadAlgorithm } from '../load/load.js';
+import { loadWith } from '../load/load.js';
 
 /*
  * The worker thread that runs user code. It performs one task and replies once. See host.ts.
@@ -12,14 +12,21 @@ import { loadAlgorithm } from '../load/load.js';
  * This stops mistakes and simple tricks, but not code that attaches a debugger to its own thread.
  */
 
-const { task, cells, port, translations } = workerData as WorkerInput;
+const { task, limits, cells, port, translations } = workerData as WorkerInput;
 for (const key of Object.keys(workerData)) Reflect.deleteProperty(workerData, key);
 const say: (message: ThreadMessage) => void = port.postMessage.bind(port);
 const changedBuiltIn = watchBuiltIns();
 
-const loaded = await loadAlgorithm(task.reference, task.directory, translations);
+const recorder = new Recorder(cells);
+const loaded = await loadWith(task.reference, task.directory, translations, {
+  ...limits,
+  size: { n: task.job.setting.n, f: task.job.setting.f },
+  python: task.python,
+  isSearch: task.job.kind === 'refute',
+  keepAlive: () => recorder.noteStep(),
+});
 say({ kind: 'translated', translations });
-say({ kind: 'answer', answer: judge(loaded, task.job, new Recorder(cells), changedBuiltIn) });
+say({ kind: 'answer', answer: judge(loaded, task.job, recorder, changedBuiltIn) });
 await Promise.all([written(process.stdout), written(process.stderr)]);
 say({ kind: 'written' });
 

@@ -67,6 +67,11 @@ export interface Algorithm<State = unknown, Message = unknown> {
   readonly checks?: readonly (AlgorithmCheck<State> | Pick<AlgorithmCheck, 'kind' | 'name'>)[];
   /** Returns true if this size is supported, or else false or a requirement such as "n > 3f". */
   supportsSize?(n: number, f: number): boolean | string;
+  // As with `checks`, the second type lets a copy of an algorithm use different types.
+  /** How traces display a state. By default it is printed like `console.log` would. */
+  readonly showState?: ((state: State) => string) | CallableFunction;
+  /** How traces display a message. */
+  readonly showMessage?: ((message: Message) => string) | CallableFunction;
 }
 
 /** The functions that every algorithm must have. */

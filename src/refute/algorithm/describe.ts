@@ -6,9 +6,16 @@ export class ThrownByAlgorithm extends Error {
   constructor(
     message: string,
     readonly frames: readonly string[] = [],
+    /** The stack trace as the algorithm's language prints it, if that is not JavaScript. */
+    readonly details: readonly string[] = [],
   ) {
     super(message);
   }
+}
+
+/** Stands for a value in another language, of which only a description is available. */
+export class Described {
+  constructor(readonly text: string) {}
 }
 
 /** One of the algorithm's functions returned a promise. */
@@ -45,6 +52,7 @@ export function describeAtLength(value: unknown): string {
 }
 
 function inspected(value: unknown, detail: InspectOptions): string {
+  if (value instanceof Described) return value.text;
   return inspect(value, {
     compact: true,
     breakLength: Number.POSITIVE_INFINITY,

@@ -2,7 +2,7 @@ import { types } from 'node:util';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Work } from '../../work.js';
-import { describe } from './describe.js';
+import { describe, ThrownByAlgorithm } from './describe.js';
 import { describeDecision, type Outcome } from './outcome.js';
 
 /** A call to the algorithm. Round 0 means `init`, or `decide` before the first round. */
@@ -14,19 +14,28 @@ export interface Call {
 
 /**
  * A reason why an algorithm cannot be checked. This is not a counterexample: the algorithm broke
- * the rules of the model. `coin` is the execution's common coin, if any.
+ * the rules of the model. `coin` is the execution's common coin, if any. `details` are
+ * lines to show as they are, such as a Python traceback.
  */
-export type AlgorithmFault = { readonly coin?: number } & (
+export type AlgorithmFault = { readonly coin?: number; readonly details?: readonly string[] } & (
   | { readonly code: 'algorithm.unloadable'; readonly reason: string; readonly hint?: string }
   | { readonly code: 'algorithm.shape'; readonly reason: string; readonly hint: string }
   | { readonly code: 'algorithm.rounds'; readonly found: string }
   | { readonly code: 'algorithm.built-in-changed'; readonly name: string }
   | { readonly code: 'algorithm.size'; readonly reason: string }
   | PropertyFault
-  | { readonly code: 'algorithm.not-comparable'; readonly reason: string }
+  | { readonly code: 'algorithm.not-comparable'; readonly reason: string; readonly hint?: string }
+  | ProgramFault
   | MisbehaviourFault
   | StoppedFault
 );
+
+/** An algorithm in another language breaks the line protocol, or depends on more than its view. */
+export interface ProgramFault {
+  readonly code: 'algorithm.protocol' | 'algorithm.side-effect';
+  readonly reason: string;
+  readonly hint: string;
+}
 
 /** The algorithm broke the rules of the model, so there is no verdict. */
 export interface Unjudged {
@@ -55,11 +64,12 @@ export type MisbehaviourFault =
            * The algorithm's own stack frames, innermost first, such as `receive (/src/mine.ts:12)`.
            */
           readonly stack?: readonly string[];
+          readonly details?: readonly string[];
           readonly model?: Model;
         }
       | { readonly code: 'algorithm.async' }
       | { readonly code: 'algorithm.inbox-changed' }
-      | { readonly code: 'algorithm.message'; readonly reason: string }
+      | { readonly code: 'algorithm.message'; readonly reason: string; readonly hint?: string }
       | { readonly code: 'algorithm.decision'; readonly found: string }
     ))
   | NotDeterministicFault;
@@ -139,7 +149,14 @@ export function answerOf(name: string, ask: () => unknown): boolean | string {
   try {
     answer = ask();
   } catch (error) {
-    throw new NoAnswer({ code: 'algorithm.property', name, found: `threw ${describe(error)}` });
+    if (error instanceof NoAnswer) throw error;
+    const details = error instanceof ThrownByAlgorithm && { details: error.details };
+    throw new NoAnswer({
+      code: 'algorithm.property',
+      name,
+      found: `threw ${describe(error)}`,
+      ...details,
+    });
   }
   if (typeof answer === 'boolean' || typeof answer === 'string') return answer;
   // The promise is not awaited, so an unhandled rejection would end the process.

@@ -2,6 +2,7 @@ import { types } from 'node:util';
 import type { Algorithm, AlgorithmCheck } from './algorithm.js';
 import { NO_COIN, takesCoin } from './coin.js';
 import { describe, framesAbove, GivesPromise, safeSnippet, ThrownByAlgorithm } from './describe.js';
+import type { SideEffects } from './side-effects.js';
 
 /** Where a guarded algorithm comes from. */
 export interface AlgorithmOrigin {
@@ -9,7 +10,14 @@ export interface AlgorithmOrigin {
   readonly original: Algorithm;
   /** Runs its module again and returns the new object. Missing if only the object was given. */
   readonly instantiate?: (() => Algorithm) | undefined;
+  /**
+   * Set if the code runs outside this thread, where its loader watches it for side effects. It is
+   * called before each search or replay, and returns what the result assumes.
+   */
+  readonly prepare?: (setting: { readonly assumeStateless?: boolean | undefined }) => SideEffects;
 }
+
+type Show = (value: unknown) => string;
 
 const origins = new WeakMap<Algorithm, AlgorithmOrigin>();
 
@@ -23,7 +31,7 @@ export function originOf(algorithm: Algorithm): AlgorithmOrigin {
  */
 export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Algorithm {
   if (origins.has(algorithm)) return algorithm;
-  const { early, properties, checks, supportsSize } = algorithm;
+  const { early, properties, checks, supportsSize, showState, showMessage } = algorithm;
   const usesCoin = takesCoin(algorithm);
   const init = guard(algorithm, algorithm.init);
   const its: Algorithm = {
@@ -31,6 +39,10 @@ export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Al
     ...(properties === undefined ? {} : { properties }),
     ...(checks === undefined ? {} : { checks }),
     ...(typeof supportsSize === 'function' && { supportsSize: guard(algorithm, supportsSize) }),
+    ...(typeof showState === 'function' && { showState: guard(algorithm, showState as Show) }),
+    ...(typeof showMessage === 'function' && {
+      showMessage: guard(algorithm, showMessage as Show),
+    }),
     name: safeSnippet(() => algorithm.name),
     rounds: guard(algorithm, algorithm.rounds),
     usesCoin: usesCoin === true,
@@ -40,6 +52,16 @@ export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Al
     decide: guard(algorithm, algorithm.decide),
   };
   origins.set(its, { original: algorithm, instantiate });
+  return its;
+}
+
+/** Registers an adapter for code in another language. The adapter reports its own errors. */
+export function guardedExternal(
+  adapter: Algorithm,
+  prepare: NonNullable<AlgorithmOrigin['prepare']>,
+): Algorithm {
+  const its = { ...adapter, name: safeSnippet(() => adapter.name) };
+  origins.set(its, { original: adapter, prepare });
   return its;
 }
 

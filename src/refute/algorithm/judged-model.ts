@@ -9,7 +9,7 @@ import {
 import { normalizeModel } from '../../lower-bound/chain/variant.js';
 import type { Algorithm } from './algorithm.js';
 import { describe, GivesPromise, safeSnippet } from './describe.js';
-import type { AlgorithmFault, Unjudged } from './fault.js';
+import { type AlgorithmFault, NoAnswer, type Unjudged } from './fault.js';
 
 /** n, f or the number of rounds is out of range. */
 export interface NoModel {
@@ -60,6 +60,7 @@ function sizeFault(algorithm: Algorithm, { n, f }: Model): AlgorithmFault | unde
       typeof answer === 'string' ? ` because it requires ${safeSnippet(() => answer)}` : '';
     return { code, reason: `${algorithm.name} does not support n=${n}, f=${f}${needs}` };
   } catch (error) {
+    if (error instanceof NoAnswer) return error.fault;
     return { code, reason: `supportsSize(${n}, ${f}) throws ${describe(error)}` };
   }
 }
@@ -71,6 +72,7 @@ function ownRounds(algorithm: Algorithm, n: number, f: number): number | Algorit
       ? found
       : { code: 'algorithm.rounds', found: describe(found) };
   } catch (error) {
+    if (error instanceof NoAnswer) return error.fault;
     const found =
       error instanceof GivesPromise ? error.message : `an exception: ${describe(error)}`;
     return { code: 'algorithm.rounds', found };

@@ -19,6 +19,8 @@ export interface Limits {
   readonly timeout: number;
   /** Memory limit in MiB, including memory outside the heap. */
   readonly memory: number;
+  /** The interpreter for a Python file. Default: the active environment's, or one on the PATH. */
+  readonly python?: string | undefined;
   /** Receives whatever the code prints. */
   readonly log?: (text: string) => void;
   /** Called periodically with the progress so far. */

@@ -1,5 +1,12 @@
 /** Thrown for a value that cannot be sent. The error message gives the reason. */
-export class NotData extends Error {}
+export class NotData extends Error {
+  constructor(
+    reason: string,
+    readonly hint?: string,
+  ) {
+    super(reason);
+  }
+}
 
 export const MAX_DEPTH = 1000;
 

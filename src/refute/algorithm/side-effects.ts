@@ -11,6 +11,11 @@ export interface SideEffects {
   readonly unchecked?: 'waived' | 'host' | 'module';
   /** A source of randomness, time or I/O that the code can reach, as in `Math.random`. */
   readonly unrepeatable?: string;
+  /**
+   * Set for a program that speaks the line protocol. Its answers were cached by view, or merged by
+   * the state that it prints.
+   */
+  readonly program?: 'views' | 'states';
 }
 
 /** The `sideEffects` field of a result, omitted if there is nothing to report. */

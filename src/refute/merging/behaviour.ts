@@ -216,10 +216,13 @@ export class Behaviour extends StepTables {
     if (!this.isAnonymous) return this.#receiveInOrder(standing, round, inbox);
     const messages = inbox.filter((message) => message !== 0);
     const orders = this.options.keepsOrder ? [messages] : ordersOf(messages);
-    const after = orders.map((order) => this.#receiveInOrder(standing, round, order));
-    if (this.#isSenderRead || after.length === 0 || after.some((it) => it !== after[0]))
-      throw new NotAnonymous();
-    return after[0]!;
+    try {
+      const after = orders.map((order) => this.#receiveInOrder(standing, round, order));
+      if (!this.#isSenderRead && new Set(after).size === 1) return after[0]!;
+    } catch (error) {
+      if (!this.#isSenderRead) throw error;
+    }
+    throw new NotAnonymous();
   }
 
   #receiveInOrder(standing: number, round: number, inbox: Int32Array): number {
@@ -246,9 +249,10 @@ export class Behaviour extends StepTables {
 
   #newEntry(message: unknown, from: number): Received<unknown> {
     if (!this.isAnonymous) return Object.freeze({ from, message });
-    const noteReading = () => {
+    // The sender is made up, so the algorithm must not go on. It may catch the error, though.
+    const noteReading = (): never => {
       this.#isSenderRead = true;
-      return from;
+      throw new NotAnonymous();
     };
     return Object.freeze({
       get from() {
@@ -257,8 +261,7 @@ export class Behaviour extends StepTables {
       message,
       // Printing the entry reveals the sender without triggering an accessor.
       get [inspect.custom]() {
-        noteReading();
-        return undefined;
+        return noteReading();
       },
     });
   }

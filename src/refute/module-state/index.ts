@@ -41,7 +41,8 @@ export function* withModuleState<T>(
   job: Job<T>,
 ): Work<T | Unjudged> {
   const { algorithm } = given;
-  const { original, instantiate } = originOf(algorithm);
+  const { original, instantiate, prepare } = originOf(algorithm);
+  if (prepare) return yield* job(using(given, algorithm, prepare(setting)));
   if ([...bundled.values()].includes(original)) return yield* job(using(given, algorithm, {}));
   if (setting.assumeStateless) return yield* job(using(given, algorithm, { unchecked: 'waived' }));
   const inspector = threadInspector();

@@ -4,7 +4,7 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { describe, GivesPromise, ThrownByAlgorithm } from '../algorithm/describe.js';
-import { type MisbehaviourFault, nondeterminism } from '../algorithm/fault.js';
+import { type MisbehaviourFault, NoAnswer, nondeterminism } from '../algorithm/fault.js';
 import { mutableCopy, NotData, sameData } from '../algorithm/message.js';
 import { type Decision, isValue, type Outcome } from '../algorithm/outcome.js';
 import { Recorder } from '../algorithm/recorder.js';
@@ -135,16 +135,27 @@ export class Simulator {
   }
 
   #faultOf(error: unknown, execution: Execution): MisbehaviourFault {
+    if (error instanceof NoAnswer) throw error;
     const call = this.recorder.call!;
     if (error instanceof GivesPromise) return { code: 'algorithm.async', execution, call };
     if (error instanceof InboxChanged) return { code: 'algorithm.inbox-changed', execution, call };
-    if (error instanceof NotData)
-      return { code: 'algorithm.message', execution, call, reason: error.message };
+    if (error instanceof NotData) {
+      const { message: reason, hint } = error;
+      return { code: 'algorithm.message', execution, call, reason, ...(hint && { hint }) };
+    }
     if (error instanceof NoDecision)
       return { code: 'algorithm.decision', execution, call, found: error.message };
-    const stack = error instanceof ThrownByAlgorithm ? error.frames : [];
+    const { frames: stack = [], details = [] } = error instanceof ThrownByAlgorithm ? error : {};
     const { model } = this;
-    return { code: 'algorithm.threw', execution, call, error: describe(error), stack, model };
+    return {
+      code: 'algorithm.threw',
+      execution,
+      call,
+      error: describe(error),
+      stack,
+      model,
+      ...(details.length > 0 && { details }),
+    };
   }
 
   #simulate(

@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { describeFully } from '../algorithm/describe.js';
+import { describeFully, safeSnippet } from '../algorithm/describe.js';
 import type { Simulator } from './simulator.js';
 import { runWatched } from './watched.js';
 
@@ -35,15 +35,19 @@ export function trace(
   describe = describeFully,
 ): readonly TracedRound[] {
   const { n, rounds } = simulator.model;
+  const { showState, showMessage } = simulator.algorithm;
+  const shown = (show: CallableFunction | undefined) =>
+    show ? (it: unknown) => safeSnippet(() => String(show(it)), 4000) : describe;
+  const [stateText, messageText] = [shown(showState), shown(showMessage)];
   const notes = Array.from({ length: rounds + 1 }, () => Array.from({ length: n }, emptyNotes));
   runWatched(simulator, execution, {
     sent: (p, round, to, message) => {
-      notes[round]![p]!.sends[to] = message === undefined ? undefined : describe(message);
+      notes[round]![p]!.sends[to] = message === undefined ? undefined : messageText(message);
     },
     stepped(p, round, inbox, state) {
       const its = notes[round]![p]!;
-      for (const { from, message } of inbox) its.receives[from] = describe(message);
-      its.state = describe(state);
+      for (const { from, message } of inbox) its.receives[from] = messageText(message);
+      its.state = stateText(state);
     },
     answered: (p, round, answer) => {
       notes[round]![p]!.decides = answer === undefined ? 'nothing' : describe(answer);

@@ -1,3 +1,4 @@
+import { commandOf, isExternal } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
@@ -27,6 +28,8 @@ interface RunFlags {
   readonly timeout?: number;
   readonly memory?: number;
   readonly first?: number | undefined;
+  readonly python?: string | undefined;
+  readonly assumeStateless?: boolean | undefined;
 }
 
 /** The `sameview run` command line that reproduces an execution. */
@@ -34,16 +37,14 @@ export function runCommand(
   reference: string,
   repetition: Repetition,
   shell: UserShell | undefined,
-  { timeout = 10, memory = 1024, first = 0 }: RunFlags = {},
+  { timeout = 10, memory = 1024, first = 0, python, assumeStateless }: RunFlags = {},
 ): string {
   const { execution, model, coin } = repetition;
   const { properties = [], agreement = 1, validity = CONSENSUS.validity } = repetition;
   const { values = 2 } = model;
-  // A path that starts with a hyphen would be parsed as an option.
-  const algorithm = reference.replace(/^-/, './-');
   const notation = renameProcesses(formatExecution(execution), { first });
   return [
-    `sameview run ${shellWord(algorithm, shell)} ${shellWord(notation, shell)}`,
+    `sameview run ${algorithmWords(reference, shell)} ${shellWord(notation, shell)}`,
     `-f ${model.f} -r ${model.rounds}`,
     model.failures !== undefined && `--failures ${model.failures}`,
     ...properties.map((name) => `--property ${shellWord(name, shell)}`),
@@ -54,9 +55,18 @@ export function runCommand(
     timeout !== 10 && `--timeout ${timeout}`,
     memory !== 1024 && `--memory ${memory}`,
     coin !== undefined && `--coin ${coin}`,
+    python !== undefined && `--python ${shellWord(python, shell)}`,
+    assumeStateless && isExternal(reference) && '--assume-stateless',
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+function algorithmWords(reference: string, shell: UserShell | undefined): string {
+  const command = commandOf(reference);
+  if (command !== undefined) return `--exec ${shellWord(command, shell)}`;
+  // A path that starts with a hyphen would be parsed as an option.
+  return shellWord(reference.replace(/^-/, './-'), shell);
 }
 
 /** Longer executions do not fit on a line. */

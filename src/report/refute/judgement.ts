@@ -266,6 +266,8 @@ export function faultDiagnostic(
   const diagnostic = diagnoseRenamed(fault, (text) => renameProcesses(text, { first }));
   if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnostic;
   const { execution, model, coin, stack = [] } = fault;
+  const reproduce = `Reproduce: ${again({ execution, model, coin })}`;
+  if (fault.details) return { ...diagnostic, hint: `${diagnostic.hint}\n${reproduce}` };
   // On Windows, a frame has backslashes or slashes, depending on how its module was loaded.
   const prefixes = [`${directory}\\`, `${directory.replaceAll('\\', '/')}/`] as const;
   const relative = (frame: string): string =>
@@ -274,6 +276,6 @@ export function faultDiagnostic(
   const head = frames === '' ? 'the thrown value has no stack trace' : 'stack trace:';
   return {
     ...diagnostic,
-    hint: `${head}\n${frames}Reproduce: ${again({ execution, model, coin })}`,
+    hint: `${head}\n${frames}${reproduce}`,
   };
 }

@@ -11,12 +11,17 @@ const UNCHECKED: Readonly<Record<NonNullable<SideEffects['unchecked']>, string>>
   module: 'That could not be checked, because the code uses hidden data or too much data.',
 };
 
+const PROGRAM: Readonly<Record<NonNullable<SideEffects['program']>, string>> = {
+  views: 'This assumes that the program is deterministic. Each view was played at least twice.',
+  states: 'This assumes that the program is deterministic, and that its printed state is complete.',
+};
+
 /** What a verdict assumes about side effects, or why they prevent a proof. */
 export function sideEffectWords(
   { kind, sideEffects = {} }: Judgement,
   waiver: string = WAIVERS.command,
 ): readonly string[] {
-  const { changes, isShared, unchecked, unrepeatable } = sideEffects;
+  const { changes, isShared, unchecked, unrepeatable, program } = sideEffects;
   const sentences = [
     ...(changes === undefined ? [] : changeWords(visible(changes), isShared === true)),
     kind === 'not-found' &&
@@ -30,6 +35,7 @@ export function sideEffectWords(
     kind === 'proven' &&
       unrepeatable !== undefined &&
       `This assumes that ${visible(unrepeatable)}, which the code uses, never affects a result.`,
+    kind === 'proven' && program !== undefined && PROGRAM[program],
   ];
   return sentences.filter((it) => it !== false);
 }

@@ -1,0 +1,145 @@
+import { safeSnippet } from '../../refute/algorithm/describe.js';
+import { NoAnswer, type ProgramFault } from '../../refute/algorithm/fault.js';
+import type { ExternalOptions } from './options.js';
+import { exitWords, LONGEST_PROGRAM_LINE, type NoLine, Program } from './program.js';
+import { PROTOCOL_VERSION, ProgramTurn, ProtocolError, parseGreeting } from './protocol.js';
+
+/** The number of exchanged lines that an error shows. */
+const SHOWN = 12;
+/** How long a silent program gets to exit and flush its output, once its input is closed. */
+const FLUSH_MS = 1000;
+
+/** A program that speaks the line protocol. Any error stops it for good. */
+export class ExecSession {
+  readonly #program: Program;
+  /** The most recent commands (>) and lines of output (<). */
+  #exchanged: string[] = [];
+  #deadline = 0;
+  #greeting: { readonly early: boolean } | undefined;
+  #fatal: NoAnswer | undefined;
+
+  constructor(
+    command: string,
+    directory: string,
+    readonly options: ExternalOptions,
+  ) {
+    this.#program = new Program(
+      { command, args: [], cwd: directory, shell: true },
+      options.keepAlive,
+    );
+    this.#program.onStderr = (text) => process.stderr.write(text);
+  }
+
+  /** Whether the program declared early decisions. Known after the first turn. */
+  get early(): boolean {
+    return this.#greeting?.early === true;
+  }
+
+  /** Sends several commands at once, which saves a round trip for each. */
+  write(commands: string): void {
+    if (this.#fatal) throw this.#fatal;
+    this.#program.write(commands);
+  }
+
+  /**
+   * Reads the answer to a command that has been written.
+   * @throws NoAnswer
+   */
+  readTurn(command: string, n: number): ProgramTurn {
+    this.#deadline = performance.now() + this.options.timeout;
+    try {
+      this.#greeting ??= parseGreeting(this.#line(command));
+      this.#exchanged = [...this.#exchanged.slice(-SHOWN), `>${command}`];
+      const turn = new ProgramTurn(n);
+      for (let line = this.#line(); line.trim() !== 'end'; line = this.#line()) turn.add(line);
+      return turn;
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      throw this.fail({ code: 'algorithm.protocol', reason: error.message, hint: error.hint });
+    }
+  }
+
+  /** Stops the program, and adds the last exchanged lines to the fault. */
+  fail(fault: ProgramFault): NoAnswer {
+    this.#program.stop('process');
+    const lines = this.#exchanged.flatMap((it) =>
+      it
+        .slice(1)
+        .trimEnd()
+        .split('\n')
+        .map((line) => `  ${it[0]} ${safeSnippet(() => line, 200)}`),
+    );
+    const head = 'Last lines exchanged (> to the program, < from the program):';
+    this.#fatal = new NoAnswer({ ...fault, details: [head, ...lines.slice(-SHOWN)] });
+    return this.#fatal;
+  }
+
+  /**
+   * The next line that is not blank.
+   * @param unanswered a command that is not yet listed as exchanged
+   */
+  #line(unanswered?: string): string {
+    for (;;) {
+      const read = this.#program.read(this.#deadline);
+      if (typeof read === 'string') {
+        if (unanswered !== undefined) this.#exchanged.push(`>${unanswered}`);
+        throw this.#silence(read);
+      }
+      if (read.line.trim() === '') continue;
+      this.#exchanged.push(`<${read.line}`);
+      return read.line;
+    }
+  }
+
+  #silence(why: NoLine): ProtocolError {
+    const { exit, unfinished } = this.#program;
+    if (why === 'too-long')
+      return new ProtocolError(
+        `the program printed a line of more than ${LONGEST_PROGRAM_LINE} characters`,
+        'end each line with a line break',
+      );
+    if (unfinished !== '') this.#exchanged.push(`<${unfinished}`);
+    if (exit) return exitError(exitWords(exit), exit.code === 0, this.#greeting !== undefined);
+    const late = `within ${this.options.timeout / 1000} s`;
+    if (unfinished !== '')
+      return new ProtocolError(
+        `the program did not finish its last line ${late}`,
+        'end each line with a line break, then flush standard output',
+      );
+    if (this.#printsOnExit())
+      return new ProtocolError(
+        `the program did not answer ${late}, and probably forgot to flush its output`,
+        'flush after "end", for example with fflush(stdout) or System.out.flush()',
+      );
+    return new ProtocolError(
+      `the program did not finish its turn ${late}`,
+      'print "end" and flush after each command, read all input through one reader, and look ' +
+        'for an infinite loop',
+    );
+  }
+
+  /** Output that only appears after the end of the input was probably stuck in a buffer. */
+  #printsOnExit(): boolean {
+    this.#program.stop('input');
+    const deadline = performance.now() + FLUSH_MS;
+    for (;;) {
+      const read = this.#program.read(deadline);
+      if (typeof read === 'string') return false;
+      if (read.line.trim() === 'end') return true;
+    }
+  }
+}
+
+function exitError(how: string, isClean: boolean, hasGreeted: boolean): ProtocolError {
+  if (!hasGreeted)
+    return new ProtocolError(
+      `the program ${how} before it printed "sameview ${PROTOCOL_VERSION}"`,
+      'check that the command works in your shell ("sameview new java" prints a starter file)',
+    );
+  return new ProtocolError(
+    `the program ${how} before it finished its turn`,
+    isClean
+      ? 'keep reading commands until the input ends, because one program plays many processes'
+      : 'type the commands below into your program to reproduce the crash',
+  );
+}

@@ -1,0 +1,75 @@
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { quote } from '../../text/json.js';
+import type { ExternalOptions } from './options.js';
+import { Program } from './program.js';
+
+const DRIVER = join(createRequire(import.meta.url).resolve('#python-driver'), '..', '..');
+
+/** Prints the version and starts the driver. Python 2 must be able to parse this. */
+const BOOTSTRAP = [
+  'import sys',
+  "sys.stdout.write('sameview %d.%d\\n' % sys.version_info[:2])",
+  'sys.stdout.flush()',
+  'sys.version_info >= (3, 9) or sys.exit()',
+  'sys.path[:] = [it for it in sys.path if it] + [sys.argv[1]]',
+  'from sameview_driver.serve import main',
+  'sys.path.pop()',
+  'main()',
+].join('; ');
+/** The time that an interpreter gets to start, regardless of the algorithm's limit. */
+const START_MS = 20_000;
+
+/** The commands to try, in order: the active virtual or conda environment, then the PATH. */
+export function pythonCandidates(env: NodeJS.ProcessEnv, platform: string): readonly string[] {
+  const isWindows = platform === 'win32';
+  const { VIRTUAL_ENV: venv, CONDA_PREFIX: conda } = env;
+  return [
+    ...(venv ? [isWindows ? `${venv}\\Scripts\\python.exe` : `${venv}/bin/python`] : []),
+    // Conda for Windows has no python3, so that name would find another installation.
+    ...(conda && isWindows ? [`${conda}\\python.exe`] : []),
+    'python3',
+    'python',
+    'py',
+  ];
+}
+
+/**
+ * Starts the driver in the first interpreter that works and is recent enough. That skips the
+ * placeholder on Windows that only points to the Microsoft Store.
+ * @throws NoAnswer if there is none
+ */
+export function startPython(directory: string, options: ExternalOptions): Program {
+  const { python, timeout, memory, keepAlive } = options;
+  const candidates = python ? [python] : pythonCandidates(process.env, process.platform);
+  const args = ['-B', '-c', BOOTSTRAP, DRIVER, `${timeout / 1000}`, `${memory}`];
+  // A fixed seed makes sets of strings iterate in the same order in every run.
+  const env = { ...process.env, PYTHONHASHSEED: '0' };
+  let tooOld: string | undefined;
+  for (const command of candidates) {
+    const program = new Program({ command, args, cwd: directory, env }, keepAlive);
+    const [major, minor] = versionOf(program);
+    if (major === 3 && minor! >= 9) return program;
+    program.stop('process');
+    if (major !== undefined) tooOld ??= `${quote(command)} is Python ${major}.${minor}`;
+  }
+  const missing = python
+    ? `cannot start the Python interpreter ${quote(python)}`
+    : `cannot find Python (tried ${candidates.join(', ')})`;
+  throw new NoAnswer({
+    code: 'algorithm.unloadable',
+    reason: tooOld === undefined ? missing : `${tooOld}, which is too old`,
+    hint: 'install Python 3.9 or later, or give the path of an interpreter with --python',
+  });
+}
+
+/** Skips anything that a wrapper script prints first. Empty if the program is not Python. */
+function versionOf(program: Program): readonly number[] {
+  const deadline = performance.now() + START_MS;
+  for (let read = program.read(deadline); typeof read !== 'string'; read = program.read(deadline)) {
+    const version = /^sameview (\d+)\.(\d+)$/.exec(read.line);
+    if (version) return version.slice(1).map(Number);
+  }
+  return [];
+}

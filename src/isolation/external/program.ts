@@ -1,0 +1,125 @@
+import { createRequire } from 'node:module';
+import {
+  MessageChannel,
+  type MessagePort,
+  receiveMessageOnPort,
+  Worker,
+} from 'node:worker_threads';
+
+/** How to start a child process. */
+export interface ProgramLaunch {
+  readonly command: string;
+  readonly args: readonly string[];
+  readonly cwd: string;
+  readonly shell?: boolean;
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+/** How a program ended. `error` is set if it could not be started. */
+export interface ProgramExit {
+  readonly code?: number | null;
+  readonly signal?: string | null;
+  readonly error?: string;
+  /** The end of its standard error. */
+  readonly stderr: string;
+}
+
+export interface RelayInput {
+  readonly launch: ProgramLaunch;
+  readonly port: MessagePort;
+  /** Counts the relay's messages, so that the reader can sleep until the next one. */
+  readonly posted: Int32Array;
+}
+
+export type RelayOrder = string | { readonly stop: 'input' | 'process' };
+
+export interface RelayMessage {
+  readonly stdout?: string;
+  readonly stderr?: string;
+  readonly exit?: ProgramExit;
+}
+
+/** Why there is no next line. */
+export type NoLine = 'timeout' | 'exit' | 'too-long';
+
+const RELAY = createRequire(import.meta.url).resolve('#program-relay');
+/** Maximum number of characters in a line. */
+export const LONGEST_PROGRAM_LINE = 1 << 24;
+const WAKE_EVERY_MS = 50;
+
+const abandoned = new FinalizationRegistry<MessagePort>((port) =>
+  port.postMessage({ stop: 'process' } satisfies RelayOrder),
+);
+
+/**
+ * A child process with blocking, line-based input and output. The searches are synchronous, but
+ * Node has no portable way to block on a pipe. So a second thread owns the process (`relay.ts`),
+ * and this thread sleeps on shared memory.
+ */
+export class Program {
+  readonly #port: MessagePort;
+  readonly #posted = new Int32Array(new SharedArrayBuffer(4));
+  #lines: readonly string[] = [];
+  #next = 0;
+  /** Output after the last line break. */
+  unfinished = '';
+  exit: ProgramExit | undefined;
+  /** Receives the program's standard error. */
+  onStderr: (text: string) => void = () => undefined;
+
+  /** @param keepAlive is called regularly during a long wait */
+  constructor(
+    launch: ProgramLaunch,
+    readonly keepAlive?: () => void,
+  ) {
+    const { port1, port2: port } = new MessageChannel();
+    const workerData: RelayInput = { launch, port, posted: this.#posted };
+    new Worker(RELAY, { workerData, transferList: [port], execArgv: [] }).unref();
+    this.#port = port1;
+    abandoned.register(this, port1);
+  }
+
+  write(text: string): void {
+    this.#port.postMessage(text);
+  }
+
+  stop(stop: 'input' | 'process'): void {
+    this.#port.postMessage({ stop } satisfies RelayOrder);
+  }
+
+  /**
+   * The next line of output, without its line break.
+   * @param deadline a time from `performance.now`
+   */
+  read(deadline: number): { readonly line: string } | NoLine {
+    while (this.#next === this.#lines.length) {
+      if (this.unfinished.length > LONGEST_PROGRAM_LINE) return 'too-long';
+      if (this.exit) return 'exit';
+      if (performance.now() > deadline) return 'timeout';
+      this.#receive();
+    }
+    return { line: this.#lines[this.#next++]!.replace(/\r$/, '') };
+  }
+
+  #receive(): void {
+    const seen = Atomics.load(this.#posted, 0);
+    const message: RelayMessage | undefined = receiveMessageOnPort(this.#port)?.message;
+    if (message === undefined) {
+      if (Atomics.wait(this.#posted, 0, seen, WAKE_EVERY_MS) === 'timed-out') this.keepAlive?.();
+    } else if (message.stdout !== undefined) {
+      const lines = message.stdout.split('\n');
+      lines[0] = this.unfinished + lines[0];
+      this.unfinished = lines.pop()!;
+      [this.#lines, this.#next] = [lines, 0];
+    } else if (message.stderr !== undefined) {
+      this.keepAlive?.();
+      this.onStderr(message.stderr);
+    } else this.exit = message.exit;
+  }
+}
+
+/** Describes an exit, as in "exited with code 1". */
+export function exitWords({ code, signal, error }: ProgramExit): string {
+  if (error !== undefined) return `could not be started (${error})`;
+  return signal ? `was killed by ${signal}` : `exited with code ${code}`;
+}

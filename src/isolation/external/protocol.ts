@@ -1,0 +1,121 @@
+import type { Received } from '../../refute/algorithm/algorithm.js';
+import { quote } from '../../text/json.js';
+
+/*
+ * The text of the line protocol for `--exec`, which docs/reference/protocol.md specifies. The
+ * program prints a greeting. It then answers each command with one turn, which ends with "end".
+ */
+
+export const PROTOCOL_VERSION = 1;
+
+/** The program printed something that the protocol does not allow. */
+export class ProtocolError extends Error {
+  constructor(
+    message: string,
+    readonly hint: string,
+  ) {
+    super(message);
+  }
+}
+
+/** The process that a program is asked to play. */
+export interface PlayedProcess {
+  readonly p: number;
+  readonly n: number;
+  readonly f: number;
+  readonly input: number;
+}
+
+export function resetCommand({ p, n, f, input }: PlayedProcess): string {
+  return `reset ${p} ${n} ${f} ${input}\n`;
+}
+
+export function roundCommand(round: number, inbox: readonly Received<string>[]): string {
+  const lines = inbox.map(({ from, message }) => `${from} ${message}\n`);
+  return `round ${round} ${inbox.length}\n${lines.join('')}`;
+}
+
+/** @throws ProtocolError */
+export function parseGreeting(line: string): { readonly early: boolean } {
+  const [, version, early] = /^\s*sameview\s+(\d+)(\s+early)?\s*$/.exec(line) ?? [];
+  if (Number(version) === PROTOCOL_VERSION) return { early: early !== undefined };
+  const hint = `print "sameview ${PROTOCOL_VERSION}" first, and send other output to standard error`;
+  throw new ProtocolError(
+    version === undefined
+      ? `the program's first line is ${brief(line)}, which is not the greeting`
+      : `the program uses protocol version ${version}, which is not supported`,
+    hint,
+  );
+}
+
+/** What a program prints in answer to one command. */
+export class ProgramTurn {
+  /** The lines that were added, for comparing turns. */
+  text = '';
+  rounds: number | undefined;
+  decision: number | undefined;
+  state: string | undefined;
+  /** The messages of the next round, by receiver. */
+  readonly #messages = new Map<number | 'all', string>();
+
+  constructor(readonly n: number) {}
+
+  /** A message to one process takes precedence over a message to all. */
+  messageTo(to: number): string | undefined {
+    return this.#messages.get(to) ?? this.#messages.get('all');
+  }
+
+  /** Adds a line other than "end". @throws ProtocolError */
+  add(line: string): void {
+    const [word, rest] = splitWord(line);
+    if (word === 'send') this.#send(...splitWord(rest));
+    else if (word === 'state') this.state = only(word, this.state, rest);
+    else if (word === 'rounds') this.rounds = only(word, this.rounds, numberIn(word, rest));
+    else if (word === 'decide') this.decision = only(word, this.decision, numberIn(word, rest));
+    else
+      throw new ProtocolError(
+        `the program printed ${brief(line)}, which is not part of the protocol`,
+        'start each line with rounds, send, decide, state or end, and send other output to ' +
+          'standard error',
+      );
+    this.text += `${line}\n`;
+  }
+
+  #send(receiver: string, message: string): void {
+    const to = receiver === 'all' ? receiver : Number(receiver);
+    if (to !== 'all' && !(/^\d+$/.test(receiver) && to < this.n))
+      throw new ProtocolError(
+        `the program sends to ${brief(receiver)}, which is not a process`,
+        `write "send all MESSAGE", or "send TO MESSAGE" with TO from 0 to ${this.n - 1}`,
+      );
+    this.#messages.set(to, only(`send ${to}`, this.#messages.get(to), message));
+  }
+}
+
+/** The first word, and everything after the space that follows it. */
+function splitWord(text: string): readonly [string, string] {
+  const trimmed = text.trimStart();
+  const end = trimmed.search(/[ \t]/);
+  return end < 0 ? [trimmed, ''] : [trimmed.slice(0, end), trimmed.slice(end + 1)];
+}
+
+function only<T>(word: string, before: T | undefined, value: T): T {
+  if (before === undefined) return value;
+  throw new ProtocolError(
+    `the program printed "${word}" twice in one turn`,
+    'print it at most once, and finish each turn with "end"',
+  );
+}
+
+function numberIn(word: string, text: string): number {
+  if (/^\s*-?\d{1,15}\s*$/.test(text)) return Number(text);
+  const none = word === 'decide' ? ', or leave the line out if there is no decision yet' : '';
+  throw new ProtocolError(
+    `the program printed ${brief(text)} after "${word}", which is not an integer`,
+    `write a line such as "${word} 1"${none}`,
+  );
+}
+
+function brief(text: string): string {
+  return quote(text.length > 60 ? `${text.slice(0, 60)}…` : text);
+}

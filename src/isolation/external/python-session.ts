@@ -1,0 +1,138 @@
+import { safeSnippet, ThrownByAlgorithm } from '../../refute/algorithm/describe.js';
+import { type AlgorithmFault, NoAnswer } from '../../refute/algorithm/fault.js';
+import { NotData } from '../../refute/algorithm/message.js';
+import { startPython } from './find-python.js';
+import type { ExternalOptions } from './options.js';
+import { exitWords, type NoLine, type Program } from './program.js';
+
+/** A request to the driver: the name of a method in `steps.py`, and its arguments. */
+type PythonRequest = readonly [string, ...unknown[]];
+
+interface PythonReply {
+  readonly value?: unknown;
+  readonly failure?: PythonFailure;
+  readonly printed: string;
+}
+
+/** See `failure.py`. */
+interface PythonFailure {
+  readonly kind:
+    | 'threw'
+    | 'message'
+    | 'unloadable'
+    | 'shape'
+    | 'side-effect'
+    | 'not-comparable'
+    | 'time'
+    | 'memory';
+  readonly reason: string;
+  readonly hint: string;
+  /** Outermost first. */
+  readonly frames: readonly {
+    readonly file: string;
+    readonly line: number;
+    readonly name: string;
+    readonly code: string | null;
+  }[];
+}
+
+/** The driver enforces the time limit itself, unless a C function holds the interpreter's lock. */
+const GRACE_MS = 1000;
+/** A larger cache is cleared. A Map holds at most 2^24 entries. */
+const MOST_CACHED = 1 << 21;
+
+/** A Python process that runs the driver, with a cache of its replies. */
+export class PythonSession {
+  readonly #program: Program;
+  readonly #replies = new Map<string, PythonReply>();
+  /** Set once the process cannot be used any more. */
+  #fatal: NoAnswer | undefined;
+
+  /** @throws NoAnswer if there is no interpreter */
+  constructor(
+    directory: string,
+    readonly options: ExternalOptions,
+  ) {
+    this.#program = startPython(directory, options);
+    this.#program.onStderr = (text) => process.stderr.write(text);
+  }
+
+  /** @throws ThrownByAlgorithm, NotData or NoAnswer */
+  ask<T>(request: PythonRequest): T {
+    return this.#resultOf(this.#exchange(request), true);
+  }
+
+  /**
+   * Like `ask`, but only the first request with this key reaches Python. Outside a search, its
+   * output is repeated, so that `print` shows every call of the execution.
+   */
+  askOnce<T>(key: string, request: () => PythonRequest): T {
+    const known = this.#replies.get(key);
+    if (known) return this.#resultOf(known, !this.options.isSearch);
+    if (this.#replies.size === MOST_CACHED) this.#replies.clear();
+    const reply = this.#exchange(request());
+    this.#replies.set(key, reply);
+    return this.#resultOf(reply, true);
+  }
+
+  forget(): void {
+    this.#replies.clear();
+  }
+
+  #exchange(request: PythonRequest): PythonReply {
+    if (this.#fatal) throw this.#fatal;
+    this.#program.write(`${JSON.stringify(request)}\n`);
+    const read = this.#program.read(performance.now() + this.options.timeout + GRACE_MS);
+    if (typeof read === 'string') throw this.#end(this.#silence(read));
+    return JSON.parse(read.line) as PythonReply;
+  }
+
+  #silence(why: NoLine): AlgorithmFault {
+    const { exit } = this.#program;
+    const where = { execution: undefined, call: undefined };
+    if (why === 'timeout') return { code: 'algorithm.time', ...where };
+    if (!exit || exit.signal === 'SIGKILL') return { code: 'algorithm.memory', ...where };
+    return { code: 'algorithm.exited', ...where, error: `Python ${exitWords(exit)}` };
+  }
+
+  #resultOf<T>({ value, failure, printed }: PythonReply, isPrinted: boolean): T {
+    if (isPrinted && printed !== '') process.stderr.write(printed);
+    if (failure === undefined) return value as T;
+    const { kind, hint, frames } = failure;
+    const [reason, details] = [safeSnippet(() => failure.reason), traceback(frames)];
+    switch (kind) {
+      case 'threw': {
+        const stack = frames.map(({ name, file, line }) => `${name} (${file}:${line})`).reverse();
+        throw new ThrownByAlgorithm(reason, stack, details);
+      }
+      case 'message':
+        throw new NotData(reason, hint);
+      case 'time':
+      case 'memory':
+        throw this.#end({
+          code: `algorithm.${kind}`,
+          execution: undefined,
+          call: undefined,
+          details,
+        });
+      default:
+        throw this.#end({ code: `algorithm.${kind}`, reason, hint, details });
+    }
+  }
+
+  #end(fault: AlgorithmFault): NoAnswer {
+    this.#program.stop('process');
+    this.forget();
+    this.#fatal = new NoAnswer(fault);
+    return this.#fatal;
+  }
+}
+
+/** The frames as Python prints them. */
+function traceback(frames: PythonFailure['frames']): readonly string[] {
+  const lines = frames.flatMap(({ file, line, name, code }) => [
+    `  File "${file}", line ${line}, in ${name}`,
+    ...(code ? [`    ${safeSnippet(() => code, 200)}`] : []),
+  ]);
+  return lines.length === 0 ? [] : ['Traceback (most recent call last):', ...lines];
+}

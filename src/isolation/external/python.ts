@@ -1,0 +1,141 @@
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Algorithm, AlgorithmCheck, Predicate } from '../../refute/algorithm/algorithm.js';
+import { Described } from '../../refute/algorithm/describe.js';
+import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { guardedExternal } from '../../refute/algorithm/guarded.js';
+import type { Reference } from '../load/reference.js';
+import type { ExternalOptions } from './options.js';
+import { PythonSession } from './python-session.js';
+
+/** What the driver found in the user's file. See `describe` in `steps.py`. */
+interface PythonClass {
+  readonly name: string;
+  readonly early: boolean;
+  readonly usesCoin: boolean;
+  readonly ignoresReceiver: boolean;
+  readonly ignoresSenders: boolean;
+  readonly unrepeatable: string | null;
+  readonly properties: readonly string[];
+  readonly always: readonly string[];
+  readonly sometimes: readonly string[];
+}
+
+/** The driver's number for a state. It is boxed because `send` and `decide` may change it. */
+interface PythonState {
+  id: number;
+}
+
+/**
+ * Loads a Python class as an algorithm. States and messages stay in Python, which gives equal ones
+ * the same number, so the searches merge them like any others.
+ * @throws NoAnswer
+ */
+export function loadPython(
+  { path, name }: Reference,
+  directory: string,
+  options: ExternalOptions,
+): Algorithm {
+  const file = resolve(directory, path);
+  if (!statSync(file, { throwIfNoEntry: false })?.isFile())
+    throw new NoAnswer({ code: 'algorithm.unloadable', reason: 'no such file' });
+  const session = new PythonSession(directory, options);
+  const found = session.ask<PythonClass>(['load', file, name]);
+  const algorithm = { ...stepsOf(session, found), ...predicatesOf(session, found) };
+  return guardedExternal(algorithm, ({ assumeStateless }) => {
+    session.forget();
+    session.ask(['prepare', !assumeStateless]);
+    if (assumeStateless) return { unchecked: 'waived' };
+    return found.unrepeatable === null ? {} : { unrepeatable: found.unrepeatable };
+  });
+}
+
+function stepsOf(session: PythonSession, found: PythonClass): Algorithm<PythonState, number> {
+  const { name, early, usesCoin, ignoresReceiver, ignoresSenders } = found;
+  const step = (state: PythonState, key: string, method: string, ...rest: readonly unknown[]) => {
+    const { id } = state;
+    const [after, result] = session.askOnce<[number, unknown]>(`${method} ${id} ${key}`, () => [
+      method,
+      id,
+      ...rest,
+    ]);
+    state.id = after;
+    return fromPython(result) as number | undefined;
+  };
+  const show = (id: number) => session.askOnce<string>(`show ${id}`, () => ['show', id]);
+  return {
+    name,
+    early,
+    usesCoin,
+    rounds: (n, f) => fromPython(session.ask(['rounds', n, f]), 'None') as number,
+    supportsSize: (n, f) => session.ask(['supports_size', n, f]),
+    init: (...given) => ({
+      id: session.askOnce(`init ${given}`, () => ['init', ...given.slice(0, usesCoin ? 5 : 4)]),
+    }),
+    send: (state, round, to) =>
+      step(state, ignoresReceiver ? `${round}` : `${round} ${to}`, 'send', round, to),
+    receive(state, round, inbox) {
+      // A search can only treat processes as interchangeable if `from` is never read.
+      const senders = inbox.map((it, i) => (ignoresSenders ? i : it.from));
+      const messages = inbox.map((it) => it.message);
+      step(
+        state,
+        `${round} ${ignoresSenders || senders} ${messages}`,
+        'receive',
+        round,
+        senders,
+        messages,
+      );
+      return state;
+    },
+    decide: (state) => step(state, '', 'decide'),
+    showState: ({ id }: PythonState) => show(id),
+    showMessage: show,
+  };
+}
+
+function predicatesOf(
+  session: PythonSession,
+  found: PythonClass,
+): Pick<Algorithm<PythonState>, 'properties' | 'checks'> {
+  const holds = (...request: readonly [string, string, object]) =>
+    fromPython(
+      session.askOnce(JSON.stringify(request), () => ['holds', ...request]),
+      'None',
+    ) as boolean | string;
+  const property =
+    (name: string): Predicate =>
+    ({ inputs, decisions, isCorrect, isMessageLost = false }) =>
+      holds('properties', name, {
+        inputs,
+        decisions,
+        is_correct: isCorrect,
+        is_message_lost: isMessageLost,
+      });
+  const check = (kind: AlgorithmCheck['kind'], name: string): AlgorithmCheck<PythonState> => ({
+    kind,
+    name,
+    holds: ({ states, decidedAfter, isMessageLost, ...rest }) =>
+      holds(kind, name, {
+        ...rest,
+        states: states.map((it) => it?.id),
+        decided_after: decidedAfter,
+        is_message_lost: isMessageLost,
+      }),
+  });
+  const kinds = ['always', 'sometimes'] as const;
+  const checks = kinds.flatMap((kind) => found[kind].map((name) => check(kind, name)));
+  return {
+    properties: Object.fromEntries(found.properties.map((name) => [name, property(name)])),
+    ...(checks.length > 0 && { checks }),
+  };
+}
+
+/**
+ * Converts a result. A value that JSON cannot hold is only good for an error message.
+ * @param none how to describe None, where it is not a valid result
+ */
+function fromPython(value: unknown, none?: string): unknown {
+  if (value === null) return none && new Described(none);
+  return typeof value === 'object' ? new Described((value as { repr: string }).repr) : value;
+}

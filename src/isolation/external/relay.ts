@@ -1,0 +1,54 @@
+import { spawn } from 'node:child_process';
+import { workerData } from 'node:worker_threads';
+import type { ProgramExit, RelayInput, RelayMessage, RelayOrder } from './program.js';
+
+/* The thread that owns a child process on behalf of `Program`, whose own thread blocks. */
+
+/** Maximum number of characters of standard error to forward, and to keep for an error message. */
+const [MOST_FORWARDED, MOST_KEPT] = [1 << 20, 1 << 12];
+/** How long to wait for the output of a process whose children keep its pipes open. */
+const LINGER_MS = 200;
+
+const { launch, port, posted } = workerData as RelayInput;
+let [forwarded, stderr] = [0, ''];
+
+function post(message: RelayMessage): void {
+  port.postMessage(message);
+  Atomics.add(posted, 0, 1);
+  Atomics.notify(posted, 0);
+}
+
+function end(how: Omit<ProgramExit, 'stderr'>): void {
+  post({ exit: { ...how, stderr } });
+}
+
+function start(): void {
+  const { command, args, ...options } = launch;
+  const child = spawn(command, args, { ...options, windowsHide: true });
+  child.on('error', (error) => end({ error: error.message }));
+  child.on('close', (code, signal) => end({ code, signal }));
+  child.on('exit', (code, signal) => setTimeout(end, LINGER_MS, { code, signal }));
+  child.stdin.on('error', () => undefined);
+  child.stdout.setEncoding('utf8').on('data', (stdout: string) => post({ stdout }));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+    stderr = (stderr + text).slice(-MOST_KEPT);
+    if (forwarded < MOST_FORWARDED) post({ stderr: text });
+    forwarded += text.length;
+  });
+  port.on('message', (order: RelayOrder) => {
+    if (typeof order === 'string') child.stdin.write(order);
+    else if (order.stop === 'input') child.stdin.end();
+    else {
+      child.kill('SIGKILL');
+      for (const stream of child.stdio) stream?.destroy();
+      port.close();
+    }
+  });
+}
+
+try {
+  start();
+} catch (error) {
+  // Node throws for some commands that cannot be started, and emits an error for others.
+  end({ error: (error as Error).message });
+}

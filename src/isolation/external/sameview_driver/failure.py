@@ -1,0 +1,48 @@
+"""The errors that the driver reports, and the user's part of a traceback."""
+
+from __future__ import annotations
+
+import os
+import traceback
+from collections.abc import Iterable
+
+DRIVER = os.path.dirname(__file__)
+MOST_FRAMES = 10
+
+
+class Failure(Exception):
+    """An error for the user. `kind` is a diagnostic code without the prefix "algorithm."."""
+
+    def __init__(
+        self, kind: str, reason: str, hint: str = "", frames: Iterable[traceback.FrameSummary] = ()
+    ) -> None:
+        super().__init__(reason)
+        self.kind, self.reason, self.hint = kind, reason, hint
+        own = [it for it in frames if not it.filename.startswith((DRIVER, "<"))]
+        self.frames = own[-MOST_FRAMES:]
+
+    def as_reply(self) -> dict[str, object]:
+        frames = [
+            {"file": short_path(it.filename), "line": it.lineno, "name": it.name, "code": it.line}
+            for it in self.frames
+        ]
+        return {"kind": self.kind, "reason": self.reason, "hint": self.hint, "frames": frames}
+
+
+def raised(error: BaseException, kind: str = "threw", hint: str = "") -> Failure:
+    """Describes an exception from the user's code."""
+    frames = traceback.extract_tb(error.__traceback__)
+    if isinstance(error, SyntaxError) and error.filename:
+        place = f"{short_path(error.filename)}:{error.lineno}"
+        frames.append(traceback.FrameSummary(error.filename, error.lineno or 1, "<module>"))
+        return Failure(kind, f"{type(error).__name__}: {error.msg} ({place})", hint, frames)
+    try:
+        text = str(error)
+    except Exception:
+        text = ""
+    return Failure(kind, type(error).__name__ + (text and f": {text}"), hint, frames)
+
+
+def short_path(path: str) -> str:
+    """The path relative to the working directory, if it is inside that directory."""
+    return path.removeprefix(os.path.join(os.getcwd(), ""))

@@ -1,0 +1,147 @@
+"""Imports the user's file, and finds the class and the settings of its algorithm."""
+
+from __future__ import annotations
+
+import codecs
+import importlib.util
+import inspect
+import os
+import sys
+import types
+from collections.abc import Callable
+from typing import Any
+
+from .failure import Failure, raised
+
+METHODS = {
+    "__init__": "self, p, n, f, value",
+    "send": "self, round, to",
+    "receive": "self, round, inbox",
+    "decide": "self",
+}
+STARTER = '"sameview new python" prints a starter file'
+
+
+class Definition:
+    """A class with the four methods, and the settings in that class or in its module."""
+
+    def __init__(self, path: str, name: str | None) -> None:
+        self.module = import_file(path)
+        self.kind = choose_class(self.module, name)
+        self.uses_coin = takes_coin(self.kind)
+        for method, parameters in METHODS.items():
+            extra = ", coin" if method == "__init__" and self.uses_coin else ""
+            check_method(self.kind, method, parameters + extra)
+        self.rounds = self.function("rounds")
+        if self.rounds is None:
+            hint = 'add "def rounds(n, f): return f + 1" after the class'
+            raise Failure("shape", "the file has no function rounds(n, f)", hint)
+        self.supports_size = self.function("supports_size")
+        self.early = self.setting("early", False)
+        if not isinstance(self.early, bool):
+            raise Failure("shape", '"early" is not True or False', 'write "early = True"')
+        self.predicates = {it: self.table(it) for it in ("properties", "always", "sometimes")}
+
+    def setting(self, name: str, default: object = None) -> Any:
+        return getattr(self.kind, name, getattr(self.module, name, default))
+
+    def function(self, name: str) -> Any:
+        """A function of n and f. The class may use the same name for a field."""
+        found = [getattr(owner, name, None) for owner in (self.kind, self.module)]
+        fitting = [it for it in found if accepts(it, 2)]
+        if not fitting and any(it is not None for it in found):
+            hint = f'write "def {name}(n, f):" outside the class, or make it a @staticmethod'
+            raise Failure("shape", f'"{name}" is not a function of n and f', hint)
+        return fitting[0] if fitting else None
+
+    def table(self, name: str) -> dict[str, Callable[[object], object]]:
+        table = self.setting(name, {})
+        if isinstance(table, dict) and all(type(k) is str and callable(table[k]) for k in table):
+            return table
+        hint = f'write {name} = {{"name": lambda execution: …}}'
+        raise Failure("shape", f'"{name}" is not a dict from names to functions', hint)
+
+
+def import_file(path: str) -> types.ModuleType:
+    """Imports the file under its own name, so its `if __name__ == "__main__"` block is skipped."""
+    folder, name = os.path.split(os.path.splitext(path)[0])
+    root, packages = folder, list[str]()
+    while os.path.isfile(os.path.join(root, "__init__.py")) and root != os.path.dirname(root):
+        root, package = os.path.split(root)
+        packages.insert(0, package)
+    sys.path[:0] = dict.fromkeys([folder, root])
+    sys.argv = [path]
+    name = ".".join([*packages, name.replace(".", "_")])
+    name = f"{name}_" if name in sys.modules else name
+    spec = importlib.util.spec_from_file_location(name, path)
+    module = sys.modules[name] = importlib.util.module_from_spec(spec) if spec else types.ModuleType(name)
+    module.__file__ = path
+    try:
+        with open(path, "rb") as file:
+            source = file.read()
+        # Windows PowerShell saves redirected output as UTF-16, which Python cannot read.
+        is_wide = source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+        code = compile(source.decode("utf-16") if is_wide else source, path, "exec", dont_inherit=True)
+        exec(code, vars(module))
+    except BaseException as error:
+        raise raised(error, "unloadable", import_hint(error)) from None
+    return module
+
+
+def import_hint(error: BaseException) -> str:
+    if isinstance(error, ModuleNotFoundError):
+        return f"install it for {sys.executable}, or choose another interpreter with --python"
+    if isinstance(error, (EOFError, SystemExit)):
+        return 'move the script\'s main code under: if __name__ == "__main__":'
+    return ""
+
+
+def choose_class(module: types.ModuleType, name: str | None) -> Any:
+    """The named class, or else `Process`, or else the only class that looks like a process."""
+    classes = {key: it for key, it in vars(module).items() if isinstance(it, type)}
+    own = [key for key, it in classes.items() if it.__module__ == module.__name__]
+    complete = [key for key in own if all(hasattr(classes[key], it) for it in METHODS)]
+    if name is not None:
+        if name in classes:
+            return classes[name]
+        hint = f"use {' or '.join(complete)}" if complete else STARTER
+        raise Failure("shape", f'the file has no class named "{name}"', hint)
+    if "Process" in own:
+        return classes["Process"]
+    partial = [key for key in own if any(hasattr(classes[key], it) for it in list(METHODS)[1:])]
+    imported = ["Process"] if hasattr(classes.get("Process"), "decide") else []
+    candidates = complete or partial or imported
+    if len(candidates) == 1:
+        return classes[candidates[0]]
+    if not candidates:
+        raise Failure("shape", "the file has no class with send, receive and decide", STARTER)
+    example = f"{os.path.basename(module.__file__ or '')}#{candidates[0]}"
+    reason = f"the file has several algorithms: {', '.join(candidates)}"
+    raise Failure("shape", reason, f"choose one, for example {example}")
+
+
+def check_method(kind: type, name: str, parameters: str) -> None:
+    method, hint = getattr(kind, name, None), f'write "def {name}({parameters}):"'
+    if method is None or method is object.__init__:
+        raise Failure("shape", f'class {kind.__name__} has no method "{name}"', hint)
+    if inspect.iscoroutinefunction(method) or inspect.isgeneratorfunction(method):
+        reason = f"{kind.__name__}.{name} is async or a generator"
+        raise Failure("shape", reason, "remove async, await and yield")
+    is_ordinary = isinstance(inspect.getattr_static(kind, name), types.FunctionType)
+    if not accepts(method, parameters.count(",") + is_ordinary) and (is_ordinary or not callable(method)):
+        raise Failure("shape", f"{kind.__name__}.{name} has the wrong parameters", hint)
+
+
+def takes_coin(kind: Any) -> bool:
+    try:
+        return list(inspect.signature(kind).parameters)[4:5] == ["coin"]
+    except (TypeError, ValueError):
+        return False
+
+
+def accepts(function: Any, count: int) -> bool:
+    try:
+        inspect.signature(function, follow_wrapped=False).bind(*range(count))
+    except (TypeError, ValueError):
+        return False
+    return True

@@ -1,0 +1,103 @@
+"""Answers one JSON request per line, such as ["decide", 3], with one JSON reply per line."""
+
+from __future__ import annotations
+
+import io
+import json
+import os
+import sys
+import threading
+import time
+import traceback
+from typing import NoReturn
+
+from .failure import Failure, raised
+from .steps import Steps
+
+LOOK_EVERY_SECONDS = 0.05
+MOST_PRINTED = 1 << 16
+
+
+class Printed(io.TextIOBase):
+    """Collects what the algorithm prints during one request."""
+
+    encoding = "utf-8"
+    text = ""
+
+    def write(self, text: str) -> int:
+        if len(self.text) < MOST_PRINTED:
+            self.text += text[:MOST_PRINTED]
+        return len(text)
+
+    def reconfigure(self, **_: object) -> None:
+        """Scripts for Windows often call this to select UTF-8."""
+
+    def take(self) -> str:
+        text, self.text = self.text, ""
+        return text
+
+
+class Server:
+    def __init__(self, seconds: float, mebibytes: float) -> None:
+        self.seconds, self.mebibytes = seconds, mebibytes
+        # The algorithm must not read requests or write into replies, even through a C library.
+        self.requests = os.fdopen(os.dup(0), "rb")
+        self.replies = os.fdopen(os.dup(1), "wb")
+        os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+        os.dup2(2, 1)
+        self.printed = sys.stdout = sys.stderr = Printed()
+        self.started: float | None = None
+        self.lock = threading.Lock()
+
+    def serve(self) -> NoReturn:
+        threading.Thread(target=self.enforce_limits, daemon=True).start()
+        steps = None
+        for line in self.requests:
+            name, *arguments = json.loads(line)
+            self.started = time.monotonic()
+            try:
+                if name == "load":
+                    steps = Steps(*arguments)
+                    name, arguments = "describe", []
+                self.reply({"value": getattr(steps, name)(*arguments)})
+            except Failure as failure:
+                self.reply({"failure": failure.as_reply()})
+            except Exception as error:
+                # Copying a value can run the user's __hash__, __eq__ or __reduce__.
+                self.reply({"failure": raised(error).as_reply()})
+        # A normal exit would wait for the algorithm's threads.
+        os._exit(0)
+
+    def reply(self, content: dict[str, object]) -> None:
+        with self.lock:
+            self.started = None
+            self.replies.write(f"{json.dumps({**content, 'printed': self.printed.take()})}\n".encode())
+            self.replies.flush()
+
+    def enforce_limits(self) -> NoReturn:
+        """Reports where the algorithm is when it exceeds a limit, and ends this process."""
+        most = peak_mebibytes() + self.mebibytes
+        while True:
+            time.sleep(LOOK_EVERY_SECONDS)
+            started = self.started
+            is_late = started is not None and time.monotonic() - started > self.seconds
+            if is_late or (started is not None and peak_mebibytes() > most):
+                break
+        try:
+            frames = traceback.extract_stack(sys._current_frames()[threading.main_thread().ident or 0])
+            self.reply({"failure": Failure("time" if is_late else "memory", "", "", frames).as_reply()})
+        finally:
+            os._exit(1)
+
+
+def peak_mebibytes() -> float:
+    if sys.platform == "win32":
+        return 0
+    import resource
+
+    unit = 1 << 20 if sys.platform == "darwin" else 1 << 10
+    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / unit
+
+
+def main() -> NoReturn:
+    Server(*map(float, sys.argv[2:])).serve()

@@ -1,0 +1,192 @@
+"""Detects changes to data that all processes share.
+
+A search calls the algorithm in any order and reuses the results, which is only sound if a call
+changes nothing except its own process. So everything that the user's modules can reach is recorded,
+and compared after every call.
+"""
+
+from __future__ import annotations
+
+import itertools
+import os
+import sys
+import types
+from collections import deque
+from collections.abc import Callable, Iterable, Mapping
+from operator import is_
+from typing import Any, NamedTuple
+
+from .failure import DRIVER
+from .values import ATOMS, Constants, Freezer, Uncopyable, cell_contents, slots_of
+
+STANDARD_LIBRARY = os.path.join(os.path.dirname(os.__file__), "")
+IMMUTABLE = ATOMS | {bool, float, complex, range}
+HARMLESS_LIBRARIES = ("logging", "re", "typing", "dataclasses", "pathlib", "_abc")
+
+
+class Place(NamedTuple):
+    """A name for some shared data, such as "the global variable seen", and how to avoid it."""
+
+    name: str
+    hint: str
+
+
+Probe = Callable[[], "Place | None"]
+"""Returns the place that has changed since the probe was created, if any."""
+
+IN_INSTANCE = "keep it in an attribute that __init__ creates, such as self.{} = …"
+RANDOM = Place(
+    "the state of the random module",
+    "for a randomised algorithm, use the common coin: def __init__(self, p, n, f, value, coin)",
+)
+
+
+class SharedData:
+    """Watches the user's modules, and registers their objects as constants."""
+
+    def __init__(self, main: types.ModuleType, constants: Constants) -> None:
+        self.main, self.constants = main, constants
+        self.record()
+
+    def record(self) -> None:
+        """Accepts the current content of all shared data."""
+        self.module_count = len(sys.modules)
+        self.modules = [self.main, *filter(is_user_module, list(sys.modules.values()))]
+        self.module_names = {it.__name__ for it in self.modules}
+        self.classes: list[type] = []
+        self.probes: list[Probe] = []
+        self.visited: set[int] = set()
+        self.pending: deque[tuple[object, Place]] = deque((it, RANDOM) for it in self.modules)
+        while self.pending:
+            self.visit(*self.pending.popleft())
+        if "random" in sys.modules:
+            self.watch_value(sys.modules["random"].getstate, RANDOM)
+
+    def changed(self) -> Place | None:
+        place = next(filter(None, (probe() for probe in self.probes)), None)
+        if place is None and len(sys.modules) != self.module_count:
+            self.record()
+        return place
+
+    def visit(self, value: Any, place: Place) -> None:
+        if type(value) in IMMUTABLE or id(value) in self.visited:
+            return
+        self.visited.add(id(value))
+        self.constants.add(value)
+        if isinstance(value, types.ModuleType):
+            if value in self.modules:
+                self.visit_module(value)
+        elif isinstance(value, type):
+            if value.__module__ in self.module_names:
+                self.visit_class(value)
+        elif isinstance(value, types.FunctionType) and value.__module__ in self.module_names:
+            self.visit_function(value)
+        elif isinstance(value, (dict, list, set, deque, tuple, frozenset)):
+            self.watch_parts(lambda: parts_of(value), place)
+        else:
+            self.visit_object(value, place)
+
+    def visit_module(self, module: types.ModuleType) -> None:
+        prefix = "" if module is self.main else f"{module.__name__}."
+        self.watch_names(vars(module), lambda name: variable("global", prefix, name))
+
+    def visit_class(self, kind: type) -> None:
+        self.classes.append(kind)
+        self.pending.extend((base, RANDOM) for base in kind.__bases__)
+        self.watch_names(vars(kind), lambda name: variable("class", f"{kind.__name__}.", name))
+
+    def visit_function(self, function: types.FunctionType) -> None:
+        code, owner = function.__code__, function.__qualname__
+        names = reversed(code.co_varnames[: code.co_argcount])
+        defaults = dict(zip(names, reversed(function.__defaults__ or ())))
+        for name, default in {**defaults, **(function.__kwdefaults__ or {})}.items():
+            hint = f"write {name}=None, and create the value inside the function"
+            self.pending.append((default, Place(f"the default argument {name} of {owner}", hint)))
+        for name, cell in zip(code.co_freevars, function.__closure__ or ()):
+            self.watch_cell(cell, variable("closure", "", name))
+        self.watch_names(vars(function), lambda name: variable("function", f"{owner}.", name))
+
+    def visit_object(self, value: Any, place: Place) -> None:
+        if type(value).__module__ in self.module_names:
+            self.pending.append((type(value), place))
+            self.watch_names(getattr(value, "__dict__", {}), lambda _: place)
+            self.watch_parts(lambda: list(slots_of(value).values()), place)
+        elif callable(value) or isinstance(value, (classmethod, staticmethod, property)):
+            links = ("__wrapped__", "__func__", "__self__", "fget", "fset", "func", "args")
+            self.pending.extend((getattr(value, it, None), place) for it in links)
+        elif is_random(value) and value is sys.modules["random"].random.__self__:
+            return
+        elif type(value).__module__.split(".")[0] not in HARMLESS_LIBRARIES:
+            self.watch_value(lambda: content_of(value), place)
+
+    def watch_cell(self, cell: types.CellType, place: Place) -> None:
+        self.watch_parts(lambda: cell_contents(cell), place)
+
+    def watch_names(self, names: Mapping[str, object], place_of: Callable[[str], Place]) -> None:
+        before = dict(names)
+        for name, value in before.items():
+            if not is_internal(name) or isinstance(value, (types.FunctionType, staticmethod)):
+                self.pending.append((value, place_of(name)))
+
+        def probe() -> Place | None:
+            if len(names) == len(before) and all(map(is_, names.values(), before.values())):
+                return None
+            for name in {**before, **names}:
+                if not is_internal(name) and names.get(name, probe) is not before.get(name, probe):
+                    return place_of(name)
+            before.clear()
+            before.update(names)
+            return None
+
+        self.probes.append(probe)
+
+    def watch_parts(self, read: Callable[[], list[object]], place: Place) -> None:
+        before = read()
+        self.pending.extend((part, place) for part in before)
+
+        def probe() -> Place | None:
+            now = read()
+            return None if len(now) == len(before) and all(map(is_, now, before)) else place
+
+        self.probes.append(probe)
+
+    def watch_value(self, read: Callable[[], object], place: Place) -> None:
+        try:
+            before = read()
+        except (Uncopyable, RecursionError):
+            return
+        self.probes.append(lambda: None if read() == before else place)
+
+
+def variable(kind: str, prefix: str, name: str) -> Place:
+    return Place(f"the {kind} variable {prefix}{name}", IN_INSTANCE.format(name.lower()))
+
+
+def parts_of(container: Iterable[object]) -> list[object]:
+    return [*container, *container.values()] if isinstance(container, dict) else list(container)
+
+
+def content_of(value: object) -> object:
+    """A comparable copy of a library object, such as a counter or a random number generator."""
+    if isinstance(value, itertools.count):
+        return repr(value)
+    if isinstance(value, types.GeneratorType):
+        return value.gi_frame and (value.gi_frame.f_lasti, repr(value.gi_frame.f_locals))
+    return Freezer(Constants()).freeze(value)
+
+
+def is_random(value: object) -> bool:
+    return "random" in sys.modules and type(value).__module__ == "random"
+
+
+def is_internal(name: object) -> bool:
+    """Python keeps caches of its own under names such as `__slotnames__`."""
+    return isinstance(name, str) and len(name) > 2 and name[0] == name[-1] == "_"
+
+
+def is_user_module(module: object) -> bool:
+    path = getattr(module, "__dict__", {}).get("__file__")
+    if not isinstance(path, str) or not path.endswith(".py"):
+        return False
+    is_installed = "site-packages" in path or "dist-packages" in path
+    return not is_installed and not path.startswith((STANDARD_LIBRARY, DRIVER))

@@ -1,0 +1,95 @@
+"""Reads the user's source code to find out what it cannot depend on.
+
+If `send` ignores the receiver, one call serves all receivers. If `receive` ignores the senders, a
+search can treat the processes as interchangeable. When in doubt, the answer is False.
+"""
+
+from __future__ import annotations
+
+import ast
+import functools
+import tokenize
+import types
+from collections.abc import Iterable
+
+REFLECTION = {"locals", "vars", "eval", "exec", "f_locals", "mapping"}
+UNREPEATABLE = ("random", "secrets", "time", "datetime", "uuid")
+
+
+def ignores_receiver(send: object) -> bool:
+    """Whether the last parameter of `send` is unused."""
+    return uses_of_last_parameter(send) == []
+
+
+def ignores_senders(receive: object) -> bool:
+    """Whether the inbox is only used for its values and its size."""
+    uses = uses_of_last_parameter(receive)
+    return uses is not None and all(reads_no_key(use, receive) for use in uses)
+
+
+def unrepeatable_import(modules: Iterable[types.ModuleType]) -> str | None:
+    """The first imported module that can give different results in different runs."""
+    for module in modules:
+        for node in ast.walk(parse(module.__file__ or "")):
+            names = [it.name for it in node.names] if isinstance(node, ast.Import) else []
+            for name in [node.module] if isinstance(node, ast.ImportFrom) else names:
+                if name in UNREPEATABLE:
+                    return f"the {name} module"
+    return None
+
+
+Use = tuple[ast.AST, ...]
+"""The nodes around a variable: its parent, its grandparent and so on, up to the function."""
+
+
+def uses_of_last_parameter(method: object) -> list[Use] | None:
+    """None if the method's source is unavailable, or can read its variables indirectly."""
+    if not isinstance(method, types.FunctionType):
+        return None
+    code = method.__code__
+    found = [
+        node
+        for node in ast.walk(parse(code.co_filename))
+        if isinstance(node, ast.FunctionDef)
+        and (node.name, node.lineno) == (code.co_name, code.co_firstlineno)
+    ]
+    if len(found) != 1 or code.co_argcount != 3:
+        return None
+    words = {getattr(it, "id", None) or getattr(it, "attr", None) for it in ast.walk(found[0])}
+    return None if words & REFLECTION else uses_in(found[0], code.co_varnames[2], ())
+
+
+def uses_in(node: ast.AST, name: str, around: Use) -> list[Use]:
+    if isinstance(node, ast.Name):
+        return [around] if node.id == name else []
+    children = ast.iter_child_nodes(node)
+    return [use for child in children for use in uses_in(child, name, (node, *around))]
+
+
+def reads_no_key(use: Use, receive: object) -> bool:
+    parent = use[0]
+    if isinstance(parent, ast.Call):
+        is_len = isinstance(parent.func, ast.Name) and parent.func.id == "len"
+        return is_len and "len" not in getattr(receive, "__globals__", ())
+    if isinstance(parent, ast.Attribute):
+        return parent.attr == "values" or (parent.attr == "items" and drops_key(use))
+    return isinstance(parent, (ast.If, ast.UnaryOp))
+
+
+def drops_key(use: Use) -> bool:
+    """Whether this is `for sender, message in inbox.items()`, and `sender` is never read."""
+    loop = use[2] if len(use) > 2 else None
+    if not isinstance(loop, (ast.For, ast.comprehension)) or loop.iter is not use[1]:
+        return False
+    key = loop.target.elts[0] if isinstance(loop.target, ast.Tuple) else None
+    is_local = not any(isinstance(it, (ast.Global, ast.Nonlocal)) for it in ast.walk(use[-1]))
+    return is_local and isinstance(key, ast.Name) and len(uses_in(use[-1], key.id, ())) == 1
+
+
+@functools.cache
+def parse(path: str) -> ast.AST:
+    try:
+        with tokenize.open(path) as file:
+            return ast.parse(file.read())
+    except (OSError, SyntaxError, ValueError):
+        return ast.parse("")

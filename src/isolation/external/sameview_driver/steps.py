@@ -1,0 +1,194 @@
+"""Calls the user's algorithm. States and messages stay here, and sameview only sees their numbers."""
+
+from __future__ import annotations
+
+import contextlib
+import io
+import operator
+import os
+import reprlib
+import types
+import warnings
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from . import source
+from .failure import Failure, raised
+from .load import Definition
+from .shared import SharedData
+from .values import Constants, Freezer, Thawer, Tree, Uncopyable, slots_of
+
+WAIVER = "If it never affects a result, use --assume-stateless"
+
+
+class Steps:
+    """The requests that sameview can make. Each public method returns JSON data."""
+
+    def __init__(self, path: str, name: str | None) -> None:
+        self._algorithm = Definition(path, name)
+        self._constants = Constants()
+        warnings.filterwarnings("ignore", "Pickle, copy, and deepcopy", DeprecationWarning)
+        self._shared = SharedData(self._algorithm.module, self._constants)
+        self._is_watching = True
+        self._trees: list[Tree] = []
+        self._numbers: dict[Tree, int] = {}
+
+    def describe(self) -> object:
+        algorithm, kind = self._algorithm, self._algorithm.kind
+        stem = os.path.splitext(os.path.basename(algorithm.module.__file__ or ""))[0]
+        return {
+            "name": stem if kind.__name__ == "Process" else kind.__name__,
+            "early": algorithm.early,
+            "usesCoin": algorithm.uses_coin,
+            "ignoresReceiver": source.ignores_receiver(kind.send),
+            "ignoresSenders": source.ignores_senders(kind.receive),
+            "unrepeatable": source.unrepeatable_import(self._shared.modules),
+            **{key: list(table) for key, table in algorithm.predicates.items()},
+        }
+
+    def prepare(self, is_watching: bool) -> None:
+        """Starts a search. `rounds` may have stored n and f in globals by now."""
+        self._is_watching = is_watching
+        self._shared.record()
+
+    def rounds(self, n: int, f: int) -> object:
+        return self._plain(call(self._algorithm.rounds, n, f))
+
+    def supports_size(self, n: int, f: int) -> object:
+        function = self._algorithm.supports_size
+        answer = True if function is None else call(function, n, f)
+        return answer if isinstance(answer, str) else bool(answer)
+
+    def init(self, *arguments: float) -> int:
+        return self._number(
+            self._repeat("__init__", lambda: self._freeze(call(self._algorithm.kind, *arguments)))
+        )
+
+    def send(self, state: int, round: int, to: int) -> object:
+        def run(process: Any) -> Tree:
+            return self._freeze(call(process.send, round, to), is_message=True)
+
+        after, message = self._step("send", state, run)
+        return [after, None if message is None else self._number(message)]
+
+    def receive(self, state: int, round: int, senders: list[int], messages: list[int]) -> object:
+        def run(process: Any) -> None:
+            call(process.receive, round, dict(zip(senders, map(self._copy, messages))))
+
+        return self._step("receive", state, run)
+
+    def decide(self, state: int) -> object:
+        return self._step("decide", state, lambda process: self._plain(call(process.decide)))
+
+    def holds(self, table: str, name: str, fields: dict[str, Any]) -> object:
+        """Evaluates a custom property or a check."""
+        if "states" in fields:
+            fields["states"] = [None if it is None else self._copy(it) for it in fields["states"]]
+        answer = call(self._algorithm.predicates[table][name], types.SimpleNamespace(**fields))
+        self._check_shared(f'"{name}"')
+        return answer if isinstance(answer, bool) else self._plain(answer)
+
+    def show(self, number: int) -> str:
+        return self._repr(self._copy(number))
+
+    def _step(self, name: str, state: int, run: Callable[[Any], object]) -> tuple[int, Any]:
+        """Runs a method on a copy of a state. Returns the next state and the method's result."""
+
+        def attempt() -> tuple[Tree, object]:
+            tree, thawer = self._trees[state], Thawer(self._constants)
+            process = thawer.thaw(tree)
+            before = self._freeze(process) if thawer.is_reordered else tree
+            result = run(process)
+            after = self._freeze(process)
+            return tree if after == before else after, result
+
+        tree, result = self._repeat(name, attempt)
+        return self._number(tree), result
+
+    def _repeat(self, name: str, attempt: Callable[[], Any]) -> Any:
+        """Runs a call twice, to notice clocks and other inputs that `SharedData` cannot see."""
+        result = attempt()
+        self._check_shared(name)
+        with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
+            again = attempt()
+        self._check_shared(name)
+        if result == again:
+            return result
+        culprit = source.unrepeatable_import(self._shared.modules)
+        raise Failure(
+            "side-effect",
+            f"{name} gave different results for the same state and arguments",
+            "remove random numbers, clocks, id() and files"
+            + (f" (the code imports {culprit})" if culprit else ""),
+        )
+
+    def _check_shared(self, name: str) -> None:
+        place = self._shared.changed() if self._is_watching else None
+        if place is not None:
+            reason = f"{name} changes {place.name}, which all processes share"
+            raise Failure("side-effect", reason, f"{place.hint}. {WAIVER}")
+
+    def _freeze(self, value: object, is_message: bool = False) -> Tree:
+        try:
+            return Freezer(self._constants, is_message).freeze(value)
+        except (Uncopyable, RecursionError) as error:
+            is_deep = isinstance(error, RecursionError)
+            what = "data that is nested too deeply" if is_deep else f"a {error} object"
+            hint = "use a list, set, dict or ordinary object instead, such as list(…)"
+            if is_message:
+                raise Failure("message", f"{what}, which cannot be copied", hint) from None
+            raise Failure("not-comparable", f"a state holds {what}", hint) from None
+
+    def _number(self, tree: Tree) -> int:
+        number = self._numbers.setdefault(tree, len(self._trees))
+        if number == len(self._trees):
+            self._trees.append(tree)
+        return number
+
+    def _copy(self, number: int) -> Any:
+        return Thawer(self._constants).thaw(self._trees[number])
+
+    def _plain(self, value: Any) -> object:
+        """A result as JSON data. Anything that JSON cannot hold becomes {"repr": text}."""
+        if value is None or type(value) is str:
+            return value
+        if hasattr(type(value), "__index__") and abs(operator.index(value)) < 2**53:
+            return int(value)
+        if type(value) is float and abs(value) < 2**53:
+            return value
+        return {"repr": self._repr(value)}
+
+    def _repr(self, value: object) -> str:
+        with fields_in_repr(self._shared.classes):
+            try:
+                return repr(value)[:10_000]
+            except Exception:
+                return f"an unprintable {type(value).__name__}"
+
+
+def call(function: Callable[..., Any], *arguments: object) -> Any:
+    try:
+        return function(*arguments)
+    except MemoryError:
+        raise Failure("memory", "") from None
+    except BaseException as error:
+        raise raised(error) from None
+
+
+@contextlib.contextmanager
+def fields_in_repr(classes: list[Any]) -> Iterator[None]:
+    """Makes classes without a `__repr__` print like dataclasses, rather than as addresses."""
+    bare = [it for it in classes if it.__repr__ is object.__repr__]
+    for kind in bare:
+        kind.__repr__ = show_fields
+    try:
+        yield
+    finally:
+        for kind in bare:
+            del kind.__repr__
+
+
+@reprlib.recursive_repr()
+def show_fields(value: object) -> str:
+    fields = {**getattr(value, "__dict__", {}), **slots_of(value)}
+    return f"{type(value).__name__}({', '.join(f'{k}={v!r}' for k, v in fields.items())})"
