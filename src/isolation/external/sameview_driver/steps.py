@@ -9,6 +9,7 @@ import os
 import reprlib
 import types
 import warnings
+from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -19,6 +20,8 @@ from .shared import SharedData
 from .values import Constants, Freezer, Thawer, Tree, Uncopyable, slots_of
 
 WAIVER = "If it never affects a result, use --assume-stateless"
+# Watched code that imports no clock and no random numbers is only spot-checked after a while.
+ALWAYS_REPEATED, SAMPLE = 2000, 17
 
 
 class Steps:
@@ -30,6 +33,8 @@ class Steps:
         warnings.filterwarnings("ignore", "Pickle, copy, and deepcopy", DeprecationWarning)
         self._shared = SharedData(self._algorithm.module, self._constants)
         self._is_watching = True
+        self._is_trusted = False
+        self._calls: Counter[str] = Counter()
         self._trees: list[Tree] = []
         self._numbers: dict[Tree, int] = {}
 
@@ -50,6 +55,7 @@ class Steps:
         """Starts a search. `rounds` may have stored n and f in globals by now."""
         self._is_watching = is_watching
         self._shared.record()
+        self._is_trusted = is_watching and not source.unrepeatable_import(self._shared.modules)
 
     def rounds(self, n: int, f: int) -> object:
         return self._plain(call(self._algorithm.rounds, n, f))
@@ -109,6 +115,9 @@ class Steps:
         """Runs a call twice, to notice clocks and other inputs that `SharedData` cannot see."""
         result = attempt()
         self._check_shared(name)
+        self._calls[name] += 1
+        if self._is_trusted and self._calls[name] > ALWAYS_REPEATED and self._calls[name] % SAMPLE:
+            return result
         with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
             again = attempt()
         self._check_shared(name)

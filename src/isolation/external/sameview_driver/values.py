@@ -10,6 +10,7 @@ from __future__ import annotations
 import enum
 import types
 from collections.abc import Callable, Iterable
+from itertools import chain
 from operator import is_
 from typing import Any
 
@@ -18,6 +19,7 @@ Tree = Any
 
 TUPLE, LIST, DICT, SET, FROZENSET, BOOL, FLOAT, NAMED_TUPLE = range(8)
 CONSTANT, ALIAS, INSTANCE, REDUCED, FUNCTION, CELL = range(8, 14)
+PURE, PURE_DICT = range(14, 16)
 
 ATOMS = frozenset((int, str, bytes, type(None)))
 CONTAINERS = (list, dict, set)
@@ -56,7 +58,7 @@ class Freezer:
         if kind in ATOMS:
             return value
         if kind is tuple:
-            return (TUPLE, *self.each(value))
+            return (PURE, value) if are_pure(value) else (TUPLE, *self.each(value))
         if kind is bool:
             return (BOOL, value)
         if kind is float:
@@ -70,6 +72,8 @@ class Freezer:
         if kind not in CONTAINERS:
             return self.freeze_other(value)
         self.remember(value)
+        if kind is dict and are_pure(value) and are_pure(value.values()):
+            return (PURE_DICT, tuple(value), tuple(value.values()))
         if kind is dict:
             return (DICT, *self.each([part for item in value.items() for part in item]))
         return (LIST, *self.each(value)) if kind is list else (SET, *self.members(value))
@@ -79,6 +83,8 @@ class Freezer:
 
     def members(self, values: Any) -> list[Tree]:
         """Objects that are hashed by their address have no repeatable order, so they are sorted."""
+        if are_pure(values):
+            return [it if type(it) in ATOMS else (PURE, it) for it in values]
         if any(self.is_hashed_by_address(it) for it in values if type(it) not in ATOMS):
             values = sorted(values, key=lambda it: repr(Freezer(self.constants).freeze(it)))
         return self.each(values)
@@ -210,6 +216,8 @@ class Thawer:
 
 THAW: dict[int, Callable[[Thawer, Tree], Any]] = {
     TUPLE: lambda it, tree: tuple(it.each(tree[1:])),
+    PURE: lambda _, tree: tree[1],
+    PURE_DICT: lambda it, tree: it.new(dict(zip(tree[1], tree[2]))),
     LIST: Thawer.thaw_list,
     DICT: Thawer.thaw_dict,
     SET: Thawer.thaw_set,
@@ -226,6 +234,14 @@ THAW: dict[int, Callable[[Thawer, Tree], Any]] = {
 }
 
 HEAP_TYPE = 1 << 9
+
+
+def are_pure(values: Iterable[Any]) -> bool:
+    """Whether all values are atoms or nested tuples of atoms, which need no conversion."""
+    kinds = set(map(type, values)) - ATOMS
+    if kinds != {tuple}:
+        return not kinds
+    return are_pure(list(chain.from_iterable([it for it in values if type(it) is tuple])))
 
 
 def is_plain_class(kind: type) -> bool:
