@@ -15,6 +15,8 @@ const TOOLS = {
   Fish: { commands: ['fish'], packages: 'fish' },
   mandoc: { commands: ['mandoc'], packages: 'mandoc' },
   LaTeX: { commands: ['pdflatex'], packages: 'texlive-pictures texlive-latex-base' },
+  Python: { commands: ['python3'], packages: 'python3' },
+  pytest: { commands: ['pytest'], packages: 'python3-pytest' },
 } as const;
 
 /**

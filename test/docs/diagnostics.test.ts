@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { CODES } from '../../src/input/codes.js';
-import { isOfTraces, refresh } from './refresh.js';
+import { isOfTraces, refresh, sideOf } from './refresh.js';
 
 const FOLDER = new URL('../../docs/reference/diagnostics/', import.meta.url);
 const PAGES = readdirSync(FOLDER).filter((file) => file !== 'README.md');
@@ -101,8 +101,4 @@ async function outputsOf(
   });
   const outputs = [...(await refresh(runnable.join(''))).matchAll(/^```console\n(.*?)^```$/gms)];
   return sections.map(({ code }, i) => ({ code, text: outputs[i]![1]!.replace(/^\$ .*\n/gm, '') }));
-}
-
-function sideOf(diff: string, side: '-' | '+'): string {
-  return diff.replace(side === '-' ? /^\+.*\n/gm : /^-.*\n/gm, '').replace(/^./gm, '');
 }

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { COMMANDS } from '../../src/commands/command-list.js';
 import { CODES } from '../../src/input/codes.js';
 import { ROOT } from '../folder.js';
+import { tool } from '../tool.js';
 import { refresh } from './refresh.js';
 
 const PAGES = [
@@ -17,7 +18,9 @@ const textOf = (page: string): string => readFileSync(ROOT + page, 'utf8');
 describe.each(PAGES)('%s', (page) => {
   const text = textOf(page);
 
-  test('shows what its commands print today (npm run docs rewrites it)', async () => {
+  test('shows what its commands print today (npm run docs rewrites it)', async (context) => {
+    if (/^\$ .*\.py\b/m.test(text)) tool('Python', context);
+    if (/^\$ pytest /m.test(text)) tool('pytest', context);
     const fresh = await refresh(text);
     if (!process.env['UPDATE_DOCS']) expect(text).toBe(fresh);
     // Other tests update some pages at the same time, so leave unchanged ones alone.

@@ -1,18 +1,18 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { INPUT_FAULTS, isRule } from '../../src/replication/trace/rule.js';
 import { PROGRAM, ROOT } from '../folder.js';
 import { printed } from './shell.js';
 
-const BLOCK = /^```(text|ts|json|console) ?(\S*)\n([\s\S]*)^```$/m;
-const BLOCKS = /^(```(?:text|ts|json|console) ?\S*\n[\s\S]*?^```$)/m;
+const BLOCK = /^```(text|ts|json|python|diff|console) ?(\S*)\n([\s\S]*)^```$/m;
+const BLOCKS = /^(```(?:text|ts|json|python|diff|console) ?\S*\n[\s\S]*?^```$)/m;
 
 /**
  * A page of the documentation as it would be if written today: every ```console block with what its
- * commands print. A block ```text NAME, ```ts NAME or ```json NAME
- * is a file that the commands after it find; they find the bundled scenarios, the examples and the
- * library too.
+ * commands print. A block such as ```text NAME or ```python NAME creates a file for the commands
+ * after it, and ```diff NAME edits that file. The commands also find the bundled scenarios, the
+ * examples and the library.
  */
 export async function refresh(page: string): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'sameview-docs-'));
@@ -46,11 +46,20 @@ function writeProgram(path: string, command: string): void {
 async function refreshed(piece: string, folder: string): Promise<string> {
   const [, kind, name = '', body = ''] = BLOCK.exec(piece) ?? [];
   if (kind === 'console') return `\`\`\`console\n${await rerun(body, folder)}\`\`\``;
-  if (name !== '') {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), body);
+  if (name === '') return piece;
+  const path = join(folder, name);
+  mkdirSync(dirname(path), { recursive: true });
+  if (kind !== 'diff') writeFileSync(path, body);
+  else if (existsSync(path)) {
+    const edited = readFileSync(path, 'utf8').replace(sideOf(body, '-'), () => sideOf(body, '+'));
+    writeFileSync(path, edited);
   }
   return piece;
+}
+
+/** The text before (-) or after (+) a diff. */
+export function sideOf(diff: string, side: '-' | '+'): string {
+  return diff.replace(side === '-' ? /^\+.*\n/gm : /^-.*\n/gm, '').replace(/^./gm, '');
 }
 
 /** The commands of a block, each followed by what it prints today, standard error included. */
