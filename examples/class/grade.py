@@ -15,7 +15,7 @@ import tempfile
 from pathlib import Path
 
 SIZES = [(3, 1), (4, 2)]  # (n, f), smallest first, because small counterexamples are clearer
-LIMITS = "--timeout 2 --limit 1000000"
+LIMITS = "--timeout 5 --limit 1000000"
 VERDICTS = {0: "proven", 1: "refuted", 2: "error", 3: "incomplete"}  # by exit code
 
 

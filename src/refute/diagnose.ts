@@ -95,7 +95,7 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
     'return one of the possible input values, or undefined (None in Python) for no decision yet',
   'algorithm.not-deterministic':
     'remove random numbers, clocks and variables that outlive an execution ' +
-    '(for randomness, use the coin parameter of init)',
+    '(for randomness, use the common coin)',
   'algorithm.time': 'raise the time limit, or look for an infinite loop',
   'algorithm.memory': 'raise the memory limit, or keep less data in the state',
 };
@@ -105,10 +105,7 @@ function propertyHint(name: string, own: readonly string[]): string {
   const known = [...DEMANDS, ...own];
   const meant = closest(name, known);
   if (meant !== undefined) return `did you mean ${quote(meant)}?`;
-  return (
-    `use ${list(known, 'or')}, or define a custom property: ` +
-    'properties: { name: ({ inputs, decisions }) => … }'
-  );
+  return `use ${list(known, 'or')}, or add a custom property to the algorithm's "properties"`;
 }
 
 function notDeterministic(fault: NotDeterministicFault, rename: Rename): string {

@@ -139,7 +139,8 @@ export function explainUncounted(uncounted: UncountedAnswer): string {
   const words = describeDecision(answer);
   return counts === undefined
     ? `The algorithm decides before its last round: p${process} would decide ${words} ${where}. ` +
-        'Early decisions are ignored unless the algorithm sets "early: true".'
+        'Early decisions are ignored unless the algorithm sets "early: true" ' +
+        '(Python: "early = True"; line protocol: "sameview 1 early").'
     : `The algorithm changes its decision: p${process} decides ${describeDecision(counts)}, but ` +
         `would decide ${words} ${where}. Only the first decision counts.`;
 }

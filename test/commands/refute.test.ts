@@ -123,7 +123,7 @@ test('--smallest finds the smallest n, or says that there is no smaller one', as
 });
 
 test.each([
-  ['-n 3 -f 1 --coin 0.9', 2, 'usesCoin: true'],
+  ['-n 3 -f 1 --coin 0.9', 2, 'parameter named coin'],
   ['-n 5 -f 2 -r 1 --agreement 2', 1, 'violates 2-set agreement'],
   ['-n 4 -f 2 -r 2 --agreement 2', 0, 'satisfies 2-set agreement'],
 ])('with %s, the verdict claims no more than was checked', async (options, code, words) => {

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { CODES } from '../../src/input/codes.js';
+import { tool } from '../tool.js';
 import { isOfTraces, refresh, sideOf } from './refresh.js';
 
 const FOLDER = new URL('../../docs/reference/diagnostics/', import.meta.url);
@@ -62,13 +63,16 @@ test('every section has an example, apart from the listed exceptions', () => {
 
 describe.each(PAGES)('%s', (page) => {
   const sections = sectionsOf(page).filter(({ code }) => !WITHOUT_EXAMPLE.includes(code));
+  const needsPython = sections.some(({ text }) => /^```\w+ \S+\.py$/m.test(text));
 
-  test('every example triggers its code', async () => {
+  test('every example triggers its code', async (context) => {
+    if (needsPython) tool('Python', context);
     const outputs = await outputsOf(sections, '-', (text) => commandsOf(text)[0]);
     expect(outputs.filter(({ code, text }) => !text.includes(code))).toEqual([]);
   });
 
-  test('no fixed example triggers any code', async () => {
+  test('no fixed example triggers any code', async (context) => {
+    if (needsPython) tool('Python', context);
     const outputs = await outputsOf(sections, '+', (text) => {
       const [example, fixed] = commandsOf(text);
       return fixed ?? (text.includes('```diff') ? example : undefined);

@@ -140,7 +140,8 @@ export function trialsOption(where: string) {
     .conflicts('coin');
 }
 
-export const HOW_TO_TAKE_COIN = 'declare init(p, n, f, input, coin), or add usesCoin: true';
+export const HOW_TO_TAKE_COIN =
+  'add a fifth parameter named coin to init (Python: __init__); --exec has no coin';
 
 /** The note for `--coin` or `--trials` with an algorithm that ignores the coin. */
 export const TAKES_NO_COIN =

@@ -116,7 +116,8 @@ function unloadable(error: unknown, path: string): AlgorithmFault {
     reason: `cannot find an algorithm or package named ${quote(path)}`,
     hint:
       `${meant === undefined ? '' : `did you mean ${meant}? `}` +
-      `for a file, write a path such as ./mine.ts; the bundled algorithms are ${names.join(', ')}`,
+      'for a file, write a path such as ./mine.py or ./mine.ts; ' +
+      `the bundled algorithms are ${names.join(', ')}`,
   };
 }
 
