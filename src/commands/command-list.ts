@@ -87,6 +87,13 @@ export const COMMANDS: readonly CommandEntry[] = [
     load: () => import('./similar.js'),
   },
   {
+    name: 'new',
+    group: 'Test algorithms',
+    summary: 'write a starter algorithm in Python, TypeScript, Java or C',
+    produces: 'always',
+    load: () => import('./new.js'),
+  },
+  {
     name: 'refute',
     group: 'Test algorithms',
     summary: 'search for an execution in which an algorithm fails',

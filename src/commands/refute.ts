@@ -52,6 +52,7 @@ incomplete.
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Find a counterexample to FloodSet with too few rounds', 'refute floodset -n 4 -f 2 -r 2'],
+  ['Test your own algorithm (see "sameview new")', 'refute floodset.py -n 4 -f 2'],
   ['Check every execution', 'refute early-floodset -n 4 -f 2 --exhaustive'],
   [
     'Refute a handshake over lossy links',
@@ -70,6 +71,7 @@ export const declare: Declare = (command, context, answering) => {
         "If the algorithm uses fewer rounds than the lower bound, the search follows the proof's " +
         'chain. Otherwise it covers all executions.',
     )
+    .usage('[options] (<algorithm> | --exec <command>)')
     .addArgument(algorithmArgument())
     .addOption(processesOption().makeOptionMandatory())
     .addOption(faultyOption().makeOptionMandatory())

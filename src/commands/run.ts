@@ -60,6 +60,7 @@ export const declare: Declare = (command, context, answering) => {
       'Runs an algorithm in one execution, and shows what each process decides and which ' +
         'properties are violated.',
     )
+    .usage('[options] (<algorithm> | --exec <command>) <execution>')
     .addArgument(algorithmArgument())
     .argument('[execution]', 'the execution, such as "0000 p0@1-p3"')
     .addOption(faultyOption().makeOptionMandatory())

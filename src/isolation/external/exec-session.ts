@@ -1,19 +1,28 @@
 import { safeSnippet } from '../../refute/algorithm/describe.js';
 import { NoAnswer, type ProgramFault } from '../../refute/algorithm/fault.js';
 import type { ExternalOptions } from './options.js';
-import { exitWords, LONGEST_PROGRAM_LINE, type NoLine, Program } from './program.js';
+import {
+  exitWords,
+  LONGEST_PROGRAM_LINE,
+  type NoLine,
+  Program,
+  type ProgramExit,
+} from './program.js';
 import { PROTOCOL_VERSION, ProgramTurn, ProtocolError, parseGreeting } from './protocol.js';
 
-/** The number of exchanged lines that an error shows. */
-const SHOWN = 12;
+/** Maximum number of exchanged lines that an error shows. */
+const SHOWN = 20;
 /** How long a silent program gets to exit and flush its output, once its input is closed. */
 const FLUSH_MS = 1000;
+/** The exit codes of sh and cmd.exe for a command that is missing or not executable. */
+const NOT_FOUND = [126, 127, 9009];
 
 /** A program that speaks the line protocol. Any error stops it for good. */
 export class ExecSession {
   readonly #program: Program;
-  /** The most recent commands (>) and lines of output (<). */
+  /** The commands (>) and lines of output (<) since the last reset, and those of the one before. */
   #exchanged: string[] = [];
+  #previous: readonly string[] = [];
   #deadline = 0;
   #greeting: { readonly early: boolean } | undefined;
   #fatal: NoAnswer | undefined;
@@ -48,8 +57,10 @@ export class ExecSession {
   readTurn(command: string, n: number): ProgramTurn {
     this.#deadline = performance.now() + this.options.timeout;
     try {
-      this.#greeting ??= parseGreeting(this.#line(command));
-      this.#exchanged = [...this.#exchanged.slice(-SHOWN), `>${command}`];
+      if (this.#greeting === undefined) this.#greeting = parseGreeting(this.#line(command));
+      else if (command.startsWith('reset'))
+        [this.#previous, this.#exchanged] = [this.#exchanged, []];
+      this.#exchanged.push(`>${command}`);
       const turn = new ProgramTurn(n);
       for (let line = this.#line(); line.trim() !== 'end'; line = this.#line()) turn.add(line);
       return turn;
@@ -59,18 +70,21 @@ export class ExecSession {
     }
   }
 
-  /** Stops the program, and adds the last exchanged lines to the fault. */
-  fail(fault: ProgramFault): NoAnswer {
+  /** Stops the program. A fault without details gets the last exchanged lines. */
+  fail(fault: ProgramFault & { readonly details?: readonly string[] }): NoAnswer {
     this.#program.stop('process');
-    const lines = this.#exchanged.flatMap((it) =>
+    // An unanswered reset says little without the lines that came before it.
+    const context = this.#exchanged.length === 1 ? this.#previous : [];
+    const lines = [...context, ...this.#exchanged].flatMap((it) =>
       it
         .slice(1)
         .trimEnd()
         .split('\n')
         .map((line) => `  ${it[0]} ${safeSnippet(() => line, 200)}`),
     );
+    if (lines.length > SHOWN) lines.splice(1, lines.length - SHOWN + 1, '  …');
     const head = 'Last lines exchanged (> to the program, < from the program):';
-    this.#fatal = new NoAnswer({ ...fault, details: [head, ...lines.slice(-SHOWN)] });
+    this.#fatal = new NoAnswer({ details: [head, ...lines], ...fault });
     return this.#fatal;
   }
 
@@ -85,7 +99,11 @@ export class ExecSession {
         if (unanswered !== undefined) this.#exchanged.push(`>${unanswered}`);
         throw this.#silence(read);
       }
-      if (read.line.trim() === '') continue;
+      if (read.line.trim() === '') {
+        // An endless stream of blank lines never makes `read` wait, which is when it reports.
+        this.options.keepAlive?.();
+        continue;
+      }
       this.#exchanged.push(`<${read.line}`);
       return read.line;
     }
@@ -99,7 +117,7 @@ export class ExecSession {
         'end each line with a line break',
       );
     if (unfinished !== '') this.#exchanged.push(`<${unfinished}`);
-    if (exit) return exitError(exitWords(exit), exit.code === 0, this.#greeting !== undefined);
+    if (exit) return exitError(exit, this.#greeting !== undefined);
     const late = `within ${this.options.timeout / 1000} s`;
     if (unfinished !== '')
       return new ProtocolError(
@@ -111,10 +129,15 @@ export class ExecSession {
         `the program did not answer ${late}, and probably forgot to flush its output`,
         'flush after "end", for example with fflush(stdout) or System.out.flush()',
       );
+    if (this.#greeting === undefined)
+      return new ProtocolError(
+        `the program printed nothing ${late}`,
+        `print "sameview ${PROTOCOL_VERSION}" first, or raise --timeout if it starts slowly`,
+      );
     return new ProtocolError(
       `the program did not finish its turn ${late}`,
-      'print "end" and flush after each command, read all input through one reader, and look ' +
-        'for an infinite loop',
+      'print "end" and flush after each command, use only one input reader (such as a Scanner), ' +
+        'and check for an infinite loop',
     );
   }
 
@@ -130,16 +153,22 @@ export class ExecSession {
   }
 }
 
-function exitError(how: string, isClean: boolean, hasGreeted: boolean): ProtocolError {
+function exitError(exit: ProgramExit, hasGreeted: boolean): ProtocolError {
+  const how = exitWords(exit);
+  if (!hasGreeted && NOT_FOUND.includes(exit.code ?? 0))
+    return new ProtocolError(
+      'the shell could not find or start the command',
+      'give the full command that runs your program, such as "java FloodSet.java" or "./floodset"',
+    );
   if (!hasGreeted)
     return new ProtocolError(
       `the program ${how} before it printed "sameview ${PROTOCOL_VERSION}"`,
-      'check that the command works in your shell ("sameview new java" prints a starter file)',
+      'fix any errors above, and check that the command runs in your shell',
     );
   return new ProtocolError(
     `the program ${how} before it finished its turn`,
-    isClean
+    exit.code === 0
       ? 'keep reading commands until the input ends, because one program plays many processes'
-      : 'type the commands below into your program to reproduce the crash',
+      : 'to reproduce the crash, run your program and type the commands marked > below',
   );
 }

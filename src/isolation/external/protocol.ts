@@ -39,7 +39,7 @@ export function roundCommand(round: number, inbox: readonly Received<string>[]):
 export function parseGreeting(line: string): { readonly early: boolean } {
   const [, version, early] = /^\s*sameview\s+(\d+)(\s+early)?\s*$/.exec(line) ?? [];
   if (Number(version) === PROTOCOL_VERSION) return { early: early !== undefined };
-  const hint = `print "sameview ${PROTOCOL_VERSION}" first, and send other output to standard error`;
+  const hint = `print "sameview ${PROTOCOL_VERSION}" first, and other output to standard error`;
   throw new ProtocolError(
     version === undefined
       ? `the program's first line is ${brief(line)}, which is not the greeting`
@@ -75,8 +75,10 @@ export class ProgramTurn {
     else
       throw new ProtocolError(
         `the program printed ${brief(line)}, which is not part of the protocol`,
-        'start each line with rounds, send, decide, state or end, and send other output to ' +
-          'standard error',
+        word.startsWith('end')
+          ? 'print "end" on a line of its own, with a line break after it'
+          : 'start each line with rounds, send, decide, state or end, and print other output to ' +
+              'standard error',
       );
     this.text += `${line}\n`;
   }
@@ -108,14 +110,15 @@ function only<T>(word: string, before: T | undefined, value: T): T {
 }
 
 function numberIn(word: string, text: string): number {
-  if (/^\s*-?\d{1,15}\s*$/.test(text)) return Number(text);
+  if (/^\s*\d{1,15}\s*$/.test(text)) return Number(text);
   const none = word === 'decide' ? ', or leave the line out if there is no decision yet' : '';
   throw new ProtocolError(
-    `the program printed ${brief(text)} after "${word}", which is not an integer`,
+    `the program printed ${brief(text)} after "${word}", which is not a non-negative integer`,
     `write a line such as "${word} 1"${none}`,
   );
 }
 
-function brief(text: string): string {
+/** Quotes the start of a line for an error message. */
+export function brief(text: string): string {
   return quote(text.length > 60 ? `${text.slice(0, 60)}…` : text);
 }

@@ -1,0 +1,156 @@
+import { safeSnippet } from '../../refute/algorithm/describe.js';
+import type { ExecSession } from './exec-session.js';
+import { brief, type PlayedProcess, type ProgramTurn, resetCommand } from './protocol.js';
+
+/** One way to reach a view: a command, sent in the previous view. */
+interface ViewOrigin {
+  readonly before: CachedView | undefined;
+  readonly command: string;
+}
+
+/** A process's view, and the program's answer to the command that led to it. */
+interface CachedView {
+  readonly process: PlayedProcess;
+  /** More than one if views with the same printed state were merged. */
+  readonly origins: ViewOrigin[];
+  readonly turn: ProgramTurn;
+}
+
+/** The commands from a reset to a view, each with the view that it must lead to. */
+type ViewPath = readonly { readonly command: string; readonly view: CachedView }[];
+
+/** Data that survives a reset builds up quickly, so only this many views are checked for it. */
+const CHECKED_FOR_LEFTOVERS = 256;
+
+/**
+ * Numbers a program's views. A program cannot be copied, so it reaches a new view by replaying the
+ * previous one. Each replay is compared with the earlier answers.
+ */
+export class ViewCache {
+  readonly #views: CachedView[] = [];
+  /** View numbers, by the previous view's number and the command. */
+  readonly #byCommand = new Map<string, number>();
+  /** View numbers, by process, round and everything that the program printed. */
+  readonly #byState = new Map<string, number>();
+  /** The first view of each round, which had the least chance to see leftover data. */
+  readonly #earliest: CachedView[] = [];
+  #seed = 1;
+  /** Updated as soon as the program prints a state. */
+  readonly effects: { program: 'views' | 'states' } = { program: 'views' };
+
+  /** @param merges whether views with the same printed state count as one */
+  constructor(
+    readonly session: ExecSession,
+    readonly merges: boolean,
+  ) {}
+
+  at(view: number): CachedView {
+    return this.#views[view]!;
+  }
+
+  reset(process: PlayedProcess): number {
+    const command = resetCommand(process);
+    return (
+      this.#byCommand.get(command) ?? this.#add(command, 0, process, { before: undefined, command })
+    );
+  }
+
+  after(view: number, round: number, command: string): number {
+    const [key, before] = [`${view} ${command}`, this.at(view)];
+    return this.#byCommand.get(key) ?? this.#add(key, round, before.process, { before, command });
+  }
+
+  #add(key: string, round: number, process: PlayedProcess, origin: ViewOrigin): number {
+    const played = this.#play(round, process, origin);
+    this.#earliest[round] ??= played;
+    const [{ p, n, f }, { state, text }] = [process, played.turn];
+    const merged = this.merges && state !== undefined && `${[p, n, f, round]} ${text}`;
+    let view = merged ? this.#byState.get(merged) : undefined;
+    if (view === undefined) view = this.#views.push(played) - 1;
+    else this.at(view).origins.push(origin);
+    if (merged) {
+      this.#byState.set(merged, view);
+      this.effects.program = 'states';
+    }
+    this.#byCommand.set(key, view);
+    return view;
+  }
+
+  /**
+   * Plays a new view twice. Two spot checks share the round trip: an old view must not have
+   * changed, and a merged view must behave like the one that stands for it.
+   */
+  #play(round: number, process: PlayedProcess, origin: ViewOrigin): CachedView {
+    const { before, command } = origin;
+    const past = pathTo(before);
+    const old = this.#byCommand.size < CHECKED_FOR_LEFTOVERS ? pathTo(this.#earliest[round]) : [];
+    const detour = pathTo(before, (count) => this.#random(count));
+    const hasDetour = detour.some((it, i) => it.command !== past[i]!.command);
+    const commands = [...past, origin, ...past, origin, ...old];
+    if (hasDetour) commands.push(...detour, origin);
+    this.session.write(commands.map((it) => it.command).join(''));
+
+    this.#expectRepeated(past);
+    const view = { process, origins: [origin], turn: this.session.readTurn(command, process.n) };
+    this.#expectRepeated([...past, { command, view }, ...old]);
+    if (hasDetour) this.#expectMerged([...detour, { command, view }]);
+    return view;
+  }
+
+  #expectRepeated(path: ViewPath): void {
+    const found = this.#firstDifference(path);
+    if (found === undefined) return;
+    throw this.session.fail({
+      code: 'algorithm.side-effect',
+      reason: `the program gave two answers to the same commands: ${found.answers}`,
+      hint: 'clear all variables on "reset", and do not use random numbers, clocks or addresses',
+    });
+  }
+
+  #expectMerged(path: ViewPath): void {
+    const found = this.#firstDifference(path);
+    if (found === undefined) return;
+    const steps = path.slice(0, found.index + 1);
+    const shown = [[...pathTo(steps.at(-2)?.view), steps.at(-1)!], steps].map((it) =>
+      it.flatMap((step) => step.command.trimEnd().split('\n')).join(' | '),
+    );
+    throw this.session.fail({
+      code: 'algorithm.side-effect',
+      reason: `the printed state is incomplete, because equal states led to ${found.answers}`,
+      hint: 'print every variable on the "state" line, or remove that line',
+      details: [
+        'Both command sequences print the same state before the last round (| is a line break):',
+        ...shown.map((it) => `  ${safeSnippet(() => it, 400)}`),
+      ],
+    });
+  }
+
+  /** Reads the answers along a path, up to the first one that differs from the cached answer. */
+  #firstDifference(path: ViewPath): { index: number; answers: string } | undefined {
+    for (const [index, { command, view }] of path.entries()) {
+      const { text } = this.session.readTurn(command, view.process.n);
+      if (text === view.turn.text) continue;
+      const [then, now] = [view.turn.text.split('\n'), text.split('\n')];
+      const i = then.findIndex((line, k) => line !== now[k]);
+      return { index, answers: [then[i], now[i]].map((it) => brief(it || 'end')).join(' and ') };
+    }
+    return undefined;
+  }
+
+  /** A number below `count`. The sequence is fixed, so that a search is repeatable. */
+  #random(count: number): number {
+    this.#seed = (this.#seed * 48_271) % 2_147_483_647;
+    return this.#seed % count;
+  }
+}
+
+/** @param choose picks one of a view's origins; by default the one that was found first */
+function pathTo(end: CachedView | undefined, choose = (_count: number) => 0): ViewPath {
+  const path = [];
+  for (let view = end; view; ) {
+    const { before, command } = view.origins[choose(view.origins.length)]!;
+    path.unshift({ command, view });
+    view = before;
+  }
+  return path;
+}
