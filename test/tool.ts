@@ -7,6 +7,8 @@ import { IS_QUICK } from './law.js';
 /** Programs of the system that a test needs, and the Debian packages that have them. */
 const TOOLS = {
   Chromium: { commands: ['chromium', 'chromium-browser', 'google-chrome'], packages: 'chromium' },
+  Java: { commands: ['javac'], packages: 'default-jdk-headless' },
+  C: { commands: ['cc', 'gcc', 'clang'], packages: 'gcc' },
   CaDiCaL: { commands: ['cadical'], packages: 'cadical' },
   MiniSat: { commands: ['minisat'], packages: 'minisat' },
   Graphviz: { commands: ['dot'], packages: 'graphviz' },
@@ -14,6 +16,7 @@ const TOOLS = {
   Zsh: { commands: ['zsh'], packages: 'zsh' },
   Fish: { commands: ['fish'], packages: 'fish' },
   mandoc: { commands: ['mandoc'], packages: 'mandoc' },
+  Python: { commands: ['python3'], packages: 'python3' },
   LaTeX: { commands: ['pdflatex'], packages: 'texlive-pictures texlive-latex-base' },
 } as const;
 

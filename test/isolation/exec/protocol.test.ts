@@ -1,0 +1,77 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import {
+  ProgramTurn,
+  ProtocolError,
+  parseGreeting,
+  roundCommand,
+} from '../../../src/isolation/external/protocol.js';
+import { law } from '../../law.js';
+
+const N = 4;
+const text = fc.string({ unit: 'binary' }).map((it) => it.replace(/[\r\n]/g, ' '));
+const WORDS = 'rounds send all decide state end sameview early 0 1 3 4 -1 1.5 1e3 0x1'.split(' ');
+const anyLine = fc
+  .array(fc.oneof({ arbitrary: fc.constantFrom(...WORDS, '', '\t'), weight: 5 }, text), {
+    maxLength: 4,
+  })
+  .map((words) => words.join(' '));
+
+function turnOf(lines: readonly string[]): ProgramTurn {
+  const turn = new ProgramTurn(N);
+  for (const line of lines) turn.add(line);
+  return turn;
+}
+
+law([fc.array(anyLine, { maxLength: 3 })], { numRuns: 4000 })(
+  'any output is either a valid turn, or a protocol error that is safe to print',
+  (lines) => {
+    let turn: ProgramTurn;
+    try {
+      turn = turnOf(lines);
+    } catch (error) {
+      expect(error).toBeInstanceOf(ProtocolError);
+      expect((error as Error).message).toMatch(/^the program \P{Cc}{1,500}$/u);
+      return;
+    }
+    for (const it of [turn.rounds ?? 0, turn.decision ?? 0])
+      expect(Number.isSafeInteger(it) && it >= 0).toBe(true);
+    for (const line of lines) expect(line).toMatch(/^\s*(rounds|send|decide|state)\b/);
+  },
+);
+
+const optional = fc.option(text, { nil: undefined });
+
+law([optional, fc.array(optional, { minLength: N, maxLength: N }), fc.boolean()])(
+  'each receiver gets its own message unchanged, or else the message to all',
+  (all, own, isReversed) => {
+    const lines = [['all', all] as const, ...own.entries()].flatMap(([to, message]) =>
+      message === undefined ? [] : [`send ${to} ${message}`],
+    );
+    const turn = turnOf(isReversed ? lines.toReversed() : lines);
+    expect(own.map((_, to) => turn.messageTo(to))).toEqual(own.map((it) => it ?? all));
+  },
+);
+
+test.each([
+  [['send 4 x'], 'sends to "4", which is not a process'],
+  [['send hello'], 'sends to "hello", which is not a process'],
+  [['send 1 x', 'send 01 y'], '"send 1" twice'],
+  [['decide 0', 'decide 0'], '"decide" twice'],
+  [['decide -1'], '"-1" after "decide"'],
+  [['decide null'], '"null" after "decide"'],
+  [['rounds'], '"" after "rounds"'],
+])('the turn %j is rejected', (lines, reason) => {
+  expect(() => turnOf(lines)).toThrow(reason);
+});
+
+test('the greeting has a version, and may declare early decisions', () => {
+  expect(parseGreeting('sameview 1')).toEqual({ early: false });
+  expect(parseGreeting('sameview 1 early')).toEqual({ early: true });
+  expect(() => parseGreeting('sameview 1 late')).toThrow('not the greeting');
+});
+
+test('a round command counts its messages, including empty ones', () => {
+  const inbox = [' a b', ''].map((message, from) => ({ from, message }));
+  expect(roundCommand(2, inbox)).toBe('round 2 2\n0  a b\n1 \n');
+});
