@@ -1,4 +1,4 @@
-import { isAbsolute } from 'node:path';
+/* Web pages import this file, so it must not import from Node. */
 
 /** What a module exports, by name. */
 export type Exports = Readonly<Record<string, unknown>>;
@@ -8,7 +8,7 @@ export type Translations = Map<string, string>;
 
 /** A bare word is a package name, unless it has the extension of a source file. */
 export function isFile(path: string): boolean {
-  return /^\.\.?[/\\]|\.([cm]?[jt]sx?|py)$/.test(path) || isAbsolute(path);
+  return /^(\.\.?|[A-Za-z]:)?[/\\]|\.([cm]?[jt]sx?|py)$/.test(path);
 }
 
 const EXEC = 'exec:';
