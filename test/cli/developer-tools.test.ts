@@ -4,8 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { run } from '../../src/cli/run.js';
 import { Interrupted } from '../../src/commands/framework/context.js';
-import { emptyFolder } from '../folder.js';
+import { emptyFolder, writerIn } from '../folder.js';
 import { testIo } from '../io.js';
+import { MINIMUM_IN_PYTHON, minimumProgram } from '../isolation/minimum.js';
+import { tool } from '../tool.js';
 import { sameview } from './sameview.js';
 
 const folder = emptyFolder();
@@ -35,6 +37,36 @@ test('--watch reruns when an import changes, even after an error', async () => {
   await expect.poll(() => io.written.stdout, PATIENT).toContain('proven');
   abort.abort(new Interrupted());
   expect(await exit).toBe(130);
+});
+
+/** Watches an algorithm, and edits it as soon as the first run has printed `first`. */
+async function expectRerun(algorithm: readonly string[], first: string, edit: () => void) {
+  const abort = new AbortController();
+  const io = testIo({ signal: abort.signal });
+  const exit = run(['refute', ...algorithm, '-n', '3', '-f', '1', '--watch'], io);
+  await expect.poll(() => io.written.stdout + io.written.stderr, PATIENT).toContain(first);
+  edit();
+  await expect.poll(() => io.written.stdout, PATIENT).toContain('proven');
+  abort.abort(new Interrupted());
+  expect(await exit).toBe(130);
+}
+
+test('--watch reruns Python when a syntax error in an import is fixed', async (context) => {
+  tool('Python', context);
+  const save = writerIn(folder);
+  const file = save('mine.py', `from bound import rounds\n${MINIMUM_IN_PYTHON}`);
+  save('bound.py', 'def rounds(n, f) return 2');
+  await expectRerun([file], 'SyntaxError', () => save('bound.py', 'def rounds(n, f): return 2'));
+});
+
+test('--watch reruns a program when a file in its command changes', async () => {
+  const save = (rounds: number) => writerIn(folder)('my program.cjs', minimumProgram(rounds));
+  await expectRerun(['--exec', `node "${save(1)}"`], 'refuted', () => save(2));
+});
+
+test('--watch rejects a command that names no file', async () => {
+  const { exit, stderr } = await sameview('refute --exec make -n 3 -f 1 --watch'.split(' '));
+  expect([exit, stderr]).toEqual([2, expect.stringContaining('--watch found no file')]);
 });
 
 test('--inspect listens on loopback, and stops once, in init', async () => {
