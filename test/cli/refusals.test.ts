@@ -111,6 +111,8 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
     ['- -n 4 -f 1', 'file specifies its own model'],
     ['- --strategy short', 'file specifies its own model'],
     ['-n 4 -f 2 -r 2 --algorithm floodset --strategy short', 'run along the textbook chain'],
+    ['-n 3 -f 1 --algorithm mine.py', 'written in JavaScript or TypeScript'],
+    ['-n 3 -f 1 --algorithm exec:mine', 'written in JavaScript or TypeScript'],
     ['-n 4 -f 2 --property uniform', '--property requires --algorithm'],
     ['- --algorithm floodset', 'pass -n and -f instead of the file'],
     ['-n 4 -f 1 --crash p0', '--crash requires a run file'],

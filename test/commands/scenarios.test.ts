@@ -145,6 +145,23 @@ describe('a scenario from a stranger', () => {
     expect(readdirSync(join(folder, 'stranger')).sort()).toEqual(['scenario.json', 'x.mjs']);
   });
 
+  test.each([
+    ['refute x.py -n 3 -f 1', 'runs the program x.py'],
+    ["refute --exec 'node x.mjs' -n 3 -f 1", 'runs the program'],
+    ["run 'exec:node x.mjs' 000 -f 1", 'runs the program'],
+    ['run x.py 000 -f 1 --python ./x.sh', 'runs the program x.py'],
+    ['refute floodset -n 3 -f 1 --python ./x.sh', '--python requires a .py file'],
+  ])('starts no other language with %s', async (run, reason) => {
+    manifest('stranger', { run, expect: { exit: 0 } });
+    const path = (name: string) => join(folder, 'stranger', name);
+    writeFileSync(path('x.mjs'), PROGRAM);
+    writeFileSync(path('x.py'), 'open("ran", "w")');
+    writeFileSync(path('x.sh'), '#!/bin/sh\n: > ran', { mode: 0o755 });
+    const { exit, stdout } = await replay(folder);
+    expect([exit, stdout]).toEqual([1, expect.stringContaining(reason)]);
+    expect(existsSync(path('ran'))).toBe(false);
+  });
+
   test('may run programs and write files in its folder if it is trusted', async () => {
     manifest('program', { run: 'run ./x.mjs 000 -f 1', expect: { exit: 2 } });
     writeFileSync(join(folder, 'program', 'x.mjs'), PROGRAM);

@@ -85,6 +85,11 @@ test('stops an algorithm that loops, and says in which call', async () => {
   expect(await visit.text('.result pre')).toContain('receive');
 });
 
+test('explains that it cannot run Python', async () => {
+  const visit = await open({ line: 'refute mine.py -n 3 -f 1', files: { 'mine.py': 'pass' } });
+  expect(await visit.text('.result pre')).toContain('can only run JavaScript and TypeScript');
+});
+
 test('refutes an algorithm that is too fast, and draws the counterexample', async () => {
   const visit = await open();
   await visit.click('Algorithm');

@@ -6,6 +6,7 @@ import { explorerPage } from '../../explorer/html.js';
 import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
 import { diagnosticOf } from '../../input/diagnostic.js';
 import { moduleGraph } from '../../isolation/load/module-graph.js';
+import { isExternal } from '../../isolation/load/modules.js';
 import { readReference } from '../../isolation/load/reference.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
@@ -39,6 +40,11 @@ export async function algorithmPage(
   reference: string,
   options: Options,
 ): Promise<string> {
+  if (isExternal(reference))
+    throw usageError(
+      'a web page can only run algorithms written in JavaScript or TypeScript',
+      'use "sameview refute" to find a counterexample, and "sameview run --trace" to inspect it',
+    );
   if ((options.strategy ?? 'textbook') !== 'textbook')
     throw usageError(
       '--strategy cannot be combined with --algorithm',
