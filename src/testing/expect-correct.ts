@@ -2,7 +2,7 @@ import { relative, resolve } from 'node:path';
 import { performIsolatedTask } from '../isolation/isolate.js';
 import { largestModel, type Task } from '../isolation/job/task.js';
 import { loadAlgorithm } from '../isolation/load/load.js';
-import { commandOf, isFile } from '../isolation/load/modules.js';
+import { commandOf, isExternal, isFile } from '../isolation/load/modules.js';
 import { readReference } from '../isolation/load/reference.js';
 import { performInThisThread } from '../isolation/node/in-this-thread.js';
 import type { Execution } from '../kernel/model/execution.js';
@@ -11,7 +11,7 @@ import { explainExecutionFault } from '../lower-bound/chain/explain-execution.js
 import { formatExecution, parseExecution } from '../lower-bound/chain/notation.js';
 import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
 import { type Algorithm, shapeFault } from '../refute/algorithm/algorithm.js';
-import { withChecks } from '../refute/algorithm/guarded.js';
+import { originOf, withChecks } from '../refute/algorithm/guarded.js';
 import { unreached } from '../refute/reach.js';
 import type { Refutation, Refuted } from '../refute/refutation.js';
 import type { Method, Request } from '../refute/refute.js';
@@ -38,7 +38,10 @@ export interface Expectation<State = unknown>
    * `random`, otherwise false.
    */
   readonly acceptUnproven?: boolean;
-  /** Extra `always` and `sometimes` checks. With these, even a file runs in the test's thread. */
+  /**
+   * Extra `always` and `sometimes` checks, for JavaScript and TypeScript only. With these, even a
+   * file runs in the test's thread.
+   */
   readonly checks?: readonly AlgorithmCheck<State>[];
   /** Runs only this execution, such as "0111 p0@1:p1". */
   readonly execution?: string | Execution;
@@ -55,8 +58,8 @@ export interface Expectation<State = unknown>
 /**
  * Checks an algorithm in every execution of the model, without blocking the thread. By default it
  * checks agreement, validity and termination.
- * @param algorithm an algorithm object, or a module path or URL (with `#name` to select an export),
- * which runs in a separate process
+ * @param algorithm an algorithm object, or a reference that runs in a separate process: the path or
+ * URL of a module or Python file (`#name` selects an export or class), or `exec:COMMAND`
  * @throws NotCorrect with a diagram of the shrunk counterexample
  */
 export async function expectCorrect<State>(
@@ -92,6 +95,11 @@ async function judge(
   const { timeout = 10_000, memory = 1024, python, signal, checks, ...asked } = expectation;
   const [job, directory] = [jobOf(asked), process.cwd()];
   const limits = { timeout, memory, python, ...(signal && { signal }) };
+  if (checks && (typeof subject === 'string' ? isExternal(subject) : originOf(subject).prepare))
+    throw new TypeError(
+      '"checks" cannot read the states of an algorithm in another language; ' +
+        'in Python, define "always" and "sometimes" in the file instead',
+    );
   if (typeof subject === 'string' && !checks)
     return performIsolatedTask({ reference: subject, directory, job }, limits);
   const fault = modelFault(largestModel(job));

@@ -7,7 +7,7 @@ import { Program } from './program.js';
 
 const DRIVER = join(createRequire(import.meta.url).resolve('#python-driver'), '..', '..');
 
-/** Prints the version and starts the driver. Python 2 must be able to parse this. */
+/** Prints the version, imports the driver and prints "ready". Python 2 must be able to parse this. */
 const BOOTSTRAP = [
   'import sys',
   "sys.stdout.write('sameview %d.%d\\n' % sys.version_info[:2])",
@@ -16,6 +16,8 @@ const BOOTSTRAP = [
   'sys.path[:] = [it for it in sys.path if it] + [sys.argv[1]]',
   'from sameview_driver.serve import main',
   'sys.path.pop()',
+  "sys.stdout.write('ready\\n')",
+  'sys.stdout.flush()',
   'main()',
 ].join('; ');
 /** The time that an interpreter gets to start, regardless of the algorithm's limit. */
@@ -50,7 +52,11 @@ export function startPython(directory: string, options: ExternalOptions): Progra
   for (const command of candidates) {
     const program = new Program({ command, args, cwd: directory, env }, keepAlive);
     const [major, minor] = versionOf(program);
-    if (major === 3 && minor! >= 9) return program;
+    if (major === 3 && minor! >= 9) {
+      // Importing the driver is slow on a cold disk, and must not use up the algorithm's time.
+      program.read(performance.now() + START_MS);
+      return program;
+    }
     program.stop('process');
     if (major !== undefined) tooOld ??= `${quote(command)} is Python ${major}.${minor}`;
   }

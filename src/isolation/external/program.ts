@@ -5,6 +5,7 @@ import {
   receiveMessageOnPort,
   Worker,
 } from 'node:worker_threads';
+import { endGroup } from '../node/end-processes.js';
 
 /** How to start a child process. */
 export interface ProgramLaunch {
@@ -29,6 +30,8 @@ export interface RelayInput {
   readonly port: MessagePort;
   /** Counts the relay's messages, so that the reader can sleep until the next one. */
   readonly posted: Int32Array;
+  /** The id of the process while it runs, or else 0. */
+  readonly pid: Int32Array;
 }
 
 export type RelayOrder = string | { readonly stop: 'input' | 'process' };
@@ -59,6 +62,7 @@ const abandoned = new FinalizationRegistry<MessagePort>((port) =>
 export class Program {
   readonly #port: MessagePort;
   readonly #posted = new Int32Array(new SharedArrayBuffer(4));
+  readonly #pid = new Int32Array(new SharedArrayBuffer(4));
   #lines: readonly string[] = [];
   #next = 0;
   /** Output after the last line break. */
@@ -73,7 +77,7 @@ export class Program {
     readonly keepAlive?: () => void,
   ) {
     const { port1, port2: port } = new MessageChannel();
-    const workerData: RelayInput = { launch, port, posted: this.#posted };
+    const workerData: RelayInput = { launch, port, posted: this.#posted, pid: this.#pid };
     new Worker(RELAY, { workerData, transferList: [port], execArgv: [] }).unref();
     this.#port = port1;
     abandoned.register(this, port1);
@@ -84,6 +88,8 @@ export class Program {
   }
 
   stop(stop: 'input' | 'process'): void {
+    // Node may exit before the relay gets the order.
+    if (stop === 'process') endProgram(this.#pid);
     this.#port.postMessage({ stop } satisfies RelayOrder);
   }
 
@@ -116,6 +122,19 @@ export class Program {
       this.onStderr(message.stderr);
     } else this.exit = message.exit;
   }
+}
+
+/** Kills the process in `RelayInput.pid` and its descendants, at most once. */
+export function endProgram(pid: Int32Array): void {
+  const leader = Atomics.exchange(pid, 0, 0);
+  if (leader !== 0) endGroup(leader);
+}
+
+/** Rewrites `./mine` as `.\mine` in command position, where cmd.exe reads a slash as an option. */
+export function forCmd(command: string): string {
+  return command.replace(/"[^"]*"|(?<=(?:^|[&|])\s*)[\w.-]+\/[^\s&|"]*/g, (word) =>
+    word.startsWith('"') ? word : word.replaceAll('/', '\\'),
+  );
 }
 
 /** Describes an exit, as in "exited with code 1". */

@@ -1,6 +1,14 @@
 import { spawn } from 'node:child_process';
 import { workerData } from 'node:worker_threads';
-import type { ProgramExit, RelayInput, RelayMessage, RelayOrder } from './program.js';
+import { guardGroup } from '../node/end-processes.js';
+import {
+  endProgram,
+  forCmd,
+  type ProgramExit,
+  type RelayInput,
+  type RelayMessage,
+  type RelayOrder,
+} from './program.js';
 
 /* The thread that owns a child process on behalf of `Program`, whose own thread blocks. */
 
@@ -9,7 +17,7 @@ const [MOST_FORWARDED, MOST_KEPT] = [1 << 20, 1 << 12];
 /** How long to wait for the output of a process whose children keep its pipes open. */
 const LINGER_MS = 200;
 
-const { launch, port, posted } = workerData as RelayInput;
+const { launch, port, posted, pid } = workerData as RelayInput;
 let [forwarded, stderr] = [0, ''];
 
 function post(message: RelayMessage): void {
@@ -23,8 +31,15 @@ function end(how: Omit<ProgramExit, 'stderr'>): void {
 }
 
 function start(): void {
-  const { command, args, ...options } = launch;
-  const child = spawn(command, args, { ...options, windowsHide: true });
+  const { command: given, args, ...options } = launch;
+  const isWindows = process.platform === 'win32';
+  const command = isWindows && options.shell ? forCmd(given) : given;
+  // The child leads a process group, so that killing a shell also kills the commands that it runs.
+  const detached = !isWindows;
+  const child = spawn(command, args, { ...options, detached, windowsHide: true });
+  Atomics.store(pid, 0, child.pid ?? 0);
+  child.on('exit', () => Atomics.store(pid, 0, 0));
+  if (detached && child.pid !== undefined) child.on('exit', guardGroup(child.pid));
   child.on('error', (error) => end({ error: error.message }));
   child.on('close', (code, signal) => end({ code, signal }));
   child.on('exit', (code, signal) => setTimeout(end, LINGER_MS, { code, signal }));
@@ -39,7 +54,7 @@ function start(): void {
     if (typeof order === 'string') child.stdin.write(order);
     else if (order.stop === 'input') child.stdin.end();
     else {
-      child.kill('SIGKILL');
+      endProgram(pid);
       for (const stream of child.stdio) stream?.destroy();
       port.close();
     }

@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 
 /**
@@ -9,16 +9,34 @@ export const MARK = 'SAMEVIEW_RUN';
 /** Killed processes take a moment to exit, and some never do. */
 const MOST_ATTEMPTS = 20;
 
+/** A full path, because Windows would first look in the current folder, which may be untrusted. */
+const TASKKILL = `${process.env['SystemRoot'] ?? 'C:\\Windows'}\\System32\\taskkill.exe`;
+
 /** Kills a process and its process group. */
 export function endGroup(leader: number): void {
   const isWindows = process.platform === 'win32';
   // Windows has no process groups, but taskkill follows the tree of child processes.
   if (isWindows)
-    spawnSync('taskkill', ['/pid', `${leader}`, '/t', '/f'], {
+    spawnSync(TASKKILL, ['/pid', `${leader}`, '/t', '/f'], {
       stdio: 'ignore',
       windowsHide: true,
     });
   end(isWindows ? leader : -leader);
+}
+
+/**
+ * Kills a process group when this thread ends in any way, even by SIGKILL. A shell waits for the
+ * end of its input to do that. It has no `MARK`, so it outlives `endMarked`. Not for Windows.
+ * @returns a function that kills the group now
+ */
+export function guardGroup(leader: number): () => void {
+  const guard = spawn('/bin/sh', ['-c', `read _; kill -s KILL -- -${leader}`], {
+    detached: true,
+    env: {},
+    stdio: ['pipe', 'ignore', 'ignore'],
+  });
+  guard.on('error', () => undefined);
+  return () => guard.stdin?.destroy();
 }
 
 /**

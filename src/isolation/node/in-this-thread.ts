@@ -2,6 +2,7 @@ import { createContext, Script } from 'node:vm';
 import { MessageChannel } from 'node:worker_threads';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
+import { originOf } from '../../refute/algorithm/guarded.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import { Recorder } from '../../refute/algorithm/recorder.js';
 import type { Refutation } from '../../refute/refutation.js';
@@ -30,11 +31,13 @@ export async function performInThisThread(
   const work = performing(algorithm, job, recorder);
   const [script, context] = [new Script('slice()'), createContext({ slice: () => slice(work) })];
   const timeout = Math.min(Math.ceil(1.25 * patience) + SLICE, 2 ** 31);
+  // A child process has its own time limit, and an interrupt would leave its reply unread.
+  const options = originOf(algorithm).prepare ? {} : { timeout };
   try {
     for (;;) {
       await nextTurn();
       limits.signal?.throwIfAborted();
-      const result: Refutation | Replay | undefined = script.runInContext(context, { timeout });
+      const result: Refutation | Replay | undefined = script.runInContext(context, options);
       if (result !== undefined) return result;
     }
   } catch (error) {
