@@ -16,7 +16,6 @@ const TOOLS = {
   Zsh: { commands: ['zsh'], packages: 'zsh' },
   Fish: { commands: ['fish'], packages: 'fish' },
   mandoc: { commands: ['mandoc'], packages: 'mandoc' },
-  Python: { commands: ['python3'], packages: 'python3' },
   LaTeX: { commands: ['pdflatex'], packages: 'texlive-pictures texlive-latex-base' },
   Python: { commands: ['python3'], packages: 'python3' },
   pytest: { commands: ['pytest'], packages: 'python3-pytest' },
