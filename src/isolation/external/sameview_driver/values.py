@@ -55,6 +55,8 @@ class Freezer:
         kind = type(value)
         if kind in ATOMS:
             return value
+        if id(value) in self.constants.numbers and not (self.is_message and kind in CONTAINERS):
+            return self.constants.add(value)
         if kind is tuple:
             return (TUPLE, *self.each(value))
         if kind is bool:
@@ -63,8 +65,6 @@ class Freezer:
             return (FLOAT, value.hex())
         if kind is frozenset:
             return (FROZENSET, *self.members(value))
-        if id(value) in self.constants.numbers and not (self.is_message and kind in CONTAINERS):
-            return self.constants.add(value)
         if id(value) in self.seen:
             return (ALIAS, self.seen[id(value)])
         if kind not in CONTAINERS:
@@ -116,6 +116,9 @@ class Freezer:
             reduced = value.__reduce_ex__(4)
         except Exception as error:
             raise Uncopyable(type(value).__name__) from error
+        if isinstance(value, types.MethodType):
+            # The protocol looks a method up by name, which fails if it is private or overridden.
+            reduced = (types.MethodType, (value.__func__, value.__self__))
         if isinstance(reduced, str):
             return self.constants.add(value)
         make, arguments, state, items, pairs = (*reduced, None, None, None)[:5]
@@ -228,7 +231,7 @@ THAW: dict[int, Callable[[Thawer, Tree], Any]] = {
 HEAP_TYPE = 1 << 9
 
 
-def is_plain_class(kind: type) -> bool:
+def is_plain_class(kind: Any) -> bool:
     """Whether instances consist of nothing but their attributes."""
     is_python = all(it.__flags__ & HEAP_TYPE for it in kind.__mro__[:-1])
     return is_python and kind.__new__ is object.__new__ and kind.__module__ != "logging"
