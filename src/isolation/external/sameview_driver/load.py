@@ -74,14 +74,18 @@ def import_file(path: str) -> types.ModuleType:
     name = ".".join([*packages, name.replace(".", "_")])
     name = f"{name}_" if name in sys.modules else name
     spec = importlib.util.spec_from_file_location(name, path)
-    module = sys.modules[name] = importlib.util.module_from_spec(spec) if spec else types.ModuleType(name)
+    module = sys.modules[name] = (
+        importlib.util.module_from_spec(spec) if spec else types.ModuleType(name)
+    )
     module.__file__ = path
     try:
         with open(path, "rb") as file:
             source = file.read()
         # Windows PowerShell saves redirected output as UTF-16, which Python cannot read.
         is_wide = source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-        code = compile(source.decode("utf-16") if is_wide else source, path, "exec", dont_inherit=True)
+        code = compile(
+            source.decode("utf-16") if is_wide else source, path, "exec", dont_inherit=True
+        )
         exec(code, vars(module))
     except BaseException as error:
         raise raised(error, "unloadable", import_hint(error)) from None
@@ -128,7 +132,9 @@ def check_method(kind: type, name: str, parameters: str) -> None:
         reason = f"{kind.__name__}.{name} is async or a generator"
         raise Failure("shape", reason, "remove async, await and yield")
     is_ordinary = isinstance(inspect.getattr_static(kind, name), types.FunctionType)
-    if not accepts(method, parameters.count(",") + is_ordinary) and (is_ordinary or not callable(method)):
+    if not accepts(method, parameters.count(",") + is_ordinary) and (
+        is_ordinary or not callable(method)
+    ):
         raise Failure("shape", f"{kind.__name__}.{name} has the wrong parameters", hint)
 
 

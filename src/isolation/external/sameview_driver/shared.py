@@ -8,6 +8,7 @@ and compared after every call.
 from __future__ import annotations
 
 import itertools
+import math
 import os
 import sys
 import types
@@ -20,7 +21,8 @@ from .failure import DRIVER
 from .values import ATOMS, Constants, Freezer, Uncopyable, cell_contents, slots_of
 
 STANDARD_LIBRARY = os.path.join(os.path.dirname(os.__file__), "")
-IMMUTABLE = ATOMS | {bool, float, complex, range}
+IMMUTABLE = ATOMS | {bool}
+COLLECTIONS = (dict, list, set, deque, tuple, frozenset)
 HARMLESS_LIBRARIES = ("logging", "re", "typing", "dataclasses", "pathlib", "_abc")
 
 
@@ -46,12 +48,15 @@ class SharedData:
 
     def __init__(self, main: types.ModuleType, constants: Constants) -> None:
         self.main, self.constants = main, constants
+        # Like a module's own constants, these may be compared with `is`.
+        constants.add(math.inf)
+        constants.add(math.nan)
         self.record()
 
     def record(self) -> None:
         """Accepts the current content of all shared data."""
         self.module_count = len(sys.modules)
-        self.modules = [self.main, *filter(is_user_module, list(sys.modules.values()))]
+        self.modules = [self.main, *user_modules()]
         self.module_names = {it.__name__ for it in self.modules}
         self.classes: list[type] = []
         self.probes: list[Probe] = []
@@ -81,9 +86,11 @@ class SharedData:
                 self.visit_class(value)
         elif isinstance(value, types.FunctionType) and value.__module__ in self.module_names:
             self.visit_function(value)
-        elif isinstance(value, (dict, list, set, deque, tuple, frozenset)):
+        elif isinstance(value, COLLECTIONS):
             self.watch_parts(lambda: parts_of(value), place)
-        else:
+            if type(value).__module__ in self.module_names:
+                self.visit_object(value, place)
+        elif not isinstance(value, (float, complex, range)):
             self.visit_object(value, place)
 
     def visit_module(self, module: types.ModuleType) -> None:
@@ -97,6 +104,10 @@ class SharedData:
 
     def visit_function(self, function: types.FunctionType) -> None:
         code, owner = function.__code__, function.__qualname__
+        if code.co_filename.startswith(STANDARD_LIBRARY) and hasattr(function, "__wrapped__"):
+            # A decorator such as `singledispatch` has a cache of its own, which is harmless.
+            self.pending.append((function.__wrapped__, RANDOM))
+            return
         names = reversed(code.co_varnames[: code.co_argcount])
         defaults = dict(zip(names, reversed(function.__defaults__ or ())))
         for name, default in {**defaults, **(function.__kwdefaults__ or {})}.items():
@@ -117,7 +128,10 @@ class SharedData:
         elif is_random(value) and value is sys.modules["random"].random.__self__:
             return
         elif type(value).__module__.split(".")[0] not in HARMLESS_LIBRARIES:
-            self.watch_value(lambda: content_of(value), place)
+            is_watched = self.watch_value(lambda: content_of(value), place)
+            # A queue cannot be copied because of its lock, but its items are in a plain container.
+            fields = [] if is_watched else getattr(value, "__dict__", {}).values()
+            self.pending.extend((it, place) for it in fields if type(it) in COLLECTIONS)
 
     def watch_cell(self, cell: types.CellType, place: Place) -> None:
         self.watch_parts(lambda: cell_contents(cell), place)
@@ -150,12 +164,14 @@ class SharedData:
 
         self.probes.append(probe)
 
-    def watch_value(self, read: Callable[[], object], place: Place) -> None:
+    def watch_value(self, read: Callable[[], object], place: Place) -> bool:
+        """Returns False if the value cannot be read."""
         try:
             before = read()
         except (Uncopyable, RecursionError):
-            return
+            return False
         self.probes.append(lambda: None if read() == before else place)
+        return True
 
 
 def variable(kind: str, prefix: str, name: str) -> Place:
@@ -182,6 +198,10 @@ def is_random(value: object) -> bool:
 def is_internal(name: object) -> bool:
     """Python keeps caches of its own under names such as `__slotnames__`."""
     return isinstance(name, str) and len(name) > 2 and name[0] == name[-1] == "_"
+
+
+def user_modules() -> list[types.ModuleType]:
+    return [it for it in list(sys.modules.values()) if is_user_module(it)]
 
 
 def is_user_module(module: object) -> bool:

@@ -11,19 +11,23 @@ import functools
 import tokenize
 import types
 from collections.abc import Iterable
+from typing import Any
+
+from .shared import user_modules
 
 REFLECTION = {"locals", "vars", "eval", "exec", "f_locals", "mapping"}
+DISPATCH = {"__new__", "__getattribute__", "__dict__", "setattr"}
 UNREPEATABLE = ("random", "secrets", "time", "datetime", "uuid")
 
 
 def ignores_receiver(send: object) -> bool:
     """Whether the last parameter of `send` is unused."""
-    return uses_of_last_parameter(send) == []
+    return uses_of_last_parameter(send, "send") == []
 
 
 def ignores_senders(receive: object) -> bool:
     """Whether the inbox is only used for its values and its size."""
-    uses = uses_of_last_parameter(receive)
+    uses = uses_of_last_parameter(receive, "receive")
     return uses is not None and all(reads_no_key(use, receive) for use in uses)
 
 
@@ -42,11 +46,14 @@ Use = tuple[ast.AST, ...]
 """The nodes around a variable: its parent, its grandparent and so on, up to the function."""
 
 
-def uses_of_last_parameter(method: object) -> list[Use] | None:
+def uses_of_last_parameter(method: object, name: str) -> list[Use] | None:
     """None if the method's source is unavailable, or can read its variables indirectly."""
     if not isinstance(method, types.FunctionType):
         return None
     code = method.__code__
+    paths = {code.co_filename, *(it.__file__ or "" for it in user_modules())}
+    if any(may_replace(name, node) for path in paths for node in ast.walk(parse(path))):
+        return None
     found = [
         node
         for node in ast.walk(parse(code.co_filename))
@@ -56,7 +63,15 @@ def uses_of_last_parameter(method: object) -> list[Use] | None:
     if len(found) != 1 or code.co_argcount != 3:
         return None
     words = {getattr(it, "id", None) or getattr(it, "attr", None) for it in ast.walk(found[0])}
-    return None if words & REFLECTION else uses_in(found[0], code.co_varnames[2], ())
+    parameter = [*found[0].args.posonlyargs, *found[0].args.args][2].arg
+    return None if words & REFLECTION else uses_in(found[0], parameter, ())
+
+
+def may_replace(method: str, node: ast.AST) -> bool:
+    """Whether this code could give a process another method than the one in its class."""
+    if isinstance(node, ast.Attribute) and isinstance(node.ctx, ast.Store):
+        return node.attr in (method, "__class__", "__dict__")
+    return any(getattr(node, it, None) in DISPATCH for it in ("id", "attr", "name"))
 
 
 def uses_in(node: ast.AST, name: str, around: Use) -> list[Use]:
@@ -66,11 +81,12 @@ def uses_in(node: ast.AST, name: str, around: Use) -> list[Use]:
     return [use for child in children for use in uses_in(child, name, (node, *around))]
 
 
-def reads_no_key(use: Use, receive: object) -> bool:
+def reads_no_key(use: Use, receive: Any) -> bool:
     parent = use[0]
     if isinstance(parent, ast.Call):
         is_len = isinstance(parent.func, ast.Name) and parent.func.id == "len"
-        return is_len and "len" not in getattr(receive, "__globals__", ())
+        is_local = "len" in receive.__code__.co_varnames + receive.__code__.co_cellvars
+        return is_len and not is_local and "len" not in receive.__globals__
     if isinstance(parent, ast.Attribute):
         return parent.attr == "values" or (parent.attr == "items" and drops_key(use))
     return isinstance(parent, (ast.If, ast.UnaryOp))
