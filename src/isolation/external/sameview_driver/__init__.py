@@ -6,5 +6,6 @@ steps.py      calls the class on copies of numbered states and messages
 values.py     copies and compares Python values
 shared.py     detects changes to globals, class variables and default arguments
 source.py     finds the parameters that a method ignores
+printed.py    collects the algorithm's output
 failure.py    errors and tracebacks
 """

@@ -12,29 +12,13 @@ import traceback
 from typing import NoReturn
 
 from .failure import Failure, raised
+from .printed import PRINTED
 from .steps import Steps
 
+if sys.platform != "win32":
+    import resource
+
 LOOK_EVERY_SECONDS = 0.05
-MOST_PRINTED = 1 << 16
-
-
-class Printed(io.TextIOBase):
-    """Collects what the algorithm prints during one request."""
-
-    encoding = "utf-8"
-    text = ""
-
-    def write(self, text: str) -> int:
-        if len(self.text) < MOST_PRINTED:
-            self.text += text[:MOST_PRINTED]
-        return len(text)
-
-    def reconfigure(self, **_: object) -> None:
-        """Scripts for Windows often call this to select UTF-8."""
-
-    def take(self) -> str:
-        text, self.text = self.text, ""
-        return text
 
 
 class Server:
@@ -45,7 +29,9 @@ class Server:
         self.replies = os.fdopen(os.dup(1), "wb")
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.dup2(2, 1)
-        self.printed = sys.stdout = sys.stderr = Printed()
+        sys.stdout = sys.stderr = io.TextIOWrapper(
+            PRINTED, "utf-8", "backslashreplace", newline="\n", write_through=True
+        )
         self.started: float | None = None
         self.lock = threading.Lock()
 
@@ -71,7 +57,7 @@ class Server:
     def reply(self, content: dict[str, object]) -> None:
         with self.lock:
             self.started = None
-            self.replies.write(f"{json.dumps({**content, 'printed': self.printed.take()})}\n".encode())
+            self.replies.write(f"{json.dumps({**content, 'printed': PRINTED.take()})}\n".encode())
             self.replies.flush()
 
     def enforce_limits(self) -> NoReturn:
@@ -84,8 +70,12 @@ class Server:
             if is_late or (started is not None and peak_mebibytes() > most):
                 break
         try:
-            frames = traceback.extract_stack(sys._current_frames()[threading.main_thread().ident or 0])
-            self.reply({"failure": Failure("time" if is_late else "memory", "", "", frames).as_reply()})
+            frames = traceback.extract_stack(
+                sys._current_frames()[threading.main_thread().ident or 0]
+            )
+            self.reply(
+                {"failure": Failure("time" if is_late else "memory", "", "", frames).as_reply()}
+            )
         finally:
             os._exit(1)
 
@@ -93,8 +83,6 @@ class Server:
 def peak_mebibytes() -> float:
     if sys.platform == "win32":
         return 0
-    import resource
-
     unit = 1 << 20 if sys.platform == "darwin" else 1 << 10
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / unit
 

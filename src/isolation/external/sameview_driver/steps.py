@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import io
 import operator
 import os
 import reprlib
@@ -15,6 +14,7 @@ from typing import Any
 from . import source
 from .failure import Failure, raised
 from .load import Definition
+from .printed import PRINTED
 from .shared import SharedData
 from .values import Constants, Freezer, Thawer, Tree, Uncopyable, slots_of
 
@@ -109,8 +109,9 @@ class Steps:
         """Runs a call twice, to notice clocks and other inputs that `SharedData` cannot see."""
         result = attempt()
         self._check_shared(name)
-        with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
-            again = attempt()
+        position = PRINTED.tell()
+        again = attempt()
+        PRINTED.forget_after(position)
         self._check_shared(name)
         if result == again:
             return result

@@ -1,0 +1,30 @@
+"""Collects the algorithm's output, which is sent with each reply."""
+
+from __future__ import annotations
+
+import io
+from typing import Any
+
+MOST_PRINTED = 1 << 16
+
+
+class Printed(io.BytesIO):
+    """The bytes behind `sys.stdout` and `sys.stderr`."""
+
+    def write(self, data: Any) -> int:
+        super().write(data[: max(0, MOST_PRINTED - self.tell())])
+        return len(data)
+
+    def close(self) -> None:
+        """Stays open when a script replaces `sys.stdout`, which closes the old stream."""
+
+    def forget_after(self, position: int) -> None:
+        self.truncate(self.seek(position))
+
+    def take(self) -> str:
+        text = self.getvalue().decode(errors="replace")
+        self.forget_after(0)
+        return text
+
+
+PRINTED = Printed()
