@@ -3,11 +3,12 @@
  * mark a slow test with `slowTest` from `law.ts`.
  */
 export const SLOW_FILES: readonly string[] = [
-  // These need a browser, TeX, Coq, a SAT solver or a POSIX shell.
+  // These need a browser, TeX, Coq, Python, a SAT solver or a POSIX shell.
   'test/docs/{action,diagnostics,examples,limits,pages,pictures,site}.test.ts',
   'test/draw/{browser,render/tex}.test.ts',
   'test/explorer/browser/**',
   'test/formal/**',
+  'test/isolation/python/**',
   'test/playground/{page,scenarios}.test.ts',
   'test/report/replication/labels.test.ts',
   'test/lower-bound/similarity-graph/solvers.test.ts',

@@ -15,6 +15,7 @@ const TOOLS = {
   Fish: { commands: ['fish'], packages: 'fish' },
   mandoc: { commands: ['mandoc'], packages: 'mandoc' },
   LaTeX: { commands: ['pdflatex'], packages: 'texlive-pictures texlive-latex-base' },
+  Python: { commands: ['python3'], packages: 'python3' },
 } as const;
 
 /**

@@ -1,0 +1,100 @@
+import { spawnSync } from 'node:child_process';
+import { chmodSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { PROGRAM } from '../../folder.js';
+import { needsPython, pythonFolder } from './python.js';
+
+needsPython();
+const { folder, source, write } = pythonFolder();
+
+function sameview(line: string, env: NodeJS.ProcessEnv = {}) {
+  return spawnSync(process.execPath, [PROGRAM, ...line.split(' ')], {
+    cwd: folder,
+    encoding: 'utf8',
+    env: { ...process.env, NO_COLOR: '1', ...env },
+  });
+}
+
+/** A file with FloodSet and a statement in `receive`, on line 7. It records its process id. */
+const running = (statement: string) =>
+  source(`
+import io, os, pathlib, sys
+pathlib.Path("pid").write_text(str(os.getpid()))
+class Process(FloodSet):
+    def receive(self, round, inbox):
+        super().receive(round, inbox)
+        ${statement}`);
+
+function isPythonRunning(): boolean {
+  const pid = readFileSync(join(folder, 'pid'), 'utf8');
+  try {
+    process.kill(Number(pid), 0);
+    // In a container, an orphan that has ended may never be reaped.
+    return process.platform !== 'linux' || !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
+  } catch {
+    return false;
+  }
+}
+
+test('an exception that needs two crashes shows its traceback and smallest execution', () => {
+  const file = running('assert round < 3 or len(inbox) > 1 or self.seen != {1}, "alone"');
+  const { status, stderr } = sameview(`refute ${file} -n 4 -f 2`);
+  expect(stderr).toMatch(/algorithm.threw: receive for p\d in round 3 threw AssertionError: alone/);
+  expect(stderr).toMatch(/in execution 1111 p\d@\S+ p\d@\S+\n/);
+  expect(stderr).toMatch(/Traceback.*\n +File "case\d+.py", line 7, in receive\n +assert round/);
+  expect(stderr).not.toContain('sameview_driver');
+  expect(status).toBe(2);
+});
+
+test.each([
+  ['while True: pass', '--timeout 1', /algorithm.time: receive for p\d.*line 7, in receive/s],
+  ['sum(range(10**15))', '--timeout 1', /algorithm.time: receive for p\d/],
+  ['while True: inbox[len(inbox) + 9] = "x" * round * 999', '--memory 64', /algorithm.memory/],
+  ['os._exit(7)', '--why', /algorithm.exited: receive for p\d.*Python exited with code 7/],
+  ['sys.exit(7)', '--why', /algorithm.threw: .*SystemExit: 7/],
+])('%s is reported, and leaves no process behind', async (statement, options, expected) => {
+  const { status, stderr } = sameview(`refute ${running(statement)} -n 3 -f 1 ${options}`);
+  expect(stderr).toMatch(expected);
+  expect(status).toBe(2);
+  await expect.poll(isPythonRunning, { timeout: 10_000 }).toBe(false);
+});
+
+test('output goes to standard error, so --json stays valid', async () => {
+  const file = running('print("é"); sys.stdout.buffer.write(b"bytes"); os.write(1, b"raw")');
+  const { status, stdout, stderr } = sameview(`refute ${file} -n 3 -f 1 --json`);
+  expect(stderr).toContain('é\nbytes');
+  expect(stdout).toContain('"proven"');
+  expect([status, typeof JSON.parse(stdout)]).toEqual([0, 'object']);
+  await expect.poll(isPythonRunning, { timeout: 10_000 }).toBe(false);
+});
+
+test('a message is logged once for each call', () => {
+  const file = running('import logging; logging.warning("round %d", round)');
+  const { stderr } = sameview(`run ${file} 01 -f 0`);
+  expect(stderr).toBe('WARNING:root:round 1\n'.repeat(2));
+});
+
+test.each([
+  ['github', /^::error file=algorithms.py/],
+  ['sarif', /"uri": ?"algorithms.py"/],
+  ['junit', /<failure /],
+])('the %s reporter shows a counterexample', (reporter, expected) => {
+  const line = `refute algorithms.py#Majority -n 3 -f 1 --reporter ${reporter}`;
+  expect(sameview(line)).toMatchObject({ status: 1, stdout: expect.stringMatching(expected) });
+});
+
+test('a trace shows Python values, in an order that does not depend on the hash seed', () => {
+  const line = `run ${running('self.words = set("abcdefgh")')} 011 -f 1 --trace`;
+  const [one, two] = ['1', '2'].map((PYTHONHASHSEED) => sameview(line, { PYTHONHASHSEED }).stdout);
+  expect(one).toContain("Process(seen={0, 1}, words={'");
+  expect(two).toBe(one);
+});
+
+test('a missing or old interpreter is named', () => {
+  chmodSync(write('old', '#!/bin/sh\necho sameview 3.8\n'), 0o755);
+  const using = (python: string) =>
+    sameview(`refute algorithms.py#Eig -n 3 -f 1 --python ${python}`).stderr;
+  expect(using('./old')).toContain('"./old" is Python 3.8, which is too old');
+  expect(using('./none')).toContain('cannot start the Python interpreter "./none"');
+});
