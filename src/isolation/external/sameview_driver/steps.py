@@ -1,4 +1,4 @@
-"""Calls the user's algorithm. States and messages stay here, and sameview only sees their numbers."""
+"""Calls the user's algorithm. States and messages stay here, and sameview sees their numbers."""
 
 from __future__ import annotations
 

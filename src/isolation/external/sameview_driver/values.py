@@ -127,7 +127,11 @@ class Freezer:
         fields = getattr(value, "__dict__", None) if state is None else None
         rest = (arguments, state, tuple(items or ()), tuple(pairs or ()), fields or None)
         is_bound = not isinstance(make, types.FunctionType)
-        return (REDUCED, self.freeze(make) if is_bound else self.constants.add(make), *self.each(rest))
+        return (
+            REDUCED,
+            self.freeze(make) if is_bound else self.constants.add(make),
+            *self.each(rest),
+        )
 
 
 class Thawer:
