@@ -41,10 +41,15 @@ const GRACE_MS = 1000;
 /** A larger cache is cleared. A Map holds at most 2^24 entries. */
 const MOST_CACHED = 1 << 21;
 
+/** Maximum number of printed lines to show during a search. */
+const MOST_LINES = 20;
+const HIDDEN = '(Further output is hidden. "sameview run" shows all output of one execution.)\n';
+
 /** A Python process that runs the driver, with a cache of its replies. */
 export class PythonSession {
   readonly #program: Program;
   readonly #replies = new Map<string, PythonReply>();
+  #printedLines = 0;
   /** Set once the process cannot be used any more. */
   #fatal: NoAnswer | undefined;
 
@@ -54,7 +59,7 @@ export class PythonSession {
     readonly options: ExternalOptions,
   ) {
     this.#program = startPython(directory, options);
-    this.#program.onStderr = (text) => process.stderr.write(text);
+    this.#program.onStderr = (text) => this.#print(text);
   }
 
   /** @throws ThrownByAlgorithm, NotData or NoAnswer */
@@ -96,7 +101,7 @@ export class PythonSession {
   }
 
   #resultOf<T>({ value, failure, printed }: PythonReply, isPrinted: boolean): T {
-    if (isPrinted && printed !== '') process.stderr.write(printed);
+    if (isPrinted && printed !== '') this.#print(printed);
     if (failure === undefined) return value as T;
     const { kind, hint, frames } = failure;
     const [reason, details] = [safeSnippet(() => failure.reason), traceback(frames)];
@@ -118,6 +123,15 @@ export class PythonSession {
       default:
         throw this.#end({ code: `algorithm.${kind}`, reason, hint, details });
     }
+  }
+
+  /** A search interleaves calls from many executions, so its output would only bury the verdict. */
+  #print(text: string): void {
+    const room = this.options.isSearch ? MOST_LINES - this.#printedLines : Number.POSITIVE_INFINITY;
+    if (room < 0) return;
+    const lines = text.split(/(?<=\n)/);
+    this.#printedLines += lines.length;
+    process.stderr.write(lines.slice(0, room).join('') + (lines.length > room ? HIDDEN : ''));
   }
 
   #end(fault: AlgorithmFault): NoAnswer {

@@ -4,6 +4,7 @@ import type { Algorithm, AlgorithmCheck, Predicate } from '../../refute/algorith
 import { Described } from '../../refute/algorithm/describe.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 import { guardedExternal } from '../../refute/algorithm/guarded.js';
+import type { SideEffects } from '../../refute/algorithm/side-effects.js';
 import type { Reference } from '../load/reference.js';
 import type { ExternalOptions } from './options.js';
 import { PythonSession } from './python-session.js';
@@ -41,16 +42,20 @@ export function loadPython(
     throw new NoAnswer({ code: 'algorithm.unloadable', reason: 'no such file' });
   const session = new PythonSession(directory, options);
   const found = session.ask<PythonClass>(['load', file, name]);
-  const algorithm = { ...stepsOf(session, found), ...predicatesOf(session, found) };
+  let effects: SideEffects = {};
+  const noteChange = () => Object.assign(effects, { sendChangesState: true });
+  const algorithm = { ...stepsOf(session, found, noteChange), ...predicatesOf(session, found) };
   return guardedExternal(algorithm, ({ assumeStateless }) => {
     session.forget();
     session.ask(['prepare', !assumeStateless]);
-    if (assumeStateless) return { unchecked: 'waived' };
-    return found.unrepeatable === null ? {} : { unrepeatable: found.unrepeatable };
+    const { unrepeatable } = found;
+    effects = assumeStateless ? { unchecked: 'waived' } : { ...(unrepeatable && { unrepeatable }) };
+    return effects;
   });
 }
 
-function stepsOf(session: PythonSession, found: PythonClass): Algorithm<PythonState, number> {
+/** @param noteChange is called when `send` changes a state */
+function stepsOf(session: PythonSession, found: PythonClass, noteChange: () => void): Algorithm<PythonState, number> {
   const { name, early, usesCoin, ignoresReceiver, ignoresSenders } = found;
   const step = (state: PythonState, key: string, method: string, ...rest: readonly unknown[]) => {
     const { id } = state;
@@ -60,6 +65,7 @@ function stepsOf(session: PythonSession, found: PythonClass): Algorithm<PythonSt
       ...rest,
     ]);
     state.id = after;
+    if (method === 'send' && after !== id) noteChange();
     return fromPython(result) as number | undefined;
   };
   const show = (id: number) => session.askOnce<string>(`show ${id}`, () => ['show', id]);

@@ -16,6 +16,8 @@ export interface SideEffects {
    * the state that it prints.
    */
   readonly program?: 'views' | 'states';
+  /** True if the loader saw `send` change its process's state. That is allowed, but often a bug. */
+  readonly sendChangesState?: boolean;
 }
 
 /** The `sideEffects` field of a result, omitted if there is nothing to report. */

@@ -42,7 +42,7 @@ function renderRounds({ isSample, executions, byRound }: DecisionRounds): string
     return count === 0 ? [] : [[when, grouped(count), percent(count / executions)]];
   });
   const counted = isSample
-    ? `a sample of ${groupedCount(executions, 'random execution')}`
+    ? `estimated from ${groupedCount(executions, 'random execution')}`
     : `all ${groupedCount(executions, 'execution')}`;
   return `\nRound in which the last correct process decides (${counted}):\n${columns(rows)}`;
 }
@@ -64,6 +64,6 @@ export function renderLastDecisions(lastDecisions: readonly number[], model: Mod
     `round ${round}`,
     `round ${earliestGoal(faulty, model)}`,
   ]);
-  const heads = ["f' faulty", 'last decision after', "goal: min(f'+2, f+1)"];
+  const heads = ["f' faulty", 'last decision after', "textbook bound min(f'+2, f+1)"];
   return columns([heads, ...rows]);
 }

@@ -16,6 +16,10 @@ const PROGRAM: Readonly<Record<NonNullable<SideEffects['program']>, string>> = {
   states: 'This assumes that the program is deterministic, and that its printed state is complete.',
 };
 
+const SEND_CHANGES_STATE =
+  "Note that send changes the process's state. It is called once per receiver, so later receivers " +
+  'may get a different message.';
+
 /** What a verdict assumes about side effects, or why they prevent a proof. */
 export function sideEffectWords(
   { kind, sideEffects = {} }: Judgement,
@@ -24,6 +28,7 @@ export function sideEffectWords(
   const { changes, isShared, unchecked, unrepeatable, program } = sideEffects;
   const sentences = [
     ...(changes === undefined ? [] : changeWords(visible(changes), isShared === true)),
+    kind === 'refuted' && sideEffects.sendChangesState === true && SEND_CHANGES_STATE,
     kind === 'not-found' &&
       changes !== undefined &&
       `For a proof, move that data into the state or remove it. If it never affects a result, ` +

@@ -1,9 +1,8 @@
-"""Calls the user's algorithm. States and messages stay here, and sameview only sees their numbers."""
+"""Calls the user's algorithm. States and messages stay here, and sameview sees their numbers."""
 
 from __future__ import annotations
 
 import contextlib
-import io
 import operator
 import os
 import reprlib
@@ -16,6 +15,7 @@ from typing import Any
 from . import source
 from .failure import Failure, raised
 from .load import Definition
+from .printed import PRINTED
 from .shared import SharedData
 from .values import Constants, Freezer, Thawer, Tree, Uncopyable, slots_of
 
@@ -118,8 +118,9 @@ class Steps:
         self._calls[name] += 1
         if self._is_trusted and self._calls[name] > ALWAYS_REPEATED and self._calls[name] % SAMPLE:
             return result
-        with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
-            again = attempt()
+        position = PRINTED.tell()
+        again = attempt()
+        PRINTED.forget_after(position)
         self._check_shared(name)
         if result == again:
             return result

@@ -57,22 +57,22 @@ class Freezer:
         kind = type(value)
         if kind in ATOMS:
             return value
+        if id(value) in self.constants.numbers and not (self.is_message and kind in CONTAINERS):
+            return self.constants.add(value)
         if kind is tuple:
-            return (PURE, value) if are_pure(value) else (TUPLE, *self.each(value))
+            return (PURE, value) if self.are_pure(value) else (TUPLE, *self.each(value))
         if kind is bool:
             return (BOOL, value)
         if kind is float:
             return (FLOAT, value.hex())
         if kind is frozenset:
             return (FROZENSET, *self.members(value))
-        if id(value) in self.constants.numbers and not (self.is_message and kind in CONTAINERS):
-            return self.constants.add(value)
         if id(value) in self.seen:
             return (ALIAS, self.seen[id(value)])
         if kind not in CONTAINERS:
             return self.freeze_other(value)
         self.remember(value)
-        if kind is dict and are_pure(value) and are_pure(value.values()):
+        if kind is dict and self.are_pure(value) and self.are_pure(value.values()):
             return (PURE_DICT, tuple(value), tuple(value.values()))
         if kind is dict:
             return (DICT, *self.each([part for item in value.items() for part in item]))
@@ -81,9 +81,18 @@ class Freezer:
     def each(self, values: Iterable[object]) -> list[Tree]:
         return [it if type(it) in ATOMS else self.freeze(it) for it in values]
 
+    def are_pure(self, values: Iterable[Any]) -> bool:
+        """Whether all values are atoms or nested tuples of atoms, which need no conversion."""
+        kinds = set(map(type, values)) - ATOMS
+        if kinds != {tuple}:
+            return not kinds
+        tuples = [it for it in values if type(it) is tuple]
+        has_constant = not self.constants.numbers.keys().isdisjoint(map(id, tuples))
+        return not has_constant and self.are_pure(list(chain.from_iterable(tuples)))
+
     def members(self, values: Any) -> list[Tree]:
         """Objects that are hashed by their address have no repeatable order, so they are sorted."""
-        if are_pure(values):
+        if self.are_pure(values):
             return [it if type(it) in ATOMS else (PURE, it) for it in values]
         if any(self.is_hashed_by_address(it) for it in values if type(it) not in ATOMS):
             values = sorted(values, key=lambda it: repr(Freezer(self.constants).freeze(it)))
@@ -122,6 +131,9 @@ class Freezer:
             reduced = value.__reduce_ex__(4)
         except Exception as error:
             raise Uncopyable(type(value).__name__) from error
+        if isinstance(value, types.MethodType):
+            # The protocol looks a method up by name, which fails if it is private or overridden.
+            reduced = (types.MethodType, (value.__func__, value.__self__))
         if isinstance(reduced, str):
             return self.constants.add(value)
         make, arguments, state, items, pairs = (*reduced, None, None, None)[:5]
@@ -130,7 +142,11 @@ class Freezer:
         fields = getattr(value, "__dict__", None) if state is None else None
         rest = (arguments, state, tuple(items or ()), tuple(pairs or ()), fields or None)
         is_bound = not isinstance(make, types.FunctionType)
-        return (REDUCED, self.freeze(make) if is_bound else self.constants.add(make), *self.each(rest))
+        return (
+            REDUCED,
+            self.freeze(make) if is_bound else self.constants.add(make),
+            *self.each(rest),
+        )
 
 
 class Thawer:
@@ -236,15 +252,7 @@ THAW: dict[int, Callable[[Thawer, Tree], Any]] = {
 HEAP_TYPE = 1 << 9
 
 
-def are_pure(values: Iterable[Any]) -> bool:
-    """Whether all values are atoms or nested tuples of atoms, which need no conversion."""
-    kinds = set(map(type, values)) - ATOMS
-    if kinds != {tuple}:
-        return not kinds
-    return are_pure(list(chain.from_iterable([it for it in values if type(it) is tuple])))
-
-
-def is_plain_class(kind: type) -> bool:
+def is_plain_class(kind: Any) -> bool:
     """Whether instances consist of nothing but their attributes."""
     is_python = all(it.__flags__ & HEAP_TYPE for it in kind.__mro__[:-1])
     return is_python and kind.__new__ is object.__new__ and kind.__module__ != "logging"
