@@ -201,7 +201,10 @@ function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[
     isLimited && !judgement.sideEffects?.changes
       ? ['Use --exhaustive to search without a limit.']
       : [];
-  return [`The executions were searched directly, without the lower bound's chain, because ${notByProof}.`, ...more];
+  return [
+    `The executions were searched directly, without the lower bound's chain, because ${notByProof}.`,
+    ...more,
+  ];
 }
 
 interface MethodOptions extends ProblemOptions {

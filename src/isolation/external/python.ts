@@ -55,7 +55,11 @@ export function loadPython(
 }
 
 /** @param noteChange is called when `send` changes a state */
-function stepsOf(session: PythonSession, found: PythonClass, noteChange: () => void): Algorithm<PythonState, number> {
+function stepsOf(
+  session: PythonSession,
+  found: PythonClass,
+  noteChange: () => void,
+): Algorithm<PythonState, number> {
   const { name, early, usesCoin, ignoresReceiver, ignoresSenders } = found;
   const step = (state: PythonState, key: string, method: string, ...rest: readonly unknown[]) => {
     const { id } = state;

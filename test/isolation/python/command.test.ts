@@ -98,3 +98,19 @@ test('a missing or old interpreter is named', () => {
   expect(using('./old')).toContain('"./old" is Python 3.8, which is too old');
   expect(using('./none')).toContain('cannot start the Python interpreter "./none"');
 });
+
+test('a search shows only the first lines that the algorithm prints', () => {
+  const { stderr } = sameview(`refute ${running('print("step")')} -n 4 -f 2`);
+  expect(stderr).toMatch(/^(step\n){20}\(Further output is hidden.*\n$/);
+});
+
+test('a counterexample says so if send changes the state', () => {
+  const file = source(`
+class Process(FloodSet):
+    def send(self, round, to):
+        is_new, self.sent = getattr(self, "sent", 0) < round, round
+        return self.seen if is_new else None`);
+  expect(sameview(`refute ${file} -n 3 -f 1`).stdout).toContain('send changes the process');
+  const plain = sameview(`refute ${running('pass')} -n 3 -f 1 -r 1`).stdout;
+  expect(plain).toMatch(/^refuted(?!.*send changes)/s);
+});
