@@ -22,11 +22,8 @@ export const SLOW_FILES: readonly string[] = [
   'test/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
   'test/commands/shard/result-file.test.ts',
   'test/isolation/{isolate,misbehaving}.test.ts',
-<<<<<<< HEAD
   'test/isolation/exec/{languages,mistakes}.test.ts',
-=======
   'test/testing/other-languages.test.ts',
->>>>>>> win43
   // These try every command or every format with many inputs.
   'test/cli/{formats,help,hostile-text,line-ends,refusals}.test.ts',
   'test/commands/reporters/commands.test.ts',
