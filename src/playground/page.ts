@@ -8,7 +8,7 @@ import { commandLineFault, commandsOf } from '../scenario/command-line.js';
 import { drawingOf, exploringOf } from './drawing.js';
 import { notationWords } from './notation-words.js';
 import { OptionFields } from './option-fields.js';
-import { type FileRemark, LONGEST, Program, type ProgramInput } from './program.js';
+import { type FileRemark, LONGEST, PlaygroundProgram, type ProgramInput } from './program.js';
 import { ExplorerDialog, ResultPanel } from './result-panel.js';
 import { type Example, formatSession, parseSession, type Session } from './session.js';
 import { CHOSEN, QUESTIONS, STARTS } from './starts.js';
@@ -42,7 +42,7 @@ const FOLDER = '/playground/here';
 
 /** The page: a command line, its files, and the program's output. */
 class Playground {
-  readonly #program = new Program();
+  readonly #program = new PlaygroundProgram();
   readonly #result = new ResultPanel();
   readonly #explorer = new ExplorerDialog();
   readonly #editor = new Editor((text) => this.#edit(text), languageIn);

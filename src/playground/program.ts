@@ -38,7 +38,7 @@ export const LONGEST = 30;
  * Runs command lines in workers, which can be terminated at any time. A spare worker is always
  * ready, because starting one takes longer than checking a chain.
  */
-export class Program {
+export class PlaygroundProgram {
   readonly #scripts: ProgramScripts = {
     script: embeddedText('program'),
     editor: embeddedText('editor'),

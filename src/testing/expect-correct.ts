@@ -79,9 +79,10 @@ export async function expectCorrect<State>(
   if (result.kind === 'proven' || (result.kind === 'replayed' && result.violations.length === 0))
     return;
   if (result.kind === 'not-found' && acceptUnproven && unreached(result).length === 0) return;
+  const options = { python, assumeStateless };
   const error = errorFor(result, (it) =>
     typeof subject === 'string' && !checks
-      ? `npx ${runCommand(nameInShell(subject), it, shellOf(process.env), { python, assumeStateless })}`
+      ? `npx ${runCommand(nameInShell(subject), it, shellOf(process.env), options)}`
       : optionsFor(it),
   );
   Error.captureStackTrace(error, expectCorrect);

@@ -7,7 +7,7 @@ import { Program } from './program.js';
 
 const DRIVER = join(createRequire(import.meta.url).resolve('#python-driver'), '..', '..');
 
-/** Prints the version, imports the driver and prints "ready". Python 2 must be able to parse this. */
+/** Prints the version, imports the driver and prints "ready". Must also parse as Python 2. */
 const BOOTSTRAP = [
   'import sys',
   "sys.stdout.write('sameview %d.%d\\n' % sys.version_info[:2])",
