@@ -1,5 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 /**
  * What a program took: processor time of all its threads, and the most memory that it had at once
@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
  */
 export interface Measured {
   readonly seconds: number;
+  readonly wallSeconds?: number;
   readonly mebibytes: number | undefined;
   readonly output: string;
   readonly isTimedOut: boolean;
@@ -26,6 +27,7 @@ export function measure(
   limit: number,
 ): Promise<Measured> {
   return new Promise((resolve, reject) => {
+    const start = performance.now();
     const child = spawn(command, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
     const reading: { seconds: number; mebibytes: number | undefined } = {
       seconds: 0,
@@ -52,7 +54,7 @@ export function measure(
     child.once('error', reject).once('close', () => {
       clearInterval(looking);
       clearTimeout(timer);
-      resolve({ ...reading, output, isTimedOut });
+      resolve({ ...reading, wallSeconds: (performance.now() - start) / 1000, output, isTimedOut });
     });
   });
 }
@@ -76,7 +78,10 @@ function read(pid: number | undefined): Partial<Measured> {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]!.split(' ');
     const peak = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
     if (peak === undefined) return {};
-    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ');
+    // Each thread lists only the children that it started.
+    const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) =>
+      readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').split(' '),
+    );
     const all = children.filter((child) => child !== '').map((child) => read(Number(child)));
     const own = (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
     return {

@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -10,10 +12,11 @@ import { fullTree, search } from './spin.js';
  *
  * Runs sameview and its peers in turn, so that all meet the same load, and prints medians of
  * processor time, peak memory, and the ratio within a turn. FOLDER is another built checkout, which
- * is one more peer. It needs Linux, gcc and spin.
+ * is one more peer. It needs Linux, gcc, spin and Python.
  */
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const FLOODSET = 'examples/floodset/floodset';
 const [SECONDS, MEBIBYTES] = [900, 8192];
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -27,6 +30,12 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
   eig: () => eigWith(2),
   'eig-3': () => eigWith(3),
   floodset: () => sameview('refute floodset -n 100 -f 98 -r 98'.split(' '), 'refuted'),
+  python: () => [
+    ...example('Python', [`${FLOODSET}.py`], '-n 5 -f 3', 'proven'),
+    ...example('TypeScript', [`${FLOODSET}.ts`], '-n 5 -f 3', 'proven'),
+  ],
+  'python-30': () => example('Python', [`${FLOODSET}.py`], '-n 30 -f 28 -r 28', 'refuted'),
+  exec: () => example('C', ['--exec', compiledFloodSet()], '-n 4 -f 2', 'proven'),
   graph: () => sameview('graph -n 7 -f 4 -r 4 --json'.split(' '), '"shortest": 6831'),
   start: () => [
     ...sameview(['check', 'scenarios/slides-n3-by-hand/homework.chain'], 'accepted', measureBrief),
@@ -59,6 +68,25 @@ function sameview(
   ]);
 }
 
+function example(
+  language: string,
+  algorithm: readonly string[],
+  size: string,
+  says: string,
+): readonly Runner[] {
+  return sameview(['refute', ...algorithm, ...size.split(' ')], says).map(
+    ([title, ...rest]): Runner => [`${title}, ${language}`, ...rest],
+  );
+}
+
+/** The command that runs the C example. Compile time is not counted. */
+function compiledFloodSet(): string {
+  const program = 'node_modules/.cache/floodset';
+  mkdirSync(join(ROOT, program, '..'), { recursive: true });
+  execFileSync('gcc', ['-O2', '-o', program, `${FLOODSET}.c`], { cwd: ROOT });
+  return program;
+}
+
 function eigWith(f: number): readonly Runner[] {
   const own = ['bundled', 'lists', 'maps'].flatMap((style) =>
     sameview(
@@ -85,12 +113,15 @@ async function compare(name: string, runners: readonly Runner[]): Promise<void> 
     const mebibytes = median(runs.map((it) => it.mebibytes ?? 0));
     const figures = [
       `${median(runs.map((it) => it.seconds)).toPrecision(3)} s`,
+      runs[0]!.wallSeconds
+        ? `${median(runs.map((it) => it.wallSeconds!)).toPrecision(3)} s wall time`
+        : '',
       mebibytes > 0 ? `${Math.round(mebibytes)} MiB` : '',
       i > 0 ? `the first takes ${ratio.toFixed(2)} times as long` : '',
     ];
     console.log(
       [name, runners[i]![0], ...figures]
-        .map((it) => it.padEnd(18))
+        .map((it) => it.padEnd(22))
         .join('')
         .trim(),
     );
