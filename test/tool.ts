@@ -16,8 +16,8 @@ const TOOLS = {
   Zsh: { commands: ['zsh'], packages: 'zsh' },
   Fish: { commands: ['fish'], packages: 'fish' },
   mandoc: { commands: ['mandoc'], packages: 'mandoc' },
-  Python: { commands: ['python3'], packages: 'python3' },
   LaTeX: { commands: ['pdflatex'], packages: 'texlive-pictures texlive-latex-base' },
+  Python: { commands: ['python3'], packages: 'python3' },
 } as const;
 
 /**

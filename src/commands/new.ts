@@ -25,7 +25,7 @@ const HELP = `
 The first line of the file is the command that tests it. For another language, port the Java or C
 starter: both use a line protocol on standard input and output.
 
-An existing file is never overwritten. In Windows PowerShell, use -o, because > writes UTF-16.`;
+Overwriting a file requires --force. In Windows PowerShell, use -o, because > writes UTF-16.`;
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Start an algorithm in Python', 'new python -o mine.py'],
@@ -43,10 +43,14 @@ export const declare: Declare = (command, context, answering) => {
     )
     .addOption(outputOption())
     .addHelpText('after', HELP)
-    .action(answering((language, { output }) => starter(context, language, output)));
+    .action(answering((language, options) => starter(context, language, options)));
 };
 
-async function starter({ files }: Context, language: Language, output: string): Promise<Answer> {
+async function starter(
+  { files }: Context,
+  language: Language,
+  { output, force }: { readonly output: string; readonly force?: true },
+): Promise<Answer> {
   const name = STARTERS[language];
   const text = await example(name, files).catch(() => {
     throw needsShell('sameview new');
@@ -55,8 +59,8 @@ async function starter({ files }: Context, language: Language, output: string): 
   if (extname(output) !== extname(name))
     throw usageError(`a ${language} file needs the extension ${extname(name)}`, `try -o ${name}`);
   const existing = await files.status(output).catch(() => undefined);
-  if (existing?.kind === 'file' && existing.size > 0)
-    throw unwritable(output, 'the file already exists', 'choose another name, or delete the file');
+  if (existing?.kind === 'file' && existing.size > 0 && !force)
+    throw unwritable(output, 'the file already exists', 'choose another name, or add --force');
   return { outcome: 'holds', document: text.replace(/.*/, (line) => renamed(line, name, output)) };
 }
 

@@ -26,11 +26,13 @@ test('the command on the first line names the output file', async () => {
   );
 });
 
-test('an existing file is not overwritten', async () => {
+test('an existing file is only overwritten with --force', async () => {
   const file = writerIn(folder)('mine.py', 'a day of work');
   const { exit, stderr } = await sameview(['new', 'python', '-o', file]);
   expect(stderr).toContain('the file already exists');
   expect([exit, readFileSync(file, 'utf8')]).toEqual([2, 'a day of work']);
+  await sameview(['new', 'python', '-o', file, '--force']);
+  expect(readFileSync(file, 'utf8')).toContain('class Process');
 });
 
 test("an output file needs the language's extension", async () => {

@@ -81,7 +81,7 @@ async function verdictOf(argv: readonly string[]) {
   return {
     exit,
     verdict: /^\w+/.exec(stdout)?.[0],
-    violation: lines.filter((line) => /^ {2}(agreement|validity|termination): /.test(line)),
+    violation: stdout.match(/\b(agreement|validity|termination): .*/g) ?? [],
     decisions: lines.filter((line) => /^ {2}p\d+ {2}input /.test(line)),
     execution: /^Reproduce: .* '?(\d+(?: p[^']+)?)'? -f /m.exec(stdout)?.[1],
   };
