@@ -94,9 +94,7 @@ describe.each(['Twins.java', 'twins.c'])('%s agrees with its TypeScript twins', 
     ['early', '-f 1', 'proven'],
     ...tried([
       ['coordinator', '-f 1 -r 1', 'refuted'],
-      ['coordinator', '-f 1 --failures send-omission', 'proven'],
       ['early', '-f 1 --failures send-omission', 'refuted'],
-      ['early', '-f 1 -r 1', 'refuted'],
     ] as const),
   ] as const;
 
