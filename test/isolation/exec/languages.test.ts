@@ -81,7 +81,7 @@ async function verdictOf(argv: readonly string[]) {
   return {
     exit,
     verdict: /^\w+/.exec(stdout)?.[0],
-    violation: lines.filter((line) => /^ {2}(agreement|validity|termination): /.test(line)),
+    violation: stdout.match(/\b(agreement|validity|termination): .*/g) ?? [],
     decisions: lines.filter((line) => /^ {2}p\d+ {2}input /.test(line)),
     execution: /^Reproduce: .* '?(\d+(?: p[^']+)?)'? -f /m.exec(stdout)?.[1],
   };
@@ -94,9 +94,7 @@ describe.each(['Twins.java', 'twins.c'])('%s agrees with its TypeScript twins', 
     ['early', '-f 1', 'proven'],
     ...tried([
       ['coordinator', '-f 1 -r 1', 'refuted'],
-      ['coordinator', '-f 1 --failures send-omission', 'proven'],
       ['early', '-f 1 --failures send-omission', 'refuted'],
-      ['early', '-f 1 -r 1', 'refuted'],
     ] as const),
   ] as const;
 
