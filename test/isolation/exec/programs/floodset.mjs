@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 
 const has = (word) => process.argv.includes(word);
 let [seen, f, inbox, waiting, round, buffered, lonely] = [new Set(), 0, [], 0, 0, '', false];
+let [n, input] = [0, 0];
 
 function print(line) {
   const text = has('crlf') ? `${line}\r\n\r\n` : `${line}\n`;
@@ -44,8 +45,8 @@ function answer() {
   if (round === 1) for (const word of process.argv) MISTAKES[word]?.();
   const values = [...seen].sort().join(',');
   if (round === 0 && !has('no-rounds')) print(`rounds ${f + (has('silent') ? 2 : 1)}`);
-  // With "hidden", the printed state does not show that a round-1 message was missing.
-  const isWrong = has('hidden') && lonely && round === f + 1;
+  // With "hidden", the printed state omits the input and whether a round-1 message was missing.
+  const isWrong = has('hidden') && lonely && input === 1 && round === f + 1;
   // With "silent", the algorithm is correct, but the answer to a reset does not show the input.
   if (has('silent')) return answerLate(values);
   print(`send all ${values}`);
@@ -62,12 +63,12 @@ if (has('child')) {
 if (has('debug')) console.error('starting up');
 if (!has('no-greeting')) print(`${has('bom') ? '\uFEFF' : ''}sameview ${has('version') ? 2 : 1}`);
 
-let n = 0;
 for await (const line of createInterface({ input: process.stdin })) {
   const [word, ...rest] = line.split(' ');
   if (word === 'reset') {
     if (!has('no-clear')) seen = new Set();
-    seen.add(Number(rest[3]));
+    input = Number(rest[3]);
+    seen.add(input);
     [n, f, round, lonely] = [Number(rest[1]), Number(rest[2]), 0, false];
   } else if (word === 'round') [round, waiting, inbox] = [Number(rest[0]), Number(rest[1]), []];
   else inbox.push(rest[0]);
