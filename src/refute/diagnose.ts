@@ -92,7 +92,7 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
     'send only null, booleans, numbers, strings, arrays and plain objects ' +
     '(for a Set, send [...set])',
   'algorithm.decision':
-    'return one of the possible input values, or undefined (None in Python) for no decision yet',
+    'decide one of the possible input values, or nothing (undefined or None) if it is too early',
   'algorithm.not-deterministic':
     'remove random numbers, clocks and variables that outlive an execution ' +
     '(for randomness, use the common coin)',
