@@ -202,7 +202,8 @@ function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[
       ? ['Use --exhaustive to search without a limit.']
       : [];
   return [
-    `The executions were searched directly, without the lower bound's chain, because ${notByProof}.`,
+    `The executions were searched directly, without the lower bound's chain, ` +
+      `because ${notByProof}.`,
     ...more,
   ];
 }

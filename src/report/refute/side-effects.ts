@@ -17,8 +17,8 @@ const PROGRAM: Readonly<Record<NonNullable<SideEffects['program']>, string>> = {
 };
 
 const SEND_CHANGES_STATE =
-  "Note that send changes the process's state. It is called once per receiver, so later receivers " +
-  'may get a different message.';
+  "Note that send changes the process's state. It is called once per receiver, so later " +
+  'receivers may get a different message.';
 
 /** What a verdict assumes about side effects, or why they prevent a proof. */
 export function sideEffectWords(
