@@ -31,9 +31,9 @@ import {
   withProblem,
 } from './options/algorithm.js';
 import {
-  failuresOption,
+  type AlgorithmModelOptions,
+  algorithmFailuresOption,
   faultyOption,
-  type ModelOptions,
   processesOption,
   roundsOption,
 } from './options/model.js';
@@ -76,7 +76,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(processesOption().makeOptionMandatory())
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
-    .addOption(failuresOption())
+    .addOption(algorithmFailuresOption())
     .addOption(
       new Option(
         '--exhaustive',
@@ -121,7 +121,7 @@ export const declare: Declare = (command, context, answering) => {
     );
 };
 
-interface RefuteOptions extends ModelOptions, MethodOptions, LimitOptions {
+interface RefuteOptions extends AlgorithmModelOptions, MethodOptions, LimitOptions {
   readonly coin?: number | undefined;
   readonly theme?: SvgOptions['theme'];
   readonly shrink: number;

@@ -4,6 +4,7 @@ import { replayIsolated } from '../isolation/isolate.js';
 import { isExternal } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
+import { isByzantine } from '../lower-bound/failures/adversary.js';
 import type { Replayed } from '../refute/replay.js';
 import { renamePicture } from '../report/pictures/naming.js';
 import { outcomePicture } from '../report/pictures/outcome-picture.js';
@@ -31,7 +32,12 @@ import {
   withProblem,
 } from './options/algorithm.js';
 import { parseArgument } from './options/execution.js';
-import { failuresOption, faultyOption, type ModelOptions, roundsOption } from './options/model.js';
+import {
+  type AlgorithmModelOptions,
+  algorithmFailuresOption,
+  faultyOption,
+  roundsOption,
+} from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
 import { formatOption } from './options/output.js';
@@ -65,7 +71,7 @@ export const declare: Declare = (command, context, answering) => {
     .argument('[execution]', 'the execution, such as "0000 p0@1-p3"')
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
-    .addOption(failuresOption())
+    .addOption(algorithmFailuresOption())
     .addOption(firstOption());
   withLimits(withProblem(withLanguages(ofAlgorithm)))
     .option('--trace', 'show every message and state, round by round')
@@ -115,7 +121,7 @@ export const declare: Declare = (command, context, answering) => {
 };
 
 interface RunOptions
-  extends Omit<ModelOptions, 'processes' | 'values'>,
+  extends Omit<AlgorithmModelOptions, 'processes' | 'values'>,
     LimitOptions,
     ProblemOptions {
   readonly first?: number | undefined;
@@ -163,7 +169,12 @@ async function replay(
     assumeStateless: options.assumeStateless,
   };
   const coins = { coin, trials, seed: options.seed ?? anySeed() };
-  const { execution, errorAt } = parseArgument(text, 'the execution', options.first);
+  const { execution, errorAt } = parseArgument(
+    text,
+    'the execution',
+    options.first,
+    isByzantine(options),
+  );
   const setting = { execution, f, rounds, failures, ...shown, ...coins, ...demandsOf(options) };
   if (options.inspect) {
     if (isExternal(reference))

@@ -15,6 +15,12 @@
  */
 
 export { CODES, type Code } from '../input/codes.js';
+export type {
+  Adversary,
+  AlgorithmFailures,
+  AlgorithmModel,
+  Forgery,
+} from '../lower-bound/failures/adversary.js';
 export type { MessageSlot } from '../lower-bound/failures/delivery.js';
 export type { Algorithm, Predicate, Received, Summary } from './algorithm/algorithm.js';
 export {

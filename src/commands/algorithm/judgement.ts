@@ -2,6 +2,7 @@ import { refuteIsolated } from '../../isolation/isolate.js';
 import { sourceOf } from '../../isolation/load/reference.js';
 import type { Unjudged } from '../../refute/algorithm/fault.js';
 import type { NoModel, Setting } from '../../refute/algorithm/judged-model.js';
+import { modelWith } from '../../refute/algorithm/judged-model.js';
 import type { Limits, SearchProgress } from '../../refute/algorithm/limits.js';
 import type { Judgement, TooSlow } from '../../refute/refutation.js';
 import type { Request } from '../../refute/refute.js';
@@ -45,8 +46,7 @@ export async function judge(
 
 /** Rejects an n, f or number of rounds that is out of range. */
 export function refusedSetting({ fault }: NoModel, setting: Setting): CommandError {
-  const { n, f, rounds = 0, failures = 'crash' } = setting;
-  return refusedModel(fault, { n, f, rounds, failures });
+  return refusedModel(fault, modelWith(setting, setting.rounds ?? 0));
 }
 
 /** Rejects an algorithm that breaks the rules of the model. */

@@ -3,7 +3,11 @@ import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
-import { type Notation, parseExecution } from '../../lower-bound/chain/notation.js';
+import {
+  type Notation,
+  parseByzantineExecution,
+  parseExecution,
+} from '../../lower-bound/chain/notation.js';
 import { asMeant } from '../../text/lookalike.js';
 import { CommandError } from '../framework/command-error.js';
 import { type ModelOptions, modelOf } from './model.js';
@@ -18,8 +22,15 @@ export interface ExecutionArgument {
 }
 
 /** Parses an argument without checking it against a model. Diagnostics call it `source`. */
-export function parseArgument(text: string, source: string, first = 0): ExecutionArgument {
-  const notation = parseAsMeant(text, first);
+export function parseArgument(
+  text: string,
+  source: string,
+  first = 0,
+  isByzantine = false,
+): ExecutionArgument {
+  const notation = isByzantine
+    ? parseByzantineExecution(text.trimEnd(), 0, first)
+    : parseAsMeant(text, first);
   const errorAt = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
     new CommandError(
       { code: fault.code, at: { line: 1, column }, ...explainExecutionFault(fault, model, first) },

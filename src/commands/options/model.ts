@@ -9,6 +9,7 @@ import {
 import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
 import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
 import { normalizeModel } from '../../lower-bound/chain/variant.js';
+import type { AlgorithmFailures } from '../../lower-bound/failures/adversary.js';
 import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { CommandError } from '../framework/command-error.js';
 import { processCount, wholeNumber } from './number.js';
@@ -75,6 +76,21 @@ export function failuresOrLyingOption() {
   return option.argParser((text): Failures | 'lying' =>
     text === 'byzantine' || text === 'lying' ? 'lying' : (parseChoice(text, undefined) as never),
   );
+}
+
+/** Like `failuresOption`, with the additional failure models that an algorithm can be run in. */
+export function algorithmFailuresOption() {
+  const option = failuresOption().choices([...FAILURES, 'clean-crash', 'byzantine']);
+  const parseChoice = option.parseArg!;
+  return option.argParser(
+    (text): AlgorithmFailures =>
+      text === 'lying' ? 'byzantine' : (parseChoice(text, undefined) as never),
+  );
+}
+
+/** The model options of a command that runs an algorithm. */
+export interface AlgorithmModelOptions extends Omit<ModelOptions, 'failures'> {
+  readonly failures?: AlgorithmFailures | undefined;
 }
 
 export type OrLying<O> = Omit<O, 'failures'> & {

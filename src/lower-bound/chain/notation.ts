@@ -1,11 +1,13 @@
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import { MAX_PROCESSES, type Path } from '../../kernel/model/model.js';
+import type { Forgery } from '../failures/adversary.js';
 import {
   FAILURE_SIGN,
   OMISSION_KINDS,
   OMISSION_SIGNS,
   withFailures,
 } from '../failures/omissions.js';
+import { endOfMessage, FORGERY_SIGN, formatForgery, NO_MESSAGE } from './forgery-notation.js';
 
 /** Text that is not an execution. `column` counts from 1. */
 export type NotationFault =
@@ -52,11 +54,9 @@ export function formatCrash({ process, round, reaches }: Crash, n: number, first
   return `p${process + first}@${round}${formatPeers(reaches, others(reaches, process, n), first)}`;
 }
 
-export function formatOmission(
-  { process, round, kind, peers }: Omission,
-  n: number,
-  first = 0,
-): string {
+export function formatOmission(omission: Omission, n: number, first = 0): string {
+  if ('forged' in omission) return formatForgery(omission as Forgery, n, first);
+  const { process, round, kind, peers } = omission;
   const reached = others(peers, process, n);
   return `p${process + first}${OMISSION_SIGNS[kind]}${round}${formatPeers(reached, peers, first)}`;
 }
@@ -112,6 +112,11 @@ export function parseExecution(text: string, offset = 0, processes?: number, fir
   return new Parser(text, offset, first, [], processes).execution();
 }
 
+/** Like `parseExecution`, but also reads forged messages. See `forgery-notation.ts`. */
+export function parseByzantineExecution(text: string, offset = 0, first = 0): Notation {
+  return new Parser(text, offset, first, [], undefined, true).execution();
+}
+
 export const FROM_ONE = 'p1 or higher (processes are numbered from 1 here)';
 
 class Parser {
@@ -129,6 +134,7 @@ class Parser {
     readonly first: number,
     readonly wanted: Path = [],
     readonly processes?: number,
+    readonly readsForgeries = false,
   ) {
     this.#column = offset + 1;
   }
@@ -160,6 +166,10 @@ class Parser {
     const at = this.#at;
     const process = this.#process();
     if (process === undefined) return this.#expected('a crash, as in "p0@1-p3"');
+    if (this.readsForgeries && this.text[this.#at] === FORGERY_SIGN) {
+      this.#markAt(at, ['omissions', omissions.length]);
+      return this.#forgery(process, n, omissions);
+    }
     const sign = this.#peek(SIGN);
     if (sign === undefined) return this.#expected('"@" and the round of the crash');
     const path = sign === '@' ? ['crashes', crashes.length] : ['omissions', omissions.length];
@@ -179,6 +189,36 @@ class Parser {
     if (kind === undefined) crashes.push({ process, round, reaches: peers });
     else omissions.push({ process, round, kind, peers });
     return undefined;
+  }
+
+  /** Parses a Byzantine process's messages in one round, starting at the sign. */
+  #forgery(process: number, n: number, all: Forgery[]): Notation | undefined {
+    const path = ['omissions', all.length];
+    this.#at++;
+    this.#mark(...path, 'round');
+    const round = this.#take(/\d+/y);
+    const [peers, forged]: [number[], Record<number, string>] = [[], {}];
+    all.push({ process, round: Number(round ?? 1), kind: 'send', peers, forged });
+    if (round === undefined) return undefined;
+    const isToAll = this.#take(/:/y) === undefined;
+    do {
+      const named = isToAll ? others([], process, n) : this.#named([...path, 'peers'], true);
+      if ('kind' in named) return named;
+      const message = this.#message();
+      if (typeof message !== 'string') return message;
+      peers.push(...named);
+      if (message !== NO_MESSAGE) for (const to of named) forged[to] = message;
+    } while (!isToAll && this.#take(/,/y) !== undefined);
+    return undefined;
+  }
+
+  #message(): string | Notation {
+    if (this.#take(/=/y) === undefined)
+      return this.#expected('"=" and a message, as in "p0*1:p1=0,p2=nothing"');
+    const [start, end] = [this.#at, endOfMessage(this.text, this.#at)];
+    if (end === undefined) return this.#expected('a message with matching brackets, or "nothing"');
+    this.#at = end;
+    return this.text.slice(start, end);
   }
 
   /**
@@ -271,8 +311,8 @@ class Parser {
 }
 
 /** Finds the column of an item by parsing again, since only errors need columns. */
-function columnOf({ text, offset, first }: Parser, path: Path): number {
-  const parser = new Parser(text, offset, first, path);
+function columnOf({ text, offset, first, readsForgeries }: Parser, path: Path): number {
+  const parser = new Parser(text, offset, first, path, undefined, readsForgeries);
   parser.execution();
   return parser.column;
 }

@@ -1,7 +1,8 @@
 import type { Crash } from '../../kernel/model/execution.js';
-import type { Failures, Model, OmissionKind } from '../../kernel/model/model.js';
+import type { Failures, OmissionKind } from '../../kernel/model/model.js';
 import { count } from '../../text/count.js';
 import { crashChain, onePerRound } from '../chain/crash-chain.js';
+import type { Adversary, AlgorithmModel } from './adversary.js';
 import {
   CRASHES,
   CRASHES_IN_SET_AGREEMENT,
@@ -40,12 +41,25 @@ const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
   'message-loss': MESSAGE_LOSS,
 };
 
-/** The names of all failure models. Process failures come first, starting with the mildest. */
+/** The failure models that only apply to algorithms. See `adversary.ts`. */
+const ADVERSARIES: Readonly<Record<Adversary, FailureKind>> = {
+  'clean-crash': faultyProcesses('crash cleanly'),
+  byzantine: {
+    ...faultyProcesses('be Byzantine', ['send']),
+    allows: 'a Byzantine process may forge or withhold the messages that it sends',
+    budget: (f) => (f === 0 ? 'no Byzantine processes' : `up to ${count(f, 'Byzantine process')}`),
+  },
+};
+
+/** The names of all failure models of the kernel, from the mildest process failure on. */
 export const FAILURES = Object.keys(FAILURE_KINDS) as readonly Failures[];
 
 /** What may fail in a model. */
-export function failuresOf({ failures = 'crash' }: Partial<Model>): FailureKind {
-  return FAILURE_KINDS[failures];
+export function failuresOf({
+  failures = 'crash',
+  adversary,
+}: Partial<AlgorithmModel>): FailureKind {
+  return adversary ? ADVERSARIES[adversary] : FAILURE_KINDS[failures];
 }
 
 /**

@@ -67,6 +67,16 @@ export interface Algorithm<State = unknown, Message = unknown> {
   readonly checks?: readonly (AlgorithmCheck<State> | Pick<AlgorithmCheck, 'kind' | 'name'>)[];
   /** Returns true if this size is supported, or else false or a requirement such as "n > 3f". */
   supportsSize?(n: number, f: number): boolean | string;
+  /**
+   * Additional messages that the Byzantine process `p` may send in `round`, such as malformed ones.
+   * It can always send whatever it might send in that round if it were correct.
+   */
+  byzantineMessages?(p: number, n: number, f: number, round: number): readonly unknown[];
+  /**
+   * How Byzantine messages are written in an execution. The text must have matching brackets and
+   * quotes, and no comma or space outside them. By default it is JSON with optional quotes.
+   */
+  readonly messageText?: { write(message: unknown): string; read(text: string): unknown };
   // As with `checks`, the second type lets a copy of an algorithm use different types.
   /** How traces display a state. By default it is printed like `console.log` would. */
   readonly showState?: ((state: State) => string) | CallableFunction;

@@ -32,6 +32,7 @@ export function originOf(algorithm: Algorithm): AlgorithmOrigin {
 export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Algorithm {
   if (origins.has(algorithm)) return algorithm;
   const { early, properties, checks, supportsSize, showState, showMessage } = algorithm;
+  const { byzantineMessages, messageText } = algorithm;
   const usesCoin = takesCoin(algorithm);
   const init = guard(algorithm, algorithm.init);
   const its: Algorithm = {
@@ -43,6 +44,10 @@ export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Al
     ...(typeof showMessage === 'function' && {
       showMessage: guard(algorithm, showMessage as Show),
     }),
+    ...(typeof byzantineMessages === 'function' && {
+      byzantineMessages: guard(algorithm, byzantineMessages),
+    }),
+    ...(typeof messageText?.read === 'function' && { messageText }),
     name: safeSnippet(() => algorithm.name),
     rounds: guard(algorithm, algorithm.rounds),
     usesCoin: usesCoin === true,

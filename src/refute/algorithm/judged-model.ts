@@ -1,5 +1,4 @@
 import {
-  type Failures,
   isWithin,
   MAX_ROUNDS,
   type Model,
@@ -7,6 +6,12 @@ import {
   modelFault,
 } from '../../kernel/model/model.js';
 import { normalizeModel } from '../../lower-bound/chain/variant.js';
+import {
+  type AlgorithmFailures,
+  type AlgorithmModel,
+  failureFields,
+  failuresName,
+} from '../../lower-bound/failures/adversary.js';
 import type { Algorithm } from './algorithm.js';
 import { describe, GivesPromise, safeSnippet } from './describe.js';
 import { type AlgorithmFault, NoAnswer, type Unjudged } from './fault.js';
@@ -24,7 +29,7 @@ export interface Setting {
   /** The number of rounds to run. Default: the algorithm's own. */
   readonly rounds?: number | undefined;
   /** Default: crashes. */
-  readonly failures?: Failures | undefined;
+  readonly failures?: AlgorithmFailures | undefined;
   /** The number of possible input values. Default: `agreement` + 1, so 0 and 1 for consensus. */
   readonly values?: number | undefined;
   readonly agreement?: number | undefined;
@@ -35,8 +40,12 @@ export interface Setting {
 /**
  * The model in which an algorithm is checked. `rounds` overrides the algorithm's own round count.
  */
-export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel | Unjudged {
-  const model = normalizeModel(modelWith(setting, setting.rounds ?? 0));
+export function modelOf(
+  algorithm: Algorithm,
+  setting: Setting,
+): AlgorithmModel | NoModel | Unjudged {
+  const { adversary, ...plain } = modelWith(setting, setting.rounds ?? 0);
+  const model = { ...normalizeModel(plain), ...(adversary && { adversary }) };
   const fault = modelFault(model);
   if (fault) return { kind: 'no-model', fault };
   const unsupported = sizeFault(algorithm, model);
@@ -46,9 +55,9 @@ export function modelOf(algorithm: Algorithm, setting: Setting): Model | NoModel
 }
 
 /** The setting's model, with the given number of rounds instead of its own. */
-export function modelWith(setting: Setting, rounds: number): Model {
-  const { n, f, failures = 'crash', agreement = 1, values = agreement + 1 } = setting;
-  return { n, f, rounds, failures, values };
+export function modelWith(setting: Setting, rounds: number): AlgorithmModel {
+  const { n, f, agreement = 1, values = agreement + 1 } = setting;
+  return { n, f, rounds, ...failureFields(failuresName(setting)), values };
 }
 
 function sizeFault(algorithm: Algorithm, { n, f }: Model): AlgorithmFault | undefined {

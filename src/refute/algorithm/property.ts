@@ -1,4 +1,6 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
 import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
 import type { Outcome } from './outcome.js';
@@ -39,6 +41,11 @@ export type Validity = (typeof VALIDITIES)[number];
 
 export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak'] as const;
 
+/** The validity condition that applies unless another is requested. */
+export function defaultValidity(model: Model): Validity {
+  return isByzantine(model) ? 'unanimous' : CONSENSUS.validity;
+}
+
 /** The problem that an algorithm must solve. */
 export interface Problem {
   /** The properties to check, in order. */
@@ -46,6 +53,8 @@ export interface Problem {
   /** Maximum number of distinct decisions: 1 for consensus, k for k-set agreement. */
   readonly agreement: number;
   readonly validity: Validity;
+  /** Whether validity only counts the inputs of correct processes, as with Byzantine failures. */
+  readonly ignoresFaultyInputs?: boolean;
   /** A merged search skips executions for which this is false in some round. */
   readonly within?: RoundInvariant['holdsAfter'];
 }
@@ -125,9 +134,11 @@ const VIOLATIONS: Readonly<
   agreement: (summary, { agreement }) =>
     disagreement(summary, 'agreement', agreement, (p) => summary.isCorrect[p]!),
   uniform: (summary, { agreement }) => disagreement(summary, 'uniform', agreement, () => true),
-  validity: (summary, { validity }) => {
+  validity: (summary, { validity, ignoresFaultyInputs }) => {
+    const inputs = summary.inputs.filter((_, p) => !ignoresFaultyInputs || summary.isCorrect[p]);
+    const counted = { ...summary, inputs };
     const process = summary.decisions.findIndex(
-      (value) => value !== undefined && !ALLOWS[validity](summary, value),
+      (value) => value !== undefined && !ALLOWS[validity](counted, value),
     );
     return process < 0
       ? undefined

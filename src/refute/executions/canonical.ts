@@ -1,6 +1,7 @@
 import { binomial } from '../../collections/binomial.js';
 import type { Crash, Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { failuresName } from '../../lower-bound/failures/adversary.js';
 
 /*
  * Two failure patterns can be indistinguishable to every process that matters. A final message to a
@@ -13,8 +14,8 @@ import type { Model } from '../../kernel/model/model.js';
  */
 
 /** Canonical executions suffice only for crash failures with no limit per round. */
-export function hasCanonical({ failures = 'crash' }: Model): boolean {
-  return failures === 'crash';
+export function hasCanonical(model: Model): boolean {
+  return failuresName(model) === 'crash';
 }
 
 /** Lazily yields all canonical executions of a model, fewest crashes first. */

@@ -1,9 +1,11 @@
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import type { Algorithm, Predicate } from '../algorithm/algorithm.js';
 import { answerOf, NoAnswer } from '../algorithm/fault.js';
 import {
   CONSENSUS,
   DEMANDS,
   type Demand,
+  defaultValidity,
   nameOfProperty,
   type OwnProperty,
   type Problem,
@@ -41,7 +43,7 @@ export function problemFor(
   {
     properties = ['agreement', 'validity', 'termination'],
     agreement = CONSENSUS.agreement,
-    validity = CONSENSUS.validity,
+    validity = defaultValidity(simulator.model),
   }: Demands,
 ): Problem {
   const { algorithm } = simulator;
@@ -50,7 +52,8 @@ export function problemFor(
     .filter((name) => invariants.every((it) => it.name !== name))
     .map((name) => DEMANDS.find((it) => it === name) ?? ownProperty(algorithm, name));
   const brought = invariants.map((it) => propertyOfCheck(it, simulator));
-  return { agreement, validity, properties: [...asked, ...brought] };
+  const inputs = isByzantine(simulator.model) && { ignoresFaultyInputs: true };
+  return { agreement, validity, ...inputs, properties: [...asked, ...brought] };
 }
 
 function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty {

@@ -2,6 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
+import { isByzantine, withForgeriesDelivered } from '../../lower-bound/failures/adversary.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { describe, GivesPromise, ThrownByAlgorithm } from '../algorithm/describe.js';
 import { type MisbehaviourFault, NoAnswer, nondeterminism } from '../algorithm/fault.js';
@@ -10,6 +11,7 @@ import { type Decision, isValue, type Outcome } from '../algorithm/outcome.js';
 import { Recorder } from '../algorithm/recorder.js';
 import { isDeterministic, type SideEffects } from '../algorithm/side-effects.js';
 import { FEWEST_PROCESSES, TableRunner } from '../merging/table-runner.js';
+import { forging } from './forging.js';
 import { Mailbox } from './mailbox.js';
 
 /**
@@ -39,6 +41,9 @@ export class Simulator {
   readonly #states: unknown[];
   #runs = 0;
   #tables: TableRunner | undefined;
+  #watch = (algorithm: Algorithm): Algorithm => algorithm;
+  /** The functions to call in the current execution. */
+  #calls: Algorithm;
 
   /** @throws if `model` is invalid (check with `modelFault` first) */
   constructor(
@@ -48,6 +53,7 @@ export class Simulator {
     readonly effects: SideEffects = { unchecked: 'host' },
   ) {
     this.#early = algorithm.early === true;
+    this.#calls = algorithm;
     this.#pattern = new PackedExecution(model);
     this.#states = new Array(model.n).fill(undefined);
   }
@@ -57,11 +63,19 @@ export class Simulator {
     return new Simulator(algorithm, this.model, this.recorder, this.effects);
   }
 
+  /** A new simulator whose calls, including those that return forged messages, are wrapped. */
+  watchedBy(watch: (algorithm: Algorithm) => Algorithm): Simulator {
+    const simulator = this.of(this.algorithm);
+    simulator.#watch = watch;
+    return simulator;
+  }
+
   /** A new simulator that looks up steps in tables, if that is sound and saves time. */
   withTables(): Simulator {
     const { algorithm, model, recorder, effects } = this;
     const simulator = this.of(algorithm);
-    if (model.n >= FEWEST_PROCESSES && isDeterministic(effects) && effects.changes === undefined)
+    const isWorthwhile = model.n >= FEWEST_PROCESSES && !isByzantine(model);
+    if (isWorthwhile && isDeterministic(effects) && effects.changes === undefined)
       simulator.#tables = new TableRunner(algorithm, model, recorder);
     return simulator;
   }
@@ -111,7 +125,7 @@ export class Simulator {
   }
 
   #begin(execution: Execution): void {
-    const fault = this.#pattern.load(execution);
+    const fault = this.#pattern.load(withForgeriesDelivered(execution));
     if (fault) throw new RangeError(`not an execution of the model: ${fault.code}`);
     this.recorder.begin(execution);
   }
@@ -163,7 +177,10 @@ export class Simulator {
     inboxes: Inboxes,
     observer?: RoundObserver,
   ): readonly (Decision | undefined)[] {
-    const { model } = this;
+    const { algorithm, model, recorder } = this;
+    this.#calls = this.#watch(
+      isByzantine(model) ? forging(algorithm, execution, recorder) : algorithm,
+    );
     const decisions: (Decision | undefined)[] = new Array(model.n).fill(undefined);
     this.#init(execution);
     for (let round = 0; round <= model.rounds; round++) {
@@ -183,7 +200,7 @@ export class Simulator {
     const { n, f } = this.model;
     for (let p = 0; p < n; p++) {
       this.recorder.enter('init', p, 0);
-      this.#states[p] = this.algorithm.init(p, n, f, inputs[p]!);
+      this.#states[p] = this.#calls.init(p, n, f, inputs[p]!);
     }
   }
 
@@ -195,8 +212,7 @@ export class Simulator {
 
   /** All messages of the round that reach a process that takes its step. */
   #deliver(round: number, computing: readonly number[]): Mailbox {
-    const { algorithm, recorder } = this;
-    const pattern = this.#pattern;
+    const [algorithm, pattern, recorder] = [this.#calls, this.#pattern, this.recorder];
     const mailbox = new Mailbox(this.model.n, computing);
     for (const q of this.#computing(round - 1)) {
       const state = this.#states[q];
@@ -224,7 +240,7 @@ export class Simulator {
       ? mailbox.inbox(p)
       : mailbox.inbox(p).map(({ from, message }) => ({ from, message: mutableCopy(message) }));
     try {
-      return this.algorithm.receive(this.#states[p], round, own);
+      return this.#calls.receive(this.#states[p], round, own);
     } finally {
       const isUnchanged = isFrozen ? mailbox.isInbox(p, own) : sameData(own, mailbox.inbox(p));
       // biome-ignore lint/correctness/noUnsafeFinally: a changed inbox explains what it threw
@@ -236,7 +252,7 @@ export class Simulator {
     for (const p of computing) {
       if (decisions[p] !== undefined) continue;
       this.recorder.enter('decide', p, round);
-      const value: unknown = this.algorithm.decide(this.#states[p]);
+      const value: unknown = this.#calls.decide(this.#states[p]);
       if (value === undefined) continue;
       if (!isValue(value, this.model)) throw new NoDecision(describe(value));
       decisions[p] = { value, round };

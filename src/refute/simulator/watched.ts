@@ -20,8 +20,8 @@ export interface Watcher {
  * is reported twice, starting from `init`.
  */
 export function runWatched(simulator: Simulator, execution: Execution, watcher: Watcher): Trial {
-  const { algorithm, recorder } = simulator;
-  const watched: Algorithm = {
+  const { recorder } = simulator;
+  const watched = (algorithm: Algorithm): Algorithm => ({
     ...algorithm,
     init(p, n, f, input) {
       const state = algorithm.init(p, n, f, input);
@@ -44,8 +44,8 @@ export function runWatched(simulator: Simulator, execution: Execution, watcher: 
       watcher.answered?.(process, round, answer);
       return answer;
     },
-  };
-  return simulator.of(watched).run(execution);
+  });
+  return simulator.watchedBy(watched).run(execution);
 }
 
 /** Executions with more processes or messages are neither drawn nor explained. */

@@ -2,7 +2,8 @@ import { commandOf, isExternal } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
+import { failuresName } from '../../lower-bound/failures/adversary.js';
+import { CONSENSUS, defaultValidity, nameOfProperty } from '../../refute/algorithm/property.js';
 import type { Refuted } from '../../refute/refutation.js';
 import type { Demands } from '../../refute/simulator/problem.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
@@ -40,17 +41,17 @@ export function runCommand(
   { timeout = 10, memory = 1024, first = 0, python, assumeStateless }: RunFlags = {},
 ): string {
   const { execution, model, coin } = repetition;
-  const { properties = [], agreement = 1, validity = CONSENSUS.validity } = repetition;
+  const { properties = [], agreement = 1, validity = defaultValidity(model) } = repetition;
   const { values = 2 } = model;
   const notation = renameProcesses(formatExecution(execution), { first });
   return [
     `sameview run ${algorithmWords(reference, shell)} ${shellWord(notation, shell)}`,
     `-f ${model.f} -r ${model.rounds}`,
-    model.failures !== undefined && `--failures ${model.failures}`,
+    failuresName(model) !== 'crash' && `--failures ${failuresName(model)}`,
     ...properties.map((name) => `--property ${shellWord(name, shell)}`),
     agreement !== 1 && `--agreement ${agreement}`,
     values !== agreement + 1 && `--values ${values}`,
-    validity !== CONSENSUS.validity && `--validity ${validity}`,
+    validity !== defaultValidity(model) && `--validity ${validity}`,
     first !== 0 && `--first ${first}`,
     timeout !== 10 && `--timeout ${timeout}`,
     memory !== 1024 && `--memory ${memory}`,

@@ -1,4 +1,5 @@
 import { formatExecution } from '../../lower-bound/chain/notation.js';
+import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import {
   type Counterexample,
@@ -27,7 +28,7 @@ export function judgementData(
   again: (refuted: Refuted) => string,
 ): object {
   const { kind: verdict, algorithm, model, problem } = judgement;
-  const judged = { ...REFUTATION, verdict, algorithm, model, problem, notes };
+  const judged = { ...REFUTATION, verdict, algorithm, model: modelData(model), problem, notes };
   if (judgement.kind === 'refuted') return { ...judged, ...refutedData(judgement, again) };
   const { executions } = judgement;
   const sometimes = judgement.sometimes?.map((it) =>
@@ -50,6 +51,11 @@ export function judgementData(
   };
 }
 
+/** `failures` is the name that the user chose, even if the kernel does not know it. */
+export function modelData({ adversary, ...model }: AlgorithmModel): object {
+  return adversary ? { ...model, failures: adversary } : model;
+}
+
 function overviewData({ example, decisionRounds: rounds }: ProvenOverview): object {
   return {
     example: outcomeData(example),
@@ -68,7 +74,7 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     ...RUN_RESULT,
     verdict,
     algorithm,
-    model,
+    model: modelData(model),
     problem,
     notes,
     ...outcomeData(outcome),
@@ -118,7 +124,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
     smallest:
       typeof smallest === 'string'
         ? undefined
-        : { algorithm, model: smallest.model, ...refutedData(smallest, again) },
+        : { algorithm, model: modelData(smallest.model), ...refutedData(smallest, again) },
   };
 }
 

@@ -1,0 +1,46 @@
+import type { Forgery } from '../failures/adversary.js';
+
+/*
+ * The notation for Byzantine messages: `p0*1:p1,p2=1,p3=nothing` means that in round 1, p0 sends 1
+ * to p1 and p2, and nothing to p3. `p0*1=0` sends 0 to all, and `p0*` only marks p0 as Byzantine.
+ */
+
+export const FORGERY_SIGN = '*';
+/** Takes the place of a message that is not sent. */
+export const NO_MESSAGE = 'nothing';
+
+export function formatForgery(forgery: Forgery, n: number, first: number): string {
+  const { process, round, peers, forged } = forgery;
+  const head = `p${process + first}${FORGERY_SIGN}`;
+  if (peers.length === 0) return head;
+  const groups = new Map<string, string[]>();
+  for (const to of peers.toSorted((a, b) => a - b)) {
+    const message = forged?.[to] ?? NO_MESSAGE;
+    groups
+      .set(message, groups.get(message) ?? [])
+      .get(message)!
+      .push(`p${to + first}`);
+  }
+  if (groups.size === 1 && peers.length === n - 1)
+    return `${head}${round}=${[...groups.keys()][0]}`;
+  return `${head}${round}:${[...groups].map(([message, names]) => `${names}=${message}`)}`;
+}
+
+const TOKEN = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^"']/sy;
+
+/**
+ * The index after the message that starts at `start`. It ends at a comma or a space outside brackets
+ * and quotes. Returns undefined if it is empty, or if a bracket or quote is not closed.
+ */
+export function endOfMessage(text: string, start: number): number | undefined {
+  let [at, depth] = [start, 0];
+  while (at < text.length && (depth > 0 || !/[\s,]/.test(text[at]!))) {
+    TOKEN.lastIndex = at;
+    const token = TOKEN.exec(text)?.[0];
+    if (token === undefined) return undefined;
+    if ('([{'.includes(token)) depth++;
+    else if (')]}'.includes(token) && --depth < 0) return undefined;
+    at += token.length;
+  }
+  return depth === 0 && at > start ? at : undefined;
+}

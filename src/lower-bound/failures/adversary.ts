@@ -1,0 +1,70 @@
+import type { Execution, Omission } from '../../kernel/model/execution.js';
+import type { Failures, Model } from '../../kernel/model/model.js';
+
+/*
+ * Failure models that algorithms can be run in, but that the kernel does not know. Each is a model
+ * of the kernel with a stronger or weaker adversary, so its executions have the same form.
+ */
+
+/**
+ * `byzantine`: a faulty process may send anything. `clean-crash`: a crashing process's last message
+ * reaches all processes or none.
+ */
+export type Adversary = 'byzantine' | 'clean-crash';
+
+/** The name of any failure model that an algorithm can be run in. */
+export type AlgorithmFailures = Failures | Adversary;
+
+/** A model in which an algorithm runs. With an `adversary`, `failures` is the closest kernel model. */
+export interface AlgorithmModel extends Model {
+  readonly adversary?: Adversary;
+}
+
+const KERNEL_FAILURES: Readonly<Record<Adversary, Failures>> = {
+  byzantine: 'send-omission',
+  'clean-crash': 'crash',
+};
+
+/** The name that selects a model's failures, as in `--failures`. */
+export function failuresName(model: {
+  readonly failures?: AlgorithmFailures | undefined;
+  readonly adversary?: Adversary | undefined;
+}): AlgorithmFailures {
+  return model.adversary ?? model.failures ?? 'crash';
+}
+
+/** The fields of a model that has these failures. */
+export function failureFields(
+  name: AlgorithmFailures,
+): Pick<AlgorithmModel, 'failures' | 'adversary'> {
+  if (name !== 'byzantine' && name !== 'clean-crash') return { failures: name };
+  return { failures: KERNEL_FAILURES[name], adversary: name };
+}
+
+export function isByzantine(model: Parameters<typeof failuresName>[0]): boolean {
+  return failuresName(model) === 'byzantine';
+}
+
+/**
+ * What a Byzantine process does in one round: a send omission in which some of the `peers` get a
+ * forged message instead of none. In all other respects the process follows the algorithm.
+ */
+export interface Forgery extends Omission {
+  /** The text of the message to each peer that gets one. Entries for other processes are ignored. */
+  readonly forged?: Readonly<Record<number, string>>;
+}
+
+/** The forgeries and plain omissions of an execution. */
+export function forgeriesIn({ omissions = [] }: Execution): readonly Forgery[] {
+  return omissions;
+}
+
+/** The execution in which every forged message counts as delivered. */
+export function withForgeriesDelivered(execution: Execution): Execution {
+  if (forgeriesIn(execution).every(({ forged }) => forged === undefined)) return execution;
+  const omissions = forgeriesIn(execution).map(({ forged, ...it }) => ({
+    ...it,
+    peers: it.peers.filter((to) => forged?.[to] === undefined),
+  }));
+  return { ...execution, omissions };
+}

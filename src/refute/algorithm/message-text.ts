@@ -1,0 +1,86 @@
+import { NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
+import type { Algorithm } from './algorithm.js';
+import { MAX_DEPTH } from './message.js';
+
+/*
+ * The text of a Byzantine message in an execution. By default it is JSON in which simple strings
+ * need no quotes, because quotes are awkward in every shell: `{kind:vote,values:[0,1]}`.
+ */
+
+/** Writes a message so that `readMessage` returns an equal one. */
+export function writeMessage(algorithm: Algorithm, message: unknown): string {
+  return algorithm.messageText ? algorithm.messageText.write(message) : writeData(message);
+}
+
+/** @throws an error that says why the text is not a message */
+export function readMessage(algorithm: Algorithm, text: string): unknown {
+  return algorithm.messageText ? algorithm.messageText.read(text) : readData(text);
+}
+
+const CONSTANTS = new Map<string, unknown>([
+  ['true', true],
+  ['false', false],
+  ['null', null],
+  ['undefined', undefined],
+  ['NaN', Number.NaN],
+  ['Infinity', Number.POSITIVE_INFINITY],
+  ['-Infinity', Number.NEGATIVE_INFINITY],
+]);
+
+export function writeData(data: unknown): string {
+  if (typeof data === 'string') {
+    const isBare = /^[a-z_]\w*$/i.test(data) && !CONSTANTS.has(data) && data !== NO_MESSAGE;
+    return isBare ? data : JSON.stringify(data);
+  }
+  if (typeof data === 'bigint') return `${data}n`;
+  if (typeof data !== 'object' || data === null) return Object.is(data, -0) ? '-0' : String(data);
+  if (Array.isArray(data)) return `[${Array.from(data, writeData)}]`;
+  const keyOf = (key: string) => (/^\w+$/.test(key) ? key : JSON.stringify(key));
+  return `{${Object.entries(data).map(([key, part]) => `${keyOf(key)}:${writeData(part)}`)}}`;
+}
+
+const TOKEN = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^\s"'[\]{},:]+|\S/gs;
+
+/** @throws SyntaxError */
+export function readData(text: string): unknown {
+  const tokens: string[] = (text.match(TOKEN) ?? []).reverse();
+  const unexpected = (token = tokens.at(-1)) =>
+    new SyntaxError(token === undefined ? 'it ends too early' : `unexpected ${token}`);
+  const skip = (token: string) => tokens.at(-1) === token && tokens.pop() !== undefined;
+  const word = (): string => {
+    if (!/^(?:[^"'[\]{},:]|["'].)/s.test(tokens.at(-1) ?? '')) throw unexpected();
+    return tokens.pop()!;
+  };
+  const items = <T>(close: string, item: () => T): T[] => {
+    const all: T[] = [];
+    while (!skip(close)) {
+      if (all.length > 0 && !skip(',')) throw unexpected();
+      all.push(item());
+    }
+    return all;
+  };
+  const field = (depth: number): [string, unknown] => {
+    const key = unquoted(word());
+    if (!skip(':')) throw unexpected();
+    return [key, value(depth)];
+  };
+  const value = (depth: number): unknown => {
+    if (depth > MAX_DEPTH) throw new SyntaxError('it is nested too deeply');
+    if (skip('[')) return items(']', () => value(depth + 1));
+    return skip('{') ? Object.fromEntries(items('}', () => field(depth + 1))) : primitive(word());
+  };
+  const data = value(0);
+  if (tokens.length > 0) throw unexpected();
+  return data;
+}
+
+function primitive(word: string): unknown {
+  if (CONSTANTS.has(word)) return CONSTANTS.get(word);
+  if (/^-?\d+n$/.test(word)) return BigInt(word.slice(0, -1));
+  return /^-?\d+(\.\d+)?(e[-+]?\d+)?$/.test(word) ? Number(word) : unquoted(word);
+}
+
+function unquoted(word: string): string {
+  if (word.startsWith("'")) return word.slice(1, -1).replace(/\\(.)/gs, '$1');
+  return word.startsWith('"') ? (JSON.parse(word) as string) : word;
+}
