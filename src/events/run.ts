@@ -14,6 +14,8 @@ export interface Message {
    * omission). Absent if the sender crashed before sending it.
    */
   readonly omitted?: OmissionKind;
+  /** Set if a Byzantine sender deviates from the algorithm. A withheld message is also `lost`. */
+  readonly tampered?: 'forged' | 'withheld';
   readonly round?: number;
   readonly label?: string;
   /**
@@ -54,4 +56,6 @@ export interface Run {
   readonly messages: readonly Message[];
   /** The processes with omission failures, in order. Defaults to none. */
   readonly omitters?: readonly Omitter[];
+  /** The Byzantine processes, in order. Defaults to none. */
+  readonly byzantine?: readonly number[];
 }

@@ -7,6 +7,7 @@ import type { Event, Message, Omitter, Run } from './run.js';
  * round, every live process sends to all others, receives in sender order, and then computes. A
  * crashing process still sends in its last round, although some messages are lost, and then neither
  * receives nor computes. An omitted message is also lost, but the process continues.
+ * A forged message is delivered.
  */
 export function unfold(execution: Execution, rounds: number): Run {
   const unfolding = new Unfolding(execution);
@@ -14,23 +15,34 @@ export function unfold(execution: Execution, rounds: number): Run {
   return unfolding.run();
 }
 
+/** An omission by a Byzantine process, in which the peers in `forged` get a forged message. */
+interface Tampering extends Omission {
+  readonly forged: Readonly<Record<number, string>>;
+}
+
+const isTampering = (it: Omission): it is Tampering => 'forged' in it;
+
 class Unfolding {
   readonly #events: Event[][];
   readonly #messages: Message[] = [];
   readonly #crashes: ReadonlyMap<number, Crash>;
   readonly #omissions: readonly Omission[];
+  readonly #tamperings: readonly Tampering[];
 
   constructor({ inputs, crashes, omissions = [] }: Execution) {
     this.#events = inputs.map((value) => [{ kind: 'init', value: String(value) }]);
     this.#crashes = new Map(crashes.map((crash) => [crash.process, crash]));
-    this.#omissions = omissions;
+    this.#omissions = omissions.filter((it) => !isTampering(it));
+    this.#tamperings = omissions.filter(isTampering);
   }
 
   run(): Run {
-    const [events, messages] = [this.#events, this.#messages];
-    return this.#omissions.length === 0
-      ? { events, messages }
-      : { events, messages, omitters: omittersOf(this.#omissions) };
+    return {
+      events: this.#events,
+      messages: this.#messages,
+      ...(this.#omissions.length > 0 && { omitters: omittersOf(this.#omissions) }),
+      ...(this.#tamperings.length > 0 && { byzantine: processesOf(this.#tamperings) }),
+    };
   }
 
   addRound(round: number): void {
@@ -51,15 +63,18 @@ class Unfolding {
     const log = this.#events[from]!;
     const crash = this.#crashRound(from) === round ? this.#crashes.get(from) : undefined;
     const reached = crash && new Set(crash.reaches);
+    const tampered = tamperedBy(
+      this.#tamperings.find((it) => it.process === from && it.round === round),
+    );
     for (const [to, inbox] of inboxes.entries()) {
       if (to === from) continue;
       const isCut = reached !== undefined && !reached.has(to);
-      const kind = isCut ? undefined : omitted.get(from * inboxes.length + to);
-      const lost = isCut || kind !== undefined;
+      const kind = omitted.get(from * inboxes.length + to);
+      const fate = isCut ? { lost: true } : fateOf(kind, tampered.get(to));
       const message = this.#messages.length;
-      this.#messages.push({ from, to, round, lost, ...(kind && { omitted: kind }) });
+      this.#messages.push({ from, to, round, ...fate });
       log.push({ kind: 'send', message });
-      if (!lost) inbox.push(message);
+      if (!fate.lost) inbox.push(message);
     }
     if (crash !== undefined) log.push({ kind: 'crash', round });
   }
@@ -69,6 +84,19 @@ class Unfolding {
     for (const message of inbox) log.push({ kind: 'receive', message });
     log.push({ kind: 'compute', round });
   }
+}
+
+/** What a Byzantine process does to its message to each peer. */
+function tamperedBy(it: Tampering | undefined): ReadonlyMap<number, Message['tampered']> {
+  return new Map(it?.peers.map((to) => [to, it.forged[to] === undefined ? 'withheld' : 'forged']));
+}
+
+function fateOf(
+  omitted: OmissionKind | undefined,
+  tampered: Message['tampered'],
+): Pick<Message, 'lost' | 'omitted' | 'tampered'> {
+  if (tampered) return { lost: tampered === 'withheld', tampered };
+  return omitted ? { lost: true, omitted } : { lost: false };
 }
 
 /** Which side omits each message. The message from `p` to `q` has the key p·n + q. */
@@ -85,9 +113,12 @@ function omittedIn(omissions: readonly Omission[], round: number, n: number): Om
   return omitted;
 }
 
+function processesOf(omissions: readonly Omission[]): readonly number[] {
+  return [...new Set(omissions.map(({ process }) => process))].sort((a, b) => a - b);
+}
+
 function omittersOf(omissions: readonly Omission[]): readonly Omitter[] {
-  const processes = [...new Set(omissions.map(({ process }) => process))].sort((a, b) => a - b);
-  return processes.flatMap((process) =>
+  return processesOf(omissions).flatMap((process) =>
     (['send', 'receive'] as const)
       .filter((kind) => omissions.some((it) => it.process === process && it.kind === kind))
       .map((kind) => ({ process, kind })),

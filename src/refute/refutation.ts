@@ -1,5 +1,5 @@
 import type { Model } from '../kernel/model/model.js';
-import type { MessageSlot } from '../lower-bound/failures/delivery.js';
+import type { SentMessage } from '../lower-bound/failures/delivery.js';
 import type { Reachability } from './algorithm/algorithm.js';
 import type { Unjudged } from './algorithm/fault.js';
 import type { NoModel } from './algorithm/judged-model.js';
@@ -68,7 +68,7 @@ export interface Refuted extends Judged {
   /** Sizes below the smallest that were neither refuted nor proven. */
   readonly unsettled?: readonly { readonly n: number; readonly f: number }[];
   /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
-  readonly sent?: readonly MessageSlot[];
+  readonly sent?: readonly SentMessage[];
   readonly causes?: readonly string[];
   /** The common coin with which the algorithm fails, if it uses one. */
   readonly coin?: number;

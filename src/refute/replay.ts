@@ -1,7 +1,7 @@
 import type { Execution, ExecutionFault } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { PackedExecution } from '../kernel/model/packed-execution.js';
-import type { MessageSlot } from '../lower-bound/failures/delivery.js';
+import type { SentMessage } from '../lower-bound/failures/delivery.js';
 import { runToEnd, type Work } from '../work.js';
 import type { Algorithm } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
@@ -37,7 +37,7 @@ export interface Replayed {
   /** With trials, the outcome is that of the first failing trial, or of the last if none fails. */
   readonly trials?: Trials;
   /** The messages that were sent, including lost ones. Omitted for very large executions. */
-  readonly sent?: readonly MessageSlot[];
+  readonly sent?: readonly SentMessage[];
   /** With `explain`: why the first violation happens, in sentences. */
   readonly causes?: readonly string[];
 }

@@ -1,5 +1,5 @@
 import { measure } from '../model/label.js';
-import type { CentredBox, Item, Point } from './figure.js';
+import type { CentredBox, Item, Point, Role } from './figure.js';
 import type { Geometry } from './geometry.js';
 import { box, text } from './items.js';
 
@@ -26,9 +26,13 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
     const width = Math.max(height, measure(content, small) + small / 2);
     return [{ arrow: stretches[i]!, content, hidden, near: cut, width, height }];
   });
-  const names = arrows.flatMap(({ label: content, cut, hidden }, i): readonly Writing[] => {
+  const names = arrows.flatMap((it, i): readonly Writing[] => {
+    const { label: content, cut, hidden, from, tampered } = it;
     if (content === undefined || cut === 'from') return [];
-    return [{ arrow: stretches[i]!, content, hidden, width: measure(content, small), height }];
+    const name = { arrow: stretches[i]!, content, hidden, width: measure(content, small), height };
+    if (!rows[from.row]?.isByzantine) return [name];
+    const frame = tampered ? 'change' : 'value';
+    return [{ ...name, frame, width: name.width + 0.7 * small, height: 1.3 * small }];
   });
   const lines = rows.map((_, row) => geometry.y(row));
   const decisions = marks.filter(({ kind }) => kind === 'decide');
@@ -45,13 +49,13 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
 
 /** A single letter is circled, and a longer name hides the lines underneath it. */
 function written(
-  { content, hidden, near }: Writing,
+  { content, hidden, near, frame = 'paper' }: Writing,
   { at, width, height }: CentredBox,
   size: number,
 ): readonly Item[] {
   if (hidden) return [];
   return near === undefined
-    ? [box(at, width, height, 2, 'paper'), text(at, 'middle', content, size, 'label')]
+    ? [box(at, width, height, 2, frame), text(at, 'middle', content, size, 'label')]
     : [
         box(at, width, height, height / 2, 'value', 'muted'),
         text(at, 'middle', content, size, 'value'),
@@ -71,6 +75,8 @@ export interface Label {
   readonly height: number;
   /** The end to place the label near, or undefined for the middle. */
   readonly near?: 'from' | 'to' | undefined;
+  /** The style of a frame. A framed label sits on its arrow, close to the receiver. */
+  readonly frame?: Role;
 }
 
 /** What labels should not cover. */
@@ -83,6 +89,7 @@ export interface Obstacles {
 
 /** Candidate label positions, as fractions of the arrow's length. */
 const ALONG = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18];
+const TOWARDS_SENDER = Array.from({ length: 19 }, (_, i) => 0.92 - 0.04 * i);
 
 /**
  * The maximum fraction of an arrow that its label may hide. Also the maximum label height, relative
@@ -103,7 +110,7 @@ export function placeLabels(
 ): readonly CentredBox[] {
   const taken: CentredBox[] = [...boxes];
   return labels.map((label) => {
-    const others = arrows.filter((arrow) => arrow !== label.arrow);
+    const others = label.frame ? [] : arrows.filter((arrow) => arrow !== label.arrow);
     const harmOf = (place: CentredBox): number =>
       BOX * taken.filter((other) => overlap(place, other)).length +
       LINE * lines.filter((y) => Math.abs(y - place.at.y) <= place.height / 2).length +
@@ -123,7 +130,7 @@ export function placeLabels(
  * A label near an end goes on the arrow. So do other labels if enough of the arrow stays visible;
  * otherwise they go next to it, or at its source on the other side of the line.
  */
-function* placesFor({ arrow, width, height, near }: Label): Generator<CentredBox> {
+function* placesFor({ arrow, width, height, near, frame }: Label): Generator<CentredBox> {
   const { from, to } = arrow;
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
@@ -133,6 +140,7 @@ function* placesFor({ arrow, width, height, near }: Label): Generator<CentredBox
     const y = from.y + dy * part - (side * beside * dx) / length;
     return { at: { x, y }, width, height };
   };
+  if (frame) return yield* TOWARDS_SENDER.map((part) => placeAt(part, 0));
   const hidden = Math.min(width / Math.abs(dx), height / Math.abs(dy));
   const isLong = Math.max(hidden, height / length) <= MOST_HIDDEN;
   const parts = near === undefined ? ALONG : partsFrom(near, width / length);

@@ -14,6 +14,7 @@ export type Role =
   | 'boundary'
   | 'message'
   | 'control'
+  | 'forged'
   | 'cut'
   | 'lost'
   | 'unseen'

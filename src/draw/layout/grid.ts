@@ -136,7 +136,7 @@ function lastQuietRound(eventful: ReadonlySet<number>, round: number, last: numb
   return to;
 }
 
-/** The last round, and those with a crash, a lost message, a decision or a checkpoint. */
+/** The last round, and those with a crash, a lost or forged message, a decision or a checkpoint. */
 function eventfulRounds(run: Run): {
   readonly last: number;
   readonly eventful: ReadonlySet<number>;
@@ -152,6 +152,9 @@ function eventfulRounds(run: Run): {
 }
 
 function isEventful(run: Run, event: Event): boolean {
-  if (event.kind === 'send') return run.messages[event.message]!.lost;
+  if (event.kind === 'send') {
+    const { lost, tampered } = run.messages[event.message]!;
+    return lost || tampered !== undefined;
+  }
   return event.kind === 'crash' || event.kind === 'decide' || event.kind === 'checkpoint';
 }

@@ -98,8 +98,9 @@ export function isNews({ changed, tells = false }: Arrow): boolean {
   return changed || tells;
 }
 
-export function roleOf({ fate, control }: Arrow): Role {
+export function roleOf({ fate, control, tampered }: Arrow): Role {
   if (fate !== 'received') return fate;
+  if (tampered) return 'forged';
   return control ? 'control' : 'message';
 }
 
@@ -107,21 +108,28 @@ export function hasCut({ cut = [] }: Diagram): boolean {
   return cut.some((it) => it !== 'before') && cut.some((it) => it !== 'after');
 }
 
-function arrowKey({ from, to, fate, omitted, control, emphasis, cut, reach }: Arrow): string {
+function arrowKey(arrow: Arrow): string {
+  const { from, to, fate, omitted, tampered, control, emphasis, cut, reach } = arrow;
   const ends = `${from.row}${from.side}${from.column} ${to.row}${to.side}${to.column}`;
-  return ends + fate + omitted + control + emphasis + cut + reach;
+  return ends + fate + omitted + tampered + control + emphasis + cut + reach;
 }
 
 function byWeight(a: Arrow, b: Arrow): number {
-  return Number(a.emphasis === 'lit') - Number(b.emphasis === 'lit');
+  const weight = (it: Arrow) => Number(it.emphasis === 'lit' || it.tampered === 'forged');
+  return weight(a) - weight(b);
 }
 
-/** The band that highlights the process whose view is shown, unless it notices a difference. */
-function band(geometry: Geometry, { emphasis, sign, notices }: Row, y: number): readonly Item[] {
-  if (emphasis !== 'lit' || sign === '≠' || notices) return [];
+/**
+ * The band that highlights a Byzantine process, or the process whose view is shown unless it
+ * notices a difference.
+ */
+function band(geometry: Geometry, row: Row, y: number): readonly Item[] {
+  const { emphasis, sign, notices, isByzantine } = row;
+  if (!isByzantine && (emphasis !== 'lit' || sign === '≠' || notices)) return [];
+  const role = isByzantine ? 'tint5' : 'witness';
   const { width, metrics, rowHeight } = geometry;
   const height = Math.min(0.92 * rowHeight, 3.1 * metrics.pill);
-  return [box({ x: width / 2, y: geometry.y(y) }, width, height, height / 4, 'witness')];
+  return [box({ x: width / 2, y: geometry.y(y) }, width, height, height / 4, role)];
 }
 
 /** `round 3`, or only the number if there is no room, and the line between two rounds. */
@@ -146,11 +154,12 @@ function heading(geometry: Geometry, column: Column, i: number): readonly Item[]
 /** A dotted line leads from the bar to a process that misses a message only in this execution. */
 function message(geometry: Geometry, it: Arrow): readonly Item[] {
   const [from, tip] = [geometry.point(it.from), geometry.tip(it)];
-  const emphasis = isNews(it) ? 'changed' : it.fate === 'received' ? it.emphasis : 'plain';
+  const isMarked = isNews(it) || it.tampered === 'withheld';
+  const emphasis = isMarked ? 'changed' : it.fate === 'received' ? it.emphasis : 'plain';
   const role = roleOf(it);
   if (it.cut === 'to' || role === 'unseen') return [line(from, tip, role, emphasis)];
   if (role !== 'lost') return [arrow(from, tip, emphasis, role)];
-  const dots = isNews(it) ? [line(tip, geometry.point(it.to), 'unseen', emphasis)] : [];
+  const dots = isMarked ? [line(tip, geometry.point(it.to), 'unseen', emphasis)] : [];
   return [...stub(from, tip, geometry.metrics.cross, emphasis), ...dots];
 }
 

@@ -18,6 +18,8 @@ const SIGNS = {
   message: ['message', arrow(LEFT, RIGHT)],
   control: ['control message', arrow(LEFT, RIGHT, 'plain', 'control')],
   lost: ['lost', ...stub(LEFT, RIGHT, 5)],
+  forged: ['forged', arrow(LEFT, RIGHT, 'plain', 'forged')],
+  withheld: ['withheld', ...stub(LEFT, RIGHT, 5, 'changed')],
   unseen: ['not received', line(LEFT, RIGHT, 'unseen')],
   crash: ['crash', cross(MIDDLE, 4.5)],
   compute: ['local step', dot(MIDDLE, 3)],
@@ -76,7 +78,7 @@ function signsIn(diagram: Diagram): ReadonlySet<string> {
     notices: rows.some((it) => it.sign === '≠'),
   };
   return new Set([
-    ...arrows.map(roleOf),
+    ...arrows.map((it) => it.tampered ?? roleOf(it)),
     ...marks.map((it) => it.kind),
     ...Object.keys(others).filter((name) => others[name]),
   ]);

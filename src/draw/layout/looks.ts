@@ -45,6 +45,7 @@ const LOOKS: Readonly<Record<Role, ItemLook>> = {
   unseen: DOTTED,
   message: { pen: 'line' },
   control: { pen: 'line', dash: [2, 2.5] },
+  forged: { pen: 'lost', width: THICK },
   cut: { pen: 'ink', width: 1.5, dash: [7, 4] },
   reason: { pen: 'lost', width: THICK },
   witness: { fill: 'band' },

@@ -2,6 +2,7 @@ import { groupBy } from '../../collections/groups.js';
 import { fates } from '../../events/fates.js';
 import type { Event, Message, Run } from '../../events/run.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
+import { FORGERY_SIGN } from '../../lower-bound/chain/forgery-notation.js';
 import { isFault, OMISSION_KINDS, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
 import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
@@ -19,9 +20,10 @@ export function describe(run: Run): string {
   return [
     `${count(run.events.length, 'process')}, ${count(run.messages.length, 'message')}.`,
     ...valueSentence(run),
-    ...(isQuiet ? ['No process crashes.'] : []),
+    ...(isQuiet && !run.byzantine ? ['No process crashes.'] : []),
     ...events,
     ...omissionSentences(run),
+    ...byzantineSentences(run),
   ].join(' ');
 }
 
@@ -55,8 +57,8 @@ function lossWords(lost: readonly number[]): string {
 function lostByCrash(run: Run): ReadonlyMap<number, readonly number[]> {
   const lost = new Map<number, number[]>();
   for (const [message, fate] of fates(run).entries()) {
-    const { from, to, omitted } = run.messages[message]!;
-    if (fate === 'lost' && omitted === undefined) lost.set(from, [...(lost.get(from) ?? []), to]);
+    const { from, to, omitted, tampered } = run.messages[message]!;
+    if (fate === 'lost' && !omitted && !tampered) lost.set(from, [...(lost.get(from) ?? []), to]);
   }
   return lost;
 }
@@ -72,6 +74,22 @@ function omissionSentences({ messages, omitters = [] }: Run): readonly string[] 
   return [
     ...[...omissions.values()].map(omissionSentence),
     ...[...faulty].map((p) => `p${p} is faulty, but omits no messages.`),
+  ];
+}
+
+function byzantineSentences({ messages, byzantine = [] }: Run): readonly string[] {
+  const groups = groupBy(
+    messages.filter((it) => it.tampered),
+    (it) => `${it.round} ${it.from} ${it.tampered}`,
+  );
+  return [
+    ...byzantine.map((p) => `p${p} is Byzantine.`),
+    ...[...groups.values()].map((group) => {
+      const { from, round, tampered } = group[0]!;
+      const verb = tampered === 'forged' ? 'forges' : 'withholds';
+      const peers = processWords(group.map(({ to }) => to));
+      return `p${from} ${verb} its round-${round} message to ${peers}.`;
+    }),
   ];
 }
 
@@ -111,16 +129,21 @@ export function omissionWords(kinds: readonly OmissionKind[]): string {
   return `omits ${kinds.map((kind) => `to ${kind}`).join(' and ')}`;
 }
 
-/** Legend entries for the omission symbols that occur in the diagrams. */
+/** Legend entries for the symbols that follow process names in the diagrams. */
 export function omissionLegend(
   diagrams: readonly {
-    readonly rows: readonly { readonly omits?: ShownOmissions | undefined }[];
+    readonly rows: readonly {
+      readonly omits?: ShownOmissions | undefined;
+      readonly isByzantine?: boolean | undefined;
+    }[];
   }[],
 ): readonly string[] {
   const kinds = new Set(
     diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.omits?.kinds ?? [])),
   );
-  return OMISSION_KINDS.filter((kind) => kinds.has(kind)).map(
+  const omitting = OMISSION_KINDS.filter((kind) => kinds.has(kind)).map(
     (kind) => `${OMISSION_SIGNS[kind]} ${omissionWords([kind])}`,
   );
+  const hasByzantine = diagrams.some(({ rows }) => rows.some((row) => row.isByzantine));
+  return hasByzantine ? [...omitting, `${FORGERY_SIGN} Byzantine`] : omitting;
 }

@@ -1,7 +1,8 @@
 import { causalPast, type Prefix } from '../../events/causal.js';
 import { crashRounds, type Fate, fates } from '../../events/fates.js';
-import type { Event, Run } from '../../events/run.js';
+import type { Event, Message, Run } from '../../events/run.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
+import { FORGERY_SIGN } from '../../lower-bound/chain/forgery-notation.js';
 import { OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
 import { type Column, type Grid, grid, type Spot } from '../layout/grid.js';
 import type { Changes } from './changes.js';
@@ -26,6 +27,7 @@ export interface Row {
   /** Where the process crashes, which can be before this panel. */
   readonly crash: Spot | 'before' | undefined;
   readonly omits?: ShownOmissions | undefined;
+  readonly isByzantine?: boolean | undefined;
   /** The point from which the process can distinguish this execution from the other one. */
   readonly notices?: Spot | 'before' | undefined;
   /** Whether a process that is correct in both executions has the same final view. */
@@ -34,8 +36,9 @@ export interface Row {
   readonly dots?: boolean | undefined;
 }
 
-/** The process name, followed by the symbols for its omissions. */
-export function rowName({ process, name = `p${process}`, omits }: Row): string {
+/** The process name, followed by the symbols for its omissions or for being Byzantine. */
+export function rowName({ process, name = `p${process}`, omits, isByzantine }: Row): string {
+  if (isByzantine) return name + FORGERY_SIGN;
   return name + (omits?.kinds ?? []).map((kind) => OMISSION_SIGNS[kind]).join('');
 }
 
@@ -48,6 +51,7 @@ export interface Arrow {
   readonly fate: Fate;
   /** Whether the sender or the receiver omits the message. Undefined if a crash loses it. */
   readonly omitted?: OmissionKind | undefined;
+  readonly tampered?: Message['tampered'] | undefined;
   readonly control: boolean;
   readonly emphasis: Emphasis;
   readonly changed: boolean;
@@ -124,7 +128,7 @@ export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
   const { columns } = builder.grid;
   const notes = [
     ...gapNotes(columns),
-    ...crowdNotes(arrows.length - drawn.length),
+    ...crowdNotes(arrows.length - drawn.length, run),
     ...builder.fullTexts,
   ];
   const labels = options.labels ?? true;
@@ -169,6 +173,7 @@ class DiagramBuilder {
       lit: this.#litUntil(process, log.length),
       crash: crash < 0 ? undefined : this.grid.spotOf(process, crash),
       omits: this.#omissions(process),
+      ...(this.run.byzantine?.includes(process) && { isByzantine: true }),
     };
   }
 
@@ -225,7 +230,7 @@ class DiagramBuilder {
   }
 
   #arrow(message: number, from: Spot, to: Spot): readonly Arrow[] {
-    const { omitted, label, control = false } = this.run.messages[message]!;
+    const { omitted, tampered, label, control = false } = this.run.messages[message]!;
     const { changes, labels } = this.options;
     const fate = this.#fates[message]!;
     if (fate !== 'received' && this.options.lost === 'hide') return [];
@@ -233,18 +238,18 @@ class DiagramBuilder {
     const changed = changes?.messages.has(message) ?? false;
     const text = labels === false || label === undefined ? undefined : this.#short(label);
     const look = { omitted, control, emphasis, changed, label: text, cut: undefined };
-    return [{ message, from, to, fate, ...look }];
+    return [{ message, from, to, fate, ...look, ...(tampered && { tampered }) }];
   }
 
   /**
-   * If there are too many messages, keeps only those that are lost, changed, or sent in the round
-   * in which their sender crashes.
+   * If there are too many messages, keeps only those that are lost, forged, changed, or sent in the
+   * round in which their sender crashes.
    */
   interesting(arrows: readonly Arrow[]): readonly Arrow[] {
     if (arrows.length <= MOST_MESSAGES) return arrows;
-    return arrows.filter(({ message, fate, changed }) => {
+    return arrows.filter(({ message, fate, changed, tampered }) => {
       const { from, round } = this.run.messages[message]!;
-      return fate === 'lost' || changed || this.#crashRounds[from] === round;
+      return fate === 'lost' || tampered || changed || this.#crashRounds[from] === round;
     });
   }
 
@@ -293,7 +298,8 @@ function gapNotes(columns: readonly Column[]): readonly string[] {
   );
 }
 
-function crowdNotes(omitted: number): readonly string[] {
+function crowdNotes(omitted: number, { byzantine }: Run): readonly string[] {
   if (omitted === 0) return [];
+  if (byzantine) return [`${omitted} messages that follow the algorithm are not shown`];
   return [`${omitted} messages are not shown because their senders do not crash in that round`];
 }

@@ -7,6 +7,7 @@ export interface Glyphs {
   readonly down: string;
   readonly up: string;
   readonly lost: string;
+  readonly forged: string;
   readonly crash: string;
   readonly compute: string;
   readonly checkpoint: string;
@@ -28,6 +29,7 @@ export const UNICODE: Glyphs = {
   down: '▼',
   up: '▲',
   lost: '×',
+  forged: '◆',
   crash: '╳',
   compute: '•',
   checkpoint: '▮',
@@ -46,6 +48,7 @@ export const ASCII: Glyphs = {
   down: 'v',
   up: '^',
   lost: 'x',
+  forged: '@',
   crash: 'X',
   compute: '.',
   checkpoint: '#',

@@ -19,17 +19,26 @@ export interface Lanes {
 /** The width of a gap, and the minimum width of a round. */
 const [GAP, NARROWEST] = [7, 8];
 
-/** Lanes for a diagram with rounds. `step` is the distance between adjacent lanes. */
-export function roundLanes(diagram: Diagram, step: number): Lanes {
+/**
+ * Lanes for a diagram with rounds. `step` is the distance between adjacent lanes, which grows to
+ * fit a Byzantine process's labels as `spell` prints them.
+ */
+export function roundLanes(diagram: Diagram, step: number, spell: (text: string) => string): Lanes {
+  const widths = byzantineLabelWidths(diagram, spell);
   const edges = [0];
   const lanes = new Map<string, number>();
   const breaks: number[] = [];
   for (const [i, column] of diagram.columns.entries()) {
     const start = edges[i]!;
     const senders = column.kind === 'gap' ? [] : sendersIn(diagram, i);
-    const width = column.kind === 'gap' ? GAP : Math.max(NARROWEST, senders.length * step + 4);
-    for (const [k, row] of senders.entries()) lanes.set(`${row} ${i}`, start + 2 + k * step);
-    breaks.push(start, ...senders.map((_, k) => start + k * step + 1).slice(1));
+    let used = 0;
+    breaks.push(start);
+    for (const row of senders) {
+      if (used > 0) breaks.push(start + used + 1);
+      lanes.set(`${row} ${i}`, start + 2 + used);
+      used += Math.max(step, (widths.get(`${row} ${i}`) ?? 0) + 2);
+    }
+    const width = column.kind === 'gap' ? GAP : Math.max(NARROWEST, used + 4);
     edges.push(start + width + endWidth(diagram, i));
   }
   return {
@@ -40,6 +49,13 @@ export function roundLanes(diagram: Diagram, step: number): Lanes {
     edges,
     breaks,
   };
+}
+
+function byzantineLabelWidths(diagram: Diagram, spell: (text: string) => string) {
+  const arrows = diagram.arrows
+    .filter(({ from }) => diagram.rows[from.row]?.isByzantine)
+    .map((it) => ({ ...it, to: it.from, label: spell(it.label ?? '') }));
+  return labelWidths({ ...diagram, arrows, marks: [] });
 }
 
 /** Space for a decision or a checkpoint name at the end of a round. */

@@ -53,12 +53,13 @@ function headerWords(column: Column): readonly string[] {
     : [`rounds ${column.from} to ${column.to} not shown`];
 }
 
-function rowLines({ process, value, changed, omits }: Row): readonly string[] {
+function rowLines({ process, value, changed, omits, isByzantine }: Row): readonly string[] {
   const about = (words: string, isChanged: boolean) =>
     note(`p${process}`, `${words}${isChanged ? ' (changed)' : ''}`);
   return [
     ...(value === undefined ? [] : [about(escapeMermaid(value === '' ? '__' : value), changed)]),
     ...(omits === undefined ? [] : [about(omissionWords(omits.kinds), omits.changed)]),
+    ...(isByzantine ? [about('Byzantine', false)] : []),
   ];
 }
 
@@ -74,16 +75,17 @@ function columnLines({ arrows, marks, rows }: Diagram, column: number): readonly
   return [...messages, ...events];
 }
 
-function arrowSign({ fate }: Arrow): string {
+function arrowSign({ fate, tampered }: Arrow): string {
+  if (fate === 'received' && tampered) return '-->>';
   return { received: '->>', lost: '--x', unseen: '--)' }[fate];
 }
 
 /** Mermaid does not allow a message without text. */
-function arrowWords({ label, fate, omitted, emphasis, changed }: Arrow): string {
+function arrowWords({ label, fate, omitted, tampered, emphasis, changed }: Arrow): string {
   const loss = isFault(omitted) ? `not ${{ send: 'sent', receive: 'received' }[omitted]}` : 'lost';
   const words = [
     ...(label === undefined ? [] : [escapeMermaid(label)]),
-    ...(fate === 'lost' ? [loss] : []),
+    ...(tampered ? [tampered] : fate === 'lost' ? [loss] : []),
     ...(fate === 'unseen' ? ['never received'] : []),
     ...(emphasis === 'lit' ? ['seen'] : []),
     ...(changed ? ['changed'] : []),

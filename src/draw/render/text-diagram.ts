@@ -43,7 +43,9 @@ export class TextDiagram {
     this.#margin = this.#nameWidth + Math.max(...rows.map((row) => valueWidth(row, glyphs)));
     const roomyWidth = columns.length * (rows.length * 4 + 4) + this.#margin;
     this.#step = rows.length <= 5 && roomyWidth <= width ? 4 : 3;
-    this.#lanes = (isInRounds ? roundLanes : eventLanes)(diagram, this.#step);
+    this.#lanes = isInRounds
+      ? roundLanes(diagram, this.#step, glyphs.text)
+      : eventLanes(diagram, this.#step);
     this.#tracks = new Tracks(diagram, this.#lanes);
     this.#top = labels && columns.some((column) => column.kind !== 'event') ? 1 : 0;
     this.#draw();
@@ -147,7 +149,10 @@ export class TextDiagram {
     this.#canvas.put(target, end, endOf(arrow, isDown, glyphs));
     this.#canvas.put(target + 1, end, markOf(arrow, glyphs));
     if (label === undefined) return;
-    this.#canvas.put((isDown ? target : x) + 1, Math.max(from, to) - 1, glyphs.text(label));
+    // A Byzantine process's messages differ by receiver, so each is labelled where it arrives.
+    if (this.diagram.rows[arrow.from.row]?.isByzantine)
+      this.#canvas.put(target + 1, end, glyphs.text(label));
+    else this.#canvas.put((isDown ? target : x) + 1, Math.max(from, to) - 1, glyphs.text(label));
   }
 
   /** In a round a message stays in the lane of its sender. */
@@ -187,7 +192,8 @@ function valueWidth({ value }: Row, glyphs: Glyphs): number {
 }
 
 /** The end of a message. An omission's symbol shows whether the sender or receiver omits it. */
-function endOf({ fate, omitted }: Arrow, isDown: boolean, glyphs: Glyphs): string {
+function endOf({ fate, omitted, tampered }: Arrow, isDown: boolean, glyphs: Glyphs): string {
+  if (fate === 'received' && tampered) return glyphs.forged;
   if (fate === 'received') return isDown ? glyphs.down : glyphs.up;
   if (fate === 'unseen') return glyphs.unseen;
   return isFault(omitted) ? OMISSION_SIGNS[omitted] : glyphs.lost;

@@ -116,10 +116,12 @@ function legend({ cells }: Picture, glyphs: Glyphs): readonly string[] {
   const marks = diagrams.flatMap((diagram) => diagram.marks);
   const omissions = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.omits ?? []));
   const signs = [...marks, ...omissions];
-  const isLost = arrows.some((it) => it.fate === 'lost' && !isFault(it.omitted));
+  const isLost = arrows.some((it) => it.fate === 'lost' && !isFault(it.omitted) && !it.tampered);
   return [
     ...(isLost ? [`${glyphs.lost} lost`] : []),
     ...omissionLegend(diagrams),
+    ...(arrows.some((it) => it.tampered === 'forged') ? [`${glyphs.forged} forged`] : []),
+    ...(arrows.some((it) => it.tampered === 'withheld') ? [`${glyphs.lost} withheld`] : []),
     ...(arrows.some((it) => it.fate === 'unseen') ? [`${glyphs.unseen} never received`] : []),
     ...(marks.some((it) => it.kind === 'crash') ? [`${glyphs.crash} crash`] : []),
     ...(diagrams.some(hasChange) ? [`${glyphs.changed} changed`] : []),

@@ -59,6 +59,11 @@ export function forgeriesIn({ omissions = [] }: Execution): readonly Forgery[] {
   return omissions;
 }
 
+/** The processes that an execution marks as Byzantine, rather than as crashing or omitting. */
+export function byzantineIn(execution: Execution): ReadonlySet<number> {
+  return new Set(forgeriesIn(execution).flatMap((it) => (it.forged ? it.process : [])));
+}
+
 /** The execution in which every forged message counts as delivered. */
 export function withForgeriesDelivered(execution: Execution): Execution {
   if (forgeriesIn(execution).every(({ forged }) => forged === undefined)) return execution;

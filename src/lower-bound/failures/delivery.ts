@@ -9,6 +9,11 @@ export interface MessageSlot {
   readonly round: number;
 }
 
+/** A message that was sent. `text` shows its content if the sender is Byzantine. */
+export interface SentMessage extends MessageSlot {
+  readonly text?: string;
+}
+
 /** The round in which a process crashes, or Infinity if it never does. */
 export function crashRound({ crashes }: Execution, p: number): number {
   return crashes.find(({ process }) => process === p)?.round ?? Number.POSITIVE_INFINITY;

@@ -1,5 +1,6 @@
 import { NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
 import type { Algorithm } from './algorithm.js';
+import { safeSnippet } from './describe.js';
 import { MAX_DEPTH } from './message.js';
 
 /*
@@ -16,6 +17,20 @@ export function writeMessage(algorithm: Algorithm, message: unknown): string {
 export function readMessage(algorithm: Algorithm, text: string): unknown {
   return algorithm.messageText ? algorithm.messageText.read(text) : readData(text);
 }
+
+/** A message as reports show it. `showMessage` need not cope with a malformed forged message. */
+export function shownMessage(algorithm: Algorithm, message: unknown): string {
+  return safeSnippet(() => {
+    try {
+      if (algorithm.showMessage) return String((algorithm.showMessage as Show)(message));
+    } catch {
+      // The notation below can show any message.
+    }
+    return writeMessage(algorithm, message);
+  });
+}
+
+type Show = (message: unknown) => unknown;
 
 const CONSTANTS = new Map<string, unknown>([
   ['true', true],

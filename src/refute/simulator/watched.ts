@@ -1,6 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
+import { byzantineIn } from '../../lower-bound/failures/adversary.js';
+import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
+import { shownMessage } from '../algorithm/message-text.js';
 import type { Simulator, Trial } from './simulator.js';
 
 /** Receives the arguments and result of each call to the algorithm. Round 0 is `init`. */
@@ -55,15 +57,18 @@ const MOST = { processes: 64, messages: 100_000 };
 export function runNotingSent(
   simulator: Simulator,
   execution: Execution,
-): { readonly trial: Trial; readonly sent?: readonly MessageSlot[] } {
+): { readonly trial: Trial; readonly sent?: readonly SentMessage[] } {
   if (!isNoted(simulator)) return { trial: simulator.run(execution) };
-  let sent: MessageSlot[] = [];
+  const byzantine = byzantineIn(execution);
+  let sent: SentMessage[] = [];
   const trial = runWatched(simulator, execution, {
     stepped(_, round) {
       if (round === 0) sent = [];
     },
     sent(from, round, to, message) {
-      if (message !== undefined) sent.push({ from, to, round });
+      if (message === undefined) return;
+      const content = byzantine.has(from) && { text: shownMessage(simulator.algorithm, message) };
+      sent.push({ from, to, round, ...content });
     },
   });
   return { trial, sent };

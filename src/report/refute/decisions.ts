@@ -4,7 +4,8 @@ import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { omittingWords } from '../../lower-bound/chain/explain-standing.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
-import { lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
+import { byzantineIn } from '../../lower-bound/failures/adversary.js';
+import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
 import { isFault } from '../../lower-bound/failures/omissions.js';
 import { describeDecision, type Outcome } from '../../refute/algorithm/outcome.js';
 import { correct, involved, type Violation } from '../../refute/algorithm/property.js';
@@ -26,7 +27,7 @@ const MOST_DRAWN = { n: 20, slots: 4000 };
 /** The model of an outcome, and the messages that were sent if they are known. */
 interface Shown {
   readonly model: Model;
-  readonly sent?: readonly MessageSlot[] | undefined;
+  readonly sent?: readonly SentMessage[] | undefined;
   /** The number shown for the first process. Default: 0. */
   readonly first?: number;
 }
@@ -83,7 +84,7 @@ function picture(outcome: Outcome, { model, sent, first }: Shown): string {
 function failureWords(execution: Execution, process: number, within: Shown): string {
   const crash = execution.crashes.find((it) => it.process === process);
   return [
-    omittingWords(process, execution),
+    byzantineIn(execution).has(process) ? 'Byzantine' : omittingWords(process, execution),
     missingWords(execution, process, within),
     ...(crash === undefined ? [] : [crashWords(execution, crash, within)]),
   ]
@@ -120,22 +121,34 @@ function crashWords(execution: Execution, crash: Crash, { sent, first = 0 }: Sho
   return `crashes in round ${round}, ${delivered ? 'reaches' : 'can reach'} ${names}`;
 }
 
-/** The run restricted to the messages in `sent`. Keeps all messages if `sent` is undefined. */
+/** With more processes or longer text, Byzantine messages are drawn without their content. */
+const MOST_LABELLED = { n: 10, characters: 12 };
+
+/**
+ * The run restricted to the messages in `sent` and those that are withheld. Keeps all messages if
+ * `sent` is undefined. Byzantine messages are labelled in rounds in which their sender deviates.
+ */
 export function sentRun(
   execution: Execution,
   rounds: number,
-  sent: readonly MessageSlot[] | undefined,
+  sent: readonly SentMessage[] | undefined,
 ): Run {
   const run = unfold(execution, rounds);
   if (sent === undefined) return run;
-  const keyOf = ({ from, to, round }: Partial<MessageSlot>) => `${from} ${to} ${round}`;
-  const keys = new Set(sent.map(keyOf));
-  const messages = run.messages.filter((it) => keys.has(keyOf(it)));
-  const numbers = new Map(messages.map((it, number) => [it, number]));
+  const keyOf = ({ from, to, round }: Partial<SentMessage>) => `${from} ${to} ${round}`;
+  const texts = new Map(sent.map((it) => [keyOf(it), it.text]));
+  const kept = run.messages.filter((it) => texts.has(keyOf(it)) || it.tampered);
+  const numbers = new Map(kept.map((it, number) => [it, number]));
   const renumbered = (event: Event): readonly Event[] => {
     if (!('message' in event)) return [event];
     const message = numbers.get(run.messages[event.message]!);
     return message === undefined ? [] : [{ ...event, message }];
   };
+  const deviating = new Set(kept.flatMap((it) => (it.tampered ? `${it.from} ${it.round}` : [])));
+  const hasRoom = run.events.length <= MOST_LABELLED.n;
+  const messages = kept.map((it) => {
+    const label = hasRoom && deviating.has(`${it.from} ${it.round}`) && texts.get(keyOf(it));
+    return label && label.length <= MOST_LABELLED.characters ? { ...it, label } : it;
+  });
   return { ...run, messages, events: run.events.map((log) => log.flatMap(renumbered)) };
 }
