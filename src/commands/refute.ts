@@ -171,8 +171,8 @@ async function reply(
       throw usageError('the algorithm does not take a coin', HOW_TO_TAKE_COIN);
     await context.note(TAKES_NO_COIN);
   }
-  const again = (refuted: Refuted) =>
-    runCommand(reference, repetitionOf(refuted), context.shell, options);
+  const again = (refuted: Refuted, isPiped = false) =>
+    runCommand(reference, repetitionOf(refuted), context.shell, { ...options, isPiped });
   const remarks = {
     source: sourceOf(reference, context.files.directory),
     notes: notesOn(judgement, options),

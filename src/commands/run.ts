@@ -3,10 +3,10 @@ import type { Picture } from '../draw/model/picture.js';
 import { replayIsolated } from '../isolation/isolate.js';
 import { isExternal } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
-import { formatExecution } from '../lower-bound/chain/notation.js';
+import { quotedExecution } from '../lower-bound/chain/notation.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
+import { diagnose } from '../refute/diagnose.js';
 import type { Replayed } from '../refute/replay.js';
-import { renamePicture } from '../report/pictures/naming.js';
 import { outcomePicture } from '../report/pictures/outcome-picture.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';
@@ -17,6 +17,7 @@ import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
+import { readLine, STDIN } from './framework/input.js';
 import type { Declare } from './framework/question.js';
 import {
   algorithmArgument,
@@ -53,6 +54,10 @@ Exit code: 0 if all properties hold, 1 if any is violated.
 const EXAMPLES: readonly HelpExample[] = [
   ['Run FloodSet with two crashes', "run floodset '0111 p0@1:p1 p1@2:p2' -f 2 -r 2"],
   ['Show every message and state', "run floodset '0111 p0@1:p1' -f 1 --trace"],
+  [
+    'Let a Byzantine p0 send 0 to p1 and 1 to p2',
+    "run floodmin '111 p0*2:p1=0,p2=1' -f 1 --failures byzantine",
+  ],
   ['Number the processes from p1', "run floodset '011 p1@1:p2' -f 1 --first 1"],
   [
     'Count how often a randomised algorithm fails',
@@ -68,7 +73,7 @@ export const declare: Declare = (command, context, answering) => {
     )
     .usage('[options] (<algorithm> | --exec <command>) <execution>')
     .addArgument(algorithmArgument())
-    .argument('[execution]', 'the execution, such as "0000 p0@1-p3"')
+    .argument('[execution]', 'the execution, such as "0000 p0@1-p3" (- for standard input)')
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
     .addOption(algorithmFailuresOption())
@@ -111,8 +116,7 @@ export const declare: Declare = (command, context, answering) => {
           );
         const replayed = await replay(context, reference, text, options);
         const answer = replayAnswer(replayed, sourceOf(reference, context.files.directory), first);
-        const picture = () =>
-          first ? renamePicture(drawing(replayed), { first }) : drawing(replayed);
+        const picture = () => drawing(replayed, first);
         const drawn = { outcome: answer.outcome, picture, form: { format, output } };
         if (!isReported) return drawn;
         return { ...answer, form: { reporter }, ...(isDrawn && { attachment: drawn }) };
@@ -169,12 +173,7 @@ async function replay(
     assumeStateless: options.assumeStateless,
   };
   const coins = { coin, trials, seed: options.seed ?? anySeed() };
-  const { execution, errorAt } = parseArgument(
-    text,
-    'the execution',
-    options.first,
-    isByzantine(options),
-  );
+  const { execution, errorAt, locate } = await readExecution(context, text, options);
   const setting = { execution, f, rounds, failures, ...shown, ...coins, ...demandsOf(options) };
   if (options.inspect) {
     if (isExternal(reference))
@@ -191,6 +190,8 @@ async function replay(
     case 'no-execution':
       throw errorAt(result.fault, result.model);
     case 'faulty':
+      if (result.fault.code === 'execution.message')
+        throw locate(diagnose(result.fault), result.fault.path);
       throw refusedAlgorithm(context, reference, result, options);
     default:
       if ((coin ?? trials) !== undefined && result.coin === undefined)
@@ -199,11 +200,18 @@ async function replay(
   }
 }
 
-function drawing(replayed: Replayed): Picture {
+async function readExecution(context: Context, argument: string, options: RunOptions) {
+  const [text, source] =
+    argument === '-' ? [await readLine(context, argument), STDIN] : [argument, 'the execution'];
+  return parseArgument(text, source, options.first, isByzantine(options));
+}
+
+function drawing(replayed: Replayed, first = 0): Picture {
   const { algorithm, model, outcome, trace } = replayed;
-  const name = `${algorithm} in ${formatExecution(outcome.execution)}${coinWords(replayed)}`;
+  const name = `${algorithm} in ${quotedExecution(outcome.execution, first)}${coinWords(replayed)}`;
   return outcomePicture(outcome, model, {
     name,
+    first,
     trace,
     run: sentRun(outcome.execution, model.rounds, replayed.sent),
   });

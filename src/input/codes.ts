@@ -30,6 +30,7 @@ export const CODES = {
   'execution.crash-round-taken': 'more processes crash in one round than the model allows',
   'execution.omission-kind': 'the failure model does not allow this kind of lost message',
   'execution.omits-twice': 'a process has two omissions of the same kind in one round',
+  'execution.message': 'the text of a forged message cannot be read',
   'execution.too-many-crashes': 'more than f processes crash',
   'execution.too-many-faulty': 'more than f processes are faulty',
   'execution.too-many-lost': 'more than f messages are lost in one round',

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import type { Execution } from '../kernel/model/execution.js';
-import { formatExecution } from '../lower-bound/chain/notation.js';
+import { quotedExecution } from '../lower-bound/chain/notation.js';
 import { closest } from '../text/closest.js';
 import { visible } from '../text/escape.js';
 import { quote } from '../text/json.js';
@@ -15,27 +15,24 @@ import { DEMANDS } from './algorithm/property.js';
 
 /** Describes why an algorithm cannot be checked: what it did, in which call and execution. */
 export function diagnose(fault: AlgorithmFault): Diagnostic {
-  return diagnoseRenamed(fault, (text) => text);
+  return diagnoseNumbered(fault, 0);
 }
 
-/** Renames the processes in a piece of text. It is never applied to the user's own text. */
-type Rename = (text: string) => string;
-
-/** Like `diagnose`, but renames the processes. */
-export function diagnoseRenamed(fault: AlgorithmFault, rename: Rename): Diagnostic {
+/** Like `diagnose`, but numbers the processes from `first`. */
+export function diagnoseNumbered(fault: AlgorithmFault, first: number): Diagnostic {
   const hint = [hintFor(fault) || [], fault.details ?? []].flat().map(visible).join('\n  ');
   const coin = fault.coin !== undefined && 'execution' in fault ? ` with coin ${fault.coin}` : '';
   return diagnosticOf(
     fault.code,
     undefined,
-    visible(messageOf(fault, rename) + coin),
+    visible(messageOf(fault, first) + coin),
     hint || undefined,
   );
 }
 
-function messageOf(fault: AlgorithmFault, rename: Rename): string {
+function messageOf(fault: AlgorithmFault, first: number): string {
   const did = ({ call, execution }: { call: Call; execution: Execution }, action: string) =>
-    `${show(call, rename)} ${action} ${where(execution, rename)}`;
+    `${show(call, first)} ${action} ${where(execution, first)}`;
   switch (fault.code) {
     case 'algorithm.unloadable':
     case 'algorithm.shape':
@@ -43,6 +40,8 @@ function messageOf(fault: AlgorithmFault, rename: Rename): string {
     case 'algorithm.protocol':
     case 'algorithm.side-effect':
       return fault.reason;
+    case 'execution.message':
+      return `cannot read the message ${quote(fault.text)}: ${fault.reason}`;
     case 'algorithm.rounds':
       return `rounds(n, f) returned ${fault.found}`;
     case 'algorithm.built-in-changed':
@@ -64,14 +63,14 @@ function messageOf(fault: AlgorithmFault, rename: Rename): string {
     case 'algorithm.decision':
       return did(fault, `returned ${fault.found}`);
     case 'algorithm.not-deterministic':
-      return notDeterministic(fault, rename);
+      return notDeterministic(fault, first);
     case 'algorithm.time':
-      return `${stoppedAt(fault, rename)} exceeded the time limit`;
+      return `${stoppedAt(fault, first)} exceeded the time limit`;
     case 'algorithm.memory':
-      return `${stoppedAt(fault, rename)} exceeded the memory limit`;
+      return `${stoppedAt(fault, first)} exceeded the memory limit`;
     case 'algorithm.exited': {
       const error = fault.error === undefined ? '' : `: ${fault.error}`;
-      return `${stoppedAt(fault, rename)} terminated its host process${error}`;
+      return `${stoppedAt(fault, first)} terminated its host process${error}`;
     }
   }
 }
@@ -82,6 +81,7 @@ function hintFor(fault: AlgorithmFault): string | undefined {
 }
 
 const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
+  'execution.message': 'write a value such as 1, [0,1] or {vote:1}, or "nothing" for no message',
   'algorithm.rounds': 'return an integer from 0 to 1000',
   'algorithm.built-in-changed': 'write a helper function instead of patching a built-in',
   'algorithm.property': 'return true, false, or a string that describes the violation',
@@ -108,27 +108,27 @@ function propertyHint(name: string, own: readonly string[]): string {
   return `use ${list(known, 'or')}, or add a custom property to the algorithm's "properties"`;
 }
 
-function notDeterministic(fault: NotDeterministicFault, rename: Rename): string {
+function notDeterministic(fault: NotDeterministicFault, first: number): string {
   const { execution, other, process, decisions } = fault;
   const [one, two] = decisions;
-  const name = rename(`p${process}`);
+  const name = `p${process + first}`;
   return execution === other
-    ? `${name} decided ${one} ${where(execution, rename)}, but ${two} when it was repeated`
-    : `${name} decided ${one} ${where(execution, rename)} but ${two} ${where(other, rename)}, ` +
+    ? `${name} decided ${one} ${where(execution, first)}, but ${two} when it was repeated`
+    : `${name} decided ${one} ${where(execution, first)} but ${two} ${where(other, first)}, ` +
         'although it has the same view in both';
 }
 
 /** A module that exits abruptly may have got further than it reported. */
-function stoppedAt({ code, execution, call }: StoppedFault, rename: Rename): string {
+function stoppedAt({ code, execution, call }: StoppedFault, first: number): string {
   if (call !== undefined)
-    return show(call, rename) + (execution === undefined ? '' : ` ${where(execution, rename)}`);
+    return show(call, first) + (execution === undefined ? '' : ` ${where(execution, first)}`);
   return code === 'algorithm.time' ? 'loading the module' : 'loading or first calling the module';
 }
 
-function show({ function: name, process, round }: Call, rename: Rename): string {
-  return `${name} for ${rename(`p${process}`)}${round === 0 ? '' : ` in round ${round}`}`;
+function show({ function: name, process, round }: Call, first: number): string {
+  return `${name} for p${process + first}${round === 0 ? '' : ` in round ${round}`}`;
 }
 
-function where(execution: Execution, rename: Rename): string {
-  return `in execution ${rename(formatExecution(execution))}`;
+function where(execution: Execution, first: number): string {
+  return `in execution ${quotedExecution(execution, first)}`;
 }

@@ -1,7 +1,9 @@
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { omittingWords } from '../lower-bound/chain/explain-standing.js';
-import { formatExecution } from '../lower-bound/chain/notation.js';
+import { quotedExecution } from '../lower-bound/chain/notation.js';
+import { byzantineIn } from '../lower-bound/failures/adversary.js';
+import { faultyIn } from '../lower-bound/failures/omissions.js';
 import { abbreviated, grouped, groupedCount } from '../text/count.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
@@ -22,7 +24,7 @@ import type { Tipping } from './search/tipping.js';
 export function explainViolation({ execution, decisions, violation }: Counterexample): string {
   switch (violation.property) {
     case 'validity':
-      return `p${violation.process} decides ${violation.value}, ${NOT_ALLOWED[violation.validity]}`;
+      return `p${violation.process} decides ${violation.value}, ${whyInvalid(violation, execution)}`;
     case 'termination':
       return `p${violation.process} is correct but has not decided by the end of the last round`;
     case 'own': {
@@ -47,6 +49,21 @@ const NOT_ALLOWED: Readonly<Record<Validity, string>> = {
   commit: 'which the votes do not allow',
   weak: 'although the inputs are unanimous for another value and nothing fails',
 };
+
+/** A decision that all inputs together would allow is invalid because faulty inputs do not count. */
+function whyInvalid(
+  { validity, value }: Extract<Violation, { readonly property: 'validity' }>,
+  execution: Execution,
+): string {
+  const { inputs } = execution;
+  const faulty = faultyIn(execution);
+  const isByzantine = byzantineIn(execution).size > 0;
+  if (validity === 'proposed' && (isByzantine || inputs.includes(value)))
+    return "which is not any correct process's input";
+  if (validity === 'unanimous' && (isByzantine || new Set(inputs).size > 1))
+    return `although every correct process has input ${inputs.find((_, p) => !faulty.has(p))}`;
+  return NOT_ALLOWED[validity];
+}
 
 function failingWords(process: number, execution: Execution): string {
   const crash = execution.crashes.find((it) => it.process === process);
@@ -133,9 +150,10 @@ export function propertyName(property: string): string {
 }
 
 /** Explains which result of `decide` was ignored, and why. */
-export function explainUncounted(uncounted: UncountedAnswer): string {
-  const { process, answer, counts, execution } = uncounted;
-  const where = `in execution ${formatExecution(execution)}`;
+export function explainUncounted(uncounted: UncountedAnswer, first = 0): string {
+  const { answer, counts, execution } = uncounted;
+  const process = uncounted.process + first;
+  const where = `in execution ${quotedExecution(execution, first)}`;
   const words = describeDecision(answer);
   return counts === undefined
     ? `The algorithm decides before its last round: p${process} would decide ${words} ${where}. ` +

@@ -49,6 +49,8 @@ interface Judged {
   readonly notByProof?: string | undefined;
   /** Missing if the algorithm was found to depend on nothing but its arguments. */
   readonly sideEffects?: SideEffects;
+  /** Set in the Byzantine model if the algorithm defines `byzantineMessages`. */
+  readonly addsMessages?: boolean;
   /** The result of each `sometimes` check, unless the algorithm is refuted. */
   readonly sometimes?: readonly Reachability[];
 }

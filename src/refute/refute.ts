@@ -1,4 +1,5 @@
 import { textbook } from '../lower-bound/chain/textbook.js';
+import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { runToEnd, type Work } from '../work.js';
 import type { Algorithm, Reachability } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
@@ -283,7 +284,9 @@ function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
   const { simulator, problem } = inquiry;
   const some = counterexample ? [counterexample.execution] : randomExecutions(simulator.model, 1);
   const uncounted = uncountedAnswer(simulator, problem, some);
-  return { ...subjectOf(inquiry), uncounted, ...reportedEffects(simulator.effects) };
+  const { model, algorithm } = simulator;
+  const own = isByzantine(model) && algorithm.byzantineMessages && { addsMessages: true };
+  return { ...subjectOf(inquiry), uncounted, ...own, ...reportedEffects(simulator.effects) };
 }
 
 function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Counterexample): Refuted {

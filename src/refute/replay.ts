@@ -15,6 +15,7 @@ import { causesOf } from './counterexample/cause.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
 import { withModuleState } from './module-state/index.js';
 import { runTrials, type Trials } from './search/trials.js';
+import { checkForgedMessages } from './simulator/forged-messages.js';
 import { type Demands, type NamedProblem, named, problemFor } from './simulator/problem.js';
 import { Simulator } from './simulator/simulator.js';
 import { type TracedRound, trace } from './simulator/trace.js';
@@ -99,6 +100,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
   const coin = its.usesCoin ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0]) : undefined;
   const simulator = given.of(withCoin(its, () => coin));
   const problem = problemFor(simulator, setting);
+  checkForgedMessages(simulator.algorithm, execution);
   const { trial, sent } = runNotingSent(simulator, execution);
   yield 1;
   if (trial.kind === 'faulty') return faultWithCoin(trial, coin);

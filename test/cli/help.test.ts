@@ -85,6 +85,10 @@ test('the notation summary fits one screen, and its chain and failures are valid
   const [chain = ''] = /^ {2}sameview\/chain 1\n(?: {2}.*\n)+/m.exec(stdout) ?? [];
   expect((await sameview('check -', { stdin: chain.replace(/^ {2}/gm, '') })).exit).toBe(0);
   const failures = stdout.match(/(?<=^ {2})p0\S+/gm) ?? [];
-  expect(failures).toHaveLength(7);
-  for (const it of failures) expect((await sameview(['draw', `0110 ${it}`])).exit, it).toBe(0);
+  expect(failures).toHaveLength(9);
+  const run = ['run', 'own-value', '-f', '1', '-r', '2', '--failures', 'byzantine'];
+  for (const it of failures) {
+    const command = it.includes('*') ? run : ['draw'];
+    expect((await sameview([...command, `0000 ${it}`])).exit, it).toBe(0);
+  }
 });

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import { FORMATS, type Format } from '../../input/format.js';
-import { type Chunks, type Input, openInput } from '../../input/input.js';
+import { type Chunks, type Input, linesOf, openInput } from '../../input/input.js';
 import { visible } from '../../text/escape.js';
 import { shellWord } from '../../text/shell.js';
 import { CommandError } from './command-error.js';
@@ -54,6 +54,21 @@ export async function openFor(
   if (fault === undefined) return file;
   await file.input.close();
   throw new CommandError(fault, file.name);
+}
+
+/** Maximum size of a file that `readLine` reads, in MiB. */
+const LONGEST_LINE = 64;
+
+/** Reads a file, or standard input for `-`, and joins its lines with spaces. */
+export async function readLine(context: Context, path: string): Promise<string> {
+  const decoder = new TextDecoder();
+  let text = '';
+  for await (const chunk of linesOf(readFrom(context, path), context.reading(sourceName(path)))) {
+    text += decoder.decode(chunk, { stream: true });
+    if (text.length > LONGEST_LINE << 20)
+      throw unreadable(sourceName(path), `it is larger than ${LONGEST_LINE} MiB`);
+  }
+  return text.replaceAll('\n', ' ').trim();
 }
 
 /** Streams a file. `isLent` is faster, but each chunk may be overwritten by the next. */

@@ -1,19 +1,19 @@
 /** The text of `sameview help notation`. It fits a terminal of 80 columns and 24 lines. */
 export const NOTATION_HELP = `\
 An execution is one input digit per process, p0 first, followed by its failures.
-Quote it on the command line:
-  sameview draw '0110 p0@1-p3'
+Quote it on the command line, as in: sameview draw '0110 p0@1-p3'
 
   0110         p1 and p2 have input 1, and no process fails
   p0@2         p0 crashes in round 2, and no process receives its last message
   p0@2:p1,p3   p0 crashes in round 2, and only p1 and p3 receive its message
   p0@2-p3      p0 crashes in round 2, and only p3 misses its message
   p0@2-        p0 crashes in round 2 after sending to every process
-
 Other kinds of failure (select them with --failures):
   p0!2-p3      send omission: p0 does not send its round-2 message to p3
   p0?2-p3      receive omission: p0 does not receive p3's round-2 message
   p0/2-p3      message loss: the network loses p0's round-2 message to p3
+  p0*2:p1=0,p3=nothing   Byzantine: in round 2, p0 sends 0 to p1, nothing to p3
+  p0*2=[0,1]             Byzantine: in round 2, p0 sends [0,1] to every process
 
 A chain file has a header, the model, and one execution per line:
   sameview/chain 1

@@ -1,13 +1,17 @@
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
+import type { Model, Path } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
+import { FORGERY_SIGN, withPlainSigns } from '../../lower-bound/chain/forgery-notation.js';
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import {
   type Notation,
+  type NotationFault,
   parseByzantineExecution,
   parseExecution,
 } from '../../lower-bound/chain/notation.js';
+import { quote } from '../../text/json.js';
 import { asMeant } from '../../text/lookalike.js';
 import { CommandError } from '../framework/command-error.js';
 import { type ModelOptions, modelOf } from './model.js';
@@ -19,6 +23,8 @@ import { type ModelOptions, modelOf } from './model.js';
 export interface ExecutionArgument {
   readonly execution: Execution;
   readonly errorAt: (fault: ExecutionFault, model: Model | undefined) => CommandError;
+  /** Builds an error that points at the item at `path`. */
+  readonly locate: (diagnostic: Diagnostic, path: Path) => CommandError;
 }
 
 /** Parses an argument without checking it against a model. Diagnostics call it `source`. */
@@ -28,9 +34,7 @@ export function parseArgument(
   first = 0,
   isByzantine = false,
 ): ExecutionArgument {
-  const notation = isByzantine
-    ? parseByzantineExecution(text.trimEnd(), 0, first)
-    : parseAsMeant(text, first);
+  const notation = (isByzantine ? parseForgeriesAsMeant : parseAsMeant)(text, first);
   const errorAt = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
     new CommandError(
       { code: fault.code, at: { line: 1, column }, ...explainExecutionFault(fault, model, first) },
@@ -39,13 +43,49 @@ export function parseArgument(
     );
   if (notation.kind === 'parsed') {
     const { execution, columnOf } = notation;
-    return { execution, errorAt: (fault, model) => errorAt(columnOf(fault.path), fault, model) };
+    return {
+      execution,
+      errorAt: (fault, model) => errorAt(columnOf(fault.path), fault, model),
+      locate: (diagnostic, path) =>
+        new CommandError({ ...diagnostic, at: { line: 1, column: columnOf(path) } }, source, text),
+    };
   }
   const { fault } = notation;
   const n = text.search(/\D|$/);
   if (fault.kind === 'execution') throw errorAt(fault.column, fault.fault, { n });
+  throw new CommandError(syntaxError(fault, text, isByzantine), source, text);
+}
+
+function syntaxError(
+  fault: Extract<NotationFault, { readonly kind: 'syntax' }>,
+  text: string,
+  isByzantine: boolean,
+): Diagnostic {
   const at = { line: 1, column: fault.column };
-  throw new CommandError(unexpected(fault, text, at, HINT), source, text);
+  const [before, rest] = [text.slice(0, at.column - 1), text.slice(at.column - 1)];
+  // The usual corrections would remove the brackets and quotes of a message.
+  if (isByzantine) {
+    const found = rest.trim() === '' ? 'the end of the line' : quote(rest);
+    const message = `expected ${fault.expected}, found ${found}`;
+    return diagnosticOf('format.syntax', at, message, BYZANTINE_HINT);
+  }
+  if (!withPlainSigns(rest).startsWith(FORGERY_SIGN) || !/\sp\d+$/.test(before))
+    return unexpected(fault, text, at, HINT);
+  return diagnosticOf(
+    'format.syntax',
+    at,
+    `"${FORGERY_SIGN}" marks a Byzantine process, but this model has no Byzantine failures`,
+    'use "sameview run" with --failures byzantine',
+  );
+}
+
+/** The text is first read as it is, because a custom message text may contain any character. */
+function parseForgeriesAsMeant(text: string, first: number): Notation {
+  const parse = (it: string) =>
+    parseByzantineExecution(it.trim(), it.length - it.trimStart().length, first);
+  const notation = parse(text);
+  if (notation.kind === 'parsed') return notation;
+  return parse(withPlainSigns(text.replace(/^\s*["'`‘“„](.*)["'`’”“]\s*$/s, ' $1')));
 }
 
 /** Reads look-alike characters in pasted text as their plain equivalents. */
@@ -63,6 +103,7 @@ function parseAsMeant(text: string, first: number): Notation {
 }
 
 const HINT = 'write the inputs and then the failures, as in "0000 p0@1-p3"';
+const BYZANTINE_HINT = 'write the messages as in "0000 p1*1:p2=0,p3=nothing p1*2=[0,1]"';
 
 /** Reads an argument, with the model that the options describe; n is the number of inputs. */
 export function executionArgument(

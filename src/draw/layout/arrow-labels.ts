@@ -89,7 +89,7 @@ export interface Obstacles {
 
 /** Candidate label positions, as fractions of the arrow's length. */
 const ALONG = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18];
-const TOWARDS_SENDER = Array.from({ length: 19 }, (_, i) => 0.92 - 0.04 * i);
+const TOWARDS_SENDER = Array.from({ length: 17 }, (_, i) => 1 - 0.05 * i);
 
 /**
  * The maximum fraction of an arrow that its label may hide. Also the maximum label height, relative
@@ -140,7 +140,9 @@ function* placesFor({ arrow, width, height, near, frame }: Label): Generator<Cen
     const y = from.y + dy * part - (side * beside * dx) / length;
     return { at: { x, y }, width, height };
   };
-  if (frame) return yield* TOWARDS_SENDER.map((part) => placeAt(part, 0));
+  // A framed label leaves the arrowhead visible.
+  const last = Math.max(0.5, 1 - (width / 2 + 0.9 * height) / length);
+  if (frame) return yield* TOWARDS_SENDER.map((part) => placeAt(part * last, 0));
   const hidden = Math.min(width / Math.abs(dx), height / Math.abs(dy));
   const isLong = Math.max(hidden, height / length) <= MOST_HIDDEN;
   const parts = near === undefined ? ALONG : partsFrom(near, width / length);

@@ -12,6 +12,7 @@ import {
 } from '../../kernel/model/model.js';
 import { count, ordinal, range } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { isByzantine } from '../failures/adversary.js';
 import { crashesAtMost } from '../failures/bounds.js';
 import { FAILURES, failuresOf } from '../failures/failure-kinds.js';
 import { isFault } from '../failures/omissions.js';
@@ -108,6 +109,11 @@ export function explainExecutionFault(
     case 'execution.reaches-itself':
       return { message: `p${fault.process + first} does not send messages to itself` };
     case 'execution.reached-twice':
+      if (isByzantine(model ?? {}) && !isCrash(fault))
+        return {
+          message: `p${fault.process + first} sends p${fault.reached + first} two messages in one round`,
+          hint: 'list each receiver once per round',
+        };
       return {
         message:
           `p${fault.reached + first} is listed twice in ` +
@@ -140,8 +146,8 @@ export function explainExecutionFault(
     case 'execution.too-many-faulty':
       return {
         message:
-          `${count(fault.found, 'process is', 'processes are')} faulty, ` +
-          `but f=${model?.f} is the maximum`,
+          `${count(fault.found, 'process is', 'processes are')} ` +
+          `${isByzantine(model ?? {}) ? 'Byzantine' : 'faulty'}, but f=${model?.f} is the maximum`,
       };
   }
 }
@@ -152,6 +158,7 @@ function failureWords(
   model: Partial<Model> = {},
 ): string {
   if (isCrash(fault)) return `p${fault.process + first} crashes`;
+  if (isByzantine(model)) return `p${fault.process + first} deviates from the algorithm`;
   return failuresOf(model).blamesProcesses
     ? `p${fault.process + first} omits messages`
     : `p${fault.process + first}'s messages are lost`;

@@ -1,3 +1,4 @@
+import { withoutLookalikes } from '../../text/lookalike.js';
 import type { Forgery } from '../failures/adversary.js';
 
 /*
@@ -16,21 +17,35 @@ export function formatForgery(forgery: Forgery, n: number, first: number): strin
   const groups = new Map<string, string[]>();
   for (const to of peers.toSorted((a, b) => a - b)) {
     const message = forged?.[to] ?? NO_MESSAGE;
-    groups
-      .set(message, groups.get(message) ?? [])
-      .get(message)!
-      .push(`p${to + first}`);
+    if (!groups.has(message)) groups.set(message, []);
+    groups.get(message)!.push(`p${to + first}`);
   }
   if (groups.size === 1 && peers.length === n - 1)
     return `${head}${round}=${[...groups.keys()][0]}`;
   return `${head}${round}:${[...groups].map(([message, names]) => `${names}=${message}`)}`;
 }
 
-const TOKEN = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^"']/sy;
+/** The source of a pattern for a string in single or double quotes. */
+export const QUOTED = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:\\.[^'\\]*)*'`;
+
+const TOKEN = new RegExp(`${QUOTED}|[^"']`, 'sy');
+
+/** A letter only counts as a look-alike in a process name, so that words keep their spelling. */
+const PASTED = new RegExp(String.raw`(${QUOTED})|[^\0-\x7f\p{L}]|\p{L}(?=\p{N})`, 'gsu');
+
+/** Replaces the look-alike characters that a word processor or PDF leaves outside plain quotes. */
+export function withPlainSigns(text: string): string {
+  return text.replace(PASTED, (found, quoted: string | undefined) => {
+    if (quoted !== undefined) return quoted;
+    if ('∗⋆✱⁎'.includes(found)) return FORGERY_SIGN;
+    if ('‘’‚'.includes(found)) return "'";
+    return '“”„'.includes(found) ? '"' : withoutLookalikes(found);
+  });
+}
 
 /**
- * The index after the message that starts at `start`. It ends at a comma or a space outside brackets
- * and quotes. Returns undefined if it is empty, or if a bracket or quote is not closed.
+ * The index after the message that starts at `start`. It ends at a comma or a space outside
+ * brackets and quotes. Returns undefined if it is empty or a bracket or quote is not closed.
  */
 export function endOfMessage(text: string, start: number): number | undefined {
   let [at, depth] = [start, 0];

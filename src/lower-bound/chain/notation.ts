@@ -1,6 +1,6 @@
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import { MAX_PROCESSES, type Path } from '../../kernel/model/model.js';
-import type { Forgery } from '../failures/adversary.js';
+import { byzantineIn, type Forgery } from '../failures/adversary.js';
 import {
   FAILURE_SIGN,
   OMISSION_KINDS,
@@ -27,14 +27,14 @@ export type Notation =
  * @param most the maximum number of crashes, and of omissions, to write
  */
 export function formatExecution(execution: Execution, most?: number): string {
-  return formatNumbered(execution, most, 0);
+  return formatNumbered(execution, 0, most);
 }
 
-/** Like `formatExecution`, but numbers processes from `first`. */
-function formatNumbered(
+/** Like `formatExecution`, but numbers processes from `first`. Message text is left as it is. */
+export function formatNumbered(
   { inputs, crashes, omissions = [] }: Execution,
-  most: number | undefined,
   first: number,
+  most?: number,
 ): string {
   const n = inputs.length;
   const parts = [
@@ -119,7 +119,14 @@ export function parseByzantineExecution(text: string, offset = 0, first = 0): No
 
 export const FROM_ONE = 'p1 or higher (processes are numbered from 1 here)';
 
+interface ParsedForgery extends Forgery {
+  readonly peers: number[];
+  readonly forged: Record<number, string>;
+}
+
 class Parser {
+  /** The index among the omissions for each Byzantine process and round. */
+  readonly #forgeries = new Map<string, number>();
   #at = 0;
   #column: number;
   #depth = 0;
@@ -156,22 +163,27 @@ class Parser {
       const stop = this.#failure(inputs.length, crashes, omissions);
       if (stop) return stop;
     }
-    if (this.#at < this.text.length) return this.#expected('a space and a crash, as in "p0@1-p3"');
+    if (this.#at < this.text.length) return this.#expected(`a space and ${this.#example}`);
     const execution = withFailures(inputs, crashes, omissions);
     return { kind: 'parsed', execution, columnOf: (path) => columnOf(this, path) };
+  }
+
+  get #example(): string {
+    return this.readsForgeries ? 'a failure, as in "p1*1:p2=0"' : 'a crash, as in "p0@1-p3"';
   }
 
   /** Parses a crash or an omission. The character after the process determines which. */
   #failure(n: number, crashes: Crash[], omissions: Omission[]): Notation | undefined {
     const at = this.#at;
     const process = this.#process();
-    if (process === undefined) return this.#expected('a crash, as in "p0@1-p3"');
-    if (this.readsForgeries && this.text[this.#at] === FORGERY_SIGN) {
-      this.#markAt(at, ['omissions', omissions.length]);
-      return this.#forgery(process, n, omissions);
-    }
+    if (process === undefined) return this.#expected(this.#example);
+    if (this.readsForgeries && this.text[this.#at] === FORGERY_SIGN)
+      return this.#forgery(process, n, at, omissions);
     const sign = this.#peek(SIGN);
-    if (sign === undefined) return this.#expected('"@" and the round of the crash');
+    if (sign === undefined)
+      return this.#expected(
+        this.readsForgeries ? '"*" and a round' : '"@" and the round of the crash',
+      );
     const path = sign === '@' ? ['crashes', crashes.length] : ['omissions', omissions.length];
     this.#markAt(at, path);
     this.#mark(...path, 'kind');
@@ -191,25 +203,49 @@ class Parser {
     return undefined;
   }
 
-  /** Parses a Byzantine process's messages in one round, starting at the sign. */
-  #forgery(process: number, n: number, all: Forgery[]): Notation | undefined {
-    const path = ['omissions', all.length];
-    this.#at++;
-    this.#mark(...path, 'round');
-    const round = this.#take(/\d+/y);
-    const [peers, forged]: [number[], Record<number, string>] = [[], {}];
-    all.push({ process, round: Number(round ?? 1), kind: 'send', peers, forged });
-    if (round === undefined) return undefined;
-    const isToAll = this.#take(/:/y) === undefined;
+  /**
+   * Parses a Byzantine process's messages in one round, starting at the sign. They are added to
+   * those that the text has already listed for that round.
+   */
+  #forgery(process: number, n: number, start: number, all: Omission[]): Notation | undefined {
+    const roundAt = ++this.#at;
+    const digits = this.#take(/\d+/y);
+    if (digits === undefined && this.#peek(/\S/y)) return this.#expected('a round number');
+    const round = Number(digits ?? 1);
+    const index = this.#forgeries.get(`${process} ${round}`) ?? all.length;
+    this.#forgeries.set(`${process} ${round}`, index);
+    const blank: ParsedForgery = { process, round, kind: 'send', peers: [], forged: {} };
+    all[index] ??= blank;
+    const path = ['omissions', index];
+    this.#markAt(start, path);
+    if (digits === undefined) return undefined;
+    this.#markAt(roundAt, [...path, 'round']);
+    const forgery = all[index] as ParsedForgery;
+    if (!this.#take(/:/y)) return this.#tell(forgery, others([], process, n), path);
     do {
-      const named = isToAll ? others([], process, n) : this.#named([...path, 'peers'], true);
-      if ('kind' in named) return named;
-      const message = this.#message();
-      if (typeof message !== 'string') return message;
-      peers.push(...named);
-      if (message !== NO_MESSAGE) for (const to of named) forged[to] = message;
-    } while (!isToAll && this.#take(/,/y) !== undefined);
+      const named = this.#named([...path, 'peers'], true, forgery.peers.length);
+      const stop = 'kind' in named ? named : this.#tell(forgery, named, path);
+      if (stop) return stop;
+    } while (this.#comma());
     return undefined;
+  }
+
+  /** Parses `=` and the message that these receivers get. */
+  #tell({ peers, forged }: ParsedForgery, receivers: readonly number[], path: Path) {
+    const at = this.#at;
+    const message = this.#message();
+    if (typeof message !== 'string') return message;
+    for (const to of receivers) {
+      this.#markAt(at, [...path, 'peers', peers.length]);
+      this.#markAt(at + 1, [...path, 'forged', to]);
+      peers.push(to);
+      if (message !== NO_MESSAGE) forged[to] = message;
+    }
+    return undefined;
+  }
+
+  #comma(): boolean {
+    return this.#take(this.readsForgeries ? /, */y : /,/y) !== undefined;
   }
 
   #message(): string | Notation {
@@ -233,15 +269,15 @@ class Parser {
     return this.#othersThan(named, process, n, path);
   }
 
-  /** The list after `:` or `-`; after `-` it may be empty. */
-  #named(path: Path, needsOne: boolean): number[] | Notation {
+  /** The list after `:` or `-`; after `-` it may be empty. Its paths count from `from`. */
+  #named(path: Path, needsOne: boolean, from = 0): number[] | Notation {
     const named: number[] = [];
     do {
-      this.#mark(...path, named.length);
+      this.#mark(...path, from + named.length);
       const q = this.#process();
       if (q !== undefined) named.push(q);
       else if (needsOne || named.length > 0) return this.#expected('a process, as in "p3"');
-    } while (named.length > 0 && this.#take(/,/y) !== undefined);
+    } while (named.length > 0 && this.#comma());
     return named;
   }
 
@@ -265,7 +301,7 @@ class Parser {
   }
 
   #process(): number | undefined {
-    const name = this.#take(/p\d+/y);
+    const name = this.#take(this.readsForgeries ? /p\d+/iy : /p\d+/y);
     return name === undefined ? undefined : Number(name.slice(1)) - this.first;
   }
 
@@ -322,6 +358,12 @@ const [LONGEST, SHORTEST_WORD] = [160, 4];
 
 /** Formats an execution for a message, truncating it if it is very long. */
 export function briefExecution(execution: Execution, first = 0): string {
-  const text = formatNumbered(execution, LONGEST / SHORTEST_WORD, first);
+  const text = formatNumbered(execution, first, LONGEST / SHORTEST_WORD);
   return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
+}
+
+/** Formats an execution for a sentence. Only forged messages, which can be huge, are truncated. */
+export function quotedExecution(execution: Execution, first = 0): string {
+  const format = byzantineIn(execution).size > 0 ? briefExecution : formatNumbered;
+  return format(execution, first);
 }

@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
+import type { Model, Path } from '../../kernel/model/model.js';
 import type { Work } from '../../work.js';
 import { describe, ThrownByAlgorithm } from './describe.js';
 import { describeDecision, type Outcome } from './outcome.js';
@@ -28,7 +28,16 @@ export type AlgorithmFault = { readonly coin?: number; readonly details?: readon
   | ProgramFault
   | MisbehaviourFault
   | StoppedFault
+  | UnreadableMessageFault
 );
+
+/** The text of a forged message is not a message. `path` locates it in the execution. */
+interface UnreadableMessageFault {
+  readonly code: 'execution.message';
+  readonly path: Path;
+  readonly text: string;
+  readonly reason: string;
+}
 
 /** An algorithm in another language breaks the line protocol, or depends on more than its view. */
 export interface ProgramFault {

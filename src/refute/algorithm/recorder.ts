@@ -1,5 +1,6 @@
-import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
+import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { type Forgery, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { OMISSION_KINDS, withFailures } from '../../lower-bound/failures/omissions.js';
 import type { Call } from './fault.js';
@@ -8,11 +9,18 @@ import type { SearchProgress } from './limits.js';
 const FUNCTIONS = ['init', 'send', 'receive', 'decide'] as const;
 /** Maximum number of cells for omissions (64 MiB). */
 const MOST_OF_OMISSIONS = 1 << 24;
+/** The number of cells for the text of forged messages (1 MiB). */
+const FORGED_TEXT = 1 << 18;
+/** Takes the place of an omission's kind. */
+const FORGERY = -1;
 const [RUNS, STATES, STEPS, FOUND, VERSION, FUNCTION, PROCESS, ROUND, EXECUTION] = [
   0, 1, 2, 3, 4, 5, 6, 7, 8,
 ];
 
-/** The current call and execution. The execution is undefined in a merged search. */
+/**
+ * The current call and execution. The execution is undefined in a merged search, and if its forged
+ * messages are too long to record.
+ */
 export interface CurrentCall {
   readonly execution: Execution | undefined;
   readonly call: Call;
@@ -30,7 +38,8 @@ export class Recorder {
     const { n, rounds } = model;
     const { blamesProcesses, mostFailing, omits } = failuresOf(model);
     const omissions = omits.length * (blamesProcesses ? mostFailing(model) : n) * rounds * (n + 4);
-    const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MOST_OF_OMISSIONS);
+    const texts = isByzantine(model) ? FORGED_TEXT : 0;
+    const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MOST_OF_OMISSIONS) + texts;
     // A web page has no shared memory.
     const Memory = typeof SharedArrayBuffer === 'undefined' ? ArrayBuffer : SharedArrayBuffer;
     return new Recorder(new Int32Array(new Memory(4 * cells)));
@@ -72,16 +81,35 @@ export class Recorder {
       for (const q of reaches) cells[i++] = q;
     }
     cells[i++] = omissions.length;
-    for (const { process, round, kind, peers } of omissions) {
+    const forgeries: readonly Forgery[] = omissions;
+    for (const { process, round, kind, peers, forged } of forgeries) {
       cells[i++] = process;
       cells[i++] = round;
-      cells[i++] = OMISSION_KINDS.indexOf(kind);
+      cells[i++] = forged ? FORGERY : OMISSION_KINDS.indexOf(kind);
       cells[i++] = peers.length;
       for (const q of peers) cells[i++] = q;
     }
     if (i > cells.length) throw new RangeError('the execution has too many omissions to record');
+    if (forgeries.some(({ forged }) => forged) && !this.#writeForged(forgeries, i))
+      cells[EXECUTION] = 0;
     cells[RUNS] = cells[RUNS]! + 1;
     Atomics.add(cells, VERSION, 1);
+  }
+
+  /** Writes the length (−1 for none) and text of each forged message. False if they do not fit. */
+  #writeForged(forgeries: readonly Forgery[], start: number): boolean {
+    const { cells } = this;
+    let i = start;
+    const texts = forgeries.flatMap(({ peers, forged }) =>
+      forged ? peers.map((to) => forged[to]) : [],
+    );
+    for (const text of texts) {
+      const length = text?.length ?? 0;
+      if (i + length >= cells.length) return false;
+      cells[i++] = text === undefined ? -1 : length;
+      for (let k = 0; k < length; k++) cells[i++] = text!.charCodeAt(k);
+    }
+    return true;
   }
 
   /** Starts a new merged state. */
@@ -137,7 +165,7 @@ export class Recorder {
     return isWhole && call ? { execution, call } : undefined;
   }
 
-  /** The most recently started execution. Undefined before the first, and in a merged search. */
+  /** The most recently started execution. Undefined before the first. See `CurrentCall`. */
   get execution(): Execution | undefined {
     if (this.cells[EXECUTION] === 0) return undefined;
     let i = EXECUTION;
@@ -147,10 +175,19 @@ export class Recorder {
       const [process, round] = [next(), next()];
       return { process, round, reaches: Array.from({ length: next() }, next) };
     });
-    const omissions = Array.from({ length: next() }, (): Omission => {
-      const [process, round, kind] = [next(), next(), OMISSION_KINDS[next()]!];
-      return { process, round, kind, peers: Array.from({ length: next() }, next) };
+    const omissions = Array.from({ length: next() }, () => {
+      const [process, round, kind] = [next(), next(), OMISSION_KINDS[next()]];
+      const peers = Array.from({ length: next() }, next);
+      const forged: Record<number, string> = {};
+      return { process, round, peers, ...(kind ? { kind } : { kind: 'send' as const, forged }) };
     });
+    for (const it of omissions)
+      if ('forged' in it)
+        for (const to of it.peers) {
+          const length = next();
+          const units = Array.from({ length }, () => String.fromCharCode(next()));
+          if (length >= 0) it.forged[to] = units.join('');
+        }
     return withFailures(inputs, crashes, omissions);
   }
 }

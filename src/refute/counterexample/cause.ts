@@ -1,4 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import { byzantineIn, forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import {
   crashRound,
   delivering,
@@ -40,7 +41,8 @@ export function causesOf(
   const { execution, violation } = found;
   const processes = involved(violation);
   const isDirect = ({ to }: MessageSlot) => Number(processes.includes(to));
-  const lost = sent.filter(
+  const hasByzantine = byzantineIn(execution).size > 0;
+  const lost = (hasByzantine ? tamperedIn(execution) : sent).filter(
     (it) => it.round < crashRound(execution, it.to) && lossAt(execution, it),
   );
   const experiments = lost
@@ -52,6 +54,7 @@ export function causesOf(
     });
   const broken = narrowedTo(found, problem);
   const cures = experiments.filter(({ outcome }) => holdsIn(outcome, broken));
+  if (hasByzantine) return byzantineCauses(found, cures.length > 0 ? cures : experiments, cures[0]);
   const causes = processes.flatMap(
     (p) => causeFor(p, found, sent, cures.length > 0 ? cures : experiments) ?? [],
   );
@@ -71,6 +74,44 @@ export function causesOf(
       : `Every message sent to a running process arrives. Faulty processes: ${list(faulty)}.`,
     ...processes.flatMap((p) => unheardBy(p, found, sent)),
   ];
+}
+
+/** The messages that are forged or withheld. A withheld message is not among those sent. */
+function tamperedIn(execution: Execution): readonly MessageSlot[] {
+  return forgeriesIn(execution).flatMap(({ process: from, round, peers }) =>
+    peers.map((to) => ({ from, to, round })),
+  );
+}
+
+/**
+ * A forged message can carry any value, so these causes never argue with message paths. They also
+ * quote no messages, which the report lists separately.
+ */
+function byzantineCauses(
+  found: Counterexample,
+  experiments: readonly Experiment[],
+  cure: Experiment | undefined,
+): readonly string[] {
+  const deviation = ({ slot: { from, to, round } }: Experiment): string => {
+    const own = forgeriesIn(found.execution).find(
+      (it) => it.process === from && it.round === round,
+    );
+    const verb = own?.forged?.[to] === undefined ? 'withheld' : 'forged';
+    return `p${from} ${verb} its round-${round} message to p${to}`;
+  };
+  const causes = involved(found.violation).flatMap((p) => {
+    const changing = experiments.find(({ outcome }) => decided(outcome, p) !== decided(found, p));
+    if (changing === undefined) return [];
+    return (
+      `p${p} decides ${decided(found, p)} because ${deviation(changing)}. ` +
+      `Otherwise p${p} would decide ${decided(changing.outcome, p)}.`
+    );
+  });
+  if (causes.length > 0) return causes;
+  if (cure) return [`The property fails because ${deviation(cure)}. Otherwise it would hold.`];
+  return tamperedIn(found.execution).length === 0
+    ? ['No message is forged or withheld, but a Byzantine process does not count as correct.']
+    : [];
 }
 
 /** A crash can also matter because of the messages that it suppresses in later rounds. */

@@ -4,6 +4,7 @@ import { unfold } from '../../events/unfold.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/simulator/trace.js';
+import { renamePicture } from './naming.js';
 
 /** With more processes or longer text, there is no room to label arrows with their messages. */
 const [MOST_LABELLED, LONGEST_LABEL] = [5, 12];
@@ -18,16 +19,24 @@ const [LONGEST_LINE, MOST_LINES] = [160, 10];
 export function outcomePicture(
   outcome: Outcome,
   { rounds }: Model,
-  { name, trace, run: sent }: OutcomeDetails = {},
+  { name, trace, run: sent, first }: OutcomeDetails = {},
 ): Picture {
   const run = decided(sent ?? unfold(outcome.execution, rounds), outcome);
-  return trace === undefined
-    ? single({ run, name })
-    : single({ run: labelled(run, trace), name }, { remarks: statesOf(trace) });
+  const drawn = single({ run: trace ? labelled(run, trace) : run });
+  // The name and the states contain the user's text, so they are added after renaming.
+  const { title, cells, notes, ...rest } = first ? renamePicture(drawn, { first }) : drawn;
+  return {
+    ...rest,
+    title: name ?? title,
+    cells: cells.map((cell) => ({ ...cell, name })),
+    notes: [...(trace ? statesOf(trace, first) : []), ...notes],
+  };
 }
 
 interface OutcomeDetails {
   readonly name?: string;
+  /** The number shown for the first process. Default: 0. */
+  readonly first?: number | undefined;
   readonly trace?: Trace | undefined;
   /** The messages that were sent. By default, every process sends to all others. */
   readonly run?: Run | undefined;
@@ -68,10 +77,10 @@ function textOf({ from, to, round = 0 }: Message, trace: Trace): string | undefi
 }
 
 /** One line of states per round, or no lines if they do not fit. */
-function statesOf(trace: Trace): readonly string[] {
+function statesOf(trace: Trace, first = 0): readonly string[] {
   const lines = trace.map(({ round, steps }) => {
     const states = steps.flatMap(({ process, state }) =>
-      state === undefined ? [] : [`p${process} ${state}`],
+      state === undefined ? [] : [`p${process + first} ${state}`],
     );
     return `after round ${round}: ${states.join(' · ')}`;
   });

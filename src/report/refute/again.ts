@@ -1,13 +1,12 @@
 import { commandOf, isExternal } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { failuresName } from '../../lower-bound/failures/adversary.js';
+import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
+import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { CONSENSUS, defaultValidity, nameOfProperty } from '../../refute/algorithm/property.js';
 import type { Refuted } from '../../refute/refutation.js';
 import type { Demands } from '../../refute/simulator/problem.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
-import { renameProcesses } from '../pictures/naming.js';
 
 /** Everything needed to reproduce an execution of an algorithm. */
 export interface Repetition extends Demands {
@@ -31,6 +30,8 @@ interface RunFlags {
   readonly first?: number | undefined;
   readonly python?: string | undefined;
   readonly assumeStateless?: boolean | undefined;
+  /** Whether the command reads the execution from standard input. */
+  readonly isPiped?: boolean | undefined;
 }
 
 /** The `sameview run` command line that reproduces an execution. */
@@ -38,12 +39,12 @@ export function runCommand(
   reference: string,
   repetition: Repetition,
   shell: UserShell | undefined,
-  { timeout = 10, memory = 1024, first = 0, python, assumeStateless }: RunFlags = {},
+  { timeout = 10, memory = 1024, first = 0, python, assumeStateless, isPiped }: RunFlags = {},
 ): string {
   const { execution, model, coin } = repetition;
   const { properties = [], agreement = 1, validity = defaultValidity(model) } = repetition;
   const { values = 2 } = model;
-  const notation = renameProcesses(formatExecution(execution), { first });
+  const notation = isPiped ? '-' : formatNumbered(execution, first);
   return [
     `sameview run ${algorithmWords(reference, shell)} ${shellWord(notation, shell)}`,
     `-f ${model.f} -r ${model.rounds}`,
@@ -70,12 +71,19 @@ function algorithmWords(reference: string, shell: UserShell | undefined): string
   return shellWord(reference.replace(/^-/, './-'), shell);
 }
 
-/** Longer executions do not fit on a line. */
-const LONGEST_EXECUTION = 160;
+/** Longer executions do not fit on a line. Forged messages may take up several. */
+const LONGEST = { plain: 160, byzantine: 1000 };
 
-/** The "Reproduce" line of a report. */
-export function againLine(command: string, { shrunk }: Refuted): string {
-  return formatExecution(shrunk.counterexample.execution).length > LONGEST_EXECUTION
-    ? 'Reproduce: the command is too long to print; use --json and read the "again" field'
-    : `Reproduce: ${command}`;
+/** The "Reproduce" line of a report. `again` builds the command. */
+export function againLine(
+  again: (refuted: Refuted, isPiped: boolean) => string,
+  refuted: Refuted,
+): string {
+  const { length } = formatExecution(refuted.shrunk.counterexample.execution);
+  if (length <= LONGEST[isByzantine(refuted.model) ? 'byzantine' : 'plain'])
+    return `Reproduce: ${again(refuted, false)}`;
+  return (
+    'Reproduce: the execution is too long to print. Use --json, and pipe its "shrunk.execution" ' +
+    `field to\n  ${again(refuted, true)}`
+  );
 }

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { type Counterexample, nameOfProperty } from '../../refute/algorithm/property.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
@@ -13,6 +13,7 @@ import { againLine } from './again.js';
 import { renderDecisions } from './decisions.js';
 import { judgementData, replayData } from './json.js';
 import {
+  byzantineScope,
   coinNote,
   coinWords,
   executionScope,
@@ -27,6 +28,7 @@ import {
   setting,
 } from './judgement.js';
 import { sideEffectWords } from './side-effects.js';
+import { whoToldWhat } from './told.js';
 import { renderTrace } from './trace.js';
 import { trialsWords } from './trials.js';
 
@@ -36,8 +38,8 @@ export interface JudgementRemarks {
   readonly source: string;
   /** Sentences for the end of the report. */
   readonly notes: readonly string[];
-  /** Returns the command that reproduces a counterexample. */
-  readonly again: (refuted: Refuted) => string;
+  /** Returns the command that reproduces a counterexample. `isPiped`: from standard input. */
+  readonly again: (refuted: Refuted, isPiped?: boolean) => string;
   /** Whether finding no counterexample counts as success, even without a proof. */
   readonly acceptUnproven: boolean;
   /** Whether the text says how a counterexample was found. */
@@ -48,7 +50,7 @@ export function judgementAnswer(
   judgement: Judgement,
   { source, notes, again, acceptUnproven, why }: JudgementRemarks,
 ): Answer {
-  const remark = (refuted: Refuted) => againLine(again(refuted), refuted);
+  const remark = (refuted: Refuted) => againLine(again, refuted);
   const all = [...notes, ...uncountedNote(judgement)];
   const effects = sideEffectWords(judgement);
   const isEnough =
@@ -69,8 +71,9 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
   if (judgement.kind === 'refuted') {
     const { counterexample } = judgement.shrunk;
     const message =
-      `${refutedWords(judgement)}: in execution ${formatExecution(counterexample.execution)}, ` +
-      explainViolation(counterexample);
+      `${refutedWords(judgement)}: in execution ${quotedExecution(counterexample.execution)}, ` +
+      explainViolation(counterexample) +
+      toldWords(whoToldWhat(counterexample.execution, judgement.sent));
     return failure(source, 'algorithm.refuted', message);
   }
   const satisfies = `${algorithm} satisfies ${propertyNames(problem)}`;
@@ -79,14 +82,17 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     return {
       source,
       verdict: 'proven',
-      conclusion: [`${satisfies} in ${executionScope(model)}.`, ...scopeOf(model), ...effects].join(
-        ' ',
-      ),
+      conclusion: [
+        `${satisfies} in ${executionScope(model)}.`,
+        ...scopeOf(judgement),
+        ...effects,
+      ].join(' '),
     };
   const conclusion = [
     `No counterexample was found ${setting(model)}.`,
     `${satisfies} ${lookedWords(judgement)}.`,
     missingWords(judgement),
+    ...byzantineScope(judgement),
     ...effects,
   ].join(' ');
   if (isVacuous(judgement)) return failure(source, 'algorithm.not-reached', conclusion);
@@ -99,19 +105,19 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
 export function replayAnswer(replayed: Replayed, source: string, first = 0): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
   const notes = uncountedNote(replayed);
-  const notation = renameProcesses(formatExecution(outcome.execution), { first });
+  const notation = quotedExecution(outcome.execution, first);
   const where = `in execution ${notation}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
+  const told = toldWords(whoToldWhat(outcome.execution, replayed.sent, first));
   const broken = violations.map((violation) => {
     const how = violationWords({ ...outcome, violation }, first);
-    const message = `${algorithm} violates ${brokenProperty(violation)} ${where}: ${how}`;
+    const message = `${algorithm} violates ${brokenProperty(violation)} ${where}: ${how}${told}`;
     return failure(source, 'algorithm.refuted', message);
   });
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
     text: ({ style }) =>
-      renderReplay(replayed, style, first) +
-      notesText(notes.map((it) => renameProcesses(it, { first }))),
+      renderReplay(replayed, style, first) + notesText(uncountedNote(replayed, first)),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
@@ -123,12 +129,20 @@ function violationWords(counterexample: Counterexample, first: number): string {
   return counterexample.violation.property === 'own' ? words : renameProcesses(words, { first });
 }
 
+/** Continues a diagnostic's message, which has no final full stop. */
+function toldWords(told: readonly string[]): string {
+  return told.map((sentence) => `. ${sentence.slice(0, -1)}`).join('');
+}
+
 function failure(source: string, code: Diagnostic['code'], message: string): Finding {
   return { source, diagnostic: { code, at: undefined, message } };
 }
 
-function uncountedNote({ uncounted }: { readonly uncounted: UncountedAnswer | undefined }) {
-  return uncounted === undefined ? [] : [explainUncounted(uncounted)];
+function uncountedNote(
+  { uncounted }: { readonly uncounted: UncountedAnswer | undefined },
+  first = 0,
+) {
+  return uncounted === undefined ? [] : [explainUncounted(uncounted, first)];
 }
 
 function notesText(notes: readonly string[]): string {

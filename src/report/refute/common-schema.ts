@@ -1,4 +1,5 @@
 import { headerSchema, modelSchema } from '../../lower-bound/chain/format/schema.js';
+import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { VALIDITIES } from '../../refute/algorithm/property.js';
 
 /** Definitions shared by the JSON Schemas for `sameview/refutation` and `sameview/run-result`. */
@@ -32,10 +33,24 @@ export function object(required: object, optional: object = {}, more: object = {
   };
 }
 
+const ALL_FAILURES = [...FAILURES, 'clean-crash', 'byzantine'];
+
+/** A chain's model, with the failures that only an algorithm can be run in. */
+export const model = {
+  ...modelSchema,
+  properties: {
+    ...modelSchema.properties,
+    failures: {
+      ...text,
+      description: `What may fail: ${ALL_FAILURES.join(', ')}. The default is crash.`,
+    },
+  },
+};
+
 /** The leading fields of both documents. */
 export const judged = {
   algorithm: { ...text, description: 'The name of the algorithm.' },
-  model: modelSchema,
+  model,
   problem: object({
     properties: {
       ...texts,
@@ -51,7 +66,10 @@ export const judged = {
 
 /** What an algorithm did in an execution. */
 export const outcome = {
-  execution: { ...text, description: 'In execution notation, such as "0000 p0@1-p3".' },
+  execution: {
+    ...text,
+    description: 'In execution notation, such as "0000 p0@1-p3" or "0000 p0*1:p1=0,p2=1".',
+  },
   decisions: {
     type: 'array',
     description: 'Indexed by process; null if the process does not decide.',
@@ -62,6 +80,8 @@ export const outcome = {
 };
 
 export const causes = { ...texts, description: 'Why the property is violated.' };
+
+export const told = { ...texts, description: 'What the Byzantine processes tell whom.' };
 
 const explanation = { explanation: text };
 const processes = { type: 'array', items: number } as const;

@@ -10,11 +10,11 @@ import { isFault } from '../../lower-bound/failures/omissions.js';
 import { describeDecision, type Outcome } from '../../refute/algorithm/outcome.js';
 import { correct, involved, type Violation } from '../../refute/algorithm/property.js';
 import { count } from '../../text/count.js';
-import { renamePicture } from '../pictures/naming.js';
 import { outcomePicture } from '../pictures/outcome-picture.js';
 import { renderPicture } from '../pictures/render.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
+import { whoToldWhat } from './told.js';
 
 /** Above this many processes, the table lists only those involved in the violation. */
 const MOST_ROWS = 20;
@@ -54,10 +54,12 @@ export function renderDecisions(
     ];
   });
   const rest = inputs.length - shown.length;
+  const told = whoToldWhat(outcome.execution, within.sent, first);
   return (
     `  ${briefExecution(outcome.execution, first)}\n\n` +
     `${picture(outcome, within)}${columns(rows, style)}` +
-    `${rest === 0 ? '' : `  and ${count(rest, 'more process', 'more processes')}\n`}`
+    `${rest === 0 ? '' : `  and ${count(rest, 'more process', 'more processes')}\n`}` +
+    (told.length === 0 ? '' : `\n${told.map((line) => `  ${line}\n`).join('')}`)
   );
 }
 
@@ -73,8 +75,8 @@ function picture(outcome: Outcome, { model, sent, first }: Shown): string {
   if (n > MOST_DRAWN.n || n * n * rounds > MOST_DRAWN.slots)
     return '  The diagram is too large for a terminal. Use "sameview run … -o FILE.svg".\n\n';
   const run = sentRun(outcome.execution, rounds, sent);
-  const drawn = outcomePicture(outcome, model, { run });
-  const text = renderPicture(first ? renamePicture(drawn, { first }) : drawn, {
+  const drawn = outcomePicture(outcome, model, { run, first });
+  const text = renderPicture(drawn, {
     format: 'text',
     width: { kind: 'plain', value: 78 },
   });
@@ -137,7 +139,7 @@ export function sentRun(
   if (sent === undefined) return run;
   const keyOf = ({ from, to, round }: Partial<SentMessage>) => `${from} ${to} ${round}`;
   const texts = new Map(sent.map((it) => [keyOf(it), it.text]));
-  const kept = run.messages.filter((it) => texts.has(keyOf(it)) || it.tampered);
+  const kept = run.messages.filter((it) => texts.has(keyOf(it)) || it.tampered === 'withheld');
   const numbers = new Map(kept.map((it, number) => [it, number]));
   const renumbered = (event: Event): readonly Event[] => {
     if (!('message' in event)) return [event];

@@ -15,6 +15,7 @@ import { exactNumber } from '../../text/json.js';
 import { earliestGoal } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
+import { whoToldWhat } from './told.js';
 
 /*
  * Builds the `sameview/refutation` and `sameview/run-result` documents. Executions are written in
@@ -46,7 +47,7 @@ export function judgementData(
     ...searched,
     coverage: coverageData(judgement.coverage),
     lastDecisions,
-    scope: scopeOf(model),
+    scope: scopeOf(judgement),
     ...(judgement.overview && overviewData(judgement.overview)),
   };
 }
@@ -79,6 +80,7 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     notes,
     ...outcomeData(outcome),
     violations: violations.map((violation) => violationData({ ...outcome, violation })),
+    told: toldData(outcome, replayed.sent),
     causes: replayed.causes,
     trace,
     coin: replayed.coin,
@@ -109,6 +111,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       runs: String(shrunk.runs),
       minimal: shrunk.minimal,
     },
+    told: toldData(shrunk.counterexample, refuted.sent),
     causes: refuted.causes,
     unsettled: refuted.unsettled,
     again: again(refuted),
@@ -126,6 +129,11 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
         ? undefined
         : { algorithm, model: modelData(smallest.model), ...refutedData(smallest, again) },
   };
+}
+
+function toldData({ execution }: Outcome, sent: Refuted['sent']): readonly string[] | undefined {
+  const told = whoToldWhat(execution, sent);
+  return told.length === 0 ? undefined : told;
 }
 
 function trialsData({ count, seed, failures }: Trials): object {

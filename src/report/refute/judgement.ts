@@ -1,12 +1,13 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
+import { byzantineIn, failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { type Counterexample, correct, nameOfProperty } from '../../refute/algorithm/property.js';
-import { diagnoseRenamed } from '../../refute/diagnose.js';
+import { diagnoseNumbered } from '../../refute/diagnose.js';
 import {
   brokenProperty,
   explainRefutation,
@@ -18,7 +19,6 @@ import type { Judgement, NotFound, Proven, Refuted } from '../../refute/refutati
 import type { Tipping } from '../../refute/search/tipping.js';
 import { abbreviated, count, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { renameProcesses } from '../pictures/naming.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import type { Repetition } from './again.js';
@@ -92,7 +92,7 @@ function renderSmallest(
 
 function renderProven(proven: Proven, style: Style, { waiver }: Extras): string {
   const { algorithm, model, problem, lastDecisions, overview } = proven;
-  const scope = [...scopeOf(model), ...sideEffectWords(proven, waiver)];
+  const scope = [...scopeOf(proven), ...sideEffectWords(proven, waiver)];
   return (
     `${style.good('proven')}: ${algorithm} satisfies ${propertyNames(problem)}\n` +
     `This covers ${executionScope(model)}.\n\n${coverageWords(proven)}\n` +
@@ -103,7 +103,30 @@ function renderProven(proven: Proven, style: Style, { waiver }: Extras): string 
 }
 
 /** States the assumptions of a proof, because a real network may behave worse than the model. */
-export function scopeOf(model: Model): readonly string[] {
+export function scopeOf(judgement: Judgement): readonly string[] {
+  const { model } = judgement;
+  if (!isByzantine(model) || model.f === 0)
+    return [...benignScope(model), ...byzantineScope(judgement)];
+  return [...byzantineScope(judgement), RELIABLE];
+}
+
+const RELIABLE = 'Messages between correct processes always arrive, on time, once and unchanged.';
+
+/** Which Byzantine messages a search has tried, if any. */
+export function byzantineScope({ model, addsMessages }: Judgement): readonly string[] {
+  if (!isByzantine(model)) return ['Byzantine failures were not tried; use --failures byzantine.'];
+  if (model.f === 0) return [];
+  return [
+    'A Byzantine process may send each receiver nothing, or any message that it could send in ' +
+      'that round if it were correct.',
+    addsMessages
+      ? 'The algorithm adds messages of its own to these. No other messages were tried.'
+      : 'No other messages, such as malformed ones, were tried because the algorithm adds none.',
+    'Signatures are not modelled.',
+  ];
+}
+
+function benignScope(model: Model): readonly string[] {
   const { blamesProcesses, omits } = failuresOf(model);
   const never = 'Messages are never delayed, duplicated or corrupted.';
   if (model.f === 0) return ['The model has no faulty processes and no lost messages.', never];
@@ -112,10 +135,15 @@ export function scopeOf(model: Model): readonly string[] {
       `In this model, the network may lose up to ${count(model.f, 'message')} per round.`,
       `Processes never crash. ${never}`,
     ];
+  if (failuresName(model) === 'clean-crash')
+    return [
+      "In this model, a crashing process's last message reaches all processes or none.",
+      RELIABLE,
+    ];
   const omitting = omits.length === 0 ? '' : `, or fail to ${omits.join(' or ')} any message`;
   return [
     `In this model, a faulty process may crash, even partway through sending${omitting}.`,
-    'Messages between correct processes always arrive, on time, once and unchanged.',
+    RELIABLE,
   ];
 }
 
@@ -144,7 +172,7 @@ function renderNotFound(notFound: NotFound, style: Style, { waiver }: Extras): s
     `${verdict}: ${finding} ${setting(model)}\n` +
     `It satisfies ${propertyNames(problem)} ${lookedWords(notFound)}. ` +
     `${missingWords(notFound)}\n` +
-    sideEffectWords(notFound, waiver)
+    [...byzantineScope(notFound), ...sideEffectWords(notFound, waiver)]
       .map((it) => `${it}\n`)
       .join('') +
     renderSometimes(notFound)
@@ -251,6 +279,8 @@ function shrinkingWords({ shrunk: { minimal, runs, counterexample } }: Refuted):
   if (execution.crashes.length === 0 && !execution.omissions?.length)
     return 'The counterexample has no failures.';
   if (!minimal) return `The search for a simpler counterexample reached its limit ${tried}.`;
+  if (byzantineIn(execution).size > 0)
+    return `The counterexample is minimal: no forged or withheld message can be undone ${tried}.`;
   const failure = execution.omissions ? 'failure' : 'crash';
   const others = faultyIn(execution).size > 0 ? `${failure} or ` : '';
   return `The counterexample is minimal: no ${others}lost message can be removed ${tried}.`;
@@ -263,7 +293,7 @@ export function faultDiagnostic(
   again: (repetition: Repetition) => string,
   first = 0,
 ): Diagnostic {
-  const diagnostic = diagnoseRenamed(fault, (text) => renameProcesses(text, { first }));
+  const diagnostic = diagnoseNumbered(fault, first);
   if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnostic;
   const { execution, model, coin, stack = [] } = fault;
   const reproduce = `Reproduce: ${again({ execution, model, coin })}`;

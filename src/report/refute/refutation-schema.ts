@@ -1,4 +1,3 @@
-import { modelSchema } from '../../lower-bound/chain/format/schema.js';
 import {
   causes,
   coin,
@@ -7,11 +6,13 @@ import {
   header,
   invalid,
   judged,
+  model,
   number,
   object,
   outcome,
   text,
   texts,
+  told,
   trials,
   violation,
 } from './common-schema.js';
@@ -119,6 +120,7 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
       {
         tipping,
+        told,
         causes,
         unsettled: {
           type: 'array',
@@ -136,8 +138,8 @@ export const refutationSchema = {
           { description: 'The failures in the worst execution of the chain, and in each one.' },
         ),
         smallest: object(
-          { model: modelSchema, ...refuted },
-          { algorithm: text, tipping, coin, causes },
+          { model, ...refuted },
+          { algorithm: text, tipping, coin, told, causes },
           { description: 'The counterexample for the smallest n and f.' },
         ),
       },
@@ -203,7 +205,7 @@ export const runResultSchema = {
         ...outcome,
         violations: { type: 'array', items: violation },
       },
-      { causes, trace, coin, trials: object(trials) },
+      { told, causes, trace, coin, trials: object(trials) },
     ),
     invalid(RUN_RESULT),
   ],

@@ -1,0 +1,62 @@
+import { groupBy } from '../../collections/groups.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import { type Forgery, forgeriesIn } from '../../lower-bound/failures/adversary.js';
+import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import { count } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
+import { list, processRanges } from '../../text/list.js';
+
+/** Limits on the sentences, the different messages and receiver ranges in one, and message text. */
+const MOST = { sentences: 12, messages: 4, ranges: 4, characters: 60 };
+
+/**
+ * Says what the Byzantine processes tell whom, in one sentence per process and round in which it
+ * deviates. If `sent` is known, this includes the messages that follow the algorithm, because an
+ * equivocation may need only one forged message.
+ */
+export function whoToldWhat(
+  execution: Execution,
+  sent: readonly SentMessage[] | undefined,
+  first = 0,
+): readonly string[] {
+  const forgeries = forgeriesIn(execution)
+    .filter(({ forged, peers }) => forged && peers.length > 0)
+    .toSorted((a, b) => a.round - b.round || a.process - b.process);
+  const sentences = forgeries.slice(0, MOST.sentences).map((it) => sentence(it, sent, first));
+  const rest = forgeries.slice(MOST.sentences).reduce((sum, it) => sum + it.peers.length, 0);
+  if (rest === 0) return sentences;
+  return [
+    ...sentences,
+    `${count(rest, 'more message is', 'more messages are')} forged or withheld.`,
+  ];
+}
+
+function sentence(forgery: Forgery, sent: readonly SentMessage[] | undefined, first: number) {
+  const { process, round, peers, forged } = forgery;
+  const texts = new Map(peers.map((to) => [to, sent ? undefined : forged?.[to]]));
+  for (const it of sent ?? [])
+    if (it.from === process && it.round === round) texts.set(it.to, it.text);
+  const receivers = [...texts.keys()].sort((a, b) => a - b);
+  const groups = [...groupBy(receivers, (to) => texts.get(to))];
+  const clauses = groups
+    .slice(0, MOST.messages)
+    .map(([text, group]) => `tells ${names(group, first)} ${content(text)}`);
+  const rest = groups.slice(MOST.messages).flatMap(([, group]) => group).length;
+  if (rest > 0)
+    clauses.push(`tells ${count(rest, 'other process', 'other processes')} something else`);
+  const all = clauses.length === 2 ? clauses.join(' but ') : list(clauses);
+  return `In round ${round}, p${process + first} ${all}.`;
+}
+
+function names(processes: readonly number[], first: number): string {
+  const ranges = processRanges(processes.map((p) => p + first));
+  return ranges.length > MOST.ranges ? `${processes.length} processes` : list(ranges);
+}
+
+function content(text: string | undefined): string {
+  if (text === undefined) return 'nothing';
+  const shown = visible(
+    text.length > MOST.characters ? `${text.slice(0, MOST.characters)}…` : text,
+  );
+  return /^'.*'$/.test(shown) ? shown : `'${shown}'`;
+}
