@@ -61,7 +61,7 @@ export class ExecSession {
       else if (command.startsWith('reset'))
         [this.#previous, this.#exchanged] = [this.#exchanged, []];
       this.#exchanged.push(`>${command}`);
-      const turn = new ProgramTurn(n);
+      const turn = new ProgramTurn(n, command.startsWith('reset'));
       for (let line = this.#line(); line.trim() !== 'end'; line = this.#line()) turn.add(line);
       return turn;
     } catch (error) {

@@ -4,7 +4,7 @@ import { quote } from '../../text/json.js';
 import { ExecSession } from './exec-session.js';
 import { ViewCache } from './exec-views.js';
 import type { ExternalOptions } from './options.js';
-import { type PlayedProcess, roundCommand } from './protocol.js';
+import { LINE_TEXT, type PlayedProcess, roundCommand } from './protocol.js';
 
 /**
  * Starts a program that speaks the line protocol, and presents it as an algorithm. A state is the
@@ -39,6 +39,12 @@ export function loadProgram(
     send: (view, _round, to) => views.at(view).turn.messageTo(to),
     receive: (view, round, inbox) => views.after(view, round, roundCommand(round, inbox)),
     decide: (view) => views.at(view).turn.decision,
+    byzantineMessages: (p, n, f, round) =>
+      views
+        .at(views.reset({ p, n, f, input: 0 }))
+        .turn.byzantine.filter((it) => it.round === 'all' || it.round === round)
+        .map((it) => it.message),
+    messageText: LINE_TEXT,
     showState: (view) => views.at(view).turn.state ?? '(not printed)',
     showMessage: (message) => message,
   };

@@ -1,4 +1,6 @@
+import { endOfMessage, NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
 import type { Received } from '../../refute/algorithm/algorithm.js';
+import { readData } from '../../refute/algorithm/message-text.js';
 import { quote } from '../../text/json.js';
 
 /*
@@ -35,6 +37,20 @@ export function roundCommand(round: number, inbox: readonly Received<string>[]):
   return `round ${round} ${inbox.length}\n${lines.join('')}`;
 }
 
+/** A program's message in an execution: the line itself, in quotes if it could be misread. */
+export const LINE_TEXT = {
+  write(line: string): string {
+    const isPlain = /^[ -~]+$/.test(line) && !/["']/.test(line) && line !== NO_MESSAGE;
+    return isPlain && endOfMessage(line, 0) === line.length ? line : JSON.stringify(line);
+  },
+  read(text: string): string {
+    const line = /^["']/.test(text) ? String(readData(text)) : text;
+    // A final CR only becomes part of a CRLF.
+    if (/\n|\r./s.test(line)) throw new SyntaxError('it contains a line break');
+    return line;
+  },
+};
+
 /** @throws ProtocolError */
 export function parseGreeting(line: string): { readonly early: boolean } {
   const [, version, early] = /^\s*sameview\s+(\d+)(\s+early)?\s*$/.exec(line) ?? [];
@@ -57,8 +73,13 @@ export class ProgramTurn {
   state: string | undefined;
   /** The messages of the next round, by receiver. */
   readonly #messages = new Map<number | 'all', string>();
+  /** Additional messages that this process may send if it is Byzantine. */
+  readonly byzantine: { readonly round: number | 'all'; readonly message: string }[] = [];
 
-  constructor(readonly n: number) {}
+  constructor(
+    readonly n: number,
+    readonly isReset = true,
+  ) {}
 
   /** A message to one process takes precedence over a message to all. */
   messageTo(to: number): string | undefined {
@@ -69,6 +90,7 @@ export class ProgramTurn {
   add(line: string): void {
     const [word, rest] = splitWord(line);
     if (word === 'send') this.#send(...splitWord(rest));
+    else if (word === 'byzantine') this.#addByzantine(...splitWord(rest));
     else if (word === 'state') this.state = only(word, this.state, rest);
     else if (word === 'rounds') this.rounds = only(word, this.rounds, numberIn(word, rest));
     else if (word === 'decide') this.decision = only(word, this.decision, numberIn(word, rest));
@@ -81,6 +103,17 @@ export class ProgramTurn {
               'standard error',
       );
     this.text += `${line}\n`;
+  }
+
+  #addByzantine(round: string, message: string): void {
+    if (!this.isReset || !/^(all|[1-9]\d*)$/.test(round))
+      throw new ProtocolError(
+        this.isReset
+          ? `the program printed ${brief(round)} after "byzantine", which is not a round`
+          : 'the program printed "byzantine" in its answer to a round',
+        'answer "reset" with "byzantine ROUND MESSAGE" or "byzantine all MESSAGE"',
+      );
+    this.byzantine.push({ round: round === 'all' ? round : Number(round), message });
   }
 
   #send(receiver: string, message: string): void {

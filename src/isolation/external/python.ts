@@ -14,6 +14,7 @@ interface PythonClass {
   readonly name: string;
   readonly early: boolean;
   readonly usesCoin: boolean;
+  readonly addsMessages: boolean;
   readonly ignoresReceiver: boolean;
   readonly ignoresSenders: boolean;
   readonly unrepeatable: string | null;
@@ -44,7 +45,11 @@ export function loadPython(
   const found = session.ask<PythonClass>(['load', file, name]);
   let effects: SideEffects = {};
   const noteChange = () => Object.assign(effects, { sendChangesState: true });
-  const algorithm = { ...stepsOf(session, found, noteChange), ...predicatesOf(session, found) };
+  const algorithm = {
+    ...stepsOf(session, found, noteChange),
+    ...predicatesOf(session, found),
+    ...forgeriesOf(session, found),
+  };
   return guardedExternal(algorithm, ({ assumeStateless }) => {
     session.forget();
     session.ask(['prepare', !assumeStateless]);
@@ -101,6 +106,25 @@ function stepsOf(
     decide: (state) => step(state, '', 'decide'),
     showState: ({ id }: PythonState) => show(id),
     showMessage: show,
+  };
+}
+
+function forgeriesOf(
+  session: PythonSession,
+  { addsMessages }: PythonClass,
+): Pick<Algorithm, 'messageText' | 'byzantineMessages'> {
+  const ask = <T>(...request: [string, ...unknown[]]) =>
+    session.askOnce<T>(request.join(' '), () => request);
+  return {
+    ...(addsMessages && { byzantineMessages: (...given) => ask('byzantine_messages', ...given) }),
+    messageText: {
+      write: (id) => ask('write_message', id),
+      read(text) {
+        const { number, error } = ask<{ number?: number; error?: string }>('read_message', text);
+        if (error !== undefined) throw new SyntaxError(error);
+        return number;
+      },
+    },
   };
 }
 

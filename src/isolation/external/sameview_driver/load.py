@@ -37,6 +37,7 @@ class Definition:
             hint = 'add "def rounds(n, f): return f + 1" after the class'
             raise Failure("shape", "the file has no function rounds(n, f)", hint)
         self.supports_size = self.function("supports_size")
+        self.byzantine_messages = self.function("byzantine_messages", "p, n, f, round")
         self.early = self.setting("early", False)
         if not isinstance(self.early, bool):
             raise Failure("shape", '"early" is not True or False', 'write "early = True"')
@@ -45,13 +46,16 @@ class Definition:
     def setting(self, name: str, default: object = None) -> Any:
         return getattr(self.kind, name, getattr(self.module, name, default))
 
-    def function(self, name: str) -> Any:
-        """A function of n and f. The class may use the same name for a field."""
+    def function(self, name: str, parameters: str = "n, f") -> Any:
+        """A function without `self`. The class may use the same name for a field."""
         found = [getattr(owner, name, None) for owner in (self.kind, self.module)]
-        fitting = [it for it in found if accepts(it, 2)]
+        fitting = [it for it in found if accepts(it, parameters.count(",") + 1)]
         if not fitting and any(it is not None for it in found):
-            hint = f'write "def {name}(n, f):" outside the class, or make it a @staticmethod'
-            raise Failure("shape", f'"{name}" is not a function of n and f', hint)
+            hint = (
+                f'write "def {name}({parameters}):" outside the class, or make it a @staticmethod'
+            )
+            listed = " and ".join(parameters.rsplit(", ", 1))
+            raise Failure("shape", f'"{name}" is not a function of {listed}', hint)
         return fitting[0] if fitting else None
 
     def table(self, name: str) -> dict[str, Callable[[object], object]]:

@@ -15,6 +15,8 @@ from typing import Any
 from . import source
 from .failure import Failure, raised
 from .load import Definition
+from .message_text import MessageText, NoText
+from .names import Names
 from .printed import PRINTED
 from .shared import SharedData
 from .values import Constants, Freezer, Thawer, Tree, Uncopyable, slots_of
@@ -37,6 +39,7 @@ class Steps:
         self._calls: Counter[str] = Counter()
         self._trees: list[Tree] = []
         self._numbers: dict[Tree, int] = {}
+        self._text: MessageText | None = None
 
     def describe(self) -> object:
         algorithm, kind = self._algorithm, self._algorithm.kind
@@ -45,6 +48,7 @@ class Steps:
             "name": stem if kind.__name__ == "Process" else kind.__name__,
             "early": algorithm.early,
             "usesCoin": algorithm.uses_coin,
+            "addsMessages": algorithm.byzantine_messages is not None,
             "ignoresReceiver": source.ignores_receiver(kind.send),
             "ignoresSenders": source.ignores_senders(kind.receive),
             "unrepeatable": source.unrepeatable_import(self._shared.modules),
@@ -96,6 +100,42 @@ class Steps:
 
     def show(self, number: int) -> str:
         return self._repr(self._copy(number))
+
+    def byzantine_messages(self, *arguments: int) -> list[int]:
+        def attempt() -> list[Tree]:
+            found = call(self._algorithm.byzantine_messages, *arguments)
+            if not isinstance(found, (list, range, types.GeneratorType)):
+                reason = f"byzantine_messages returns {self._repr(found)}, which is not a list"
+                raise Failure("shape", reason, "return a list of messages, or [] to add none")
+            return [self._freeze(it, is_message=True) for it in call(list, found) if it is not None]
+
+        return [self._number(it) for it in self._repeat("byzantine_messages", attempt)]
+
+    def write_message(self, number: int) -> str:
+        try:
+            return self._message_text().write(self._trees[number])
+        except NoText as error:
+            reason = f"a Byzantine message cannot be written down, because it contains {error}"
+            hint = "send numbers, strings, containers and instances of your own classes"
+            raise Failure("shape", reason, hint) from None
+        finally:
+            PRINTED.forget_after(0)
+
+    def read_message(self, text: str) -> object:
+        try:
+            tree = self._message_text().read(text)
+        except NoText as error:
+            return {"error": str(error)}
+        except SyntaxError as error:
+            return {"error": f"it is not a Python expression ({error.msg})"}
+        except Exception as error:
+            return {"error": raised(error).reason}
+        return {} if tree is None else {"number": self._number(tree)}
+
+    def _message_text(self) -> MessageText:
+        if self._text is None or self._text.names.modules is not self._shared.modules:
+            self._text = MessageText(Names(self._shared.modules), self._constants)
+        return self._text
 
     def _step(self, name: str, state: int, run: Callable[[Any], object]) -> tuple[int, Any]:
         """Runs a method on a copy of a state. Returns the next state and the method's result."""
