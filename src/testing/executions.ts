@@ -1,8 +1,18 @@
 import { createRequire } from 'node:module';
 import type { Crash, Execution, Omission } from '../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../kernel/model/model.js';
+import { endOfMessage, NO_MESSAGE } from '../lower-bound/chain/forgery-notation.js';
+import {
+  type AlgorithmFailures,
+  type AlgorithmModel,
+  type Forgery,
+  failureFields,
+  failuresName,
+  isByzantine,
+} from '../lower-bound/failures/adversary.js';
 import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
 import { withFailures } from '../lower-bound/failures/omissions.js';
+import { quote } from '../text/json.js';
 
 // biome-ignore lint/suspicious/noTsIgnore: where fast-check is installed there is nothing to expect
 /** @ts-ignore Without fast-check, which is optional, the types of this module are still read. */
@@ -11,8 +21,14 @@ type Arbitrary<T> = import('fast-check').Arbitrary<T>;
 /**
  * A fast-check arbitrary for the executions of a model. Requires fast-check to be installed.
  * Executions shrink towards fewer and earlier failures, fewer lost messages, and inputs of 0.
+ * @param messages what a Byzantine process may send instead of its own message, written as in an
+ * execution, such as `'{kind:vote,value:1}'`. Default: the input values.
  */
-export function executions(model: Model): Arbitrary<Execution> {
+export function executions(
+  setting: Omit<Model, 'failures'> & { readonly failures?: AlgorithmFailures | undefined },
+  messages?: readonly string[],
+): Arbitrary<Execution> {
+  const model = { ...setting, ...failureFields(failuresName(setting)) } as AlgorithmModel;
   const { n, rounds, values = 2 } = model;
   const { allowed, lossOf, mostFailing } = failuresOf(model);
   const fc = loadFastCheck();
@@ -25,9 +41,15 @@ export function executions(model: Model): Arbitrary<Execution> {
   const faulty = fc.uniqueArray(fc.nat(n - 1), {
     maxLength: rounds === 0 ? 0 : mostFailing(model),
   });
-  const failed = faulty.chain((all) =>
-    fc.tuple(...all.map((process) => failing(fc, process, model))),
-  );
+  const texts = messages ?? Array.from({ length: values }, (_, value) => String(value));
+  const invalid = texts.find((it) => typeof it !== 'string' || endOfMessage(it, 0) !== it.length);
+  if (invalid !== undefined)
+    throw new RangeError(
+      `a message must be text such as '1' or '[0,1]', not ${quote(`${invalid}`)}`,
+    );
+  const failureOf = (process: number) =>
+    isByzantine(model) ? forging(fc, process, model, texts) : failing(fc, process, model);
+  const failed = faulty.chain((all) => fc.tuple(...all.map(failureOf)));
   return fc.tuple(inputs, failed).map(([proposed, all]) => {
     const crashes = all.flatMap((it) => it.crashes);
     const omissions = all.flatMap((it) => it.omissions);
@@ -55,7 +77,9 @@ function failing(fc: FastCheck, process: number, model: Model): Arbitrary<Failin
   const { n, rounds } = model;
   const others = Array.from({ length: n }, (_, q) => q).filter((q) => q !== process);
   const round = fc.integer({ min: 1, max: rounds });
-  const crash = fc.record({ round, lost: fc.subarray(others) }).map(({ round: at, lost }) => ({
+  const isClean = failuresName(model) === 'clean-crash';
+  const unreached = isClean ? fc.constantFrom<number[]>([], others) : fc.subarray(others);
+  const crash = fc.record({ round, lost: unreached }).map(({ round: at, lost }) => ({
     process,
     round: at,
     reaches: others.filter((q) => !lost.includes(q)),
@@ -71,6 +95,27 @@ function failing(fc: FastCheck, process: number, model: Model): Arbitrary<Failin
   return fc.record({
     crashes: fc.array(crash, { maxLength: 1 }),
     omissions: fc.uniqueArray(omission, { selector: (it) => `${it.round} ${it.kind}` }),
+  });
+}
+
+/** For each round and receiver, a Byzantine process sends its own message, none, or another. */
+function forging(
+  fc: FastCheck,
+  process: number,
+  { n, rounds }: Model,
+  texts: readonly string[],
+): Arbitrary<Failing> {
+  const choice = fc.constantFrom(undefined, NO_MESSAGE, ...texts);
+  const ofRound = fc.array(choice, { minLength: n, maxLength: n });
+  return fc.array(ofRound, { minLength: rounds, maxLength: rounds }).map((all) => {
+    const forgeries = all.map((chosen, i): Forgery => {
+      const peers = [...chosen.keys()].filter((q) => q !== process && chosen[q] !== undefined);
+      const sent = peers.filter((q) => chosen[q] !== NO_MESSAGE).map((q) => [q, chosen[q]]);
+      return { process, round: i + 1, kind: 'send', peers, forged: Object.fromEntries(sent) };
+    });
+    const changes = forgeries.filter(({ peers }) => peers.length > 0);
+    // A forgery without peers only marks the process as Byzantine.
+    return { crashes: [], omissions: changes.length > 0 ? changes : forgeries.slice(0, 1) };
   });
 }
 

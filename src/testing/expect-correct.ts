@@ -8,10 +8,16 @@ import { performInThisThread } from '../isolation/node/in-this-thread.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { modelFault } from '../kernel/model/model.js';
 import { explainExecutionFault } from '../lower-bound/chain/explain-execution.js';
-import { formatExecution, parseExecution } from '../lower-bound/chain/notation.js';
+import {
+  formatExecution,
+  parseByzantineExecution,
+  parseExecution,
+} from '../lower-bound/chain/notation.js';
+import { isByzantine } from '../lower-bound/failures/adversary.js';
 import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
 import { type Algorithm, shapeFault } from '../refute/algorithm/algorithm.js';
 import { originOf, withChecks } from '../refute/algorithm/guarded.js';
+import type { Setting } from '../refute/algorithm/judged-model.js';
 import { unreached } from '../refute/reach.js';
 import type { Refutation, Refuted } from '../refute/refutation.js';
 import type { Method, Request } from '../refute/refute.js';
@@ -43,7 +49,7 @@ export interface Expectation<State = unknown>
    * file runs in the test's thread.
    */
   readonly checks?: readonly AlgorithmCheck<State>[];
-  /** Runs only this execution, such as "0111 p0@1:p1". */
+  /** Runs only this execution, such as "0111 p0@1:p1" or, if Byzantine, "0111 p0*1:p1=0". */
   readonly execution?: string | Execution;
   /** Aborts the search and rejects with the signal's reason. */
   readonly signal?: AbortSignal;
@@ -131,17 +137,21 @@ function jobOf({
     throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
   const setting = { ...asked, explain: true };
   if (execution !== undefined)
-    return { kind: 'replay', execution: executionOf(execution, asked.n), setting };
+    return { kind: 'replay', execution: executionOf(execution, asked), setting };
   return {
     kind: 'refute',
     setting: { ...setting, method: { kind: method, limit, seed: seed ?? 1 } as Method },
   };
 }
 
-function executionOf(given: string | Execution, n: number): Execution {
-  const read = typeof given === 'string' ? parseExecution(given) : { execution: given };
+function executionOf(given: string | Execution, setting: Setting): Execution {
+  const { n } = setting;
+  const [parse, example] = isByzantine(setting)
+    ? [parseByzantineExecution, '0111 p0*1:p1=0']
+    : [parseExecution, '0111 p0@1:p1'];
+  const read = typeof given === 'string' ? parse(given) : { execution: given };
   if ('execution' in read && read.execution.inputs.length === n) return read.execution;
-  throw new RangeError(`execution must have n=${n} inputs and use notation such as "0111 p0@1:p1"`);
+  throw new RangeError(`execution must have n=${n} inputs and use notation such as "${example}"`);
 }
 
 function nameInShell(reference: string): string {
@@ -153,7 +163,8 @@ function nameInShell(reference: string): string {
 
 /** The options that reproduce an execution, since a command line cannot refer to test code. */
 function optionsFor({ execution, model: { n, f }, coin }: Repetition): string {
-  const options = `n: ${n}, f: ${f}, execution: '${formatExecution(execution)}'`;
+  const escaped = formatExecution(execution).replace(/['\\]/g, '\\$&');
+  const options = `n: ${n}, f: ${f}, execution: '${escaped}'`;
   return `expectCorrect(…, { …, ${options}${coin === undefined ? '' : `, coin: ${coin}`} })`;
 }
 
