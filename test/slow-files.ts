@@ -21,7 +21,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
   'test/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
   'test/commands/shard/result-file.test.ts',
-  'test/isolation/{isolate,misbehaving}.test.ts',
+  'test/isolation/{byzantine,isolate,misbehaving}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',
   'test/testing/other-languages.test.ts',
   // These try every command or every format with many inputs.

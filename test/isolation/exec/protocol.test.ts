@@ -1,11 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
+  LINE_TEXT,
   ProgramTurn,
   ProtocolError,
   parseGreeting,
   roundCommand,
 } from '../../../src/isolation/external/protocol.js';
+import { endOfMessage } from '../../../src/lower-bound/chain/forgery-notation.js';
 import { law } from '../../law.js';
 
 const N = 4;
@@ -60,6 +62,7 @@ test.each([
   [['decide 0', 'decide 0'], '"decide" twice'],
   [['decide -1'], '"-1" after "decide"'],
   [['decide null'], '"null" after "decide"'],
+  [['byzantine 0 x'], '"0" after "byzantine"'],
   [['rounds'], '"" after "rounds"'],
 ])('the turn %j is rejected', (lines, reason) => {
   expect(() => turnOf(lines)).toThrow(reason);
@@ -74,4 +77,23 @@ test('the greeting has a version, and may declare early decisions', () => {
 test('a round command counts its messages, including empty ones', () => {
   const inbox = [' a b', ''].map((message, from) => ({ from, message }));
   expect(roundCommand(2, inbox)).toBe('round 2 2\n0  a b\n1 \n');
+});
+
+test('"byzantine" is only allowed in the answer to a reset', () => {
+  expect(() => new ProgramTurn(N, false).add('byzantine 1 x')).toThrow('answer to a round');
+});
+
+const awkward = fc.string({ unit: fc.constantFrom(...'[](), \'"\\a', 'nothing') });
+
+law([fc.oneof(text, awkward)])('any line survives as a message in an execution', (line) => {
+  const written = LINE_TEXT.write(line);
+  expect(endOfMessage(`${written},p1=0`, 0)).toBe(written.length);
+  expect(written).not.toBe('nothing');
+  expect(LINE_TEXT.read(written)).toBe(line);
+});
+
+test('a message is quoted only if necessary, and cannot add a line', () => {
+  expect(['1', '[0, 1]', '0,1', ''].map(LINE_TEXT.write)).toEqual(['1', '[0, 1]', '"0,1"', '""']);
+  for (const it of ['"1\\nreset"', '"1\\rreset"', '[1\n]'])
+    expect(() => LINE_TEXT.read(it)).toThrow('line break');
 });

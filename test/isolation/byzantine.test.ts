@@ -1,0 +1,58 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { describe, expect, type TestContext } from 'vitest';
+import { ROOT, sharedFolder } from '../folder.js';
+import { posixTest } from '../law.js';
+import { tool } from '../tool.js';
+import { inShell, PROGRAMS } from './exec/commands.js';
+
+const folder = sharedFolder();
+let binary: string | undefined;
+
+function python(name: string, context: TestContext): string {
+  tool('Python', context);
+  return `"${ROOT}test/isolation/python/byzantine.py#${name}"`;
+}
+
+function c(options: string, context: TestContext): string {
+  const [compiler, path] = [tool('C', context), join(folder, 'king')];
+  if (!binary) execFileSync(compiler, ['-std=c99', '-o', path, `${PROGRAMS}/king.c`]);
+  binary = path;
+  return `--exec '"${binary}"${options}'`;
+}
+
+const refute = (algorithm: string, n: number) =>
+  inShell(`sameview refute ${algorithm} -n ${n} -f 1 --failures byzantine`, folder);
+
+/** Runs the "Reproduce" line of a report. */
+const reproduce = (output: string) => inShell(/^Reproduce: (.*)/m.exec(output)![1]!, folder);
+
+const violationIn = (output: string) => /\b(agreement|validity): .*/.exec(output)![0];
+
+describe.each([
+  ['Python', python, 'Generals'],
+  ['C', c, ''],
+])('phase king in %s', (_, algorithm, variant) => {
+  posixTest('is proven for n=5', (context) => {
+    expect(refute(algorithm(variant, context), 5).output).toMatch(/^proven: /);
+  });
+
+  posixTest.for([3, 4])('is refuted for n=%i, and the command reproduces it', (n, context) => {
+    const found = refute(algorithm(variant, context), n);
+    expect(found.output).toMatch(/^refuted: /);
+    const again = reproduce(found.output);
+    expect([again.exit, violationIn(again.output)]).toEqual([1, violationIn(found.output)]);
+  });
+});
+
+posixTest('a message from byzantine_messages can make a correct process raise', (context) => {
+  const found = refute(python('Trusting', context), 5);
+  for (const { output } of [found, reproduce(found.output)])
+    expect(output).toMatch(/algorithm\.threw: receive .* round 3 threw ValueError.*=junk/);
+});
+
+posixTest('a "byzantine" line adds a message', (context) => {
+  const found = refute(c(' trusting', context), 5);
+  expect(found.output).toMatch(/^refuted: [\s\S]*\*3[^ ]*="vote 9"/);
+  expect(reproduce(found.output).exit).toBe(1);
+});
