@@ -3,7 +3,7 @@ import type { Reachability } from './algorithm/algorithm.js';
 import { NoAnswer } from './algorithm/fault.js';
 import { CONSENSUS } from './algorithm/property.js';
 import { shrink } from './counterexample/shrink.js';
-import { randomExecutions } from './executions/random.js';
+import { sampledExecutions } from './executions/sample.js';
 import { judgeAll } from './exhaustive/judge-all.js';
 import type { Judgement } from './refutation.js';
 import { searching } from './search/search.js';
@@ -29,7 +29,7 @@ export function* reachAll(
   for (const check of checksOf(simulator.algorithm).filter(({ kind }) => kind === 'sometimes')) {
     const { name } = check;
     const never = { ...CONSENSUS, properties: [propertyOfCheck(check, simulator)] };
-    const some = randomExecutions(simulator.model, seed);
+    const some = sampledExecutions(simulator, seed);
     const drawn = yield* searching(simulator, some, never, random);
     const result =
       drawn.kind === 'limit' && states !== undefined

@@ -1,4 +1,5 @@
 import { textbook } from '../lower-bound/chain/textbook.js';
+import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { runToEnd, type Work } from '../work.js';
 import type { Algorithm, Reachability } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
@@ -11,7 +12,7 @@ import { reportedEffects } from './algorithm/side-effects.js';
 import { causesOf } from './counterexample/cause.js';
 import { shrink } from './counterexample/shrink.js';
 import { uncountedAnswer } from './counterexample/uncounted-answer.js';
-import { randomExecutions } from './executions/random.js';
+import { affordableSample, sampledExecutions } from './executions/sample.js';
 import { simplestFault, throwingExecution } from './exhaustive/exception.js';
 import { judgeAll } from './exhaustive/judge-all.js';
 import { withModuleState } from './module-state/index.js';
@@ -221,7 +222,16 @@ function* refuteWithBestMethod(inquiry: Inquiry): Work<Searched> {
   const byProof =
     inquiry.request.properties === undefined ? refuteByProof(inquiry) : OTHER_PROPERTIES;
   if (byProof.kind !== 'too-slow') return byProof;
-  return { ...(yield* refuteExhaustively(inquiry, MOST_STATES)), notByProof: byProof.because };
+  return { ...(yield* refuteBySearch(inquiry)), notByProof: byProof.because };
+}
+
+/** A Byzantine search judges no execution before its last round, so sample if it stops early. */
+function* refuteBySearch(inquiry: Inquiry): Work<Judgement> {
+  const { model } = inquiry.simulator;
+  const all = yield* refuteExhaustively(inquiry, MOST_STATES);
+  const isCutShort = all.kind === 'not-found' && all.looked.kind === 'merged';
+  if (!isCutShort || !isByzantine(model)) return all;
+  return yield* refuteAtRandom(inquiry, affordableSample(model), 1);
 }
 
 const OTHER_PROPERTIES: NotByProof = {
@@ -266,7 +276,7 @@ function* refuteUnmerged(inquiry: Inquiry, limit: number, { fault }: Unjudged): 
 }
 
 function* refuteAtRandom(inquiry: Inquiry, limit: number, seed: number): Work<Judgement> {
-  const executions = randomExecutions(inquiry.simulator.model, seed);
+  const executions = sampledExecutions(inquiry.simulator, seed);
   const result = yield* searching(inquiry.simulator, executions, inquiry.problem, limit);
   const { tried } = result;
   if (result.kind === 'found')
@@ -281,7 +291,7 @@ function subjectOf({ simulator: { algorithm, model }, problem }: Inquiry) {
 
 function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
   const { simulator, problem } = inquiry;
-  const some = counterexample ? [counterexample.execution] : randomExecutions(simulator.model, 1);
+  const some = counterexample ? [counterexample.execution] : sampledExecutions(simulator, 1);
   const uncounted = uncountedAnswer(simulator, problem, some);
   return { ...subjectOf(inquiry), uncounted, ...reportedEffects(simulator.effects) };
 }

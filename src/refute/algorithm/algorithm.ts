@@ -108,9 +108,9 @@ export function shapeFault(candidate: unknown): string | undefined {
 export interface RoundSnapshot<State = unknown> {
   /** The round that just ended, or 0 before the first round. */
   readonly round: number;
-  /** Each process's state, or undefined if it has crashed. A check must not modify the states. */
+  /** Each process's state, or undefined if it has crashed or is Byzantine. Do not modify them. */
   readonly states: readonly (State | undefined)[];
-  /** The processes that have not crashed or omitted a message so far. */
+  /** The processes that are not Byzantine, and have not crashed or omitted a message so far. */
   readonly correct: readonly number[];
   readonly inputs: readonly Value[];
   /** Each process's decision, even if it crashed later. Undefined until it decides. */

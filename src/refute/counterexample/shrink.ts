@@ -1,11 +1,13 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
-import { withFailures } from '../../lower-bound/failures/omissions.js';
+import { forgeriesIn, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
 import {
   type Counterexample,
   counterexample,
   narrowedTo,
   type Problem,
 } from '../algorithm/property.js';
+import { affordableRuns, tidyForgeries } from '../byzantine/forgery.js';
 import { audience } from '../executions/canonical.js';
 import type { Simulator } from '../simulator/simulator.js';
 
@@ -24,7 +26,7 @@ export interface Shrunk {
  * crashes and omissions, their rounds, the lost messages, and the inputs that differ from the rest.
  * Each step is greedy, so the result is a local minimum. Each candidate is run only once, so the
  * caller must confirm the result.
- * @param limit maximum number of executions to run
+ * @param limit maximum number of executions to run, which is lowered for large Byzantine ones
  */
 export function shrink(
   simulator: Simulator,
@@ -40,6 +42,7 @@ export function shrink(
     smallest = smaller ?? smallest;
     return smaller !== undefined;
   });
+  if (shrinker.limit === 0 && limit > 0) return { counterexample: found, runs: 0, minimal: false };
   const minimal = shrinker.toTheEnd();
   const decided = simulator.run(tidy(shrinker.current));
   const again = decided.kind === 'ran' ? counterexample(decided, same) : undefined;
@@ -61,20 +64,25 @@ export function shrinkExecution(
 
 class Shrinker {
   runs = 0;
+  readonly limit: number;
 
   constructor(
     readonly simulator: Simulator,
     public current: Execution,
-    readonly limit: number,
+    limit: number,
     readonly stillFails: (execution: Execution) => boolean,
-  ) {}
+  ) {
+    const { model } = simulator;
+    this.limit = isByzantine(model) ? affordableRuns(model, current, limit) : limit;
+  }
 
   /** Shrinks until nothing changes. Returns false if the limit was reached first. */
   toTheEnd(): boolean {
     for (let before: Execution | undefined; before !== this.current && this.runs < this.limit; ) {
       before = this.current;
       this.#dropCrashes();
-      this.#dropOmissions();
+      if (isByzantine(this.simulator.model)) this.#dropForgeries();
+      else this.#dropOmissions();
       this.#mergeIntoCrashes();
       this.#crashEarlier();
       this.#deliverMore();
@@ -109,6 +117,21 @@ class Shrinker {
     this.#inPieces(
       () => this.#omissions,
       (piece) => this.#omitting(this.#omissions.filter((omission) => !piece.includes(omission))),
+    );
+  }
+
+  /** Makes processes correct, then lets those that must stay Byzantine skip whole rounds. */
+  #dropForgeries(): void {
+    this.#inPieces(
+      () => [...faultyIn({ ...this.current, crashes: [] })],
+      (piece) => this.#omitting(this.#omissions.filter((it) => !piece.includes(it.process))),
+    );
+    this.#inPieces(
+      () => this.#omissions.filter(({ peers }) => peers.length > 0),
+      (piece) =>
+        this.#omitting(
+          this.#omissions.map((it) => (piece.includes(it) ? { ...it, peers: [] } : it)),
+        ),
     );
   }
 
@@ -194,9 +217,11 @@ function lostTo(execution: Execution, crash: Crash): readonly number[] {
   return audience(execution, crash).filter((q) => !crash.reaches.includes(q));
 }
 
-/** An indistinguishable execution whose crashes have a shorter notation. */
+/** An indistinguishable execution whose failures have a shorter notation. */
 function tidy(execution: Execution): Execution {
-  return { ...execution, crashes: execution.crashes.map((crash) => tidyCrash(execution, crash)) };
+  const crashes = execution.crashes.map((crash) => tidyCrash(execution, crash));
+  const isForged = forgeriesIn(execution).some(({ forged }) => forged !== undefined);
+  return { ...execution, crashes, ...(isForged && { omissions: tidyForgeries(execution) }) };
 }
 
 function tidyCrash(execution: Execution, crash: Crash): Crash {

@@ -1,4 +1,6 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import { type Decision, isValue } from '../algorithm/outcome.js';
 import type { Problem } from '../algorithm/property.js';
 import type { Simulator } from '../simulator/simulator.js';
@@ -40,12 +42,13 @@ export function uncountedAnswer(
 
 function uncountedIn(simulator: Simulator, execution: Execution): UncountedAnswer | undefined {
   const { algorithm, model } = simulator;
+  const byzantine = isByzantine(model) ? faultyIn(execution) : undefined;
   let first: (Decision | undefined)[] = [];
   let found: UncountedAnswer | undefined;
   runWatched(simulator, execution, {
     stepped(process, round, _, state) {
       if (round === 0 && process === 0) first = [];
-      const value = valueIn(state);
+      const value = byzantine?.has(process) ? undefined : valueIn(state);
       if (value === undefined || found !== undefined) return;
       const answer = { value, round };
       const counts = first[process];

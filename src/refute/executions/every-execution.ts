@@ -1,6 +1,7 @@
 import { binomial } from '../../collections/binomial.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
 import { allInputs } from './canonical.js';
@@ -69,16 +70,20 @@ function* rounds(model: Model, past: Execution, round: number, roles: Roles): Ge
   }
 }
 
-function* subsets<T>(all: readonly T[], most: number, from = 0): Generator<readonly T[]> {
+/** The subsets with at most `most` items. */
+export function* subsets<T>(all: readonly T[], most: number, from = 0): Generator<readonly T[]> {
   yield [];
   for (let i = from; i < all.length && most > 0; i++)
     for (const rest of subsets(all, most - 1, i + 1)) yield [all[i]!, ...rest];
 }
 
-/** The number of executions that `everyExecution` yields, or undefined if counting is too slow. */
+/**
+ * The number of executions that `everyExecution` yields. Undefined if counting is too slow, and for
+ * Byzantine failures, whose executions depend on the algorithm and cannot be enumerated here.
+ */
 export function countExecutions(model: Model): bigint | undefined {
   const { n, values = 2 } = model;
-  if (n > 12 || model.rounds > 40) return undefined;
+  if (isByzantine(model) || n > 12 || model.rounds > 40) return undefined;
   const { mostAtOnce, mostFailing, omits } = failuresOf(model);
   const known = new Map<string, bigint>();
   return BigInt(values) ** BigInt(n) * count(model.rounds, n, 0);

@@ -1,13 +1,15 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { LimitReached, type Work } from '../../work.js';
 import { describe } from '../algorithm/describe.js';
 import { NoAnswer } from '../algorithm/fault.js';
 import type { Problem } from '../algorithm/property.js';
+import { ProductSearch } from '../byzantine/product-search.js';
 import { Behaviour } from '../merging/behaviour.js';
 import { Histories } from '../merging/histories.js';
 import { Opaque } from '../merging/kind.js';
 import { Lockstep } from '../merging/lockstep.js';
-import { hasCustomProperty, judgeOf } from '../merging/tally.js';
+import { hasCustomProperty, type Judge, judgeOf } from '../merging/tally.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { MergedSearch } from './merged-search.js';
 
@@ -44,13 +46,11 @@ const MOST_REPEATS = 8;
 const MOST_STATES_PER_HISTORY = 100;
 
 /** Searches all executions of a model by merging them, up to `limit` states. */
-export function* exhausting(
-  { algorithm, model, recorder, effects }: Simulator,
-  problem: Problem,
-  limit: number,
-): Work<Exhausted> {
-  if (effects.changes) return { kind: 'unfit', reason: `it changes ${effects.changes}` };
-  try {
+export function exhausting(simulator: Simulator, problem: Problem, limit: number): Work<Exhausted> {
+  const { algorithm, model, recorder } = simulator;
+  return unlessUnfit(simulator, function* () {
+    if (isByzantine(model))
+      return yield* conclusionOf(new ProductSearch(tablesFor(judgeOf(problem)), problem, limit));
     if (hasCustomProperty(problem)) return yield* searchApart();
     try {
       return yield* searchAlike();
@@ -59,10 +59,10 @@ export function* exhausting(
       if (error instanceof NoAnswer) throw error;
       return yield* searchApart();
     }
-  } catch (error) {
-    if (error instanceof NoAnswer) throw error;
-    const reason = error instanceof Opaque ? `a state holds ${error.message}` : describe(error);
-    return { kind: 'unfit', reason };
+  });
+
+  function tablesFor({ visit }: Judge): Behaviour {
+    return new Behaviour(algorithm, model, false, recorder, { keepsLast: visit !== undefined });
   }
 
   function searchAlike(): Work<Exhausted> {
@@ -72,9 +72,7 @@ export function* exhausting(
 
   function* searchApart(): Work<Exhausted> {
     const judge = judgeOf(problem);
-    const behaviour = new Behaviour(algorithm, model, false, recorder, {
-      keepsLast: judge.visit !== undefined,
-    });
+    const behaviour = tablesFor(judge);
     const work = conclusionOf(new MergedSearch(behaviour, judge, limit));
     const mayReplay = judge.visit === undefined;
     return (
@@ -82,6 +80,21 @@ export function* exhausting(
       (yield* searchHistories(new Histories(behaviour), problem, limit)) ??
       (yield* work)
     );
+  }
+}
+
+/** Runs a merged search, unless it turns out that the algorithm's executions cannot be merged. */
+export function* unlessUnfit(
+  { effects }: Simulator,
+  search: () => Work<Exhausted>,
+): Work<Exhausted> {
+  if (effects.changes) return { kind: 'unfit', reason: `it changes ${effects.changes}` };
+  try {
+    return yield* search();
+  } catch (error) {
+    if (error instanceof NoAnswer) throw error;
+    const reason = error instanceof Opaque ? `a state holds ${error.message}` : describe(error);
+    return { kind: 'unfit', reason };
   }
 }
 
@@ -109,7 +122,7 @@ function* searchHistories(
 }
 
 /** Runs a search to its end, or to its limit. */
-export function* conclusionOf(search: MergedSearch): Work<Exhausted> {
+export function* conclusionOf(search: MergedSearch | ProductSearch): Work<Exhausted> {
   const { isAnonymous } = search.tables;
   const extent = () => ({ states: search.states, transitions: search.transitions, isAnonymous });
   try {

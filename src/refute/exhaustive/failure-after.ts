@@ -1,16 +1,22 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { upToRound, withFailures } from '../../lower-bound/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { describeAtLength } from '../algorithm/describe.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
+import { searchContinuations } from '../byzantine/continuation.js';
 import { shrinkExecution } from '../counterexample/shrink.js';
 import { continuations } from '../executions/every-execution.js';
+import { affordableSample, sampledExecutions } from '../executions/sample.js';
 import { observeRounds } from '../simulator/invariant.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { exhausting } from './exhaust.js';
 
 /** Maximum number of states, or of executions if they cannot be merged. */
 export const MOST_AFTER = 500_000;
+
+/** Maximum number of states under Byzantine failures, where each takes more work. */
+const MOST_PRODUCTS = 100_000;
 
 /**
  * Finds a violation or fault in an execution that shares its inputs and first `round` rounds with
@@ -39,13 +45,22 @@ export function* failureAfter(
   const simplest = (future: Execution) =>
     joined(shrinkExecution(simulator, joined(future), fails, 1000));
   if (fails(past)) return past;
-  const merged = yield* searchMerged(simulator, problem, past, round);
+  const { model } = simulator;
+  const isForged = isByzantine(model);
+  if (isForged && round >= model.rounds) return 'none';
+  const merged = yield* isForged
+    ? searchContinuations(simulator, problem, past, round, MOST_PRODUCTS)
+    : searchMerged(simulator, problem, past, round);
   if (merged.kind === 'through') return 'none';
   if (merged.kind === 'broken' && fails(merged.execution)) return simplest(merged.execution);
+  // Byzantine continuations cannot be enumerated, so a sample has to do.
+  const [futures, most] = isForged
+    ? [sampledExecutions(simulator, 1), affordableSample(model)]
+    : [continuations(model, past, round), MOST_AFTER];
   let tried = 0;
-  for (const execution of continuations(simulator.model, past, round)) {
+  for (const execution of futures) {
     if (fails(execution)) return simplest(execution);
-    if (++tried > MOST_AFTER) return 'limit';
+    if (++tried > most) return 'limit';
     yield tried;
   }
   return 'none';

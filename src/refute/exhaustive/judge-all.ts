@@ -1,5 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { Work } from '../../work.js';
 import { outcomeOf, type Unjudged } from '../algorithm/fault.js';
@@ -12,7 +13,7 @@ import {
 import { isDeterministic } from '../algorithm/side-effects.js';
 import { canonicalExecutions, hasCanonical } from '../executions/canonical.js';
 import { countExecutions, everyExecution, isEnumerable } from '../executions/every-execution.js';
-import { randomExecutions } from '../executions/random.js';
+import { affordableSample, SAMPLE_LIMITS, sampledExecutions } from '../executions/sample.js';
 import { hasCustomProperty } from '../merging/tally.js';
 import { executionsIn } from '../search/overview.js';
 import { refuteAlongProof } from '../search/refute-along-proof.js';
@@ -48,8 +49,8 @@ const FIRST_DRAWS = 200;
 /** The default limit on executions that are run one by one for an algorithm with module state. */
 const MOST_UNMERGED = 1_000_000;
 
-/** Limits on the total executions and messages in the random sample for larger models. */
-const SAMPLE = { executions: 10_000, messages: 20_000_000 };
+/** The state limit of a Byzantine search that can only improve on a known counterexample. */
+const MOST_TO_IMPROVE = 5000;
 
 const METHODS_DISAGREE = 'the merged search found a violation that does not occur in a real run';
 
@@ -73,18 +74,17 @@ export function* judgeAll(simulator: Simulator, problem: Problem, limit: number)
 
 function* judgeMerged(simulator: Simulator, problem: Problem, limit: number): Work<JudgedAll> {
   const { algorithm, model } = simulator;
+  const draws = isByzantine(model) ? Math.min(FIRST_DRAWS, affordableSample(model)) : FIRST_DRAWS;
   const drawn = yield* tryEach(
     simulator,
-    randomExecutions(model, FIRST_DRAWS),
+    sampledExecutions(simulator, FIRST_DRAWS),
     problem,
-    FIRST_DRAWS,
+    draws,
   );
-  const merged = yield* exhausting(simulator, problem, limit);
-  if (merged.kind === 'unfit') {
-    const each = yield* judgeEach(simulator, problem, limit, merged.reason);
-    const isMissed = drawn.kind === 'found' && (each.kind === 'through' || each.kind === 'limit');
-    return isMissed ? { ...drawn, coverage: each.coverage } : each;
-  }
+  const most = drawn.kind === 'found' && isByzantine(model) ? MOST_TO_IMPROVE : limit;
+  const merged = yield* exhausting(simulator, problem, Math.min(limit, most));
+  if (merged.kind === 'unfit')
+    return yield* judgeUnmerged(simulator, problem, limit, merged.reason, drawn);
   const coverage: SearchExtent = { kind: 'merged', ...merged.extent };
   const found =
     merged.kind === 'broken' && counterexample(outcomeOf(simulator.run(merged.execution)), problem);
@@ -100,6 +100,21 @@ function* judgeMerged(simulator: Simulator, problem: Problem, limit: number): Wo
   return { kind: 'through', coverage, lastDecisions };
 }
 
+/** Runs each execution if possible, and otherwise falls back on the executions already drawn. */
+function* judgeUnmerged(
+  simulator: Simulator,
+  problem: Problem,
+  limit: number,
+  because: string,
+  drawn: Found,
+): Work<JudgedAll> {
+  const each = yield* judgeEach(simulator, problem, limit, because);
+  if (drawn.kind !== 'found' || each.kind === 'found') return each;
+  if (each.kind !== 'faulty') return { ...drawn, coverage: each.coverage };
+  const coverage: SearchExtent = { kind: 'each', executions: drawn.tried, because };
+  return isByzantine(simulator.model) ? { ...drawn, coverage } : each;
+}
+
 /** Runs each execution if there are few enough. Otherwise it can only look for a counterexample. */
 function* judgeStateful(
   simulator: Simulator,
@@ -108,15 +123,13 @@ function* judgeStateful(
   because: string,
 ): Work<JudgedAll> {
   const { model, effects } = simulator;
-  const { n, rounds } = model;
   const total = isCanonicalEnough(model, problem) ? executionsIn(model) : countExecutions(model);
   const most = Number.isFinite(limit) ? limit : MOST_UNMERGED;
   const isTooLarge = total === undefined || total > most || !canRunEach(model, problem);
-  if (isTooLarge || total > 2 * SAMPLE.executions) {
+  if (isTooLarge || total > 2 * SAMPLE_LIMITS.executions) {
     const suggested = yield* suggestCounterexample(simulator, problem);
-    const affordable = Math.ceil(SAMPLE.messages / (n * n * (rounds + 1)));
-    const draws = Math.min(limit, SAMPLE.executions, affordable);
-    const drawn = yield* tryEach(simulator, sampleOf(model, suggested), problem, draws);
+    const draws = Math.min(limit, affordableSample(model));
+    const drawn = yield* tryEach(simulator, sampleOf(simulator, suggested), problem, draws);
     const coverage: SearchExtent = { kind: 'each', executions: drawn.tried, because };
     if (drawn.kind === 'found') return { ...drawn, coverage };
     if (isTooLarge) return { kind: 'limit', coverage };
@@ -125,12 +138,15 @@ function* judgeStateful(
   return each.kind === 'through' && effects.isShared ? { ...each, kind: 'limit' } : each;
 }
 
-function* sampleOf(model: Model, first: Execution | undefined): Generator<Execution> {
+function* sampleOf(simulator: Simulator, first: Execution | undefined): Generator<Execution> {
   if (first) yield first;
-  yield* randomExecutions(model, 1);
+  yield* sampledExecutions(simulator, 1);
 }
 
-/** If determinism is in doubt, equal views must also lead to equal decisions. */
+/**
+ * If determinism is in doubt, equal views must also lead to equal decisions. A failure pattern does
+ * not determine the views if messages are forged.
+ */
 function tryEach(
   simulator: Simulator,
   executions: Iterable<Execution>,
@@ -138,7 +154,8 @@ function tryEach(
   limit: number,
 ): Work<Found> {
   const { model, effects } = simulator;
-  const ledger = isDeterministic(effects) ? undefined : new DecisionsByView(model);
+  const ledger =
+    isDeterministic(effects) || isByzantine(model) ? undefined : new DecisionsByView(model);
   return searching(simulator, executions, problem, limit, ledger);
 }
 

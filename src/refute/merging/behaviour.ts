@@ -76,6 +76,11 @@ export class Behaviour extends StepTables {
     return this.#received.size + this.#sent.size * this.model.n;
   }
 
+  /** The number of distinct standings so far. */
+  get standings(): number {
+    return this.#standings.size;
+  }
+
   /** The fraction of `receive` calls with retained states that gave a new standing. */
   get shareOfNew(): number {
     return this.#kept.new / this.#kept.all;

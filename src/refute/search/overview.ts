@@ -7,7 +7,7 @@ import type { Outcome } from '../algorithm/outcome.js';
 import { correct } from '../algorithm/property.js';
 import { canonicalExecutions, countCanonical, hasCanonical } from '../executions/canonical.js';
 import { countExecutions, everyExecution } from '../executions/every-execution.js';
-import { randomExecutions } from '../executions/random.js';
+import { sampledExecutions } from '../executions/sample.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { runNotingSent } from '../simulator/watched.js';
 
@@ -58,7 +58,7 @@ function* countDecisions(simulator: Simulator): Work<DecisionRounds> {
   const all = hasCanonical(model) ? canonicalExecutions(model) : everyExecution(model);
   const byRound = new Array<number>(model.rounds + 1).fill(0);
   let executions = 0;
-  for (const execution of isSample ? randomExecutions(model, 1) : all) {
+  for (const execution of isSample ? sampledExecutions(simulator, 1) : all) {
     const outcome = outcomeOf(simulator.observe(execution));
     const rounds = correct(outcome).map((p) => outcome.decisions[p]?.round ?? Number.NaN);
     const last = Math.max(...rounds);

@@ -1,5 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { upToRound } from '../../lower-bound/failures/omissions.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { faultyIn, upToRound } from '../../lower-bound/failures/omissions.js';
 import type { Algorithm, AlgorithmCheck, RoundSnapshot } from '../algorithm/algorithm.js';
 import { answerOf, NoAnswer } from '../algorithm/fault.js';
 import { DEMANDS, type OwnProperty, summaryOf, type Violation } from '../algorithm/property.js';
@@ -93,9 +94,10 @@ export function observeRounds(
   see: (round: number, snapshot: () => RoundSnapshot) => void,
 ): void {
   const errors: unknown[] = [];
+  const byzantine = isByzantine(simulator.model) ? faultyIn(execution) : new Set<number>();
   const trial = simulator.observe(execution, (...seen) => {
     try {
-      see(seen[0], () => snapshotOf(execution, ...seen));
+      see(seen[0], () => snapshotOf(execution, byzantine, ...seen));
     } catch (error) {
       // Defer the error, or the simulator would blame the algorithm.
       errors.push(error);
@@ -105,15 +107,17 @@ export function observeRounds(
   if (trial.kind === 'faulty') throw new NoAnswer(trial.fault);
 }
 
+/** A Byzantine process is faulty from the start, and has no state that a check could rely on. */
 function snapshotOf(
   execution: Execution,
+  byzantine: ReadonlySet<number>,
   ...[round, states, decisions]: Parameters<RoundObserver>
 ): RoundSnapshot {
   const summary = summaryOf({ execution: upToRound(execution, round), decisions });
   return {
     round,
-    states,
-    correct: summary.isCorrect.flatMap((it, p) => (it ? [p] : [])),
+    states: states.map((it, p) => (byzantine.has(p) ? undefined : it)),
+    correct: summary.isCorrect.flatMap((it, p) => (it && !byzantine.has(p) ? [p] : [])),
     inputs: [...execution.inputs],
     decisions: summary.decisions,
     decidedAfter: decisions.map((it) => it?.round),
