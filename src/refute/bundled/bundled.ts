@@ -2,6 +2,7 @@ import type { Algorithm } from '../algorithm/algorithm.js';
 import { absentIsZero } from './absent-is-zero.js';
 import { earlyFloodset } from './early-floodset.js';
 import { eig } from './eig.js';
+import { eigMajority } from './eig-majority.js';
 import { floodmin } from './floodmin.js';
 import { floodset } from './floodset.js';
 import { forgetfulFloodset } from './forgetful-floodset.js';
@@ -10,6 +11,8 @@ import { hastyFloodset } from './hasty-floodset.js';
 import { majority } from './majority.js';
 import { ownTieBreak } from './own-tie-break.js';
 import { ownValue } from './own-value.js';
+import { phaseKing, shortPhaseKing, stubbornPhaseKing } from './phase-king.js';
+import { phaseKing3 } from './phase-king-3.js';
 import { randomThreshold } from './random-threshold.js';
 import { rotatingCoordinator } from './rotating-coordinator.js';
 import { silentDecider } from './silent-decider.js';
@@ -38,4 +41,9 @@ export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm
   ['waits-for-all', waitsForAll],
   ['handshake', handshake],
   ['random-threshold', randomThreshold],
+  ['phase-king', phaseKing],
+  ['phase-king-3', phaseKing3],
+  ['eig-majority', eigMajority],
+  ['short-phase-king', shortPhaseKing],
+  ['stubborn-phase-king', stubbornPhaseKing],
 ]);
