@@ -2,6 +2,8 @@ import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { omittingWords } from '../lower-bound/chain/explain-standing.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
+import { isByzantine } from '../lower-bound/failures/adversary.js';
+import { CRASH_IS_BYZANTINE } from '../lower-bound/failures/bounds.js';
 import { abbreviated, grouped, groupedCount } from '../text/count.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
@@ -14,6 +16,7 @@ import {
   type Validity,
   type Violation,
 } from './algorithm/property.js';
+import { explainHexagon } from './byzantine/hexagon-explanation.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { Refuted, SearchExtent } from './refutation.js';
 import type { Tipping } from './search/tipping.js';
@@ -70,14 +73,17 @@ function explainSearch(refuted: Refuted): readonly string[] {
   if (found.method === 'random')
     return [`It is random execution number ${grouped(found.tried)} for seed ${found.seed}.`];
   if (found.method === 'exhaustive') return [explainCoverage(found.coverage)];
+  if (found.hexagon) return explainHexagon(model, found.hexagon);
   if (problem.agreement > 1)
     return [
       'It is one of the executions that prove the lower bound for ' +
         `${problem.agreement}-set agreement.`,
     ];
-  return found.tipping === undefined
-    ? explainEnd(model, counterexample)
-    : explainTipping(model, found.tipping, runs, counterexample);
+  if (found.tipping === undefined) return explainEnd(model, counterexample);
+  return [
+    ...(isByzantine(model) ? [CRASH_IS_BYZANTINE] : []),
+    ...explainTipping(model, found.tipping, runs, counterexample),
+  ];
 }
 
 function explainCoverage(coverage: SearchExtent): string {

@@ -53,6 +53,7 @@ export type {
 } from './algorithm/property.js';
 export type { Recorder } from './algorithm/recorder.js';
 export type { SideEffects } from './algorithm/side-effects.js';
+export type { HexagonRun, HexagonWindow } from './byzantine/hexagon.js';
 export { bundled } from './bundled/bundled.js';
 export type { Shrunk } from './counterexample/shrink.js';
 export type { UncountedAnswer } from './counterexample/uncounted-answer.js';

@@ -5,6 +5,7 @@ import type { Unjudged } from './algorithm/fault.js';
 import type { NoModel } from './algorithm/judged-model.js';
 import type { Counterexample } from './algorithm/property.js';
 import type { SideEffects } from './algorithm/side-effects.js';
+import type { HexagonRun } from './byzantine/hexagon.js';
 import type { Shrunk } from './counterexample/shrink.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { SearchExtent } from './exhaustive/judge-all.js';
@@ -23,6 +24,8 @@ export type WhereFound =
       readonly method: 'proof';
       readonly tipping: Tipping | undefined;
       readonly samples?: readonly Sample[];
+      /** Set if the proof is the one for n ≤ 3f with Byzantine failures, which has no chain. */
+      readonly hexagon?: HexagonRun;
     }
   | {
       readonly method: 'exhaustive';

@@ -1,3 +1,4 @@
+import type { Model } from '../kernel/model/model.js';
 import { textbook } from '../lower-bound/chain/textbook.js';
 import { runToEnd, type Work } from '../work.js';
 import type { Algorithm, Reachability } from './algorithm/algorithm.js';
@@ -8,6 +9,7 @@ import { modelOf, type Setting } from './algorithm/judged-model.js';
 import { CONSENSUS, type Counterexample, type Problem } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
 import { reportedEffects } from './algorithm/side-effects.js';
+import { hasHexagon, refuteOnHexagon } from './byzantine/hexagon.js';
 import { causesOf } from './counterexample/cause.js';
 import { shrink } from './counterexample/shrink.js';
 import { uncountedAnswer } from './counterexample/uncounted-answer.js';
@@ -38,7 +40,8 @@ import { smallestSize } from './smallest.js';
 /**
  * How to search for a counterexample. `proof` follows the lower bound's proof, which requires
  * rounds ≤ min(f, n−2), or ⌊min(f, n−k−1)/k⌋ for k-set agreement. `exhaustive` searches all
- * executions, and `random` samples them.
+ * executions, and `random` samples them. With Byzantine failures and n ≤ 3f, every method also
+ * uses the proof that consensus is impossible in any number of rounds.
  */
 export type Method =
   /**
@@ -168,7 +171,7 @@ function* refuteWithCoin(
 }
 
 function* refuteIn(simulator: Simulator, request: Request): Work<Searched> {
-  const found = yield* refuteByMethod({
+  const found = yield* refuteWithHexagon({
     simulator,
     problem: problemFor(simulator, request),
     request,
@@ -187,6 +190,41 @@ function effortOf(method: Method | undefined) {
   if (method?.kind === 'random') return { random: method.limit ?? DRAWN, seed: method.seed ?? 1 };
   const states = method?.kind === 'exhaustive' ? method.limit : MOST_STATES;
   return { random: 500, seed: 1, states: states ?? Number.POSITIVE_INFINITY };
+}
+
+/** With n ≤ 3f, the hexagon is tried before or after the requested method. */
+function* refuteWithHexagon(inquiry: Inquiry): Work<Searched> {
+  const { simulator, problem, request } = inquiry;
+  const { model } = simulator;
+  const needsChain = request.method?.kind === 'proof' && request.method.trials !== undefined;
+  if (!hasHexagon(model) || model.rounds === 0 || problem.agreement > 1 || needsChain)
+    return yield* refuteByMethod(inquiry);
+  const searched = isMethodFirst(inquiry) ? yield* refuteByMethod(inquiry) : undefined;
+  if (searched?.kind === 'refuted') return searched;
+  const caught = refuteOnHexagon(simulator, problem);
+  if ('because' in caught) {
+    const found = searched ?? (yield* refuteByMethod(inquiry));
+    return 'notByProof' in found ? { ...found, notByProof: caught.because } : found;
+  }
+  const { hexagon, counterexample } = caught;
+  return refutedIn(inquiry, { method: 'proof', tipping: undefined, hexagon }, counterexample);
+}
+
+/**
+ * The crash chain and an exhaustive search give simpler counterexamples than the hexagon, but they
+ * are only as fast in small models.
+ */
+function isMethodFirst({ simulator: { algorithm, model }, request }: Inquiry): boolean {
+  const { method, properties } = request;
+  if (method?.kind === 'random') return true;
+  if (method?.kind === 'exhaustive') return model.n <= 3;
+  if (properties !== undefined || beyondProof(algorithm.name, model, 1)) return false;
+  return method?.samples !== undefined || isSmall(model);
+}
+
+/** Whether a thousand executions take about a second. */
+function isSmall({ n, rounds }: Model): boolean {
+  return n * n * rounds <= 5000;
 }
 
 function* refuteByMethod(inquiry: Inquiry): Work<Searched> {
@@ -287,14 +325,15 @@ function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
 }
 
 function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Counterexample): Refuted {
-  const { simulator, problem, request } = inquiry;
+  const { simulator, request } = inquiry;
   simulator.recorder.noteFound();
-  const { runs } = simulator;
-  const shrunk = shrink(simulator, problem, counterexample, request.shrinkLimit ?? 1000);
-  outcomeOf(simulator.repeat(shrunk.counterexample));
-  // A simulator's first run detects writes to a message, which sloppy mode would silently drop.
-  for (const { execution } of [counterexample, shrunk.counterexample])
-    outcomeOf(simulator.of(simulator.algorithm).run(execution));
+  const isOnHexagon = found.method === 'proof' && found.hexagon !== undefined;
+  const runs = simulator.runs + Number(isOnHexagon);
+  // The hexagon has confirmed its counterexample, and shrinking a large one would take far longer.
+  const shrunk =
+    isOnHexagon && !isSmall(simulator.model)
+      ? { counterexample, runs: 0, minimal: false }
+      : shrunkAndConfirmed(inquiry, counterexample);
   return {
     kind: 'refuted',
     ...judgedIn(inquiry, shrunk.counterexample),
@@ -305,6 +344,15 @@ function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Countere
     smallest: 'not-asked',
     ...(request.explain && isNoted(simulator) && explained(inquiry, shrunk.counterexample)),
   };
+}
+
+function shrunkAndConfirmed({ simulator, problem, request }: Inquiry, found: Counterexample) {
+  const shrunk = shrink(simulator, problem, found, request.shrinkLimit ?? 1000);
+  outcomeOf(simulator.repeat(shrunk.counterexample));
+  // A simulator's first run detects writes to a message, which sloppy mode would silently drop.
+  for (const { execution } of [found, shrunk.counterexample])
+    outcomeOf(simulator.of(simulator.algorithm).run(execution));
+  return shrunk;
 }
 
 function explained({ simulator, problem }: Inquiry, found: Counterexample) {

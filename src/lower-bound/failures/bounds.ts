@@ -29,6 +29,25 @@ export const OMISSIONS: Bound<Model> = {
     ),
 };
 
+/** Consensus with Byzantine failures, as far as a chain can prove it. */
+export const BYZANTINE: Bound<Model> = {
+  most: mostForConsensus,
+  reason(model) {
+    const { n, f } = model;
+    if (n === 1) return CRASHES.reason(model);
+    if (n <= 3 * f)
+      return 'a chain covers at most min(f, n−2) rounds, although no number is enough if n ≤ 3f';
+    return (
+      `${count(f + 1, 'round is', 'rounds are')} enough to solve consensus with n > 3f and ` +
+      'Byzantine failures (EIG does it in f+1)'
+    );
+  },
+};
+
+/** Why a bound for crashes is also a bound for Byzantine failures. */
+export const CRASH_IS_BYZANTINE =
+  'A Byzantine process can act as if it had crashed, so the chain for crashes applies.';
+
 /** A chain exists exactly for rounds ≤ min(f, n−2) (docs/explanation/lower-bound.md). */
 function mostForConsensus({ n, f }: Model): number {
   return Math.min(f, n - 2);

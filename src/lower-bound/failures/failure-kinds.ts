@@ -4,6 +4,7 @@ import { count } from '../../text/count.js';
 import { crashChain, onePerRound } from '../chain/crash-chain.js';
 import type { Adversary, AlgorithmModel } from './adversary.js';
 import {
+  BYZANTINE,
   CRASHES,
   CRASHES_IN_SET_AGREEMENT,
   crashesAtMost,
@@ -46,6 +47,7 @@ const ADVERSARIES: Readonly<Record<Adversary, FailureKind>> = {
   'clean-crash': faultyProcesses('crash cleanly'),
   byzantine: {
     ...faultyProcesses('be Byzantine', ['send']),
+    consensus: BYZANTINE,
     allows: 'a Byzantine process may forge or withhold the messages that it sends',
     budget: (f) => (f === 0 ? 'no Byzantine processes' : `up to ${count(f, 'Byzantine process')}`),
   },

@@ -23,6 +23,9 @@ export interface CurrentCall {
  * only way for another thread to learn which execution and call it is stuck in.
  */
 export class Recorder {
+  /** Identifies the caller while several copies of a process run together, as in the hexagon. */
+  double: number | undefined;
+
   constructor(readonly cells: Int32Array) {}
 
   /** Allocates shared memory for any execution of the model, with a cap on omissions. */

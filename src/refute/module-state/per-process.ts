@@ -82,15 +82,16 @@ export function withOwnInstances(
 type AsProcess = <T>(process: number, isStart: boolean, call: (own: Algorithm) => T) => T;
 
 function perProcess(algorithm: Algorithm, recorder: Recorder, as: AsProcess): Algorithm {
+  const caller = (process = recorder.process): number => recorder.double ?? process;
   return {
     ...algorithm,
-    init: (p, n, f, input, coin) => as(p, true, (own) => own.init(p, n, f, input, coin)),
+    init: (p, n, f, input, coin) => as(caller(p), true, (own) => own.init(p, n, f, input, coin)),
     // The message may be module state, so copy it while the sender's content is still loaded.
     send: (state, round, to) =>
-      as(recorder.process, false, (own) => copyMessage(own.send(state, round, to))),
+      as(caller(), false, (own) => copyMessage(own.send(state, round, to))),
     receive: (state, round, inbox) =>
-      as(recorder.process, false, (own) => own.receive(state, round, unshared(inbox))),
-    decide: (state) => as(recorder.process, false, (own) => own.decide(state)),
+      as(caller(), false, (own) => own.receive(state, round, unshared(inbox))),
+    decide: (state) => as(caller(), false, (own) => own.decide(state)),
   };
 }
 

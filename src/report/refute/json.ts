@@ -6,6 +6,7 @@ import {
   nameOfProperty,
   type Violation,
 } from '../../refute/algorithm/property.js';
+import type { HexagonRun } from '../../refute/byzantine/hexagon.js';
 import { explainRefutation, explainViolation } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Refuted, SearchExtent } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
@@ -96,6 +97,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       method: found.method,
       runs: String(runs),
       coverage: foundAfter(found),
+      hexagon: found.method === 'proof' ? found.hexagon && hexagonData(found.hexagon) : undefined,
       ...earlierFound(found),
     },
     tipping: tipping && {
@@ -126,6 +128,11 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
         ? undefined
         : { algorithm, model: modelData(smallest.model), ...refutedData(smallest, again) },
   };
+}
+
+function hexagonData({ windows, violated }: HexagonRun): object {
+  const listed = windows.map((it) => ({ ...it, decisions: it.decisions.map((d) => d ?? null) }));
+  return { windows: listed, violated };
 }
 
 function trialsData({ count, seed, failures }: Trials): object {

@@ -48,6 +48,24 @@ const executions = {
   description: 'How many executions the model has. Omitted if they were not counted.',
 };
 
+const numbers = { type: 'array', items: number };
+
+const hexagon = object(
+  {
+    windows: {
+      type: 'array',
+      items: object({ correct: numbers, inputs: numbers, decisions: outcome.decisions }),
+    },
+    violated: { ...number, description: 'The index of the window that is the counterexample.' },
+  },
+  {},
+  {
+    description:
+      'For Byzantine failures with n ≤ 3f, the three executions of the proof. Inputs and ' +
+      'decisions are listed for the correct processes only.',
+  },
+);
+
 const refuted = {
   property: { ...text, description: 'The violated property.' },
   explanation: texts,
@@ -56,7 +74,7 @@ const refuted = {
       method: { enum: ['proof', 'exhaustive', 'random'] },
       runs: { ...counted, description: 'Number of executions run individually.' },
     },
-    { coverage, ...earlierFound },
+    { coverage, hexagon, ...earlierFound },
   ),
   counterexample: object({ ...outcome, violation }, { explanation: { ...text, deprecated } }),
   shrunk: object(

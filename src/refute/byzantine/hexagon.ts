@@ -1,0 +1,89 @@
+/*
+ * Refutes any algorithm with n ≤ 3f without a search (Fischer, Lynch and Merritt). The algorithm
+ * runs on the doubles of `lyingProof`. One of the three windows must violate a property, and that
+ * window is a real execution in which the other processes are Byzantine.
+ */
+
+import type { Model } from '../../kernel/model/model.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { lyingProof } from '../../lower-bound/lying/construction.js';
+import { grouped } from '../../text/count.js';
+import { NoAnswer, nondeterminism, outcomeOf } from '../algorithm/fault.js';
+import type { Outcome } from '../algorithm/outcome.js';
+import {
+  type Counterexample,
+  correct,
+  counterexample,
+  type Problem,
+} from '../algorithm/property.js';
+import type { NotByProof } from '../search/refute-along-proof.js';
+import type { Simulator } from '../simulator/simulator.js';
+import { runDoubles } from './hexagon-doubles.js';
+import { MOST_FORGED, windowExecution, windowOutcome } from './hexagon-window.js';
+
+/** The correct processes of one window, with their inputs and decisions in the same order. */
+export interface HexagonWindow {
+  readonly correct: readonly number[];
+  readonly inputs: readonly number[];
+  readonly decisions: Outcome['decisions'];
+}
+
+/** What the algorithm did in the three windows. `violated` is an index into `windows`. */
+export interface HexagonRun {
+  readonly windows: readonly HexagonWindow[];
+  readonly violated: number;
+}
+
+/** Whether consensus is impossible in the model, however many rounds an algorithm takes. */
+export function hasHexagon(model: Model): boolean {
+  return isByzantine(model) && model.n >= 2 && model.n <= 3 * model.f;
+}
+
+/**
+ * Finds a window that violates one of the problem's standard properties. There always is one for
+ * agreement, termination and `unanimous` or `proposed` validity. Requires `hasHexagon` and at least
+ * one round. The counterexample has been confirmed by the simulator.
+ * @throws NoAnswer
+ */
+export function refuteOnHexagon(
+  simulator: Simulator,
+  asked: Problem,
+): { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | NotByProof {
+  const problem = { ...asked, properties: asked.properties.filter((it) => typeof it === 'string') };
+  const proof = lyingProof(simulator.model, 'short')!;
+  const run = runDoubles(simulator, proof.doubles);
+  const outcomes = proof.windows.map((members) => windowOutcome(proof, members, run));
+  const violated = MIDDLE_FIRST.find((i) =>
+    run.failed === undefined
+      ? counterexample(outcomes[i]!, problem)
+      : proof.windows[i]!.includes(run.failed),
+  );
+  if (violated === undefined) return notFound('the proof for n ≤ 3f covers other properties');
+  const execution = windowExecution(simulator, proof, proof.windows[violated]!, run);
+  if (execution === undefined)
+    return notFound(`the proof for n ≤ 3f needs over ${grouped(MOST_FORGED)} forged messages`);
+  // A new simulator's first run also detects changes to an inbox.
+  const outcome = outcomeOf(simulator.of(simulator.algorithm).run(execution));
+  const fault = nondeterminism({ ...outcomes[violated]!, execution }, outcome);
+  if (fault) throw new NoAnswer(fault);
+  const found = counterexample(outcome, problem);
+  if (found === undefined || run.failed !== undefined)
+    return notFound('the algorithm threw an exception that could not be reproduced');
+  return { counterexample: found, hexagon: { windows: outcomes.map(windowOf), violated } };
+}
+
+/** The middle window has the fewest Byzantine processes and forged messages. */
+const MIDDLE_FIRST = [1, 0, 2];
+
+function notFound(because: string): NotByProof {
+  return { kind: 'too-slow', because };
+}
+
+function windowOf(outcome: Outcome): HexagonWindow {
+  const processes = correct(outcome);
+  return {
+    correct: processes,
+    inputs: processes.map((p) => outcome.execution.inputs[p]!),
+    decisions: processes.map((p) => outcome.decisions[p]),
+  };
+}
