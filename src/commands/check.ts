@@ -35,6 +35,7 @@ const CHECKS: Partial<Record<FormatName, () => Promise<{ readonly check: CheckFi
 const HELP = `
 Without a file, -n and -f select a chain to generate and check. With a proof, they select
 the model to check it in. With a chain, they require the chain to use that model.
+With --failures byzantine, n ≤ 3f is impossible in any number of rounds. For n > 3f, give -r.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -114,10 +115,20 @@ async function checkFile(
   if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
   const { format, reading } = file.input;
   reading.first = given.first ?? 0;
-  const options = withoutLying(given);
+  const options = given.failures === 'lying' ? forCrashes(given, format?.name) : withoutLying(given);
   if (options === undefined) return (await import('./lying.js')).check(file, given);
   const module = format && (await CHECKS[format.name]?.());
   return (module?.check ?? checkChain)(file, options, context);
+}
+
+/** A chain or proof for crashes also holds for Byzantine failures. Other files must be windows. */
+function forCrashes(
+  given: OrLying<CheckOptions>,
+  format: FormatName | undefined,
+): CheckOptions | undefined {
+  if (format === 'proof') return { ...given, failures: undefined, isByzantine: true };
+  const isChain = format === 'chain' || (format === undefined && given.rounds !== undefined);
+  return isChain ? { ...given, failures: 'crash', isByzantine: true } : undefined;
 }
 
 function refuseGeneratedOptions({ strategy, resume }: OrLying<CheckOptions>): void {

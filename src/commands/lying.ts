@@ -12,6 +12,7 @@ import { type CheckedWindows, checkWindows, formatWindows } from '../lower-bound
 import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
 import { MOST_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';
+import { count } from '../text/count.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { InputFile } from './framework/input.js';
 import { FORMATS } from './generate/options.js';
@@ -20,7 +21,7 @@ import { formatOf } from './options/output.js';
 
 /*
  * Byzantine failures in generate, check, draw and explore. These proofs use windows instead of a
- * chain and cover any number of rounds, so they are not in the table of failure kinds.
+ * chain and cover any number of rounds, so they ignore -r.
  */
 
 interface LyingOptions {
@@ -107,7 +108,9 @@ function generated({ processes, faulty, strategy = 'textbook' }: LyingOptions): 
   const proof = lyingProof({ n, f }, strategy === 'textbook' ? 'hexagon' : 'short');
   if (proof) return formatWindows(proof);
   const message = `consensus is solvable with ${byzantineModel({ n, f })}`;
-  const hint = 'choose 2 ≤ n ≤ 3f, for example -n 3 -f 1';
+  const fewer =
+    n > 1 && f > 0 ? `add -r ${f} to prove that it takes more than ${count(f, 'round')}, or ` : '';
+  const hint = `${fewer}choose 2 ≤ n ≤ 3f, for example -n 3 -f 1`;
   throw new CommandError(diagnosticOf('bound.not-provable', undefined, message, hint));
 }
 
@@ -121,7 +124,7 @@ function otherModel({ n, f }: WindowProof, options: LyingOptions): Diagnostic | 
 }
 
 const CHAIN_OPTIONS = [
-  ...['first', 'rounds', 'agreement', 'from', 'to', 'count', 'shard', 'result', 'minLinks'],
+  ...['first', 'agreement', 'from', 'to', 'count', 'shard', 'result', 'minLinks'],
   ...['requireWitnesses', 'at', 'link', 'strip', 'highlight', 'blank', 'algorithm', 'crash'],
 ];
 

@@ -16,13 +16,13 @@ import { keepResult } from './result-file.js';
 /** Checks a chain, or a shard of one, while reading it. */
 export const checkChain: CheckFile = async (source, options, context) => {
   const file = source.name;
-  const { claim, shard, hints, all } = options;
+  const { claim, shard, hints, all, isByzantine } = options;
   const demands = { ...demandsFrom(options), claim };
   const judgement = await judgeFile(context, source, demands, options);
   if (judgement.kind === 'accepted') {
     const { verdict, first } = judgement;
     await keepResult(context, options, verdict.model, verdict);
-    return provenAnswer(file, { ...verdict, shard }, first, options.why);
+    return provenAnswer(file, { ...verdict, shard, isByzantine }, first, options.why);
   }
   const { model, faults, right: links, first } = judgement;
   const diagnostics = explainFaults(judgement, demands, hints);

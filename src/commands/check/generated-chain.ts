@@ -52,8 +52,9 @@ export async function checkGeneratedChain(
   const origin = { tool: version(), model: chain.model, shard, generated };
   const task = { kind: 'stretch', model: chain.model, ...generated } as const;
   const outcome = await checked(context, chain, task, origin, options);
+  const isByzantine = given.failures === 'lying';
   if (outcome.kind !== 'rejected')
-    return provenAnswer(SOURCE, proven(chain, outcome, options), 0, options.why);
+    return provenAnswer(SOURCE, { ...proven(chain, outcome, options), isByzantine }, 0, options.why);
   const { model } = chain;
   const diagnostic = {
     code: outcome.fault.code,

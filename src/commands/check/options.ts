@@ -23,6 +23,8 @@ export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
   readonly hints: Hints;
   /** Explain an accepted verdict. */
   readonly why?: true | undefined;
+  /** State the bound for Byzantine failures, which a chain for crashes implies. */
+  readonly isByzantine?: boolean | undefined;
   /** Report every fault, not only the first. */
   readonly all?: true | undefined;
   /** The maximum number of threads for a long chain. */

@@ -14,5 +14,6 @@ export const check: CheckFile = async ({ name: file, input }, options, context) 
   if (result.kind === 'rejected') await keepResult(context, options, model, result.diagnostic);
   if (result.kind !== 'accepted') return faultAnswer(result);
   await keepResult(context, options, model, result.verdict);
-  return provenAnswer(file, { ...result.verdict, shard: options.shard }, 0, options.why);
+  const { shard, isByzantine, why } = options;
+  return provenAnswer(file, { ...result.verdict, shard, isByzantine }, 0, why);
 };

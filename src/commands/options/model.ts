@@ -8,8 +8,9 @@ import {
 } from '../../kernel/model/model.js';
 import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
 import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
+import { notProvable } from '../../lower-bound/chain/provable.js';
 import { normalizeModel } from '../../lower-bound/chain/variant.js';
-import type { AlgorithmFailures } from '../../lower-bound/failures/adversary.js';
+import { type AlgorithmFailures, failureFields } from '../../lower-bound/failures/adversary.js';
 import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { CommandError } from '../framework/command-error.js';
 import { processCount, wholeNumber } from './number.js';
@@ -97,11 +98,21 @@ export type OrLying<O> = Omit<O, 'failures'> & {
   readonly failures?: Failures | 'lying' | undefined;
 };
 
-/** The options for a chain, or undefined if they select Byzantine failures. */
-export function withoutLying<O extends OrLying<object>>({ failures, ...others }: O) {
-  return failures === 'lying'
-    ? undefined
-    : { ...others, failures: failures as Failures | undefined };
+/**
+ * The options for a chain, or undefined if they select the Byzantine proof with windows. With
+ * n > 3f there is no such proof, but the crash chain still bounds a given number of rounds.
+ * @throws CommandError if that many rounds are enough for Byzantine failures
+ */
+export function withoutLying<O extends OrLying<Partial<ModelOptions>>>(given: O) {
+  const { failures, ...others } = given;
+  if (failures !== 'lying') return { ...others, failures: failures as Failures | undefined };
+  const { processes, faulty, rounds } = given;
+  if (processes === undefined || faulty === undefined || rounds === undefined) return undefined;
+  if (processes <= 3 * faulty || 'algorithm' in given || 'agreement' in given) return undefined;
+  const model = modelOf({ processes, faulty, rounds });
+  const refused = notProvable({ ...model, ...failureFields('byzantine') });
+  if (refused) throw new CommandError(refused);
+  return { ...others, failures: undefined };
 }
 
 export function valuesOption() {

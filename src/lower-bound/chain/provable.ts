@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import type { Model } from '../../kernel/model/model.js';
+import type { Failures, Model } from '../../kernel/model/model.js';
 import { count } from '../../text/count.js';
+import { failuresName } from '../failures/adversary.js';
 import type { Bound } from '../failures/failure-kind.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import { modelWords } from './variant.js';
@@ -15,7 +16,8 @@ export function provableRounds(model: Model): number {
 
 /** Explains why the model has no chain from α^0 to α^n. Returns undefined if it has one. */
 export function notProvable(model: Model): Diagnostic | undefined {
-  return beyondBound(failuresOf(model).consensus, model, `chain for ${modelWords(model)}`, 2);
+  const words = modelWords({ ...model, failures: failuresName(model) as Failures });
+  return beyondBound(failuresOf(model).consensus, model, `chain for ${words}`, 2);
 }
 
 /** Explains why no `proof` exists. The task needs communication only from `fewest` processes up. */

@@ -4,6 +4,7 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
 import { provableRounds } from '../../lower-bound/chain/provable.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { notProvable } from '../../lower-bound/set-agreement/provable.js';
 import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
@@ -52,10 +53,11 @@ export function beyondProof(
   const kind = failuresOf(model);
   if (rounds <= most) return kind.unbuilt('textbook', model);
   if (!kind.blamesProcesses) return kind.consensus.reason(model);
+  const solvable = isByzantine(model) && n > 3 * f ? ' if n > 3f' : '';
   return most < 0
     ? 'the theorem requires at least 2 processes'
     : `${algorithm} takes ${count(rounds, 'round')} for n=${n}, f=${f} and the theorem covers at ` +
-        `most min(f, n−2) = ${most}`;
+        `most min(f, n−2) = ${most}${solvable}`;
 }
 
 function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint | NotByProof {

@@ -15,7 +15,7 @@ import type { Answer } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { chanceData, chanceWords, conclusion, type ProvenChain, reasoning } from './conclusion.js';
+import { carriedOver, chanceData, chanceWords, conclusion, type ProvenChain, reasoning } from './conclusion.js';
 import { renderStandings } from './similarity.js';
 
 /** The answer for an accepted file of any format: what it proves, one sentence per line. */
@@ -58,12 +58,12 @@ export function faultAnswer(result: NotAccepted): Answer {
  */
 export function provenAnswer(file: string, proven: ProvenChain, first = 0, why = false): Answer {
   const { claim, model, links, start, end, shard } = proven;
-  const [result, meaning] = conclusion(proven, { first });
+  const [result, ...meaning] = [...conclusion(proven, { first }), ...carriedOver(proven)];
   const isBound = claim === 'bound';
   const details = why
     ? [...reasoning(proven), ...(isBound ? [chanceWords(model, links)] : [])]
     : [];
-  const lines = [result.slice(0, -1), meaning, ...(why ? ['', ...details] : [])];
+  const lines = [result.slice(0, -1), ...meaning, ...(why ? ['', ...details] : [])];
   return {
     ...acceptedAnswer(file, lines, {
       ...(shard && { shard: formatShard(shard) }),
@@ -72,10 +72,10 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
       links: exactNumber(links),
       start: formatExecution(start),
       end: formatExecution(end),
-      conclusion: [...conclusion(proven), ...reasoning(proven)].join(' '),
+      conclusion: [...conclusion(proven), ...carriedOver(proven), ...reasoning(proven)].join(' '),
       ...(isBound && { chance: chanceData(links) }),
     }),
-    findings: [{ source: file, conclusion: [result, meaning, ...details].join(' ') }],
+    findings: [{ source: file, conclusion: [result, ...meaning, ...details].join(' ') }],
   };
 }
 

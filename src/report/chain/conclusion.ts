@@ -6,6 +6,8 @@ import { claimOf } from '../../lower-bound/chain/demands.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { AcceptedLong, Merged } from '../../lower-bound/chain/shard/merge.js';
 import { formatShard, type Shard } from '../../lower-bound/chain/shard/shard.js';
+import { failureFields } from '../../lower-bound/failures/adversary.js';
+import { CRASH_IS_BYZANTINE } from '../../lower-bound/failures/bounds.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
@@ -14,6 +16,8 @@ import { sentence } from '../../text/sentence.js';
 /** An accepted chain, or a proof that expands to one. `shard` is set for part of a chain. */
 export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   readonly shard?: Shard | undefined;
+  /** Whether to state a bound for crashes as one for Byzantine failures. */
+  readonly isByzantine?: boolean | undefined;
 };
 
 /** The verdict on an accepted chain or proof in two sentences: what is valid, and what follows. */
@@ -31,10 +35,20 @@ export function conclusion(
   const ends = `from ${from} to ${to}${merged}`;
   if (claimOf(start, end) === 'bound') {
     const subject = 'cases' in proven ? length : `a valid chain of ${length}`;
-    return [`${subject} ${ends}.`, sentence(impossibility(model))];
+    return [`${subject} ${ends}.`, theorem(proven)];
   }
   const part = shard ? `shard ${formatShard(shard)}` : 'a valid chain';
   return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven)];
+}
+
+function theorem({ model, isByzantine }: ProvenChain): string {
+  if (!isByzantine) return sentence(impossibility(model));
+  return sentence(impossibility({ ...model, ...failureFields('byzantine') }));
+}
+
+/** Why the verdict on a chain for crashes may speak of Byzantine failures. */
+export function carriedOver({ isByzantine }: ProvenChain): readonly string[] {
+  return isByzantine ? [CRASH_IS_BYZANTINE] : [];
 }
 
 /** Like `conclusion`, for an exercise, which may ask for only part of the lower bound. */
