@@ -1,6 +1,7 @@
 import { Option } from '@commander-js/extra-typings';
 import type { Model } from '../kernel/model/model.js';
 import { isBinaryCrashModel } from '../lower-bound/chain/variant.js';
+import { failureFields, failuresName } from '../lower-bound/failures/adversary.js';
 import {
   canBeRenamed,
   estimate,
@@ -20,14 +21,14 @@ import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { performWithin } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
-import { type ModelOptions, modelArguments, modelOf, withModel } from './options/model.js';
+import { type AlgorithmModelOptions, modelArguments, modelOf, withModel } from './options/model.js';
 import { wholeNumber } from './options/number.js';
 import { jsonOption, outputOption } from './options/output.js';
 
 /** The formats of `--export`. */
 const EXPORTS = ['dot', 'graphml', 'csv', 'dimacs', 'algorithm'] as const;
 
-interface GraphOptions extends ModelOptions {
+interface GraphOptions extends AlgorithmModelOptions {
   readonly symmetry?: boolean | undefined;
   readonly eccentricity?: true | undefined;
   readonly why?: true | undefined;
@@ -87,7 +88,8 @@ export const declare: Declare = (command, context, answering) => {
 };
 
 async function graph(context: Context, options: GraphOptions): Promise<Answer> {
-  const model = modelOf(options);
+  const { adversary, failures } = failureFields(failuresName(options));
+  const model = { ...modelOf({ ...options, failures }), ...(adversary && { adversary }) };
   if (model.n > MOST_PROCESSES)
     throw usageError(
       `-n ${model.n}: a similarity graph can have at most ${MOST_PROCESSES} processes`,

@@ -28,6 +28,7 @@ export const CODES = {
   'execution.reaches-itself': 'a process is listed as a recipient of its own message',
   'execution.reached-twice': 'a crash or omission lists the same process twice',
   'execution.crash-round-taken': 'more processes crash in one round than the model allows',
+  'execution.unclean-crash': 'a crash reaches only some processes, but crashes must be clean',
   'execution.omission-kind': 'the failure model does not allow this kind of lost message',
   'execution.omits-twice': 'a process has two omissions of the same kind in one round',
   'execution.too-many-crashes': 'more than f processes crash',

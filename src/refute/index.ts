@@ -21,6 +21,7 @@ export type {
   AlgorithmModel,
   Forgery,
 } from '../lower-bound/failures/adversary.js';
+export type { AlgorithmExecutionFault, UncleanCrash } from '../lower-bound/failures/clean-crash.js';
 export type { MessageSlot } from '../lower-bound/failures/delivery.js';
 export type { Algorithm, Predicate, Received, Summary } from './algorithm/algorithm.js';
 export {

@@ -1,6 +1,7 @@
-import type { Execution, ExecutionFault } from '../kernel/model/execution.js';
+import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { PackedExecution } from '../kernel/model/packed-execution.js';
+import { type AlgorithmExecutionFault, uncleanCrash } from '../lower-bound/failures/clean-crash.js';
 import type { MessageSlot } from '../lower-bound/failures/delivery.js';
 import { runToEnd, type Work } from '../work.js';
 import type { Algorithm } from './algorithm/algorithm.js';
@@ -57,7 +58,11 @@ export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
 /** `no-execution` means that the execution is not valid in the model. */
 export type Replay =
   | Replayed
-  | { readonly kind: 'no-execution'; readonly model: Model; readonly fault: ExecutionFault }
+  | {
+      readonly kind: 'no-execution';
+      readonly model: Model;
+      readonly fault: AlgorithmExecutionFault;
+    }
   | NoModel
   | Unjudged;
 
@@ -81,7 +86,7 @@ export function* replaying(
   const its = guarded(algorithm);
   const model = modelOf(its, { ...setting, n: execution.inputs.length });
   if ('kind' in model) return model;
-  const fault = new PackedExecution(model).load(execution);
+  const fault = new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution);
   if (fault) return { kind: 'no-execution', model, fault };
   const given = new Simulator(its, model, recorder);
   return yield* withModuleState(given, { ...setting, n: model.n }, (simulator) =>

@@ -2,6 +2,7 @@ import type { Model } from '../kernel/model/model.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import { notBuilt } from '../lower-bound/chain/strategy.js';
 import { textbook } from '../lower-bound/chain/textbook.js';
+import { writtenModel } from '../lower-bound/chain/variant.js';
 import type { Extent } from '../lower-bound/similarity-graph/quotient/counts.js';
 import type { Sizes, Survey } from '../lower-bound/similarity-graph/survey.js';
 import { grouped, groupedCount } from '../text/count.js';
@@ -82,7 +83,7 @@ export function graphJson(survey: Survey): string {
   const { model, isRenamed, components, own, shortest, eccentricity, kept } = survey;
   return jsonDocument({
     verdict: shortest === undefined ? 'disconnected' : 'connected',
-    model,
+    model: writtenModel(model),
     ...sizesData(survey),
     components: exactNumber(components),
     component: sizesData(own),
@@ -96,7 +97,11 @@ export function graphJson(survey: Survey): string {
 
 /** The JSON for an incomplete search: only the sizes that a formula gives. */
 export function sizesJson(model: Model, sizes: Sizes | undefined): string {
-  return jsonDocument({ verdict: 'incomplete', model, ...(sizes && sizesData(sizes)) });
+  return jsonDocument({
+    verdict: 'incomplete',
+    model: writtenModel(model),
+    ...(sizes && sizesData(sizes)),
+  });
 }
 
 function sizesData({ executions, facets, views }: Extent & Partial<Survey>): object {

@@ -1,4 +1,4 @@
-import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
@@ -8,6 +8,7 @@ import {
   parseByzantineExecution,
   parseExecution,
 } from '../../lower-bound/chain/notation.js';
+import type { AlgorithmExecutionFault } from '../../lower-bound/failures/clean-crash.js';
 import { asMeant } from '../../text/lookalike.js';
 import { CommandError } from '../framework/command-error.js';
 import { type ModelOptions, modelOf } from './model.js';
@@ -18,7 +19,7 @@ import { type ModelOptions, modelOf } from './model.js';
  */
 export interface ExecutionArgument {
   readonly execution: Execution;
-  readonly errorAt: (fault: ExecutionFault, model: Model | undefined) => CommandError;
+  readonly errorAt: (fault: AlgorithmExecutionFault, model: Model | undefined) => CommandError;
 }
 
 /** Parses an argument without checking it against a model. Diagnostics call it `source`. */
@@ -31,7 +32,11 @@ export function parseArgument(
   const notation = isByzantine
     ? parseByzantineExecution(text.trimEnd(), 0, first)
     : parseAsMeant(text, first);
-  const errorAt = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
+  const errorAt = (
+    column: number,
+    fault: AlgorithmExecutionFault,
+    model: Partial<Model> | undefined,
+  ) =>
     new CommandError(
       { code: fault.code, at: { line: 1, column }, ...explainExecutionFault(fault, model, first) },
       source,

@@ -9,9 +9,9 @@ import {
 import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
 import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
 import { normalizeModel } from '../../lower-bound/chain/variant.js';
-import type { AlgorithmFailures } from '../../lower-bound/failures/adversary.js';
+import { type AlgorithmFailures, failuresName } from '../../lower-bound/failures/adversary.js';
 import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
-import { CommandError } from '../framework/command-error.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import { processCount, wholeNumber } from './number.js';
 
 /** The model options from the command line. */
@@ -31,7 +31,7 @@ export function withModel<A extends unknown[], O extends OptionValues, G extends
     .addOption(processesOption().makeOptionMandatory())
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption())
-    .addOption(failuresOption())
+    .addOption(failuresAmong([...FAILURES, 'clean-crash']))
     .addOption(valuesOption());
 }
 
@@ -63,7 +63,22 @@ export function roundsOption(description = 'number of rounds (default: same as -
 }
 
 export function failuresOption() {
-  return new Option('--failures <kind>', 'failure model (default: crash)').choices(FAILURES);
+  return failuresAmong(FAILURES);
+}
+
+/** The `--failures` option with these choices. If `clean-crash` is missing, the error says why. */
+export function failuresAmong<Name extends AlgorithmFailures>(names: readonly Name[]) {
+  const option = new Option('--failures <kind>', 'failure model (default: crash)').choices(names);
+  const parseChoice = option.parseArg!;
+  return option.argParser((text): Name => {
+    if (text !== 'clean-crash' || names.includes(text as Name))
+      return parseChoice(text, undefined) as never;
+    throw usageError(
+      'this command does not support --failures clean-crash',
+      'one round solves consensus with clean crashes, so there is no chain; ' +
+        'use refute, run, valence or graph',
+    );
+  });
 }
 
 /**
@@ -71,7 +86,7 @@ export function failuresOption() {
  * name in files and JSON and remains a hidden alias.
  */
 export function failuresOrLyingOption() {
-  const option = failuresOption().choices([...FAILURES, 'byzantine']);
+  const option = failuresAmong([...FAILURES, 'byzantine']);
   const parseChoice = option.parseArg!;
   return option.argParser((text): Failures | 'lying' =>
     text === 'byzantine' || text === 'lying' ? 'lying' : (parseChoice(text, undefined) as never),
@@ -80,7 +95,7 @@ export function failuresOrLyingOption() {
 
 /** Like `failuresOption`, with the additional failure models that an algorithm can be run in. */
 export function algorithmFailuresOption() {
-  const option = failuresOption().choices([...FAILURES, 'clean-crash', 'byzantine']);
+  const option = failuresAmong([...FAILURES, 'clean-crash', 'byzantine']);
   const parseChoice = option.parseArg!;
   return option.argParser(
     (text): AlgorithmFailures =>
@@ -133,11 +148,13 @@ export function refusedModel(fault: ModelFault, model: Model): CommandError {
 }
 
 /** The options that describe a model, as in `-n 4 -f 2 --values 3`. Defaults are left out. */
-export function modelArguments({ n, f, rounds, failures, values }: Model): string {
+export function modelArguments(model: Model): string {
+  const { n, f, rounds, values } = model;
+  const failures = failuresName(model);
   return [
     `-n ${n} -f ${f}`,
     ...(rounds === f ? [] : [`-r ${rounds}`]),
-    ...(failures === undefined || failures === 'crash' ? [] : [`--failures ${failures}`]),
+    ...(failures === 'crash' ? [] : [`--failures ${failures}`]),
     ...(values === undefined || values === 2 ? [] : [`--values ${values}`]),
   ].join(' ');
 }

@@ -13,6 +13,7 @@ import {
 import { count, ordinal, range } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { crashesAtMost } from '../failures/bounds.js';
+import type { AlgorithmExecutionFault } from '../failures/clean-crash.js';
 import { FAILURES, failuresOf } from '../failures/failure-kinds.js';
 import { isFault } from '../failures/omissions.js';
 
@@ -75,7 +76,7 @@ export function explainExecution(
  * @param first the number to print for the first process
  */
 export function explainExecutionFault(
-  fault: ExecutionFault,
+  fault: AlgorithmExecutionFault,
   model: Partial<Model> | undefined,
   first = 0,
 ): Explanation {
@@ -115,6 +116,15 @@ export function explainExecutionFault(
       };
     case 'execution.crash-round-taken':
       return crashRoundTaken(`p${fault.process + first}`, fault.round, model);
+    case 'execution.unclean-crash': {
+      const crash = `p${fault.process + first}@${fault.round}`;
+      return {
+        message:
+          `p${fault.process + first}'s crash reaches p${fault.reached + first} but not ` +
+          `p${fault.missed + first}, so it is not clean`,
+        hint: `write "${crash}" to reach no process, or "${crash}-" to reach all`,
+      };
+    }
     case 'execution.omission-kind':
       return {
         message: `${omissionWords(fault, first)}, but ${allowedFailures(first, model)}`,

@@ -45,6 +45,10 @@ export function isByzantine(model: Parameters<typeof failuresName>[0]): boolean 
   return failuresName(model) === 'byzantine';
 }
 
+export function isCleanCrash(model: Parameters<typeof failuresName>[0]): boolean {
+  return failuresName(model) === 'clean-crash';
+}
+
 /**
  * What a Byzantine process does in one round: a send omission in which some of the `peers` get a
  * forged message instead of none. In all other respects the process follows the algorithm.

@@ -11,6 +11,7 @@ import {
   OMISSIONS_IN_SET_AGREEMENT,
   withFewCrashes,
 } from './bounds.js';
+import { cleanCrashes } from './clean-crash.js';
 import type { FailureKind } from './failure-kind.js';
 import { MESSAGE_LOSS } from './message-loss.js';
 import { executionOf, roundOutcomes } from './round-outcomes.js';
@@ -43,7 +44,7 @@ const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
 
 /** The failure models that only apply to algorithms. See `adversary.ts`. */
 const ADVERSARIES: Readonly<Record<Adversary, FailureKind>> = {
-  'clean-crash': faultyProcesses('crash cleanly'),
+  'clean-crash': cleanCrashes(faultyProcesses('crash cleanly')),
   byzantine: {
     ...faultyProcesses('be Byzantine', ['send']),
     allows: 'a Byzantine process may forge or withhold the messages that it sends',

@@ -3,6 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { LimitReached, scaleProgress, type Work } from '../../work.js';
 import type { Step } from '../chain/chain.js';
 import { isBinaryCrashModel } from '../chain/variant.js';
+import { failuresName } from '../failures/adversary.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import { allPropose } from '../failures/omissions.js';
 import { estimateListed, shortestListed, surveyListed } from './listed.js';
@@ -196,7 +197,7 @@ function* otherSurvey(
   { eccentricity = false, limit = Number.POSITIVE_INFINITY }: SurveyOptions,
 ): Work<Survey> {
   const found = yield* searchFor(model).survey(model, eccentricity, limit);
-  const executions = (model.failures ?? 'crash') === 'crash' ? executionCount(model) : undefined;
+  const executions = failuresName(model) === 'crash' ? executionCount(model) : undefined;
   return { executions, ...found, model, isRenamed: false };
 }
 

@@ -1,6 +1,7 @@
 import { binomial } from '../../collections/binomial.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
 import { allInputs } from './canonical.js';
@@ -40,6 +41,16 @@ function* rounds(model: Model, past: Execution, round: number, roles: Roles): Ge
   const { running, faulty, failing, crashing } = roles;
   const { lossOf, mostLost, omits } = failuresOf(model);
   const going = running.filter((p) => !crashing.includes(p));
+  if (isCleanCrash(model)) {
+    for (const silent of subsets(crashing, going.length === 0 ? 0 : crashing.length)) {
+      const crashes = crashing.map((process) => {
+        const others = [...past.inputs.keys()].filter((p) => p !== process);
+        return { process, round, reaches: silent.includes(process) ? [] : others };
+      });
+      yield { inputs: past.inputs, crashes: [...past.crashes, ...crashes] };
+    }
+    return;
+  }
   const losable = running.flatMap((from) =>
     going.flatMap((to) => {
       const kind = crashing.includes(from)
@@ -100,6 +111,7 @@ export function countExecutions(model: Model): bigint | undefined {
 }
 
 function countLosses(model: Model, correct: number, omitting: number, crashing: number): bigint {
+  if (isCleanCrash(model)) return correct === 0 ? 1n : 1n << BigInt(crashing);
   const { lossOf, mostLost } = failuresOf(model);
   const pairs = [
     lossOf(false, false) && correct * (correct - 1),

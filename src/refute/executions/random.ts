@@ -14,7 +14,7 @@ export function* randomExecutions(model: Model, seed: number): Generator<Executi
   const betweenCorrect = failuresOf(model).lossOf(false, false);
   if (betweenCorrect) for (;;) yield losingMessages(model, betweenCorrect, random);
   for (;;) {
-    yield likeInTheProof(model, random);
+    yield failuresOf(model).allowed(likeInTheProof(model, random), model);
     yield anyExecution(model, random);
   }
 }

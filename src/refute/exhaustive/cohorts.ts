@@ -1,5 +1,6 @@
 import { Sequences } from '../../collections/rows.js';
 import type { Model } from '../../kernel/model/model.js';
+import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { Outbox, StepTables } from '../merging/step-tables.js';
 
@@ -52,6 +53,8 @@ export function cohortsOf(
 export interface Failing {
   readonly crashing: readonly number[];
   readonly omitting: readonly number[];
+  /** With clean crashes, how many of the crashing members reach no process. The rest reach all. */
+  readonly silent?: readonly number[];
   /** The number of processes that become faulty in this round. */
   readonly cost: number;
 }
@@ -66,12 +69,14 @@ export class FailureChoices {
   readonly #key: Int32Array;
   readonly #mayOmit: boolean;
   readonly #mostCrashes: number;
+  readonly #isClean: boolean;
 
   constructor(model: Model) {
     const { omits, mostAtOnce } = failuresOf(model);
     this.#key = new Int32Array(model.n + 1);
     this.#mayOmit = omits.length > 0;
     this.#mostCrashes = mostAtOnce;
+    this.#isClean = isCleanCrash(model);
   }
 
   for(cohorts: readonly Cohort[], budget: number): readonly Failing[] {
@@ -80,7 +85,9 @@ export class FailureChoices {
     key[end++] = budget;
     for (const { isFaulty, count } of cohorts) key[end++] = isFaulty ? -count : count;
     const number = this.#keys.intern(key, 0, end);
-    this.#known[number] ??= [...this.#choose(cohorts, budget, this.#mostCrashes)];
+    this.#known[number] ??= [...this.#choose(cohorts, budget, this.#mostCrashes)].flatMap((it) =>
+      this.#isClean ? cleanChoices(it) : it,
+    );
     return this.#known[number];
   }
 
@@ -105,4 +112,12 @@ export class FailureChoices {
       }
     }
   }
+}
+
+/** The ways to split each cohort's crashing members into those that reach all and none. */
+function cleanChoices(failing: Failing): readonly Failing[] {
+  let all: (readonly number[])[] = [[]];
+  for (const crashing of failing.crashing)
+    all = all.flatMap((it) => Array.from({ length: crashing + 1 }, (_, count) => [...it, count]));
+  return all.map((silent) => ({ ...failing, silent }));
 }

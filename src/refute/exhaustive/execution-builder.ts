@@ -1,5 +1,7 @@
 import type { Crash, Execution, Omission, Value } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
+import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
+import { withCleanCrashes } from '../../lower-bound/failures/clean-crash.js';
 import type { FailureKind } from '../../lower-bound/failures/failure-kind.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { withFailures } from '../../lower-bound/failures/omissions.js';
@@ -48,7 +50,7 @@ export class ExecutionBuilder {
 
   /** @param places the processes in the order of the first state */
   constructor(
-    model: Model,
+    readonly model: Model,
     readonly inputs: readonly Value[],
     places: readonly number[],
     /** Whether the round in which a process becomes faulty matters. */
@@ -59,7 +61,12 @@ export class ExecutionBuilder {
   }
 
   get execution(): Execution {
-    return withFailures(this.inputs, this.#crashes, [...this.#omissions, ...this.#harmless()]);
+    const built = withFailures(this.inputs, this.#crashes, [
+      ...this.#omissions,
+      ...this.#harmless(),
+    ]);
+    // A crash that lists every process stays clean when shrinking removes another crash.
+    return isCleanCrash(this.model) ? withCleanCrashes(built) : built;
   }
 
   /** Gives each faulty process that loses no message an omission with no peers. */

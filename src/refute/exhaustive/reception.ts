@@ -56,10 +56,10 @@ export class Reception {
   }
 
   /** The processes that take a step despite these failures, and their possible standings. */
-  receivers({ crashing, omitting }: Failing): readonly Receivers[] {
+  receivers({ crashing, omitting, silent }: Failing): readonly Receivers[] {
     const { cohorts } = this;
     const certain = cohorts.map(({ isFaulty, count }, g) => {
-      if (!this.#omitsSends) return count - crashing[g]!;
+      if (!this.#omitsSends) return count - (silent ?? crashing)[g]!;
       return isFaulty ? 0 : count - crashing[g]! - omitting[g]!;
     });
     const all: Receivers[] = [];
@@ -68,7 +68,9 @@ export class Reception {
       const faulty = cohorts[cohort]!.isFaulty ? running : omitting[cohort]!;
       if (running > faulty) {
         certain[cohort]!--;
-        const { standings, heard } = this.#waysOf(cohort, certain);
+        const { standings, heard } = silent
+          ? this.#onlyWay(cohort, certain)
+          : this.#waysOf(cohort, certain);
         certain[cohort]!++;
         all.push({ cohort, isFaulty: false, count: running - faulty, standings, heard });
       }
@@ -121,8 +123,16 @@ export class Reception {
 
   /** The options for a member of `cohort` that receives at least `least` messages per cohort. */
   #waysOf(cohort: number, least: number[]): NextStandings {
-    const number = least.reduce((sum, digit, g) => sum + digit * this.#weights[g]!, 0);
-    return this.#waysFrom(cohort, number, least);
+    return this.#waysFrom(cohort, this.#numberOf(least), least);
+  }
+
+  /** The single option for a member of `cohort` that receives exactly these message counts. */
+  #onlyWay(cohort: number, digits: readonly number[]): NextStandings {
+    return { standings: [this.#next(cohort, digits)], heard: [this.#numberOf(digits)] };
+  }
+
+  #numberOf(digits: readonly number[]): number {
+    return digits.reduce((sum, digit, g) => sum + digit * this.#weights[g]!, 0);
   }
 
   #waysFrom(cohort: number, number: number, digits: number[]): NextStandings {

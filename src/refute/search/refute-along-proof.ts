@@ -4,6 +4,7 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
 import { provableRounds } from '../../lower-bound/chain/provable.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
+import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { notProvable } from '../../lower-bound/set-agreement/provable.js';
 import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
@@ -51,7 +52,7 @@ export function beyondProof(
   const most = provableRounds(model);
   const kind = failuresOf(model);
   if (rounds <= most) return kind.unbuilt('textbook', model);
-  if (!kind.blamesProcesses) return kind.consensus.reason(model);
+  if (!kind.blamesProcesses || isCleanCrash(model)) return kind.consensus.reason(model);
   return most < 0
     ? 'the theorem requires at least 2 processes'
     : `${algorithm} takes ${count(rounds, 'round')} for n=${n}, f=${f} and the theorem covers at ` +

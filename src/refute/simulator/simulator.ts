@@ -3,6 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
 import { isByzantine, withForgeriesDelivered } from '../../lower-bound/failures/adversary.js';
+import { uncleanCrash } from '../../lower-bound/failures/clean-crash.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { describe, GivesPromise, ThrownByAlgorithm } from '../algorithm/describe.js';
 import { type MisbehaviourFault, NoAnswer, nondeterminism } from '../algorithm/fault.js';
@@ -87,7 +88,7 @@ export class Simulator {
 
   /** Whether the execution is valid in the model. */
   allows(execution: Execution): boolean {
-    if (this.#pattern.load(execution) === undefined) return true;
+    if (this.#pattern.load(execution) === undefined) return !uncleanCrash(this.model, execution);
     this.#pattern = new PackedExecution(this.model);
     return false;
   }

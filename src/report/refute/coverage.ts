@@ -1,5 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
+import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import type { Reachability } from '../../refute/algorithm/algorithm.js';
 import { propertyName } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/refutation.js';
@@ -49,10 +50,10 @@ function renderRounds({ isSample, executions, byRound }: DecisionRounds): string
 
 /**
  * The round by which an algorithm can decide if only f′ processes fail: min(f′ + 2, f + 1). This
- * also holds for uniform agreement (Charron-Bost and Schiper 2004).
+ * also holds for uniform agreement (Charron-Bost and Schiper 2004). With clean crashes it is round 1.
  */
-export function earliestGoal(faulty: number, { f }: Model): number {
-  return Math.min(faulty + 2, f + 1);
+export function earliestGoal(faulty: number, model: Model): number {
+  return isCleanCrash(model) ? 1 : Math.min(faulty + 2, model.f + 1);
 }
 
 /**
@@ -64,6 +65,7 @@ export function renderLastDecisions(lastDecisions: readonly number[], model: Mod
     `round ${round}`,
     `round ${earliestGoal(faulty, model)}`,
   ]);
-  const heads = ["f' faulty", 'last decision after', "textbook bound min(f'+2, f+1)"];
+  const goal = isCleanCrash(model) ? 'bound for clean crashes' : "textbook bound min(f'+2, f+1)";
+  const heads = ["f' faulty", 'last decision after', goal];
   return columns([heads, ...rows]);
 }

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
+import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
@@ -114,7 +115,9 @@ export function scopeOf(model: Model): readonly string[] {
     ];
   const omitting = omits.length === 0 ? '' : `, or fail to ${omits.join(' or ')} any message`;
   return [
-    `In this model, a faulty process may crash, even partway through sending${omitting}.`,
+    isCleanCrash(model)
+      ? "In this model, a crashing process's last messages reach all processes or none."
+      : `In this model, a faulty process may crash, even partway through sending${omitting}.`,
     'Messages between correct processes always arrive, on time, once and unchanged.',
   ];
 }

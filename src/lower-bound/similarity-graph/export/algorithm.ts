@@ -1,4 +1,5 @@
 import { count } from '../../../text/count.js';
+import { failuresName } from '../../failures/adversary.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
 import { NONE } from '../execution-tree.js';
 import type { SimilarityGraph } from '../similarity-graph.js';
@@ -13,7 +14,8 @@ export function* algorithmModule(
   { tree, viewCount }: SimilarityGraph,
   decisions: Uint8Array,
 ): Generator<string> {
-  const { n, f, rounds, failures = 'crash', values = 2 } = tree.model;
+  const { n, f, rounds, values = 2 } = tree.model;
+  const failures = failuresName(tree.model);
   const last = tree.views.at(-1);
   const keyOf = (level: NonNullable<typeof last>, v: number): string =>
     [...level.row(v)].map((cell) => (cell === NONE ? '' : cell)).join(',');

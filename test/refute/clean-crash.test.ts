@@ -1,0 +1,121 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Crash, Execution } from '../../src/kernel/model/execution.js';
+import type { AlgorithmModel } from '../../src/lower-bound/failures/adversary.js';
+import { survey } from '../../src/lower-bound/similarity-graph/survey.js';
+import { floodset } from '../../src/refute/bundled/floodset.js';
+import { countExecutions, everyExecution } from '../../src/refute/executions/every-execution.js';
+import { randomExecutions } from '../../src/refute/executions/random.js';
+import { refute } from '../../src/refute/refute.js';
+import { replay } from '../../src/refute/replay.js';
+import { runToEnd } from '../../src/work.js';
+import { law } from '../law.js';
+import { listed, plain } from '../lower-bound/similarity-graph/graphs.js';
+import { x } from '../notation.js';
+import { simulate } from '../oracle/simulator.js';
+import { aDraw, asModule, drawn } from './drawn.js';
+import { exhaust } from './exhaustive/by-tables.js';
+
+const failures = 'clean-crash';
+
+const aModel: fc.Arbitrary<AlgorithmModel> = fc
+  .tuple(fc.integer({ min: 1, max: 3 }), fc.nat(3), fc.integer({ min: 1, max: 2 }))
+  .map(([n, f, rounds]) => ({ n, f: Math.min(f, n), rounds, adversary: failures }));
+
+/** Each process is correct, or crashes in some round and reaches all others or none. */
+function cleanExecutions({ n, f, rounds }: AlgorithmModel): readonly Execution[] {
+  const all = [...Array(n).keys()];
+  let found: Execution[] = [{ inputs: [], crashes: [] }];
+  for (const process of all) {
+    const fates: Crash[][] = [[]];
+    for (let round = 1; round <= rounds; round++)
+      for (const reaches of [[], all.filter((p) => p !== process)])
+        fates.push([{ process, round, reaches }]);
+    found = found.flatMap(({ inputs, crashes }) =>
+      [0, 1].flatMap((input) =>
+        fates.map((fate) => ({ inputs: [...inputs, input], crashes: [...crashes, ...fate] })),
+      ),
+    );
+  }
+  return found.filter(({ crashes }) => crashes.length <= f);
+}
+
+const isClean = ({ inputs, crashes }: Execution) =>
+  crashes.every(({ reaches }) => [0, inputs.length - 1].includes(reaches.length));
+
+law([aModel, fc.array(fc.nat(1), { minLength: 32, maxLength: 32 })], { numRuns: 40 })(
+  'the merged search finds every combination of decisions that clean crashes allow, and no other',
+  (model, wanted) => {
+    const { rounds } = model;
+    const parity = {
+      name: 'parity',
+      rounds: () => rounds,
+      init: (_p: number, _n: number, _f: number, input: number) => input,
+      send: (bit: number) => bit,
+      receive: (bit: number, round: number, inbox: readonly { message: number }[]) =>
+        wanted[
+          8 * round + 4 * bit + (inbox.reduce((sum, it) => sum + it.message, inbox.length) % 4)
+        ]!,
+      decide: (bit: number) => bit,
+    };
+    const naive = new Set<string>();
+    for (const execution of cleanExecutions(model)) {
+      const result = replay(parity, execution, { f: model.f, failures, assumeStateless: true });
+      if (result.kind !== 'replayed') throw new Error(result.kind);
+      naive.add(`${execution.inputs} ${result.outcome.decisions.map((it) => it?.value)}`);
+    }
+    const seen = new Set<string>();
+    const holds = (it: { inputs: readonly number[]; decisions: readonly unknown[] }) =>
+      seen.add(`${it.inputs} ${it.decisions}`).size > 0;
+    const properties = [{ name: 'record', holds }];
+    exhaust(parity, model, { agreement: 1, validity: 'proposed', properties });
+    expect(seen).toEqual(naive);
+  },
+);
+
+law([aModel, aDraw], { numRuns: 100 })(
+  'the verdict under clean crashes is that of the naive simulator',
+  (model, draw) => {
+    const { n, f, rounds } = model;
+    const disagrees = (execution: Execution) => {
+      const correct = simulate(drawn(draw), execution, rounds).filter(
+        (it, p) => it !== undefined && execution.crashes.every(({ process }) => process !== p),
+      );
+      return new Set(correct).size > 1;
+    };
+    const properties = ['agreement'];
+    const result = refute(asModule(drawn(draw), rounds), { n, f, failures, properties });
+    expect(result.kind).toBe(cleanExecutions(model).some(disagrees) ? 'refuted' : 'proven');
+    if (result.kind !== 'refuted') return;
+    for (const { execution } of [result.counterexample, result.shrunk.counterexample])
+      expect([isClean(execution), disagrees(execution)]).toEqual([true, true]);
+  },
+);
+
+law([aModel], { numRuns: 30 })('listed and random executions have only clean crashes', (model) => {
+  const all = [...everyExecution(model)];
+  const random = randomExecutions(model, 1);
+  const some = Array.from({ length: 50 }, () => random.next().value);
+  expect([...all, ...some].every(isClean)).toBe(true);
+  expect(countExecutions(model)).toBe(BigInt(all.length));
+  if (model.f < model.n) expect(all).toHaveLength(cleanExecutions(model).length);
+});
+
+law([aModel], { numRuns: 20 })('the graph of clean crashes is disconnected', (model) => {
+  const found = runToEnd(survey(model, { eccentricity: true }));
+  expect(plain(found)).toEqual(plain(listed(model)));
+  expect(found.shortest).toBeUndefined();
+});
+
+test('FloodSet needs exactly one round with clean crashes', () => {
+  const verdict = (rounds: number) => refute(floodset, { n: 6, f: 4, rounds, failures }).kind;
+  expect([verdict(0), verdict(1)]).toEqual(['refuted', 'proven']);
+});
+
+test('a crash is unclean only if running processes can notice it', () => {
+  const run = (text: string) => replay(floodset, x(text), { f: 2, failures });
+  expect(run('0111 p0@1 p1@2:p2,p3').kind).toBe('replayed');
+  expect(run('0111 p0@1 p1@2:p2')).toMatchObject({
+    fault: { code: 'execution.unclean-crash', path: ['crashes', 1], reached: 2, missed: 3 },
+  });
+});
