@@ -21,5 +21,5 @@
  */
 
 export * from '../refute/index.js';
-export { refuteIsolated, replayIsolated } from './isolate.js';
+export { refuteIsolated, replayIsolated, valenceIsolated } from './isolate.js';
 export { type Loaded, loadAlgorithm } from './load/load.js';

@@ -10,6 +10,7 @@ import type { Refutation } from '../refute/refutation.js';
 import type { Method, Request } from '../refute/refute.js';
 import type { Replay, ReplaySetting } from '../refute/replay.js';
 import { beyondProof } from '../refute/search/refute-along-proof.js';
+import type { ValenceRequest, ValenceResult } from '../refute/valence/valence.js';
 import { runToEnd } from '../work.js';
 import { performing } from './job/judge.js';
 import { largestModel, type Task, type TaskResult } from './job/task.js';
@@ -40,7 +41,18 @@ export async function replayIsolated(
   return (await performIsolatedTask({ reference, directory, job }, limits)) as Replay;
 }
 
-/** Runs a refute or replay task in isolation. */
+/** Runs `valence` on the algorithm that `reference` names, in a separate process. */
+export async function valenceIsolated(
+  reference: string,
+  directory: string,
+  request: ValenceRequest,
+  limits: Limits,
+): Promise<ValenceResult> {
+  const job = { kind: 'valence', setting: request } as const;
+  return (await performIsolatedTask({ reference, directory, job }, limits)) as ValenceResult;
+}
+
+/** Runs a task in isolation. */
 export async function performIsolatedTask(
   task: Task,
   limits: Limits,
@@ -67,6 +79,7 @@ function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Li
   if ('kind' in model) return true;
   if (model.n > 5 || model.rounds > 6 || timeout < 1000 || memory < 256) return false;
   if (job.kind === 'replay') return job.setting.trials === undefined;
+  if (job.kind === 'valence') return isTiny(model);
   const { method, properties, smallest, agreement = 1 } = job.setting;
   if (isTiny(model) && isShort(method)) return true;
   return !method && !properties && !smallest && agreement === 1 && !beyondProof('', model, 1);

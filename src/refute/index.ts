@@ -11,6 +11,7 @@
  *   counterexample/  shrinks a failing execution and finds its cause
  *   search/          tries executions one by one: along the lower bound's chain, or from a list
  *   exhaustive/      the model checker: all executions, round by round, with equal states merged
+ *   valence/         which values can still be decided from each configuration
  *   module-state/    detects state outside the processes, which would make merging unsound
  */
 
@@ -75,3 +76,12 @@ export type { Tipping } from './search/tipping.js';
 export type { ChainTrials, Trials } from './search/trials.js';
 export type { Demands } from './simulator/problem.js';
 export type { TracedMessage, TracedRound, TracedStep } from './simulator/trace.js';
+export type { RoundConfiguration } from './valence/graph.js';
+export type { BivalenceProof } from './valence/proof.js';
+export type { ValenceLevel } from './valence/tree.js';
+export {
+  type ValenceRequest,
+  type ValenceResult,
+  type Valences,
+  valence,
+} from './valence/valence.js';

@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { performIsolatedTask } from '../isolation/isolate.js';
-import { largestModel, type Task } from '../isolation/job/task.js';
+import { type JobResult, largestModel, type Task } from '../isolation/job/task.js';
 import { loadAlgorithm } from '../isolation/load/load.js';
 import { commandOf, isExternal, isFile } from '../isolation/load/modules.js';
 import { readReference } from '../isolation/load/reference.js';
@@ -75,7 +75,7 @@ export async function expectCorrect<State>(
     python,
     assumeStateless,
   } = expectation;
-  const result = await judge(subject, expectation);
+  const result = (await judge(subject, expectation)) as Refutation | Replay;
   if (result.kind === 'proven' || (result.kind === 'replayed' && result.violations.length === 0))
     return;
   if (result.kind === 'not-found' && acceptUnproven && unreached(result).length === 0) return;
@@ -89,10 +89,7 @@ export async function expectCorrect<State>(
   throw error;
 }
 
-async function judge(
-  subject: Algorithm | string,
-  expectation: Expectation,
-): Promise<Refutation | Replay> {
+async function judge(subject: Algorithm | string, expectation: Expectation): Promise<JobResult> {
   const { timeout = 10_000, memory = 1024, python, signal, checks, ...asked } = expectation;
   const [job, directory] = [jobOf(asked), process.cwd()];
   const limits = { timeout, memory, python, ...(signal && { signal }) };

@@ -3,12 +3,12 @@ import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
 import { NoAnswer, type StoppedFault } from '../../refute/algorithm/fault.js';
 import type { Recorder } from '../../refute/algorithm/recorder.js';
-import type { Refutation } from '../../refute/refutation.js';
 import { refuting } from '../../refute/refute.js';
-import { type Replay, replaying } from '../../refute/replay.js';
+import { replaying } from '../../refute/replay.js';
+import { findingValences } from '../../refute/valence/valence.js';
 import { runToEnd, type Work } from '../../work.js';
 import type { Loaded } from '../load/load.js';
-import { stopped, type Task, type TaskResult } from './task.js';
+import { type JobResult, stopped, type Task, type TaskResult } from './task.js';
 
 /**
  * Checks a loaded algorithm in the thread in which its module ran. The result cannot be trusted if
@@ -29,7 +29,8 @@ export function performing(
   algorithm: Algorithm,
   job: Task['job'],
   recorder?: Recorder,
-): Work<Refutation | Replay> {
+): Work<JobResult> {
+  if (job.kind === 'valence') return findingValences(algorithm, job.setting, recorder);
   return job.kind === 'refute'
     ? refuting(algorithm, job.setting, recorder)
     : replaying(algorithm, job.execution, job.setting, recorder);
@@ -48,7 +49,7 @@ function judgeLoaded(it: Loaded, job: Task['job'], recorder: Recorder): TaskResu
 }
 
 /** The loader that stops another process does not know which execution was running. */
-function located(result: Refutation | Replay, { execution, call }: Recorder): TaskResult {
+function located(result: JobResult, { execution, call }: Recorder): TaskResult {
   if (result.kind !== 'faulty' || !('call' in result.fault) || result.fault.call) return result;
   return { ...result, fault: { ...(result.fault as StoppedFault), execution, call } };
 }

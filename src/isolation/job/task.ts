@@ -8,6 +8,7 @@ import type { CurrentCall } from '../../refute/algorithm/recorder.js';
 import type { Refutation } from '../../refute/refutation.js';
 import type { Request } from '../../refute/refute.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';
+import type { ValenceRequest, ValenceResult } from '../../refute/valence/valence.js';
 import type { Translations } from '../load/modules.js';
 
 /** A job for the algorithm that `reference` names, resolved from `directory`. */
@@ -20,6 +21,7 @@ export interface Task {
   readonly python?: string | undefined;
   readonly job:
     | { readonly kind: 'refute'; readonly setting: Request }
+    | { readonly kind: 'valence'; readonly setting: ValenceRequest }
     | {
         readonly kind: 'replay';
         readonly execution: Execution;
@@ -27,8 +29,10 @@ export interface Task {
       };
 }
 
+export type JobResult = Refutation | Replay | ValenceResult;
+
 /** `bug` is an exception in sameview rather than in the algorithm. */
-export type TaskResult = Refutation | Replay | { readonly kind: 'bug'; readonly error: string };
+export type TaskResult = JobResult | { readonly kind: 'bug'; readonly error: string };
 
 /**
  * The thread's start-up data. `cells` is the recorder's shared memory. The thread reports through

@@ -5,11 +5,9 @@ import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { originOf } from '../../refute/algorithm/guarded.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import { Recorder } from '../../refute/algorithm/recorder.js';
-import type { Refutation } from '../../refute/refutation.js';
-import type { Replay } from '../../refute/replay.js';
 import type { Work } from '../../work.js';
 import { performing } from '../job/judge.js';
-import { largestModel, stopped, type Task } from '../job/task.js';
+import { type JobResult, largestModel, stopped, type Task } from '../job/task.js';
 
 /** Milliseconds of work before yielding to timers. */
 const SLICE = 20;
@@ -26,7 +24,7 @@ export async function performInThisThread(
   job: Task['job'],
   limits: Limits,
   patience = limits.timeout,
-): Promise<Refutation | Replay> {
+): Promise<JobResult> {
   const recorder = new TimedRecorder(Recorder.sized(largestModel(job)).cells);
   const work = performing(algorithm, job, recorder);
   const [script, context] = [new Script('slice()'), createContext({ slice: () => slice(work) })];
@@ -37,7 +35,7 @@ export async function performInThisThread(
     for (;;) {
       await nextTurn();
       limits.signal?.throwIfAborted();
-      const result: Refutation | Replay | undefined = script.runInContext(context, options);
+      const result: JobResult | undefined = script.runInContext(context, options);
       if (result !== undefined) return result;
     }
   } catch (error) {

@@ -22,7 +22,7 @@ const loaded = await loadWith(task.reference, task.directory, translations, {
   ...limits,
   size: { n: task.job.setting.n, f: task.job.setting.f },
   python: task.python,
-  isSearch: task.job.kind === 'refute',
+  isSearch: task.job.kind !== 'replay',
   keepAlive: () => recorder.noteStep(),
 });
 say({ kind: 'translated', translations });

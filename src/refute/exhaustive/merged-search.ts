@@ -94,6 +94,30 @@ export class MergedSearch {
     return undefined;
   }
 
+  roundOf(state: number): number {
+    return this.#states.cell(state, ROUND);
+  }
+
+  membersOf(state: number): Int32Array {
+    return this.#states.row(state).subarray(MEMBERS);
+  }
+
+  /** The state with this member for each process, or undefined if the search has not reached it. */
+  find(round: number, tally: number, members: readonly number[]): number | undefined {
+    const row = Int32Array.of(round, tally, ...members);
+    if (this.tables.isAnonymous) row.subarray(MEMBERS).sort();
+    return this.#states.find(row);
+  }
+
+  /** Each transition from a state, and where it leads. Requires that `run` found no violation. */
+  *stepsFrom(state: number): Generator<[next: number, RoundBranch, picks: readonly number[]]> {
+    for (const branch of this.#branches(state, this.membersOf(state).filter(isFaulty).length))
+      for (const picks of this.#picks(branch)) {
+        this.tables.recorder.noteStep();
+        yield [this.#states.find(this.#next(branch, picks))!, branch, picks];
+      }
+  }
+
   #breaksOrGoesOn(state: number, round: number, faulty: number): boolean {
     const seen =
       this.judge.visit?.(this.#states.cell(state, TALLY), round, this.#visited(state)) ?? 'go';

@@ -1,0 +1,178 @@
+/*
+ * Valence: which values can still be decided from a configuration. Start at `valence`.
+ *
+ *   graph.ts        the valence of every configuration, by a backward pass over the merged search
+ *   build-graph.ts  builds that graph, and rejects algorithms for which merging is unsound
+ *   adversary.ts    the failures that keep an algorithm bivalent longest
+ *   proof.ts        the bivalence proof of the f+1 bound, applied to a too-fast algorithm
+ *   tree.ts         the part of the tree of configurations that is worth drawing
+ */
+
+import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { provableRounds } from '../../lower-bound/chain/provable.js';
+import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { LimitReached, runToEnd, type Work } from '../../work.js';
+import type { Algorithm } from '../algorithm/algorithm.js';
+import { COINS, checkedCoin, withCoin } from '../algorithm/coin.js';
+import { answered, faultWithCoin, outcomeOf, type Unjudged } from '../algorithm/fault.js';
+import { guarded } from '../algorithm/guarded.js';
+import { modelOf, type NoModel, type Setting } from '../algorithm/judged-model.js';
+import type { Recorder } from '../algorithm/recorder.js';
+import { reportedEffects, type SideEffects } from '../algorithm/side-effects.js';
+import { allInputs } from '../executions/canonical.js';
+import { simplestFault } from '../exhaustive/exception.js';
+import { withModuleState } from '../module-state/index.js';
+import { Simulator } from '../simulator/simulator.js';
+import { configurationOf, longestBivalentPath } from './adversary.js';
+import { assertPredicted, buildGraph } from './build-graph.js';
+import { isBivalent, type Prospect, type RoundConfiguration, type ValenceGraph } from './graph.js';
+import { type BivalenceProof, bivalenceProof } from './proof.js';
+import { treeAround, type ValenceLevel } from './tree.js';
+
+/** The default limit on merged configurations. */
+export const MOST_CONFIGURATIONS = 200_000;
+
+/** The options of `valence`. Only `n` and `f` are required. The coin defaults to 0.5. */
+export interface ValenceRequest extends Omit<Setting, 'agreement'> {
+  /** An execution whose valence after each round is wanted. */
+  readonly execution?: Execution | undefined;
+  /** Maximum number of configurations, after merging equal ones. Default: 200,000. */
+  readonly limit?: number | undefined;
+  /** Skips the check for data outside the processes' states, as in `refute`. */
+  readonly assumeStateless?: boolean | undefined;
+}
+
+/** The valences of an algorithm in one model. */
+export interface Valences {
+  readonly kind: 'valences';
+  readonly algorithm: string;
+  readonly model: Model;
+  /** The common coin for which the valences hold, if the algorithm uses one. */
+  readonly coin?: number;
+  readonly sideEffects?: SideEffects;
+  /** The number of configurations after merging. */
+  readonly states: number;
+  /** Every initial configuration, in lexicographic order of the inputs. */
+  readonly initial: readonly RoundConfiguration[];
+  /** The inputs of the bivalent initial configurations, such as "011". */
+  readonly bivalentInputs: readonly string[];
+  /** A longest path of bivalent configurations, indexed by round. Empty if there is none. */
+  readonly adversary: readonly RoundConfiguration[];
+  /** The configurations of the requested execution, indexed by round. */
+  readonly along?: readonly RoundConfiguration[];
+  /** Present if the algorithm has too few rounds for crashes and no execution was requested. */
+  readonly proof?: BivalenceProof;
+  /** The tree around `along`, or else the proof's path, or else the adversary's. */
+  readonly tree: readonly ValenceLevel[];
+}
+
+/** `no-valences` means that the limit was exceeded, or that the failures are Byzantine. */
+export type ValenceResult =
+  | Valences
+  | { readonly kind: 'no-valences'; readonly model: Model; readonly because: 'limit' | 'byzantine' }
+  | { readonly kind: 'no-execution'; readonly model: Model; readonly fault: ExecutionFault }
+  | NoModel
+  | Unjudged;
+
+/**
+ * Computes which values correct processes can still decide from each configuration of `algorithm`.
+ * A configuration is bivalent if there are at least two.
+ * @example
+ * const result = valence(bundled.get('floodset')!, { n: 3, f: 1 });
+ * if (result.kind === 'valences') console.log(result.bivalentInputs); // 011, 101 and 110
+ */
+export function valence(algorithm: Algorithm, request: ValenceRequest): ValenceResult {
+  return runToEnd(findingValences(algorithm, request));
+}
+
+/** Like `valence`, but runs in interruptible steps. */
+export function* findingValences(
+  algorithm: Algorithm,
+  request: ValenceRequest,
+  recorder?: Recorder,
+): Work<ValenceResult> {
+  const its = guarded(algorithm);
+  const model = modelOf(its, request);
+  if ('kind' in model) return model;
+  if (isByzantine(model)) return { kind: 'no-valences', model, because: 'byzantine' };
+  const fault = request.execution && new PackedExecution(model).load(request.execution);
+  if (fault) return { kind: 'no-execution', model, fault };
+  const coin = its.usesCoin ? checkedCoin(request.coin ?? COINS[0]) : undefined;
+  return yield* withModuleState(new Simulator(its, model, recorder), request, job);
+
+  function* job(given: Simulator): Work<ValenceResult> {
+    const simulator = given.of(withCoin(given.algorithm, () => coin));
+    try {
+      const found = yield* answered(valencesIn(simulator, request));
+      if (found.kind === 'valences') return { ...found, ...(coin !== undefined && { coin }) };
+      return faultWithCoin({ ...found, fault: simplestFault(simulator, found.fault, 1000) }, coin);
+    } catch (error) {
+      if (!(error instanceof LimitReached)) throw error;
+      return { kind: 'no-valences', model: given.model, because: 'limit' };
+    }
+  }
+}
+
+function* valencesIn(simulator: Simulator, request: ValenceRequest): Work<Valences> {
+  const { algorithm, model, effects } = simulator;
+  const { execution, limit = MOST_CONFIGURATIONS } = request;
+  if ((model.values ?? 2) ** model.n > limit) throw new LimitReached();
+  const graph = yield* buildGraph(simulator, limit);
+  const initial = initialOf(graph, simulator);
+  const adversary = longestBivalentPath(graph, initial).map(configurationOf);
+  const found = {
+    kind: 'valences',
+    algorithm: algorithm.name,
+    model,
+    ...reportedEffects(effects),
+    states: graph.states,
+    initial: initial.map(configurationOf),
+    bivalentInputs: initial.filter(isBivalent).map((it) => it.execution.inputs.join('')),
+    adversary,
+  } as const;
+  if (execution) {
+    assertPredicted(graph, simulator, outcomeOf(simulator.run(execution)));
+    const along = Array.from({ length: model.rounds + 1 }, (_, round) =>
+      configurationOf(graph.at(execution, round)),
+    );
+    return { ...found, along, tree: treeAround(graph, initial, along) };
+  }
+  if (isTooFast(model)) return { ...found, ...(yield* proofFor(simulator, graph, limit)) };
+  return { ...found, tree: treeAround(graph, initial, adversary) };
+}
+
+function initialOf(graph: ValenceGraph, { model, recorder }: Simulator): readonly Prospect[] {
+  return Array.from(allInputs(model.n, model.values ?? 2), (inputs) => {
+    recorder.beginState();
+    return graph.at({ inputs: inputs.toReversed(), crashes: [] }, 0);
+  }).reverse();
+}
+
+/** Whether the model allows one crash per round, and the lower bound for those applies. */
+function isTooFast(model: Model): boolean {
+  const mayCrash = failuresOf(model).blamesProcesses && failuresName(model) !== 'clean-crash';
+  return mayCrash && model.rounds <= provableRounds(onePerRound(model));
+}
+
+function onePerRound(model: Model): Model {
+  return { ...model, failures: 'one-per-round' };
+}
+
+/** The proof needs a crash in every round, so it cannot use valences that allow several at once. */
+function* proofFor(
+  given: Simulator,
+  known: ValenceGraph,
+  limit: number,
+): Work<Pick<Valences, 'proof' | 'tree'>> {
+  const { algorithm, model, recorder, effects } = given;
+  const simulator = new Simulator(algorithm, onePerRound(model), recorder, effects);
+  const graph = model.failures === 'one-per-round' ? known : yield* buildGraph(simulator, limit);
+  const initial = initialOf(graph, simulator);
+  const proof = bivalenceProof(simulator, graph, initial);
+  const { path, similar, counterexample } = proof;
+  const ends = similar && [similar.execution, counterexample.execution];
+  return { proof, tree: treeAround(graph, initial, path, ends) };
+}
