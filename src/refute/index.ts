@@ -11,6 +11,7 @@
  *   counterexample/  shrinks a failing execution and finds its cause
  *   search/          tries executions one by one: along the lower bound's chain, or from a list
  *   exhaustive/      the model checker: all executions, round by round, with equal states merged
+ *   valence/         which values can still be decided from each configuration
  *   module-state/    detects state outside the processes, which would make merging unsound
  */
 
@@ -21,6 +22,7 @@ export type {
   AlgorithmModel,
   Forgery,
 } from '../lower-bound/failures/adversary.js';
+export type { AlgorithmExecutionFault, UncleanCrash } from '../lower-bound/failures/clean-crash.js';
 export type { MessageSlot } from '../lower-bound/failures/delivery.js';
 export type { Algorithm, Predicate, Received, Summary } from './algorithm/algorithm.js';
 export {
@@ -54,6 +56,7 @@ export type {
 export type { Recorder } from './algorithm/recorder.js';
 export type { SideEffects } from './algorithm/side-effects.js';
 export { bundled } from './bundled/bundled.js';
+export type { HexagonRun, HexagonWindow } from './byzantine/hexagon.js';
 export type { Shrunk } from './counterexample/shrink.js';
 export type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 export { diagnose } from './diagnose.js';
@@ -75,3 +78,12 @@ export type { Tipping } from './search/tipping.js';
 export type { ChainTrials, Trials } from './search/trials.js';
 export type { Demands } from './simulator/problem.js';
 export type { TracedMessage, TracedRound, TracedStep } from './simulator/trace.js';
+export type { RoundConfiguration } from './valence/graph.js';
+export type { BivalenceProof } from './valence/proof.js';
+export type { ValenceLevel } from './valence/tree.js';
+export {
+  type ValenceRequest,
+  type ValenceResult,
+  type Valences,
+  valence,
+} from './valence/valence.js';

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
-import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
@@ -11,6 +11,7 @@ import {
   parseByzantineExecution,
   parseExecution,
 } from '../../lower-bound/chain/notation.js';
+import type { AlgorithmExecutionFault } from '../../lower-bound/failures/clean-crash.js';
 import { quote } from '../../text/json.js';
 import { asMeant } from '../../text/lookalike.js';
 import { CommandError } from '../framework/command-error.js';
@@ -22,7 +23,7 @@ import { type ModelOptions, modelOf } from './model.js';
  */
 export interface ExecutionArgument {
   readonly execution: Execution;
-  readonly errorAt: (fault: ExecutionFault, model: Model | undefined) => CommandError;
+  readonly errorAt: (fault: AlgorithmExecutionFault, model: Model | undefined) => CommandError;
   /** Builds an error that points at the item at `path`. */
   readonly locate: (diagnostic: Diagnostic, path: Path) => CommandError;
 }
@@ -35,7 +36,11 @@ export function parseArgument(
   isByzantine = false,
 ): ExecutionArgument {
   const notation = (isByzantine ? parseForgeriesAsMeant : parseAsMeant)(text, first);
-  const errorAt = (column: number, fault: ExecutionFault, model: Partial<Model> | undefined) =>
+  const errorAt = (
+    column: number,
+    fault: AlgorithmExecutionFault,
+    model: Partial<Model> | undefined,
+  ) =>
     new CommandError(
       { code: fault.code, at: { line: 1, column }, ...explainExecutionFault(fault, model, first) },
       source,

@@ -4,6 +4,7 @@ import { count } from '../../text/count.js';
 import { crashChain, onePerRound } from '../chain/crash-chain.js';
 import type { Adversary, AlgorithmModel } from './adversary.js';
 import {
+  BYZANTINE,
   CRASHES,
   CRASHES_IN_SET_AGREEMENT,
   crashesAtMost,
@@ -11,6 +12,7 @@ import {
   OMISSIONS_IN_SET_AGREEMENT,
   withFewCrashes,
 } from './bounds.js';
+import { cleanCrashes } from './clean-crash.js';
 import type { FailureKind } from './failure-kind.js';
 import { MESSAGE_LOSS } from './message-loss.js';
 import { executionOf, roundOutcomes } from './round-outcomes.js';
@@ -43,9 +45,10 @@ const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
 
 /** The failure models that only apply to algorithms. See `adversary.ts`. */
 const ADVERSARIES: Readonly<Record<Adversary, FailureKind>> = {
-  'clean-crash': faultyProcesses('crash cleanly'),
+  'clean-crash': cleanCrashes(faultyProcesses('crash cleanly')),
   byzantine: {
     ...faultyProcesses('be Byzantine', ['send']),
+    consensus: BYZANTINE,
     allows: 'a Byzantine process may forge or withhold the messages that it sends',
     budget: (f) => (f === 0 ? 'no Byzantine processes' : `up to ${count(f, 'Byzantine process')}`),
   },

@@ -1,6 +1,7 @@
 import { binomial } from '../../collections/binomial.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
 import { allInputs } from './canonical.js';
@@ -40,6 +41,16 @@ function* rounds(model: Model, past: Execution, round: number, roles: Roles): Ge
   const { running, faulty, failing, crashing } = roles;
   const { lossOf, mostLost, omits } = failuresOf(model);
   const going = running.filter((p) => !crashing.includes(p));
+  if (isCleanCrash(model)) {
+    for (const silent of subsets(crashing, going.length === 0 ? 0 : crashing.length)) {
+      const crashes = crashing.map((process) => {
+        const others = [...past.inputs.keys()].filter((p) => p !== process);
+        return { process, round, reaches: silent.includes(process) ? [] : others };
+      });
+      yield { inputs: past.inputs, crashes: [...past.crashes, ...crashes] };
+    }
+    return;
+  }
   const losable = running.flatMap((from) =>
     going.flatMap((to) => {
       const kind = crashing.includes(from)
@@ -69,16 +80,20 @@ function* rounds(model: Model, past: Execution, round: number, roles: Roles): Ge
   }
 }
 
-function* subsets<T>(all: readonly T[], most: number, from = 0): Generator<readonly T[]> {
+/** The subsets with at most `most` items. */
+export function* subsets<T>(all: readonly T[], most: number, from = 0): Generator<readonly T[]> {
   yield [];
   for (let i = from; i < all.length && most > 0; i++)
     for (const rest of subsets(all, most - 1, i + 1)) yield [all[i]!, ...rest];
 }
 
-/** The number of executions that `everyExecution` yields, or undefined if counting is too slow. */
+/**
+ * The number of executions that `everyExecution` yields. Undefined if counting is too slow, and for
+ * Byzantine failures, whose executions depend on the algorithm and cannot be enumerated here.
+ */
 export function countExecutions(model: Model): bigint | undefined {
   const { n, values = 2 } = model;
-  if (n > 12 || model.rounds > 40) return undefined;
+  if (isByzantine(model) || n > 12 || model.rounds > 40) return undefined;
   const { mostAtOnce, mostFailing, omits } = failuresOf(model);
   const known = new Map<string, bigint>();
   return BigInt(values) ** BigInt(n) * count(model.rounds, n, 0);
@@ -100,6 +115,7 @@ export function countExecutions(model: Model): bigint | undefined {
 }
 
 function countLosses(model: Model, correct: number, omitting: number, crashing: number): bigint {
+  if (isCleanCrash(model)) return correct === 0 ? 1n : 1n << BigInt(crashing);
   const { lossOf, mostLost } = failuresOf(model);
   const pairs = [
     lossOf(false, false) && correct * (correct - 1),

@@ -6,6 +6,7 @@ import {
   nameOfProperty,
   type Violation,
 } from '../../refute/algorithm/property.js';
+import type { HexagonRun } from '../../refute/byzantine/hexagon.js';
 import { explainRefutation, explainViolation } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Refuted, SearchExtent } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
@@ -98,6 +99,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       method: found.method,
       runs: String(runs),
       coverage: foundAfter(found),
+      hexagon: found.method === 'proof' ? found.hexagon && hexagonData(found.hexagon) : undefined,
       ...earlierFound(found),
     },
     tipping: tipping && {
@@ -134,6 +136,11 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
 function toldData({ execution }: Outcome, sent: Refuted['sent']): readonly string[] | undefined {
   const told = whoToldWhat(execution, sent);
   return told.length === 0 ? undefined : told;
+}
+
+function hexagonData({ windows, violated }: HexagonRun): object {
+  const listed = windows.map((it) => ({ ...it, decisions: it.decisions.map((d) => d ?? null) }));
+  return { windows: listed, violated };
 }
 
 function trialsData({ count, seed, failures }: Trials): object {

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
-import { byzantineIn, failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { byzantineIn, isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
@@ -135,14 +135,11 @@ function benignScope(model: Model): readonly string[] {
       `In this model, the network may lose up to ${count(model.f, 'message')} per round.`,
       `Processes never crash. ${never}`,
     ];
-  if (failuresName(model) === 'clean-crash')
-    return [
-      "In this model, a crashing process's last message reaches all processes or none.",
-      RELIABLE,
-    ];
   const omitting = omits.length === 0 ? '' : `, or fail to ${omits.join(' or ')} any message`;
   return [
-    `In this model, a faulty process may crash, even partway through sending${omitting}.`,
+    isCleanCrash(model)
+      ? "In this model, a crashing process's last messages reach all processes or none."
+      : `In this model, a faulty process may crash, even partway through sending${omitting}.`,
     RELIABLE,
   ];
 }
