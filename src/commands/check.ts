@@ -115,7 +115,8 @@ async function checkFile(
   if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
   const { format, reading } = file.input;
   reading.first = given.first ?? 0;
-  const options = given.failures === 'lying' ? forCrashes(given, format?.name) : withoutLying(given);
+  const options =
+    given.failures === 'lying' ? forCrashes(given, format?.name) : withoutLying(given);
   if (options === undefined) return (await import('./lying.js')).check(file, given);
   const module = format && (await CHECKS[format.name]?.());
   return (module?.check ?? checkChain)(file, options, context);

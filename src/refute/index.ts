@@ -53,8 +53,8 @@ export type {
 } from './algorithm/property.js';
 export type { Recorder } from './algorithm/recorder.js';
 export type { SideEffects } from './algorithm/side-effects.js';
-export type { HexagonRun, HexagonWindow } from './byzantine/hexagon.js';
 export { bundled } from './bundled/bundled.js';
+export type { HexagonRun, HexagonWindow } from './byzantine/hexagon.js';
 export type { Shrunk } from './counterexample/shrink.js';
 export type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 export { diagnose } from './diagnose.js';

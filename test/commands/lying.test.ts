@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
 
 const GENERATE = 'generate -n 3 -f 1 --failures lying';
+const FOUR = '-n 4 -f 1 --failures byzantine';
+const CARRIED = 'up to 1 Byzantine process.\nA Byzantine process can act as if it had crashed';
 const { stdout: proof } = await sameview(GENERATE);
 const files = {
   open: proof.replace('p0=1 p1=1 ', ''),
@@ -21,7 +23,14 @@ test.each([
   ['check long --failures crash', 1, 'claim.model'],
   ['draw long', 3, 'picture.too-large'],
   ['check longer', 2, 'at most 1000 windows'],
-  [`${GENERATE} -r 2`, 2, '--rounds does not apply'],
+  [`${GENERATE} -r 7 | check - -r 9`, 0, 'for any number of rounds'],
+  [`check ${FOUR} -r 1`, 0, CARRIED],
+  [`check ${FOUR}`, 2, 'add -r 1'],
+  [`check ${FOUR} -r 2`, 2, '2 rounds are enough to solve consensus with n > 3f'],
+  [`generate ${FOUR} -r 1 | check - --failures byzantine`, 0, CARRIED],
+  [`generate -n 4 -f 1 --format proof | check - ${FOUR}`, 0, CARRIED],
+  ['generate -n 2 -f 1 --failures message-loss | check - --failures byzantine', 1, 'claim.model'],
+  [`draw ${FOUR} -r 1`, 0, 'α^4'],
   [`${GENERATE} -o a.json`, 2, 'only the text format'],
   [`${GENERATE} | draw - --process-names A,B,C --value-names no,yes`, 0, '[A=yes]'],
   [`${GENERATE} | draw - --format mermaid`, 0, 'w2n3(["p0=1"]):::lit'],

@@ -34,6 +34,8 @@ test.each([
   ['refute FOLDER/own.mjs -n 3 -f 1 --property fair', 1, 'refuted'],
   ['refute own-value -n 3 -f 1 --validity commit', 1, 'refuted'],
   ['refute waits-for-all -n 3 -f 1 --property termination', 1, 'refuted'],
+  ['refute phase-king -n 6 -f 2 --failures byzantine --smallest', 1, 'refuted'],
+  ['refute waits-for-all -n 3 -f 1 --failures byzantine', 1, 'refuted'],
   ['refute early-floodset -n 3 -f 1', 0, 'proven'],
   ['refute FOLDER/hides.mjs -n 3 -f 1 --exhaustive --property termination', 0, 'proven'],
   ['refute floodset -n 3 -f 1 --exhaustive --limit 3', 3, 'not-found'],

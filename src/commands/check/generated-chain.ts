@@ -54,7 +54,12 @@ export async function checkGeneratedChain(
   const outcome = await checked(context, chain, task, origin, options);
   const isByzantine = given.failures === 'lying';
   if (outcome.kind !== 'rejected')
-    return provenAnswer(SOURCE, { ...proven(chain, outcome, options), isByzantine }, 0, options.why);
+    return provenAnswer(
+      SOURCE,
+      { ...proven(chain, outcome, options), isByzantine },
+      0,
+      options.why,
+    );
   const { model } = chain;
   const diagnostic = {
     code: outcome.fault.code,

@@ -6,7 +6,8 @@ import type { HexagonRun, HexagonWindow } from './hexagon.js';
 /** Explains why one of the hexagon's windows had to fail, one sentence per line. */
 export function explainHexagon({ n }: Model, { windows, violated }: HexagonRun): readonly string[] {
   const [first, middle, last] = windows.map(({ correct }) => correct);
-  const shared = (others: readonly number[]) => processNames(others.filter((p) => middle!.includes(p)));
+  const shared = (others: readonly number[]) =>
+    processNames(others.filter((p) => middle!.includes(p)));
   return [
     'With n ≤ 3f, no algorithm without signatures solves consensus (the hexagon argument).',
     'The algorithm was run in one larger system of copies of the processes. Each window of that',

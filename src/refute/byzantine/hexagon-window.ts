@@ -3,7 +3,6 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Forgery } from '../../lower-bound/failures/adversary.js';
 import { withFailures } from '../../lower-bound/failures/omissions.js';
 import type { Received } from '../algorithm/algorithm.js';
-import { sameData } from '../algorithm/message.js';
 import { writeMessage } from '../algorithm/message-text.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import type { Simulator } from '../simulator/simulator.js';
@@ -53,26 +52,22 @@ export function windowExecution(
   const forgeries: Forgery[] = [];
   let total = 0;
   for (const [i, process] of byzantine.entries()) {
-    const before = forgeries.length;
     const heard = receivers.map((it) => it.hears[process - Number(process > it.process)]!);
-    for (const [index, outboxes] of run.sent.entries()) {
+    const listed = run.sent.flatMap((outboxes, index): Forgery[] => {
       const [peers, forged]: [number[], Record<number, string>] = [[], {}];
-      // If the process's own code has thrown, all its later messages are listed.
+      // Once a Byzantine process's own code has thrown, all later messages are listed.
       const followed = own[index];
-      for (let k = 0; k < receivers.length; k++) {
-        const to = receivers[k]!.process;
-        const sent = sentTo(outboxes[heard[k]!], to);
-        const unforged = sentTo(followed?.[doubles.length + i], to);
-        if (followed && sameData(sent?.message, unforged?.message)) continue;
+      for (const [k, { process: to }] of receivers.entries()) {
+        const text = textOf(sentTo(outboxes[heard[k]!], to));
+        if (followed && text === textOf(sentTo(followed[doubles.length + i], to))) continue;
         peers.push(to);
-        if (sent !== undefined) forged[to] = textOf(sent);
+        if (text !== undefined) forged[to] = text;
       }
-      if (peers.length === 0) continue;
-      forgeries.push({ process, round: index + 1, kind: 'send', peers, forged });
       total += peers.length;
-    }
-    if (forgeries.length === before) forgeries.push(withoutForgery(process));
+      return peers.length === 0 ? [] : [{ process, round: index + 1, kind: 'send', peers, forged }];
+    });
     if (total > MOST_FORGED) return undefined;
+    forgeries.push(...(listed.length === 0 ? [withoutForgery(process)] : listed));
     simulator.recorder.noteStep();
   }
   return withFailures(inputs, [], forgeries);
@@ -100,7 +95,8 @@ function withoutForgery(process: number): Forgery {
 }
 
 /** Writes a broadcast once rather than once per receiver. */
-function remembering(write: (message: unknown) => string): (sent: Received<unknown>) => string {
+function remembering(write: (message: unknown) => string) {
   const texts = new Map<Received<unknown>, string>();
-  return (sent) => texts.get(sent) ?? texts.set(sent, write(sent.message)).get(sent)!;
+  return (sent: Received<unknown> | undefined): string | undefined =>
+    sent && (texts.get(sent) ?? texts.set(sent, write(sent.message)).get(sent));
 }

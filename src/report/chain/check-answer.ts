@@ -15,7 +15,14 @@ import type { Answer } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { carriedOver, chanceData, chanceWords, conclusion, type ProvenChain, reasoning } from './conclusion.js';
+import {
+  carriedOver,
+  chanceData,
+  chanceWords,
+  conclusion,
+  type ProvenChain,
+  reasoning,
+} from './conclusion.js';
 import { renderStandings } from './similarity.js';
 
 /** The answer for an accepted file of any format: what it proves, one sentence per line. */

@@ -25,7 +25,7 @@ export function conclusion(
   proven: ProvenChain,
   { first = 0 } = {},
 ): readonly [result: string, meaning: string] {
-  const { model, links, start, end, shard } = proven;
+  const { links, start, end, shard } = proven;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
   if (BigInt(links) === 0n)
     return [`a single execution, ${from}, with no links.`, 'This proves nothing yet.'];

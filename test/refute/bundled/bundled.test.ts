@@ -10,7 +10,7 @@ import { type Request, refute } from '../../../src/refute/refute.js';
 import { largest } from '../../law.js';
 import { everyLoss } from '../../oracle/every-loss.js';
 import { isBroken, run } from '../../oracle/run.js';
-import { byProof, exhaustive } from '../request.js';
+import { byProof, exhaustive, random } from '../request.js';
 
 const RIGHT = ['floodset', 'floodmin', 'eig', 'early-floodset', 'rotating-coordinator'];
 
@@ -98,9 +98,37 @@ test.each([0, 1, 2, 3])(
   },
 );
 
+const BYZANTINE = [
+  ['phase-king', 5, 'proven'],
+  ['phase-king', 4, 'refuted'],
+  ['phase-king-3', 4, 'proven'],
+  ['eig-majority', 4, 'proven'],
+  ['short-phase-king', 5, 'refuted'],
+  ['stubborn-phase-king', 5, 'refuted'],
+] as const;
+
+test.each(BYZANTINE)('%s with n=%i and a Byzantine process is %s', (name, n, kind) => {
+  expect(refute(bundled.get(name)!, { n, f: 1, failures: 'byzantine' }).kind).toBe(kind);
+});
+
+test.each(BYZANTINE.filter(([, , kind]) => kind === 'proven'))(
+  '%s tolerates malformed messages',
+  (name, n) => {
+    const byzantineMessages = () => [2, null, 'x', { length: 1 }, [], [7, [1], 1, 1]];
+    const algorithm = { ...bundled.get(name)!, byzantineMessages };
+    expect(refute(algorithm, { n, f: 1, failures: 'byzantine' }).kind).toBe('proven');
+  },
+);
+
+test('EIG with majorities survives random attacks by two Byzantine processes', () => {
+  const request = { ...random(7, 2, 1, 40), failures: 'byzantine' } as const;
+  expect(refute(bundled.get('eig-majority')!, request).kind).toBe('not-found');
+});
+
 test('every bundled algorithm is tested here', () => {
+  const names = new Set([...WRONG, ...BYZANTINE].map(([name]) => name));
   expect([...bundled.keys()].sort()).toEqual(
-    [...RIGHT, ...COMMIT, 'handshake', 'random-threshold', ...WRONG.map(([name]) => name)].sort(),
+    [...RIGHT, ...COMMIT, 'handshake', 'random-threshold', ...names].sort(),
   );
 });
 
