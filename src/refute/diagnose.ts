@@ -92,7 +92,8 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
     'send only null, booleans, numbers, strings, arrays and plain objects ' +
     '(for a Set, send [...set])',
   'algorithm.decision':
-    'decide one of the possible input values, or nothing (undefined or None) if it is too early',
+    'decide one of the possible input values, or nothing (undefined or None) if it is too early; ' +
+    'to decide other plain data, select a custom property with --property',
   'algorithm.not-deterministic':
     'remove random numbers, clocks and variables that outlive an execution ' +
     '(for randomness, use the common coin)',

@@ -5,6 +5,7 @@ import { formatExecution } from '../lower-bound/chain/notation.js';
 import { abbreviated, grouped, groupedCount } from '../text/count.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
+import { valueText } from './algorithm/decided-value.js';
 import { safeSnippet } from './algorithm/describe.js';
 import { describeDecision, type Outcome } from './algorithm/outcome.js';
 import {
@@ -18,13 +19,16 @@ import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { Refuted, SearchExtent } from './refutation.js';
 import type { Tipping } from './search/tipping.js';
 
-/** Describes the violation in a counterexample as a clause. */
-export function explainViolation({ execution, decisions, violation }: Counterexample): string {
+/** Describes the violation in a counterexample as a clause. Processes count from `first`. */
+export function explainViolation(
+  { execution, decisions, violation }: Counterexample,
+  first = 0,
+): string {
   switch (violation.property) {
     case 'validity':
-      return `p${violation.process} decides ${violation.value}, ${NOT_ALLOWED[violation.validity]}`;
+      return `p${violation.process + first} decides ${valueText(violation.value)}, ${NOT_ALLOWED[violation.validity]}`;
     case 'termination':
-      return `p${violation.process} is correct but has not decided by the end of the last round`;
+      return `p${violation.process + first} is correct but has not decided by the end of the last round`;
     case 'own': {
       const { round, reason = 'the property does not hold' } = violation;
       const when = round === 0 ? 'initially, ' : `after round ${round}, `;
@@ -32,7 +36,8 @@ export function explainViolation({ execution, decisions, violation }: Counterexa
     }
     default: {
       const deciding = violation.processes.map(
-        (p) => `p${p} decides ${decisions[p]?.value}${failingWords(p, execution)}`,
+        (p) =>
+          `p${p + first} decides ${valueText(decisions[p]?.value)}${failingWords(p, execution)}`,
       );
       const all = violation.processes.length === 2 ? 'both' : 'all of them';
       const words = list(deciding);
@@ -117,8 +122,7 @@ function explainTipping(
 }
 
 function decided({ decisions }: Outcome, process: number): string {
-  const decision = decisions[process];
-  return decision === undefined ? 'decides nothing' : `decides ${decision.value}`;
+  return `decides ${valueText(decisions[process]?.value)}`;
 }
 
 /** The display name of the violated property. */

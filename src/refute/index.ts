@@ -23,7 +23,13 @@ export type {
 } from '../lower-bound/failures/adversary.js';
 export type { AlgorithmExecutionFault, UncleanCrash } from '../lower-bound/failures/clean-crash.js';
 export type { MessageSlot } from '../lower-bound/failures/delivery.js';
-export type { Algorithm, Predicate, Received, Summary } from './algorithm/algorithm.js';
+export type {
+  Algorithm,
+  AnyAlgorithm,
+  Predicate,
+  Received,
+  Summary,
+} from './algorithm/algorithm.js';
 export {
   type AlgorithmCheck,
   always,

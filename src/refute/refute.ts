@@ -1,6 +1,6 @@
 import { textbook } from '../lower-bound/chain/textbook.js';
 import { runToEnd, type Work } from '../work.js';
-import type { Algorithm, Reachability } from './algorithm/algorithm.js';
+import type { Algorithm, AnyAlgorithm, Reachability } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, NoAnswer, outcomeOf, type Unjudged } from './algorithm/fault.js';
 import { guarded } from './algorithm/guarded.js';
@@ -88,7 +88,7 @@ export interface Request extends Setting, Demands {
  * Searches for an execution with `n` processes and up to `f` failures in which `algorithm` violates
  * consensus, or the properties in the request.
  */
-export function refute(algorithm: Algorithm, request: Request, recorder?: Recorder): Refutation {
+export function refute(algorithm: AnyAlgorithm, request: Request, recorder?: Recorder): Refutation {
   return runToEnd(refuting(algorithm, request, recorder));
 }
 

@@ -4,7 +4,7 @@ import { PackedExecution } from '../kernel/model/packed-execution.js';
 import { type AlgorithmExecutionFault, uncleanCrash } from '../lower-bound/failures/clean-crash.js';
 import type { MessageSlot } from '../lower-bound/failures/delivery.js';
 import { runToEnd, type Work } from '../work.js';
-import type { Algorithm } from './algorithm/algorithm.js';
+import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
 import { guarded } from './algorithm/guarded.js';
@@ -68,7 +68,7 @@ export type Replay =
 
 /** Runs an algorithm in one execution. The number of processes is the number of inputs. */
 export function replay(
-  algorithm: Algorithm,
+  algorithm: AnyAlgorithm,
   execution: Execution,
   setting: ReplaySetting,
   recorder?: Recorder,

@@ -10,7 +10,7 @@ import { modelFault } from '../kernel/model/model.js';
 import { explainExecutionFault } from '../lower-bound/chain/explain-execution.js';
 import { formatExecution, parseExecution } from '../lower-bound/chain/notation.js';
 import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
-import { type Algorithm, shapeFault } from '../refute/algorithm/algorithm.js';
+import { type Algorithm, type AnyAlgorithm, shapeFault } from '../refute/algorithm/algorithm.js';
 import { originOf, withChecks } from '../refute/algorithm/guarded.js';
 import { unreached } from '../refute/reach.js';
 import type { Refutation, Refuted } from '../refute/refutation.js';
@@ -63,7 +63,7 @@ export interface Expectation<State = unknown>
  * @throws NotCorrect with a diagram of the shrunk counterexample
  */
 export async function expectCorrect<State>(
-  algorithm: Algorithm<State> | string | URL,
+  algorithm: AnyAlgorithm<State> | string | URL,
   expectation: Expectation<State>,
 ): Promise<void> {
   const subject =

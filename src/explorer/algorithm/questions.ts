@@ -2,6 +2,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { crashRound, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
+import { valueText } from '../../refute/algorithm/decided-value.js';
 import { describeAtLength } from '../../refute/algorithm/describe.js';
 import { diagnose } from '../../refute/diagnose.js';
 import { failureAfter, MOST_AFTER } from '../../refute/exhaustive/failure-after.js';
@@ -80,7 +81,7 @@ function* run(
     sentences: holds
       ? [`This execution satisfies ${propertyNames(problem)}.`]
       : [...broken, ...causes],
-    decisions: outcome.decisions.map((it) => String(it?.value ?? '–')),
+    decisions: outcome.decisions.map((it) => valueText(it?.value, '–')),
   };
 }
 

@@ -18,6 +18,8 @@ export type AlgorithmFailures = Failures | Adversary;
 /** A model in which an algorithm runs. With an `adversary`, `failures` is the closest kernel model. */
 export interface AlgorithmModel extends Model {
   readonly adversary?: Adversary;
+  /** A selected custom property, if there is one. A decision may then be any plain data. */
+  readonly customProperty?: string;
 }
 
 const KERNEL_FAILURES: Readonly<Record<Adversary, Failures>> = {

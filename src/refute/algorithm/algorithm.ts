@@ -7,10 +7,10 @@ export interface Received<Message> {
 }
 
 /** The result of an execution. Arrays are indexed by process. */
-export interface Summary {
+export interface Summary<Decided = Value> {
   readonly inputs: readonly Value[];
   /** Undefined for a process that does not decide. */
-  readonly decisions: readonly (Value | undefined)[];
+  readonly decisions: readonly (Decided | undefined)[];
   /** True for a process that neither crashes nor omits a message. */
   readonly isCorrect: readonly boolean[];
   /** True if the network loses a message, which does not make any process faulty. */
@@ -18,7 +18,7 @@ export interface Summary {
 }
 
 /** A custom property. Returns true if it holds, or false or a reason if it is violated. */
-export type Predicate = (summary: Summary) => boolean | string;
+export type Predicate<Decided = Value> = (summary: Summary<Decided>) => boolean | string;
 
 /**
  * A synchronous consensus algorithm, written as plain functions. Processes count from 0 and rounds
@@ -29,7 +29,7 @@ export type Predicate = (summary: Summary) => boolean | string;
  * survives round k receives the messages that reached it. A process with omission failures takes
  * the same steps, but some messages from or to it are lost.
  */
-export interface Algorithm<State = unknown, Message = unknown> {
+export interface Algorithm<State = unknown, Message = unknown, Decided = Value> {
   readonly name: string;
   /**
    * Set this if the algorithm may decide early. `decide` is then called after `init` and after
@@ -58,13 +58,19 @@ export interface Algorithm<State = unknown, Message = unknown> {
   send(state: State, round: number, to: number): Message | undefined;
   /** The state after `round`. `inbox` holds the delivered messages, sorted by sender. */
   receive(state: State, round: number, inbox: readonly Received<Message>[]): State;
-  /** The decision in this state, or undefined if there is none yet. */
-  decide(state: State): Value | undefined;
+  /**
+   * The decision in this state, or undefined if there is none yet. It must be a possible input,
+   * unless a custom property is selected. Then it may be any data that a message may be.
+   */
+  decide(state: State): Decided | undefined;
   /** Custom properties, which can be selected by name. */
-  readonly properties?: Readonly<Record<string, Predicate>>;
+  readonly properties?: Readonly<Record<string, Predicate<Decided>>>;
   // The second type lets `{ ...algorithm, init }` use a different state type.
   /** Invariants (`always`) and reachability checks (`sometimes`), which are always checked. */
-  readonly checks?: readonly (AlgorithmCheck<State> | Pick<AlgorithmCheck, 'kind' | 'name'>)[];
+  readonly checks?: readonly (
+    | AlgorithmCheck<State, Decided>
+    | Pick<AlgorithmCheck, 'kind' | 'name'>
+  )[];
   /** Returns true if this size is supported, or else false or a requirement such as "n > 3f". */
   supportsSize?(n: number, f: number): boolean | string;
   /**
@@ -83,6 +89,10 @@ export interface Algorithm<State = unknown, Message = unknown> {
   /** How traces display a message. */
   readonly showMessage?: ((message: Message) => string) | CallableFunction;
 }
+
+/** An algorithm with any type of decision. */
+// biome-ignore lint/suspicious/noExplicitAny: decisions are both returned and passed to properties
+export type AnyAlgorithm<State = unknown> = Algorithm<State, unknown, any>;
 
 /** The functions that every algorithm must have. */
 export const FUNCTIONS = ['rounds', 'init', 'send', 'receive', 'decide'] as const;
@@ -105,7 +115,7 @@ export function shapeFault(candidate: unknown): string | undefined {
  * An execution after one of its rounds. Arrays are indexed by process. It does not record which
  * messages were lost, because searches merge executions that differ only in that.
  */
-export interface RoundSnapshot<State = unknown> {
+export interface RoundSnapshot<State = unknown, Decided = Value> {
   /** The round that just ended, or 0 before the first round. */
   readonly round: number;
   /** Each process's state, or undefined if it has crashed. A check must not modify the states. */
@@ -114,7 +124,7 @@ export interface RoundSnapshot<State = unknown> {
   readonly correct: readonly number[];
   readonly inputs: readonly Value[];
   /** Each process's decision, even if it crashed later. Undefined until it decides. */
-  readonly decisions: readonly (Value | undefined)[];
+  readonly decisions: readonly (Decided | undefined)[];
   /** The round after which each process decided. */
   readonly decidedAfter: readonly (number | undefined)[];
   /** True if the network has lost a message, or would have if one had been sent. */
@@ -122,22 +132,24 @@ export interface RoundSnapshot<State = unknown> {
 }
 
 /** The result of `always` or `sometimes`. Put it in the algorithm's `checks`. */
-export interface AlgorithmCheck<State = unknown> {
+export interface AlgorithmCheck<State = unknown, Decided = Value> {
   readonly kind: 'always' | 'sometimes';
   readonly name: string;
-  holds(snapshot: RoundSnapshot<State>): boolean | string;
+  holds(snapshot: RoundSnapshot<State, Decided>): boolean | string;
 }
 
 /**
  * An invariant: `holds` must return true initially and after every round of every execution. It may
  * return a string that describes the violation.
  */
-export function always<State>(holds: AlgorithmCheck<State>['holds']): AlgorithmCheck<State>;
+export function always<State, Decided = Value>(
+  holds: AlgorithmCheck<State, Decided>['holds'],
+): AlgorithmCheck<State, Decided>;
 /** An invariant with a name for reports. */
-export function always<State>(
+export function always<State, Decided = Value>(
   name: string,
-  holds: AlgorithmCheck<State>['holds'],
-): AlgorithmCheck<State>;
+  holds: AlgorithmCheck<State, Decided>['holds'],
+): AlgorithmCheck<State, Decided>;
 export function always(
   first: string | AlgorithmCheck['holds'],
   second?: AlgorithmCheck['holds'],
@@ -147,10 +159,10 @@ export function always(
 }
 
 /** A reachability check: a proof requires `holds` to be true at the end of some execution. */
-export function sometimes<State>(
+export function sometimes<State, Decided = Value>(
   name: string,
-  holds: (execution: RoundSnapshot<State>) => boolean,
-): AlgorithmCheck<State> {
+  holds: (execution: RoundSnapshot<State, Decided>) => boolean,
+): AlgorithmCheck<State, Decided> {
   return { kind: 'sometimes', name, holds };
 }
 

@@ -2,6 +2,7 @@ import { types } from 'node:util';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Work } from '../../work.js';
+import { valueKey } from './decided-value.js';
 import { describe, ThrownByAlgorithm } from './describe.js';
 import { describeDecision, type Outcome } from './outcome.js';
 
@@ -94,7 +95,7 @@ export function nondeterminism(
 ): NotDeterministicFault | undefined {
   for (const process of processes) {
     const [a, b] = [one.decisions[process], other.decisions[process]];
-    if (a?.value !== b?.value || a?.round !== b?.round)
+    if (valueKey(a?.value) !== valueKey(b?.value) || a?.round !== b?.round)
       return {
         code: 'algorithm.not-deterministic',
         execution: one.execution,

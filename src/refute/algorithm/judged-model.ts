@@ -15,6 +15,7 @@ import {
 import type { Algorithm } from './algorithm.js';
 import { describe, GivesPromise, safeSnippet } from './describe.js';
 import { type AlgorithmFault, NoAnswer, type Unjudged } from './fault.js';
+import { DEMANDS } from './property.js';
 
 /** n, f or the number of rounds is out of range. */
 export interface NoModel {
@@ -37,15 +38,26 @@ export interface Setting {
   readonly coin?: number | undefined;
 }
 
+/** The selected properties. A setting that is copied from a model has `customProperty` instead. */
+interface Selection extends Pick<AlgorithmModel, 'customProperty'> {
+  readonly properties?: readonly string[] | undefined;
+}
+
 /**
  * The model in which an algorithm is checked. `rounds` overrides the algorithm's own round count.
  */
 export function modelOf(
   algorithm: Algorithm,
-  setting: Setting,
+  setting: Setting & Selection,
 ): AlgorithmModel | NoModel | Unjudged {
   const { adversary, ...plain } = modelWith(setting, setting.rounds ?? 0);
-  const model = { ...normalizeModel(plain), ...(adversary && { adversary }) };
+  const isCustom = (name: string) => !DEMANDS.some((it) => it === name);
+  const { customProperty = setting.properties?.find(isCustom) } = setting;
+  const model = {
+    ...normalizeModel(plain),
+    ...(adversary && { adversary }),
+    ...(customProperty !== undefined && { customProperty }),
+  };
   const fault = modelFault(model);
   if (fault) return { kind: 'no-model', fault };
   const unsupported = sizeFault(algorithm, model);

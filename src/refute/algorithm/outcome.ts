@@ -1,8 +1,9 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
-import { isWithin, type Model } from '../../kernel/model/model.js';
+import { valueText } from './decided-value.js';
 
 /** The value that a process decided, and after which round (0 means before the first). */
 export interface Decision {
+  /** If a custom property is selected, this is whatever plain data `decide` returned. */
   readonly value: Value;
   readonly round: number;
 }
@@ -16,12 +17,9 @@ export interface Outcome {
   readonly decisions: readonly (Decision | undefined)[];
 }
 
-/** Whether this is a valid input or decision value. */
-export function isValue(value: unknown, { values = 2 }: Model): value is Value {
-  return typeof value === 'number' && isWithin(value, 0, values - 1);
-}
-
 /** What a process decided, in words. */
 export function describeDecision(decision: Decision | undefined): string {
-  return decision === undefined ? 'nothing' : `${decision.value} after round ${decision.round}`;
+  return decision === undefined
+    ? 'nothing'
+    : `${valueText(decision.value)} after round ${decision.round}`;
 }

@@ -3,6 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
 import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
+import { valueKey } from './decided-value.js';
 import type { Outcome } from './outcome.js';
 
 /**
@@ -171,9 +172,12 @@ function disagreement(
   most: number,
   counts: (process: number) => boolean,
 ): Violation | undefined {
-  const deciding = new Map<Value, number>();
-  for (const [p, value] of decisions.entries())
-    if (value !== undefined && counts(p) && !deciding.has(value)) deciding.set(value, p);
+  const deciding = new Map<Value | string, number>();
+  for (const [p, value] of decisions.entries()) {
+    if (value === undefined || !counts(p)) continue;
+    const key = typeof value === 'number' ? value : valueKey(value);
+    if (!deciding.has(key)) deciding.set(key, p);
+  }
   if (deciding.size <= most) return undefined;
   return { property, processes: [...deciding.values()].slice(0, most + 1) };
 }

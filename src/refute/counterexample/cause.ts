@@ -7,6 +7,7 @@ import {
 } from '../../lower-bound/failures/delivery.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
 import { list } from '../../text/list.js';
+import { valueText } from '../algorithm/decided-value.js';
 import { NoAnswer } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import {
@@ -175,7 +176,8 @@ function unheard(
 }
 
 function decided({ decisions }: Outcome, p: number): number | string {
-  return decisions[p]?.value ?? 'nothing';
+  const value = decisions[p]?.value;
+  return Number.isFinite(value) ? value! : valueText(value);
 }
 
 function lossWords(execution: Execution, slots: readonly MessageSlot[]): string {

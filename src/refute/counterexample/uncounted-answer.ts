@@ -1,5 +1,6 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
-import { type Decision, isValue } from '../algorithm/outcome.js';
+import { decidedValue, valueKey } from '../algorithm/decided-value.js';
+import type { Decision } from '../algorithm/outcome.js';
 import type { Problem } from '../algorithm/property.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { runWatched } from '../simulator/watched.js';
@@ -51,7 +52,7 @@ function uncountedIn(simulator: Simulator, execution: Execution): UncountedAnswe
       const counts = first[process];
       first[process] ??= answer;
       const isUncounted = algorithm.early
-        ? (counts ?? answer).value !== value
+        ? valueKey((counts ?? answer).value) !== valueKey(value)
         : round < model.rounds;
       if (isUncounted) found = { execution, process, answer, counts };
     },
@@ -60,8 +61,7 @@ function uncountedIn(simulator: Simulator, execution: Execution): UncountedAnswe
 
   function valueIn(state: unknown): Value | undefined {
     try {
-      const value: unknown = algorithm.decide(state);
-      return isValue(value, model) ? value : undefined;
+      return decidedValue(algorithm.decide(state), model);
     } catch {
       // `decide` is allowed to throw in a round where its result would be ignored.
       return undefined;

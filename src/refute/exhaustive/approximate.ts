@@ -74,8 +74,9 @@ function replayed(
   let state = algorithm.init(process, n, f, input);
   let decision: Value | undefined;
   for (let round = 0; ; round++) {
-    if (algorithm.early || round === rounds) decision ??= algorithm.decide(state);
-    if (round === rounds) return { decision, messages: [], text: `${decision}` };
+    if (decision === undefined && (algorithm.early || round === rounds))
+      decision = algorithm.decide(state);
+    if (round === rounds) return { decision, messages: [], text: describeFully(decision) };
     const messages = Array.from({ length: n }, (_, to) =>
       to === process ? undefined : copyMessage(algorithm.send(state, round + 1, to)),
     );

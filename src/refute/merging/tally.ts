@@ -1,8 +1,10 @@
 import { sizeOf } from '../../collections/bits.js';
 import { Interned } from '../../collections/interned.js';
-import { MAX_VALUES, type Model } from '../../kernel/model/model.js';
+import type { Value } from '../../kernel/model/execution.js';
+import { MAX_ROUNDS, MAX_VALUES, type Model } from '../../kernel/model/model.js';
 import type { RoundSnapshot, Summary } from '../algorithm/algorithm.js';
-import { type Decision, isValue } from '../algorithm/outcome.js';
+import { decidedValue, isValue, valueKey } from '../algorithm/decided-value.js';
+import type { Decision } from '../algorithm/outcome.js';
 import { type Problem, violationIn } from '../algorithm/property.js';
 
 /** The facts about an execution that the properties depend on, encoded as one number. */
@@ -57,6 +59,7 @@ function byValues({ properties, agreement, validity }: Problem): Judge {
     begin: (inputs) => inputs.reduce((values, value) => values | (1 << value), 0),
     add(tally, _p, decision, isCorrect) {
       if (decision === 0) return isCorrect ? tally | (1 << UNDECIDED) : tally;
+      if (decision >= FIRST_OTHER) throw new RangeError('not an input value');
       const value = unpackDecision(decision)!.value;
       return tally | (1 << (BY_ANY + value)) | (isCorrect ? 1 << (BY_CORRECT + value) : 0);
     },
@@ -84,10 +87,10 @@ function byValues({ properties, agreement, validity }: Problem): Judge {
 }
 
 /** The parts of a snapshot other than the running processes. */
-interface Past extends Omit<Summary, 'isMessageLost'> {
+interface Past extends Omit<Summary, 'isMessageLost' | 'decisions'> {
   readonly isMessageLost?: boolean | undefined;
-  /** Only checks can see this. */
-  readonly decidedAfter?: RoundSnapshot['decidedAfter'] | undefined;
+  /** Their rounds are kept only for checks, because properties cannot see them. */
+  readonly decisions: readonly PackedDecision[];
 }
 
 /**
@@ -110,23 +113,22 @@ function byProcesses(problem: Problem): Judge {
     begin: (inputs) =>
       pasts.numberOf({
         inputs: [...inputs],
-        decisions: inputs.map(() => undefined),
-        decidedAfter: seesRounds ? inputs.map(() => undefined) : undefined,
+        decisions: inputs.map(() => 0),
         isCorrect: inputs.map(() => false),
       }),
     add(tally, p, packed, isCorrect) {
-      const [past, decision] = [pasts.item(tally), unpackDecision(packed)];
+      const past = pasts.item(tally);
       return pasts.numberOf({
         inputs: past.inputs,
-        decisions: past.decisions.with(p, decision?.value),
-        decidedAfter: past.decidedAfter?.with(p, decision?.round),
+        decisions: past.decisions.with(p, seesRounds ? packed : withoutRound(packed)),
         isCorrect: past.isCorrect.with(p, isCorrect),
         isMessageLost: past.isMessageLost,
       });
     },
     lose: (tally) => pasts.numberOf({ ...pasts.item(tally), isMessageLost: true }),
     isBroken(tally) {
-      const { inputs, decisions, isCorrect, isMessageLost } = pasts.item(tally);
+      const { inputs, decisions: packed, isCorrect, isMessageLost } = pasts.item(tally);
+      const decisions = packed.map((it) => unpackDecision(it)?.value);
       const summary = { inputs, decisions, isCorrect, ...(isMessageLost && { isMessageLost }) };
       return violationIn(summary, problem) !== undefined;
     },
@@ -134,18 +136,18 @@ function byProcesses(problem: Problem): Judge {
 }
 
 function snapshotOf(
-  { inputs, decisions, decidedAfter = [], isMessageLost = false }: Past,
+  { inputs, decisions, isMessageLost = false }: Past,
   round: number,
   processes: readonly (VisitedProcess | undefined)[],
 ): RoundSnapshot {
-  const running = processes.map((it) => it && unpackDecision(it.decision));
+  const decided = processes.map((it, p) => unpackDecision(it?.decision ?? decisions[p]!));
   return {
     round,
     states: processes.map((it) => it?.state()),
     correct: processes.flatMap((it, p) => (it?.isFaulty === false ? [p] : [])),
     inputs: [...inputs],
-    decisions: running.map((it, p) => it?.value ?? decisions[p]),
-    decidedAfter: running.map((it, p) => it?.round ?? decidedAfter[p]),
+    decisions: decided.map((it) => it?.value),
+    decidedAfter: decided.map((it) => it?.round),
     isMessageLost,
   };
 }
@@ -153,14 +155,37 @@ function snapshotOf(
 /** A decision encoded as one number, or 0 for no decision. */
 export type PackedDecision = number;
 
-/** @throws RangeError if the result of `decide` is not a valid value in the model */
+/**
+ * Decisions that are not input values, numbered by content. Numbers are shared by all searches, so
+ * that a packed decision can be read without knowing where it comes from.
+ */
+const otherValues = new Interned<{ readonly value: Value }>(({ value }) => valueKey(value));
+
+const ROUNDS = MAX_ROUNDS + 1;
+/** The first packed decision that is not an input value, and the last that fits in a table. */
+const [FIRST_OTHER, LAST_OTHER] = [1 + MAX_VALUES * ROUNDS, 2 ** 31 - 1];
+
+/** @throws RangeError if the result of `decide` is not a valid decision in the model */
 export function packDecision(answer: unknown, round: number, model: Model): PackedDecision {
   if (answer === undefined) return 0;
-  if (!isValue(answer, model)) throw new RangeError('not a decision');
-  return 1 + answer + MAX_VALUES * round;
+  if (isValue(answer, model)) return 1 + answer + MAX_VALUES * round;
+  const value = decidedValue(answer, model);
+  if (value === undefined) throw new RangeError('not a decision');
+  const packed = FIRST_OTHER + round + ROUNDS * otherValues.numberOf({ value });
+  if (packed > LAST_OTHER) throw new RangeError('too many different decisions');
+  return packed;
 }
 
 export function unpackDecision(packed: PackedDecision): Decision | undefined {
   if (packed === 0) return undefined;
-  return { value: (packed - 1) % MAX_VALUES, round: Math.floor((packed - 1) / MAX_VALUES) };
+  if (packed < FIRST_OTHER)
+    return { value: (packed - 1) % MAX_VALUES, round: Math.floor((packed - 1) / MAX_VALUES) };
+  const { value } = otherValues.item(Math.floor((packed - FIRST_OTHER) / ROUNDS));
+  return { value, round: (packed - FIRST_OTHER) % ROUNDS };
+}
+
+/** The same value, as if it were decided in round 0. */
+function withoutRound(packed: PackedDecision): PackedDecision {
+  const round = unpackDecision(packed)?.round ?? 0;
+  return packed - (packed < FIRST_OTHER ? MAX_VALUES * round : round);
 }

@@ -2,6 +2,7 @@ import type { Value } from '../../kernel/model/execution.js';
 import { at, type Chain, Walk } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { isValue } from '../algorithm/decided-value.js';
 import { NoAnswer, nondeterminism, outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import {
@@ -132,5 +133,5 @@ function decided(simulator: Simulator, chain: Chain, index: bigint): Sample['dec
   if (outcome.kind === 'faulty') return 'broken';
   const values = new Set(correct(outcome).map((p) => outcome.decisions[p]?.value));
   const [value] = values;
-  return values.size === 1 && value !== undefined ? value : 'broken';
+  return values.size === 1 && isValue(value, simulator.model) ? value : 'broken';
 }

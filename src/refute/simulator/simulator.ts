@@ -5,10 +5,11 @@ import { has } from '../../kernel/model/process-set.js';
 import { isByzantine, withForgeriesDelivered } from '../../lower-bound/failures/adversary.js';
 import { uncleanCrash } from '../../lower-bound/failures/clean-crash.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { decidedValue } from '../algorithm/decided-value.js';
 import { describe, GivesPromise, ThrownByAlgorithm } from '../algorithm/describe.js';
 import { type MisbehaviourFault, NoAnswer, nondeterminism } from '../algorithm/fault.js';
 import { mutableCopy, NotData, sameData } from '../algorithm/message.js';
-import { type Decision, isValue, type Outcome } from '../algorithm/outcome.js';
+import type { Decision, Outcome } from '../algorithm/outcome.js';
 import { Recorder } from '../algorithm/recorder.js';
 import { isDeterministic, type SideEffects } from '../algorithm/side-effects.js';
 import { FEWEST_PROCESSES, TableRunner } from '../merging/table-runner.js';
@@ -253,9 +254,10 @@ export class Simulator {
     for (const p of computing) {
       if (decisions[p] !== undefined) continue;
       this.recorder.enter('decide', p, round);
-      const value: unknown = this.#calls.decide(this.#states[p]);
-      if (value === undefined) continue;
-      if (!isValue(value, this.model)) throw new NoDecision(describe(value));
+      const answer: unknown = this.#calls.decide(this.#states[p]);
+      if (answer === undefined) continue;
+      const value = decidedValue(answer, this.model);
+      if (value === undefined) throw new NoDecision(describe(answer));
       decisions[p] = { value, round };
     }
   }

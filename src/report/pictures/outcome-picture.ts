@@ -2,11 +2,14 @@ import { type Picture, single } from '../../draw/model/picture.js';
 import type { Message, Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Model } from '../../kernel/model/model.js';
+import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/simulator/trace.js';
 
 /** With more processes or longer text, there is no room to label arrows with their messages. */
 const [MOST_LABELLED, LONGEST_LABEL] = [5, 12];
+
+const LONGEST_DECISION = 16;
 
 /** With more or longer lines than this, the states are left to a table instead of the picture. */
 const [LONGEST_LINE, MOST_LINES] = [160, 10];
@@ -47,9 +50,17 @@ function decided(run: Run, { decisions }: Outcome): Run {
     const after = log.findIndex((event) =>
       round === 0 ? event.kind === 'init' : event.kind === 'compute' && event.round === round,
     );
-    return log.toSpliced(after + 1, 0, { kind: 'decide', value: String(value) });
+    return log.toSpliced(after + 1, 0, { kind: 'decide', value: shortened(valueText(value)) });
   });
   return { ...run, events };
+}
+
+/** Cuts a decision to the room that a diagram has for it. The table shows more. */
+function shortened(text: string): string {
+  const characters = [...text];
+  return characters.length > LONGEST_DECISION
+    ? `${characters.slice(0, LONGEST_DECISION - 1).join('')}…`
+    : text;
 }
 
 /** Labels the run's messages with their contents. */

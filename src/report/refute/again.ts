@@ -1,8 +1,7 @@
 import { commandOf, isExternal } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { failuresName } from '../../lower-bound/failures/adversary.js';
+import { type AlgorithmModel, failuresName } from '../../lower-bound/failures/adversary.js';
 import { CONSENSUS, defaultValidity, nameOfProperty } from '../../refute/algorithm/property.js';
 import type { Refuted } from '../../refute/refutation.js';
 import type { Demands } from '../../refute/simulator/problem.js';
@@ -12,7 +11,7 @@ import { renameProcesses } from '../pictures/naming.js';
 /** Everything needed to reproduce an execution of an algorithm. */
 export interface Repetition extends Demands {
   readonly execution: Execution;
-  readonly model: Model;
+  readonly model: AlgorithmModel;
   readonly coin?: number | undefined;
 }
 
@@ -41,14 +40,19 @@ export function runCommand(
   { timeout = 10, memory = 1024, first = 0, python, assumeStateless }: RunFlags = {},
 ): string {
   const { execution, model, coin } = repetition;
-  const { properties = [], agreement = 1, validity = defaultValidity(model) } = repetition;
-  const { values = 2 } = model;
+  const { agreement = 1, validity = defaultValidity(model) } = repetition;
+  const { values = 2, customProperty } = model;
+  // Without a custom property, decisions that are not input values would be rejected.
+  const properties = new Set([
+    ...(repetition.properties ?? []),
+    ...(customProperty === undefined ? [] : [customProperty]),
+  ]);
   const notation = renameProcesses(formatExecution(execution), { first });
   return [
     `sameview run ${algorithmWords(reference, shell)} ${shellWord(notation, shell)}`,
     `-f ${model.f} -r ${model.rounds}`,
     failuresName(model) !== 'crash' && `--failures ${failuresName(model)}`,
-    ...properties.map((name) => `--property ${shellWord(name, shell)}`),
+    ...[...properties].map((name) => `--property ${shellWord(name, shell)}`),
     agreement !== 1 && `--agreement ${agreement}`,
     values !== agreement + 1 && `--values ${values}`,
     validity !== defaultValidity(model) && `--validity ${validity}`,

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { type Counterexample, nameOfProperty } from '../../refute/algorithm/property.js';
+import { nameOfProperty } from '../../refute/algorithm/property.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import { unreached } from '../../refute/reach.js';
@@ -103,7 +103,7 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
   const where = `in execution ${notation}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
   const broken = violations.map((violation) => {
-    const how = violationWords({ ...outcome, violation }, first);
+    const how = explainViolation({ ...outcome, violation }, first);
     const message = `${algorithm} violates ${brokenProperty(violation)} ${where}: ${how}`;
     return failure(source, 'algorithm.refuted', message);
   });
@@ -115,12 +115,6 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
-}
-
-/** A custom property's reason is the user's own text, so it is never renumbered. */
-function violationWords(counterexample: Counterexample, first: number): string {
-  const words = explainViolation(counterexample);
-  return counterexample.violation.property === 'own' ? words : renameProcesses(words, { first });
 }
 
 function failure(source: string, code: Diagnostic['code'], message: string): Finding {
@@ -147,7 +141,7 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
     ...violations.map(
       (violation) =>
         `${style.bad(brokenProperty(violation))}: ` +
-        `${violationWords({ ...outcome, violation }, first)}.`,
+        `${explainViolation({ ...outcome, violation }, first)}.`,
     ),
     ...causes.map((it) => renameProcesses(it, { first })),
   ];

@@ -49,6 +49,12 @@ export const judged = {
   notes: { ...texts, description: 'Additional notes on the result.' },
 };
 
+const decided = {
+  description:
+    'An input value, or any JSON value if a custom property is selected. NaN, infinite numbers ' +
+    'and undefined items are written as null.',
+};
+
 /** What an algorithm did in an execution. */
 export const outcome = {
   execution: { ...text, description: 'In execution notation, such as "0000 p0@1-p3".' },
@@ -56,7 +62,7 @@ export const outcome = {
     type: 'array',
     description: 'Indexed by process; null if the process does not decide.',
     items: {
-      anyOf: [{ type: 'null' }, object({ value: number, round: number })],
+      anyOf: [{ type: 'null' }, object({ value: decided, round: number })],
     },
   },
 };
@@ -76,7 +82,7 @@ export const violation = {
       property: { const: 'validity' },
       validity: { enum: VALIDITIES },
       process: number,
-      value: number,
+      value: decided,
       ...explanation,
     }),
     object({ property: { const: 'termination' }, process: number, ...explanation }),

@@ -52,7 +52,7 @@ export function judgementData(
 }
 
 /** `failures` is the name that the user chose, even if the kernel does not know it. */
-export function modelData({ adversary, ...model }: AlgorithmModel): object {
+export function modelData({ adversary, customProperty: _, ...model }: AlgorithmModel): object {
   return adversary ? { ...model, failures: adversary } : model;
 }
 

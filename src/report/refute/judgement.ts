@@ -4,6 +4,7 @@ import { briefExecution, formatExecution } from '../../lower-bound/chain/notatio
 import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { type Counterexample, correct, nameOfProperty } from '../../refute/algorithm/property.js';
@@ -234,7 +235,7 @@ function renderLink({ before, after }: Tipping, { execution }: Counterexample): 
   const row = (side: string, outcome: Outcome): readonly string[] => {
     const decisions = correct(outcome)
       .slice(0, 8)
-      .map((p) => `p${p}:${outcome.decisions[p]?.value ?? '-'}`);
+      .map((p) => `p${p}:${valueText(outcome.decisions[p]?.value, '-')}`);
     const mark = outcome.execution === execution ? '← violation' : '';
     return [side, briefExecution(outcome.execution), decisions.join(' '), mark];
   };

@@ -1,0 +1,49 @@
+import type { Value } from '../../kernel/model/execution.js';
+import { isWithin, type Model } from '../../kernel/model/model.js';
+import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import { safeSnippet } from './describe.js';
+import { copyMessage, NotData } from './message.js';
+import { writeData } from './message-text.js';
+
+/*
+ * With a custom property, a decision may be any data that a message may be. It keeps the type
+ * `Value`, so code must compare decisions with `valueKey` and show them with `valueText`.
+ */
+
+/** Whether this is one of the model's input values. */
+export function isValue(value: unknown, { values = 2 }: Model): value is Value {
+  return typeof value === 'number' && isWithin(value, 0, values - 1);
+}
+
+/** The decision for a result of `decide`, or undefined if that result is not allowed. */
+export function decidedValue(answer: unknown, model: AlgorithmModel): Value | undefined {
+  if (isValue(answer, model)) return Math.abs(answer);
+  if (model.customProperty === undefined) return undefined;
+  try {
+    return normalized(copyMessage(answer)) as Value;
+  } catch (error) {
+    if (error instanceof NotData) return undefined;
+    throw error;
+  }
+}
+
+/** A frozen copy that depends only on the content, not on the order of fields or the sign of 0. */
+function normalized(data: unknown): unknown {
+  if (typeof data !== 'object' || data === null) return data === 0 ? 0 : data;
+  if (Array.isArray(data)) return Object.freeze(Array.from(data, normalized));
+  const fields = Object.entries(data).sort(([a], [b]) => (a < b ? -1 : 1));
+  return Object.freeze(Object.fromEntries(fields.map(([key, part]) => [key, normalized(part)])));
+}
+
+/** A key that is equal for two results of `decidedValue` exactly if they have the same content. */
+export function valueKey(value: unknown): string {
+  return writeData(value);
+}
+
+/** Maximum number of characters of a decision to show. */
+const LONGEST = 60;
+
+/** A decided value on one line, or `otherwise` if there is none. */
+export function valueText(value: unknown, otherwise = 'nothing'): string {
+  return value === undefined ? otherwise : safeSnippet(() => writeData(value), LONGEST);
+}
