@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
-import { type Counterexample, nameOfProperty } from '../../refute/algorithm/property.js';
+import { nameOfProperty } from '../../refute/algorithm/property.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import { unreached } from '../../refute/reach.js';
@@ -110,7 +110,7 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
   const told = toldWords(whoToldWhat(outcome.execution, replayed.sent, first));
   const broken = violations.map((violation) => {
-    const how = violationWords({ ...outcome, violation }, first);
+    const how = explainViolation({ ...outcome, violation }, first);
     const message = `${algorithm} violates ${brokenProperty(violation)} ${where}: ${how}${told}`;
     return failure(source, 'algorithm.refuted', message);
   });
@@ -121,12 +121,6 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
-}
-
-/** A custom property's reason is the user's own text, so it is never renumbered. */
-function violationWords(counterexample: Counterexample, first: number): string {
-  const words = explainViolation(counterexample);
-  return counterexample.violation.property === 'own' ? words : renameProcesses(words, { first });
 }
 
 /** Continues a diagnostic's message, which has no final full stop. */
@@ -161,7 +155,7 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
     ...violations.map(
       (violation) =>
         `${style.bad(brokenProperty(violation))}: ` +
-        `${violationWords({ ...outcome, violation }, first)}.`,
+        `${explainViolation({ ...outcome, violation }, first)}.`,
     ),
     ...causes.map((it) => renameProcesses(it, { first })),
   ];

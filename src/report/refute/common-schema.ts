@@ -64,6 +64,12 @@ export const judged = {
   notes: { ...texts, description: 'Additional notes on the result.' },
 };
 
+const decided = {
+  description:
+    'An input value, or any JSON value if a custom property is selected. NaN, infinite numbers ' +
+    'and undefined items are written as null.',
+};
+
 /** What an algorithm did in an execution. */
 export const outcome = {
   execution: {
@@ -74,7 +80,7 @@ export const outcome = {
     type: 'array',
     description: 'Indexed by process; null if the process does not decide.',
     items: {
-      anyOf: [{ type: 'null' }, object({ value: number, round: number })],
+      anyOf: [{ type: 'null' }, object({ value: decided, round: number })],
     },
   },
 };
@@ -96,7 +102,7 @@ export const violation = {
       property: { const: 'validity' },
       validity: { enum: VALIDITIES },
       process: number,
-      value: number,
+      value: decided,
       ...explanation,
     }),
     object({ property: { const: 'termination' }, process: number, ...explanation }),
