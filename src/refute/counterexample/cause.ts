@@ -110,9 +110,9 @@ function byzantineCauses(
   });
   if (causes.length > 0) return causes;
   if (cure) return [`The property fails because ${deviation(cure)}. Otherwise it would hold.`];
-  return tamperedIn(found.execution).length === 0
-    ? ['No message is forged or withheld, but a Byzantine process does not count as correct.']
-    : [];
+  if (tamperedIn(found.execution).length > 0) return [];
+  const ignored = found.violation.property === 'validity' ? 'input' : 'decision';
+  return [`No message is forged or withheld, but a Byzantine process's ${ignored} does not count.`];
 }
 
 /** A crash can also matter because of the messages that it suppresses in later rounds. */

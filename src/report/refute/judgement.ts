@@ -118,11 +118,11 @@ export function byzantineScope({ model, addsMessages }: Judgement): readonly str
   if (!isByzantine(model)) return ['Byzantine failures were not tried; use --failures byzantine.'];
   if (model.f === 0) return [];
   return [
-    'A Byzantine process may send each receiver nothing, or any message that it could send in ' +
-      'that round if it were correct.',
+    'In each round, a Byzantine process sends each receiver nothing, or any message that it sends ' +
+      'to anyone in that round of an execution in which it is correct.',
     addsMessages
-      ? 'The algorithm adds messages of its own to these. No other messages were tried.'
-      : 'No other messages, such as malformed ones, were tried because the algorithm adds none.',
+      ? 'It may also send the messages that the algorithm adds. No others were tried.'
+      : 'The algorithm adds no messages of its own, so malformed messages were not tried.',
     'Signatures are not modelled.',
   ];
 }
@@ -276,6 +276,7 @@ function shrinkingWords({ shrunk: { minimal, runs, counterexample } }: Refuted):
   const tried = `(${count(runs, 'execution')} tried)`;
   if (execution.crashes.length === 0 && !execution.omissions?.length)
     return 'The counterexample has no failures.';
+  if (!minimal && runs === 0) return 'The counterexample was not shrunk.';
   if (!minimal) return `The search for a simpler counterexample reached its limit ${tried}.`;
   if (byzantineIn(execution).size > 0)
     return `The counterexample is minimal: no forged or withheld message can be undone ${tried}.`;

@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { type Forgery, forgeriesIn } from '../../lower-bound/failures/adversary.js';
+import { byzantineIn, type Forgery, forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
@@ -22,7 +22,10 @@ export function whoToldWhat(
   const forgeries = forgeriesIn(execution)
     .filter(({ forged, peers }) => forged && peers.length > 0)
     .toSorted((a, b) => a.round - b.round || a.process - b.process);
-  const sentences = forgeries.slice(0, MOST.sentences).map((it) => sentence(it, sent, first));
+  const byzantine = byzantineIn(execution);
+  const sentences = forgeries
+    .slice(0, MOST.sentences)
+    .map((it) => sentence(it, textsIn(it, sent, byzantine), first));
   const rest = forgeries.slice(MOST.sentences).reduce((sum, it) => sum + it.peers.length, 0);
   if (rest === 0) return sentences;
   return [
@@ -31,11 +34,22 @@ export function whoToldWhat(
   ];
 }
 
-function sentence(forgery: Forgery, sent: readonly SentMessage[] | undefined, first: number) {
-  const { process, round, peers, forged } = forgery;
+/** The text of the message to each receiver, or undefined for none. */
+type Texts = ReadonlyMap<number, string | undefined>;
+
+/** Leaves out the ordinary messages between Byzantine processes. */
+function textsIn(
+  { process, round, peers, forged }: Forgery,
+  sent: readonly SentMessage[] | undefined,
+  byzantine: ReadonlySet<number>,
+): Texts {
   const texts = new Map(peers.map((to) => [to, sent ? undefined : forged?.[to]]));
-  for (const it of sent ?? [])
-    if (it.from === process && it.round === round) texts.set(it.to, it.text);
+  for (const { to, text } of sent?.filter((it) => it.from === process && it.round === round) ?? [])
+    if (texts.has(to) || !byzantine.has(to)) texts.set(to, text);
+  return texts;
+}
+
+function sentence({ process, round }: Forgery, texts: Texts, first: number): string {
   const receivers = [...texts.keys()].sort((a, b) => a - b);
   const groups = [...groupBy(receivers, (to) => texts.get(to))];
   const clauses = groups
@@ -58,5 +72,5 @@ function content(text: string | undefined): string {
   const shown = visible(
     text.length > MOST.characters ? `${text.slice(0, MOST.characters)}…` : text,
   );
-  return /^'.*'$/.test(shown) ? shown : `'${shown}'`;
+  return shown.includes("'") ? `"${shown}"` : `'${shown}'`;
 }
