@@ -10,16 +10,18 @@ import { executions, expectCorrect, type NotCorrect } from '../../src/testing/in
 import { law } from '../law.js';
 
 const BYZANTINE = { n: 5, f: 1, failures: 'byzantine' } as const;
+const AGREEMENT = { ...BYZANTINE, properties: ['agreement'] };
 const CLEAN = { n: 4, f: 2, rounds: 1, failures: 'clean-crash' } as const;
 
-/** FloodSet with messages that need escapes in a JavaScript string. */
+/** Only fails on a forged message, which needs escapes in a JavaScript string. */
 const quoting: Algorithm<number, string> = {
   name: 'quoting',
-  rounds: (_n, f) => f + 1,
-  init: (_p, _n, _f, input) => input,
-  send: (least) => `it's\\${least}`,
-  receive: (least, _round, inbox) => Math.min(least, ...inbox.map((it) => +it.message.at(-1)!)),
-  decide: (least) => least,
+  rounds: () => 2,
+  init: () => 0,
+  send: () => undefined,
+  receive: (_value, _round, inbox) => inbox.length,
+  decide: (value) => value,
+  byzantineMessages: () => ["it's\\"],
 };
 
 const failureOf = (check: Promise<void>) =>
@@ -34,10 +36,10 @@ test('expectCorrect proves phase king, and FloodSet in one round of clean crashe
 });
 
 test('the options in a Byzantine failure reproduce it', async () => {
-  const { again, counterexample } = await failureOf(expectCorrect(quoting, BYZANTINE));
+  const { again, counterexample } = await failureOf(expectCorrect(quoting, AGREEMENT));
   const execution = new Function(`return ${/execution: ('.*')/.exec(again!)![1]}`)();
   expect(execution).toContain("it's");
-  const repeated = await failureOf(expectCorrect(quoting, { ...BYZANTINE, execution }));
+  const repeated = await failureOf(expectCorrect(quoting, { ...AGREEMENT, execution }));
   expect(repeated.counterexample).toBe(counterexample);
 });
 

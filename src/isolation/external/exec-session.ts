@@ -8,7 +8,13 @@ import {
   Program,
   type ProgramExit,
 } from './program.js';
-import { PROTOCOL_VERSION, ProgramTurn, ProtocolError, parseGreeting } from './protocol.js';
+import {
+  PROTOCOL_VERSION,
+  type ProgramGreeting,
+  ProgramTurn,
+  ProtocolError,
+  parseGreeting,
+} from './protocol.js';
 
 /** Maximum number of exchanged lines that an error shows. */
 const SHOWN = 20;
@@ -24,7 +30,7 @@ export class ExecSession {
   #exchanged: string[] = [];
   #previous: readonly string[] = [];
   #deadline = 0;
-  #greeting: { readonly early: boolean } | undefined;
+  #greeting: ProgramGreeting | undefined;
   #fatal: NoAnswer | undefined;
 
   constructor(
@@ -39,9 +45,9 @@ export class ExecSession {
     this.#program.onStderr = (text) => process.stderr.write(text);
   }
 
-  /** Whether the program declared early decisions. Known after the first turn. */
-  get early(): boolean {
-    return this.#greeting?.early === true;
+  /** Whether the program's greeting has this option. Known after the first turn. */
+  declares(option: keyof ProgramGreeting): boolean {
+    return this.#greeting?.[option] === true;
   }
 
   /** Sends several commands at once, which saves a round trip for each. */
@@ -56,12 +62,12 @@ export class ExecSession {
    */
   readTurn(command: string, n: number): ProgramTurn {
     this.#deadline = performance.now() + this.options.timeout;
+    const isReset = !command.startsWith('round');
     try {
       if (this.#greeting === undefined) this.#greeting = parseGreeting(this.#line(command));
-      else if (command.startsWith('reset'))
-        [this.#previous, this.#exchanged] = [this.#exchanged, []];
+      else if (isReset) [this.#previous, this.#exchanged] = [this.#exchanged, []];
       this.#exchanged.push(`>${command}`);
-      const turn = new ProgramTurn(n, command.startsWith('reset'));
+      const turn = new ProgramTurn(n, isReset);
       for (let line = this.#line(); line.trim() !== 'end'; line = this.#line()) turn.add(line);
       return turn;
     } catch (error) {

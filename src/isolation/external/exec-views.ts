@@ -62,9 +62,11 @@ export class ViewCache {
 
   #add(key: string, round: number, process: PlayedProcess, origin: ViewOrigin): number {
     const played = this.#play(round, process, origin);
-    this.#earliest[round] ??= played;
-    const [{ p, n, f }, { state, text }] = [process, played.turn];
-    const merged = this.merges && state !== undefined && `${[p, n, f, round]} ${text}`;
+    // The very first reset comes before the greeting, so it cannot be repeated after a `problem`.
+    if (process.problem || !this.session.declares('problem')) this.#earliest[round] ??= played;
+    const [{ p, n, f, problem }, { state, text }] = [process, played.turn];
+    const place = [p, n, f, problem?.agreement, problem?.values, round];
+    const merged = this.merges && state !== undefined && `${place} ${text}`;
     let view = merged ? this.#byState.get(merged) : undefined;
     if (view === undefined) view = this.#views.push(played) - 1;
     else this.at(view).origins.push(origin);

@@ -1,5 +1,5 @@
 import { endOfMessage, NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
-import type { Received } from '../../refute/algorithm/algorithm.js';
+import type { ProblemParameters, Received } from '../../refute/algorithm/algorithm.js';
 import { readData } from '../../refute/algorithm/message-text.js';
 import { quote } from '../../text/json.js';
 
@@ -26,10 +26,13 @@ export interface PlayedProcess {
   readonly n: number;
   readonly f: number;
   readonly input: number;
+  /** Set if the program asked for it in its greeting. */
+  readonly problem?: ProblemParameters | undefined;
 }
 
-export function resetCommand({ p, n, f, input }: PlayedProcess): string {
-  return `reset ${p} ${n} ${f} ${input}\n`;
+export function resetCommand({ p, n, f, input, problem }: PlayedProcess): string {
+  const before = problem ? `problem ${problem.agreement} ${problem.values}\n` : '';
+  return `${before}reset ${p} ${n} ${f} ${input}\n`;
 }
 
 export function roundCommand(round: number, inbox: readonly Received<string>[]): string {
@@ -51,10 +54,18 @@ export const LINE_TEXT = {
   },
 };
 
+/** The options that a program can list after the protocol version. */
+export interface ProgramGreeting {
+  readonly early: boolean;
+  readonly problem: boolean;
+}
+
 /** @throws ProtocolError */
-export function parseGreeting(line: string): { readonly early: boolean } {
-  const [, version, early] = /^\s*sameview\s+(\d+)(\s+early)?\s*$/.exec(line) ?? [];
-  if (Number(version) === PROTOCOL_VERSION) return { early: early !== undefined };
+export function parseGreeting(line: string): ProgramGreeting {
+  const [, version, options = ''] =
+    /^\s*sameview\s+(\d+)((?:\s+(?:early|problem))*)\s*$/.exec(line) ?? [];
+  if (Number(version) === PROTOCOL_VERSION)
+    return { early: options.includes('early'), problem: options.includes('problem') };
   const hint = `print "sameview ${PROTOCOL_VERSION}" first, and other output to standard error`;
   throw new ProtocolError(
     version === undefined

@@ -1,12 +1,18 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Algorithm, AlgorithmCheck, Predicate } from '../../refute/algorithm/algorithm.js';
+import type {
+  Algorithm,
+  AlgorithmCheck,
+  Predicate,
+  ProblemParameters,
+} from '../../refute/algorithm/algorithm.js';
 import { Described } from '../../refute/algorithm/describe.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 import { guardedExternal } from '../../refute/algorithm/guarded.js';
 import type { SideEffects } from '../../refute/algorithm/side-effects.js';
 import type { Reference } from '../load/reference.js';
 import type { ExternalOptions } from './options.js';
+import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
 import { PythonSession } from './python-session.js';
 
 /** What the driver found in the user's file. See `describe` in `steps.py`. */
@@ -46,9 +52,10 @@ export function loadPython(
   let effects: SideEffects = {};
   const noteChange = () => Object.assign(effects, { sendChangesState: true });
   const algorithm = {
+    ...forAnyProblem((problem) => setupOf(session, found, problem)),
     ...stepsOf(session, found, noteChange),
     ...predicatesOf(session, found),
-    ...forgeriesOf(session, found),
+    messageText: messageTextOf(session),
   };
   return guardedExternal(algorithm, ({ assumeStateless }) => {
     session.forget();
@@ -59,12 +66,29 @@ export function loadPython(
   });
 }
 
+function setupOf(
+  session: PythonSession,
+  { addsMessages, usesCoin }: PythonClass,
+  { agreement: k, values }: ProblemParameters,
+): ProblemSetup<PythonState> {
+  const request = (method: string, given: readonly unknown[]) =>
+    [method, { k, values }, ...given] as const;
+  const askOnce = <T>(method: string, given: readonly unknown[]) =>
+    session.askOnce<T>(`${method} ${k} ${values} ${given}`, () => request(method, given));
+  return {
+    rounds: (...size) => fromPython(session.ask(request('rounds', size)), 'None') as number,
+    supportsSize: (...size) => session.ask(request('supports_size', size)),
+    init: (...given) => ({ id: askOnce('init', given.slice(0, usesCoin ? 5 : 4)) }),
+    byzantineMessages: (...given) => (addsMessages ? askOnce('byzantine_messages', given) : []),
+  };
+}
+
 /** @param noteChange is called when `send` changes a state */
 function stepsOf(
   session: PythonSession,
   found: PythonClass,
   noteChange: () => void,
-): Algorithm<PythonState, number> {
+): Omit<Algorithm<PythonState, number>, keyof ProblemSetup> {
   const { name, early, usesCoin, ignoresReceiver, ignoresSenders } = found;
   const step = (state: PythonState, key: string, method: string, ...rest: readonly unknown[]) => {
     const { id } = state;
@@ -82,11 +106,6 @@ function stepsOf(
     name,
     early,
     usesCoin,
-    rounds: (n, f) => fromPython(session.ask(['rounds', n, f]), 'None') as number,
-    supportsSize: (n, f) => session.ask(['supports_size', n, f]),
-    init: (...given) => ({
-      id: session.askOnce(`init ${given}`, () => ['init', ...given.slice(0, usesCoin ? 5 : 4)]),
-    }),
     send: (state, round, to) =>
       step(state, ignoresReceiver ? `${round}` : `${round} ${to}`, 'send', round, to),
     receive(state, round, inbox) {
@@ -109,21 +128,15 @@ function stepsOf(
   };
 }
 
-function forgeriesOf(
-  session: PythonSession,
-  { addsMessages }: PythonClass,
-): Pick<Algorithm, 'messageText' | 'byzantineMessages'> {
-  const ask = <T>(...request: [string, ...unknown[]]) =>
-    session.askOnce<T>(request.join(' '), () => request);
+function messageTextOf(session: PythonSession): NonNullable<Algorithm['messageText']> {
+  const ask = <T>(method: string, given: unknown) =>
+    session.askOnce<T>(`${method} ${given}`, () => [method, given]);
   return {
-    ...(addsMessages && { byzantineMessages: (...given) => ask('byzantine_messages', ...given) }),
-    messageText: {
-      write: (id) => ask('write_message', id),
-      read(text) {
-        const { number, error } = ask<{ number?: number; error?: string }>('read_message', text);
-        if (error !== undefined) throw new SyntaxError(error);
-        return number;
-      },
+    write: (id) => ask('write_message', id),
+    read(text) {
+      const { number, error } = ask<{ number?: number; error?: string }>('read_message', text);
+      if (error !== undefined) throw new SyntaxError(error);
+      return number;
     },
   };
 }
@@ -166,10 +179,12 @@ function predicatesOf(
 }
 
 /**
- * Converts a result. A value that JSON cannot hold is only good for an error message.
+ * Converts a result. A value that JSON cannot hold is described, for an error message or a decision.
  * @param none how to describe None, where it is not a valid result
  */
 function fromPython(value: unknown, none?: string): unknown {
   if (value === null) return none && new Described(none);
-  return typeof value === 'object' ? new Described((value as { repr: string }).repr) : value;
+  if (typeof value !== 'object') return value;
+  const { repr, text } = value as { readonly repr: string; readonly text?: string };
+  return new Described(repr, text);
 }

@@ -1,7 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
 import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
-import { safeSnippet } from './describe.js';
+import { Described, safeSnippet } from './describe.js';
 import { copyMessage, NotData } from './message.js';
 import { writeData } from './message-text.js';
 
@@ -19,8 +19,9 @@ export function isValue(value: unknown, { values = 2 }: Model): value is Value {
 export function decidedValue(answer: unknown, model: AlgorithmModel): Value | undefined {
   if (isValue(answer, model)) return Math.abs(answer);
   if (model.customProperty === undefined) return undefined;
+  const source = answer instanceof Described ? answer.source : undefined;
   try {
-    return normalized(copyMessage(answer)) as Value;
+    return normalized(copyMessage(source === undefined ? answer : { $text: source })) as Value;
   } catch (error) {
     if (error instanceof NotData) return undefined;
     throw error;
@@ -45,5 +46,8 @@ const LONGEST = 60;
 
 /** A decided value on one line, or `otherwise` if there is none. */
 export function valueText(value: unknown, otherwise = 'nothing'): string {
-  return value === undefined ? otherwise : safeSnippet(() => writeData(value), LONGEST);
+  if (value === undefined) return otherwise;
+  // A value from another language is stored as its text.
+  const { $text } = Object(value);
+  return safeSnippet(() => (typeof $text === 'string' ? $text : writeData(value)), LONGEST);
 }

@@ -15,7 +15,11 @@ export class ThrownByAlgorithm extends Error {
 
 /** Stands for a value in another language, of which only a description is available. */
 export class Described {
-  constructor(readonly text: string) {}
+  /** @param source an expression for the value, if it has one and can therefore be a decision */
+  constructor(
+    readonly text: string,
+    readonly source?: string,
+  ) {}
 }
 
 /** One of the algorithm's functions returned a promise. */

@@ -69,8 +69,9 @@ test.each([
 });
 
 test('the greeting has a version, and may declare early decisions', () => {
-  expect(parseGreeting('sameview 1')).toEqual({ early: false });
-  expect(parseGreeting('sameview 1 early')).toEqual({ early: true });
+  expect(parseGreeting('sameview 1')).toEqual({ early: false, problem: false });
+  expect(parseGreeting('sameview 1 early')).toEqual({ early: true, problem: false });
+  expect(parseGreeting('sameview 1 problem early')).toEqual({ early: true, problem: true });
   expect(() => parseGreeting('sameview 1 late')).toThrow('not the greeting');
 });
 

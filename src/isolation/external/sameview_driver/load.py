@@ -21,6 +21,9 @@ METHODS = {
 }
 STARTER = '"sameview new python" prints a starter file'
 
+Problem = dict[str, int]
+"""`k` and `values`, which the user's functions can take as additional parameters."""
+
 
 class Definition:
     """A class with the four methods, and the settings in that class or in its module."""
@@ -136,7 +139,7 @@ def check_method(kind: type, name: str, parameters: str) -> None:
         reason = f"{kind.__name__}.{name} is async or a generator"
         raise Failure("shape", reason, "remove async, await and yield")
     is_ordinary = isinstance(inspect.getattr_static(kind, name), types.FunctionType)
-    if not accepts(method, parameters.count(",") + is_ordinary) and (
+    if not accepts(method, parameters.count(",") + is_ordinary, name == "__init__") and (
         is_ordinary or not callable(method)
     ):
         raise Failure("shape", f"{kind.__name__}.{name} has the wrong parameters", hint)
@@ -149,9 +152,27 @@ def takes_coin(kind: Any) -> bool:
         return False
 
 
-def accepts(function: Any, count: int) -> bool:
+def with_problem(function: Any, problem: Problem) -> Callable[..., Any]:
+    """The function, with `k` and `values` filled in if it has those parameters."""
+    return lambda *given: function(
+        *given, **{name: problem[name] for name in problem_parameters(function, len(given))}
+    )
+
+
+def problem_parameters(function: Any, given: int) -> list[str]:
+    """The required parameters named `k` or `values` that follow the first `given` ones."""
     try:
-        inspect.signature(function, follow_wrapped=False).bind(*range(count))
+        parameters = inspect.signature(function).parameters.values()
+    except (TypeError, ValueError):
+        return []
+    named = [it for it in list(parameters)[given:] if it.name in ("k", "values")]
+    return [it.name for it in named if it.default is it.empty]
+
+
+def accepts(function: Any, count: int, may_learn: bool = True) -> bool:
+    wanted = dict.fromkeys(problem_parameters(function, count) if may_learn else ())
+    try:
+        inspect.signature(function, follow_wrapped=False).bind(*range(count), **wanted)
     except (TypeError, ValueError):
         return False
     return True

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import contextlib
 import io
+from collections.abc import Iterator
 from typing import Any
 
 MOST_PRINTED = 1 << 16
@@ -28,3 +30,11 @@ class Printed(io.BytesIO):
 
 
 PRINTED = Printed()
+
+
+@contextlib.contextmanager
+def unprinted() -> Iterator[None]:
+    """Hides the output of calls that are not part of the execution."""
+    position = PRINTED.tell()
+    yield
+    PRINTED.forget_after(position)

@@ -13,11 +13,12 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from . import source
+from .decisions import Decisions, normalised
 from .failure import Failure, raised
-from .load import Definition
+from .load import Definition, Problem, with_problem
 from .message_text import MessageText, NoText
 from .names import Names
-from .printed import PRINTED
+from .printed import unprinted
 from .shared import SharedData
 from .values import Constants, Freezer, Thawer, Tree, Uncopyable, slots_of
 
@@ -39,6 +40,7 @@ class Steps:
         self._calls: Counter[str] = Counter()
         self._trees: list[Tree] = []
         self._numbers: dict[Tree, int] = {}
+        self._decisions = Decisions()
         self._text: MessageText | None = None
 
     def describe(self) -> object:
@@ -61,18 +63,17 @@ class Steps:
         self._shared.record()
         self._is_trusted = is_watching and not source.unrepeatable_import(self._shared.modules)
 
-    def rounds(self, n: int, f: int) -> object:
-        return self._plain(call(self._algorithm.rounds, n, f))
+    def rounds(self, problem: Problem, n: int, f: int) -> object:
+        return self._plain(call(with_problem(self._algorithm.rounds, problem), n, f))
 
-    def supports_size(self, n: int, f: int) -> object:
+    def supports_size(self, problem: Problem, n: int, f: int) -> object:
         function = self._algorithm.supports_size
-        answer = True if function is None else call(function, n, f)
+        answer = True if function is None else call(with_problem(function, problem), n, f)
         return answer if isinstance(answer, str) else bool(answer)
 
-    def init(self, *arguments: float) -> int:
-        return self._number(
-            self._repeat("__init__", lambda: self._freeze(call(self._algorithm.kind, *arguments)))
-        )
+    def init(self, problem: Problem, *arguments: float) -> int:
+        kind = with_problem(self._algorithm.kind, problem)
+        return self._number(self._repeat("__init__", lambda: self._freeze(call(kind, *arguments))))
 
     def send(self, state: int, round: int, to: int) -> object:
         def run(process: Any) -> Tree:
@@ -88,12 +89,13 @@ class Steps:
         return self._step("receive", state, run)
 
     def decide(self, state: int) -> object:
-        return self._step("decide", state, lambda process: self._plain(call(process.decide)))
+        return self._step("decide", state, lambda process: self._decision(call(process.decide)))
 
     def holds(self, table: str, name: str, fields: dict[str, Any]) -> object:
         """Evaluates a custom property or a check."""
         if "states" in fields:
             fields["states"] = [None if it is None else self._copy(it) for it in fields["states"]]
+        fields["decisions"] = [self._decided(it) for it in fields["decisions"]]
         answer = call(self._algorithm.predicates[table][name], types.SimpleNamespace(**fields))
         self._check_shared(f'"{name}"')
         return answer if isinstance(answer, bool) else self._plain(answer)
@@ -101,9 +103,11 @@ class Steps:
     def show(self, number: int) -> str:
         return self._repr(self._copy(number))
 
-    def byzantine_messages(self, *arguments: int) -> list[int]:
+    def byzantine_messages(self, problem: Problem, *arguments: int) -> list[int]:
+        function = with_problem(self._algorithm.byzantine_messages, problem)
+
         def attempt() -> list[Tree]:
-            found = call(self._algorithm.byzantine_messages, *arguments)
+            found = call(function, *arguments)
             if not isinstance(found, (list, range, types.GeneratorType)):
                 reason = f"byzantine_messages returns {self._repr(found)}, which is not a list"
                 raise Failure("shape", reason, "return a list of messages, or [] to add none")
@@ -113,13 +117,12 @@ class Steps:
 
     def write_message(self, number: int) -> str:
         try:
-            return self._message_text().write(self._trees[number])
+            with unprinted():
+                return self._message_text().write(self._trees[number])
         except NoText as error:
             reason = f"a Byzantine message cannot be written down, because it contains {error}"
             hint = "send numbers, strings, containers and instances of your own classes"
             raise Failure("shape", reason, hint) from None
-        finally:
-            PRINTED.forget_after(0)
 
     def read_message(self, text: str) -> object:
         try:
@@ -158,9 +161,8 @@ class Steps:
         self._calls[name] += 1
         if self._is_trusted and self._calls[name] > ALWAYS_REPEATED and self._calls[name] % SAMPLE:
             return result
-        position = PRINTED.tell()
-        again = attempt()
-        PRINTED.forget_after(position)
+        with unprinted():
+            again = attempt()
         self._check_shared(name)
         if result == again:
             return result
@@ -207,6 +209,30 @@ class Steps:
         if type(value) is float and abs(value) < 2**53:
             return value
         return {"repr": self._repr(value)}
+
+    def _decision(self, value: object) -> object:
+        """Like `_plain`, but adds a "text" from which a property can get the value back."""
+        if value is None or type(value) is str:
+            return value
+        value = normalised(value)
+        plain = self._plain(value)
+        if not isinstance(plain, dict):
+            self._decisions.add(plain, repr(plain))
+            return plain
+        try:
+            tree = Freezer(self._constants, is_message=True).freeze(value)
+            with unprinted():
+                text = self._message_text().write(tree)
+        except (NoText, Uncopyable):
+            return plain
+        self._decisions.add(Thawer(self._constants).thaw(tree), text)
+        return {**plain, "text": text}
+
+    def _decided(self, data: Any) -> object:
+        if not isinstance(data, dict):
+            return data
+        with unprinted():
+            return Thawer(self._constants).thaw(self._message_text().read(data["$text"]))
 
     def _repr(self, value: object) -> str:
         with fields_in_repr(self._shared.classes):

@@ -1,0 +1,25 @@
+import type { Algorithm, ProblemParameters } from '../../refute/algorithm/algorithm.js';
+
+/** An adapter's functions that may depend on k and the number of values. */
+export type ProblemSetup<State = unknown> = Required<
+  Pick<Algorithm<State>, 'rounds' | 'init' | 'supportsSize' | 'byzantineMessages'>
+>;
+
+const BINARY_CONSENSUS: ProblemParameters = { agreement: 1, values: 2 };
+
+/** The functions for binary consensus, and a `forProblem` that selects those for another problem. */
+export function forAnyProblem<State>(
+  setupFor: (problem: ProblemParameters) => ProblemSetup<State>,
+): ProblemSetup<State> & Pick<Algorithm<State>, 'forProblem'> {
+  let latest = setupFor(BINARY_CONSENSUS);
+  return {
+    ...latest,
+    forProblem(problem) {
+      latest = setupFor(problem);
+      return { rounds: latest.rounds, init: latest.init };
+    },
+    // `forProblem` can only replace the functions that every algorithm has.
+    supportsSize: (...size) => latest.supportsSize(...size),
+    byzantineMessages: (...given) => latest.byzantineMessages(...given),
+  };
+}
