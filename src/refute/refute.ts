@@ -223,9 +223,9 @@ function isMethodFirst({ simulator: { algorithm, model }, request }: Inquiry): b
   return method?.samples !== undefined || isSmall(model);
 }
 
-/** Whether a thousand executions take about a second. */
+/** Whether a few hundred executions take no longer than starting the program. */
 function isSmall({ n, rounds }: Model): boolean {
-  return n * n * rounds <= 5000;
+  return n * n * rounds <= 1500;
 }
 
 function* refuteByMethod(inquiry: Inquiry): Work<Searched> {

@@ -50,6 +50,7 @@ export function refuteOnHexagon(
   asked: Problem,
 ): { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | NotByProof {
   const problem = { ...asked, properties: asked.properties.filter((it) => typeof it === 'string') };
+  if (problem.properties.length === 0) return OTHER_PROPERTIES;
   const proof = lyingProof(simulator.model, 'short')!;
   const run = runDoubles(simulator, proof.doubles);
   const outcomes = proof.windows.map((members) => windowOutcome(proof, members, run));
@@ -58,22 +59,26 @@ export function refuteOnHexagon(
       ? counterexample(outcomes[i]!, problem)
       : proof.windows[i]!.includes(run.failed),
   );
-  if (violated === undefined) return notFound('the proof for n ≤ 3f covers other properties');
+  if (violated === undefined) return OTHER_PROPERTIES;
   const execution = windowExecution(simulator, proof, proof.windows[violated]!, run);
   if (execution === undefined)
     return notFound(`the proof for n ≤ 3f needs over ${grouped(MOST_FORGED)} forged messages`);
   // A new simulator's first run also detects changes to an inbox.
   const outcome = outcomeOf(simulator.of(simulator.algorithm).run(execution));
-  const fault = nondeterminism({ ...outcomes[violated]!, execution }, outcome);
-  if (fault) throw new NoAnswer(fault);
   const found = counterexample(outcome, problem);
-  if (found === undefined || run.failed !== undefined)
-    return notFound('the algorithm threw an exception that could not be reproduced');
-  return { counterexample: found, hexagon: { windows: outcomes.map(windowOf), violated } };
+  const windows = outcomes.with(violated, outcome).map(windowOf);
+  if (found) return { counterexample: found, hexagon: { windows, violated } };
+  // With custom properties, only the simulator knows which answers are the same decision.
+  const isStandard = problem.properties.length === asked.properties.length;
+  const fault = isStandard && nondeterminism({ ...outcomes[violated]!, execution }, outcome);
+  if (fault) throw new NoAnswer(fault);
+  return notFound('the violation in the proof for n ≤ 3f could not be reproduced');
 }
 
 /** The middle window has the fewest Byzantine processes and forged messages. */
 const MIDDLE_FIRST = [1, 0, 2];
+
+const OTHER_PROPERTIES = notFound('the proof for n ≤ 3f does not cover these properties');
 
 function notFound(because: string): NotByProof {
   return { kind: 'too-slow', because };

@@ -159,6 +159,15 @@ test.each([
   });
 });
 
+test('an algorithm that behaves differently in the real execution gets no verdict', () => {
+  let calls = 0;
+  // The four doubles decide 0, and every later call decides 1.
+  const algorithm = { ...following(1, 3), decide: () => (++calls <= 4 ? 0 : 1) };
+  expect(refute(algorithm, { n: 3, f: 1, failures, assumeStateless: true })).toMatchObject({
+    fault: { code: 'algorithm.not-deterministic' },
+  });
+});
+
 async function loaded(reference: string, directory: string): Promise<Algorithm> {
   const it = await loadAlgorithm(reference, directory);
   return it.kind === 'loaded' ? it.algorithm : expect.fail(JSON.stringify(it));
