@@ -2,7 +2,7 @@ import type { Model } from '../kernel/model/model.js';
 import { textbook } from '../lower-bound/chain/textbook.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { runToEnd, type Work } from '../work.js';
-import type { Algorithm, Reachability } from './algorithm/algorithm.js';
+import type { Algorithm, AnyAlgorithm, Reachability } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, NoAnswer, outcomeOf, type Unjudged } from './algorithm/fault.js';
 import { guarded } from './algorithm/guarded.js';
@@ -92,7 +92,7 @@ export interface Request extends Setting, Demands {
  * Searches for an execution with `n` processes and up to `f` failures in which `algorithm` violates
  * consensus, or the properties in the request.
  */
-export function refute(algorithm: Algorithm, request: Request, recorder?: Recorder): Refutation {
+export function refute(algorithm: AnyAlgorithm, request: Request, recorder?: Recorder): Refutation {
   return runToEnd(refuting(algorithm, request, recorder));
 }
 
@@ -331,7 +331,9 @@ function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
   const { simulator, problem } = inquiry;
   const some = counterexample ? [counterexample.execution] : sampledExecutions(simulator, 1);
   const uncounted = uncountedAnswer(simulator, problem, some);
-  return { ...subjectOf(inquiry), uncounted, ...reportedEffects(simulator.effects) };
+  const { model, algorithm } = simulator;
+  const own = isByzantine(model) && algorithm.byzantineMessages && { addsMessages: true };
+  return { ...subjectOf(inquiry), uncounted, ...own, ...reportedEffects(simulator.effects) };
 }
 
 function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Counterexample): Refuted {

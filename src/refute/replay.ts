@@ -4,7 +4,7 @@ import { PackedExecution } from '../kernel/model/packed-execution.js';
 import { type AlgorithmExecutionFault, uncleanCrash } from '../lower-bound/failures/clean-crash.js';
 import type { SentMessage } from '../lower-bound/failures/delivery.js';
 import { runToEnd, type Work } from '../work.js';
-import type { Algorithm } from './algorithm/algorithm.js';
+import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
 import { guarded } from './algorithm/guarded.js';
@@ -16,6 +16,7 @@ import { causesOf } from './counterexample/cause.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
 import { withModuleState } from './module-state/index.js';
 import { runTrials, type Trials } from './search/trials.js';
+import { checkForgedMessages } from './simulator/forged-messages.js';
 import { type Demands, type NamedProblem, named, problemFor } from './simulator/problem.js';
 import { Simulator } from './simulator/simulator.js';
 import { type TracedRound, trace } from './simulator/trace.js';
@@ -68,7 +69,7 @@ export type Replay =
 
 /** Runs an algorithm in one execution. The number of processes is the number of inputs. */
 export function replay(
-  algorithm: Algorithm,
+  algorithm: AnyAlgorithm,
   execution: Execution,
   setting: ReplaySetting,
   recorder?: Recorder,
@@ -104,6 +105,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
   const coin = its.usesCoin ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0]) : undefined;
   const simulator = given.of(withCoin(its, () => coin));
   const problem = problemFor(simulator, setting);
+  checkForgedMessages(simulator.algorithm, execution);
   const { trial, sent } = runNotingSent(simulator, execution);
   yield 1;
   if (trial.kind === 'faulty') return faultWithCoin(trial, coin);

@@ -15,7 +15,7 @@ import {
 } from '../lower-bound/chain/notation.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
 import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
-import { type Algorithm, shapeFault } from '../refute/algorithm/algorithm.js';
+import { type Algorithm, type AnyAlgorithm, shapeFault } from '../refute/algorithm/algorithm.js';
 import { originOf, withChecks } from '../refute/algorithm/guarded.js';
 import type { Setting } from '../refute/algorithm/judged-model.js';
 import { unreached } from '../refute/reach.js';
@@ -69,7 +69,7 @@ export interface Expectation<State = unknown>
  * @throws NotCorrect with a diagram of the shrunk counterexample
  */
 export async function expectCorrect<State>(
-  algorithm: Algorithm<State> | string | URL,
+  algorithm: AnyAlgorithm<State> | string | URL,
   expectation: Expectation<State>,
 ): Promise<void> {
   const subject =

@@ -1,4 +1,5 @@
 import { headerSchema, modelSchema } from '../../lower-bound/chain/format/schema.js';
+import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { VALIDITIES } from '../../refute/algorithm/property.js';
 
 /** Definitions shared by the JSON Schemas for `sameview/refutation` and `sameview/run-result`. */
@@ -32,10 +33,24 @@ export function object(required: object, optional: object = {}, more: object = {
   };
 }
 
+const ALL_FAILURES = [...FAILURES, 'clean-crash', 'byzantine'];
+
+/** A chain's model, with the failures that only an algorithm can be run in. */
+export const model = {
+  ...modelSchema,
+  properties: {
+    ...modelSchema.properties,
+    failures: {
+      ...text,
+      description: `What may fail: ${ALL_FAILURES.join(', ')}. The default is crash.`,
+    },
+  },
+};
+
 /** The leading fields of both documents. */
 export const judged = {
   algorithm: { ...text, description: 'The name of the algorithm.' },
-  model: modelSchema,
+  model,
   problem: object({
     properties: {
       ...texts,
@@ -49,19 +64,30 @@ export const judged = {
   notes: { ...texts, description: 'Additional notes on the result.' },
 };
 
+const decided = {
+  description:
+    'An input value, or any JSON value if a custom property is selected. NaN, infinite numbers ' +
+    'and undefined items are written as null.',
+};
+
 /** What an algorithm did in an execution. */
 export const outcome = {
-  execution: { ...text, description: 'In execution notation, such as "0000 p0@1-p3".' },
+  execution: {
+    ...text,
+    description: 'In execution notation, such as "0000 p0@1-p3" or "0000 p0*1:p1=0,p2=1".',
+  },
   decisions: {
     type: 'array',
     description: 'Indexed by process; null if the process does not decide.',
     items: {
-      anyOf: [{ type: 'null' }, object({ value: number, round: number })],
+      anyOf: [{ type: 'null' }, object({ value: decided, round: number })],
     },
   },
 };
 
 export const causes = { ...texts, description: 'Why the property is violated.' };
+
+export const told = { ...texts, description: 'What the Byzantine processes tell whom.' };
 
 const explanation = { explanation: text };
 const processes = { type: 'array', items: number } as const;
@@ -76,7 +102,7 @@ export const violation = {
       property: { const: 'validity' },
       validity: { enum: VALIDITIES },
       process: number,
-      value: number,
+      value: decided,
       ...explanation,
     }),
     object({ property: { const: 'termination' }, process: number, ...explanation }),
