@@ -223,9 +223,9 @@ function isMethodFirst({ simulator: { algorithm, model }, request }: Inquiry): b
   return method?.samples !== undefined || isSmall(model);
 }
 
-/** Whether a thousand executions take about a second. */
+/** Whether a few hundred executions take no longer than starting the program. */
 function isSmall({ n, rounds }: Model): boolean {
-  return n * n * rounds <= 5000;
+  return n * n * rounds <= 1500;
 }
 
 function* refuteByMethod(inquiry: Inquiry): Work<Searched> {
@@ -331,7 +331,9 @@ function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
   const { simulator, problem } = inquiry;
   const some = counterexample ? [counterexample.execution] : sampledExecutions(simulator, 1);
   const uncounted = uncountedAnswer(simulator, problem, some);
-  return { ...subjectOf(inquiry), uncounted, ...reportedEffects(simulator.effects) };
+  const { model, algorithm } = simulator;
+  const own = isByzantine(model) && algorithm.byzantineMessages && { addsMessages: true };
+  return { ...subjectOf(inquiry), uncounted, ...own, ...reportedEffects(simulator.effects) };
 }
 
 function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Counterexample): Refuted {
